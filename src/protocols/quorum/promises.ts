@@ -1,7 +1,16 @@
 import { empty, push, slice } from '../../engine/chunks.ts'
 import type { Chunks } from '../../engine/chunks.ts'
 import { millis } from '../../engine/contract.ts'
-import type { Handled, Invariant, Measure, Micros, NodeId, NodeState } from '../../engine/contract.ts'
+import type {
+  Handled,
+  Invariant,
+  Measure,
+  Micros,
+  NodeId,
+  NodeState,
+  Violation,
+} from '../../engine/contract.ts'
+import { hashId } from '../../engine/random.ts'
 import { pausedMs } from '../shared/measures.ts'
 import type { Ending, Node, QuorumMessage, Task } from './terms.ts'
 import { isNewer } from './versions.ts'
@@ -36,26 +45,41 @@ const versionsNeverGoBack: Invariant<null, Node> = {
   },
 }
 
-/** Who first held which write, by key and version. */
-type Writes = Readonly<Record<string, { readonly node: NodeId; readonly op: string }>>
+interface FirstHolder {
+  /** Key and version. */
+  readonly name: string
+  readonly node: NodeId
+  readonly op: string
+}
+
+/** Who first held which write, in buckets by the hash of its name: a write copies one bucket, not all that was ever written. */
+type Writes = readonly (readonly FirstHolder[])[]
+
+const BUCKETS = 64
 
 const nameOf = ({ key, stored: { version } }: Held): string => `${key} ${version.number} ${version.by}`
 
 const oneWritePerVersion: Invariant<Writes, Node> = {
   id: 'one-write-per-version',
   title: 'No two writes have the same version',
-  start: () => ({}),
+  start: () => Array.from({ length: BUCKETS }, () => []),
   step(h, _event, before, after) {
-    const fresh = freshCopies(before, after)
-    if (fresh.length === 0) return { h }
-    const node = after.id
-    const first = Object.fromEntries(fresh.map((held) => [nameOf(held), { node, op: held.stored.op }]))
-    const next = { ...first, ...h }
-    const clash = fresh.find((held) => next[nameOf(held)]?.op !== held.stored.op)
-    if (!clash) return { h: next }
-    const nodes = [next[nameOf(clash)]?.node ?? node, node]
-    const why = `${nodes.join(' and ')} have held different writes as version ${clash.stored.version.number} of ${clash.key}.`
-    return { h: next, violation: { why, nodes, entries: [clash.key] } }
+    let next = h
+    let violation: Violation | undefined
+    for (const held of freshCopies(before, after)) {
+      const { op, version } = held.stored
+      const name = nameOf(held)
+      const place = Math.abs(hashId(name)) % BUCKETS
+      const bucket = next[place] ?? []
+      const first = bucket.find((holder) => holder.name === name)
+      if (!first) next = next.with(place, [...bucket, { name, node: after.id, op }])
+      else if (first.op !== op) {
+        const nodes = [first.node, after.id]
+        const why = `${nodes.join(' and ')} have held different writes as version ${version.number} of ${held.key}.`
+        violation ??= { why, nodes, entries: [held.key] }
+      }
+    }
+    return { h: next, ...(violation && { violation }) }
   },
   isOver: ({ entries: [key = ''] = [] }, before, after) =>
     before.context.disk?.copies[key] !== after.context.disk?.copies[key],
