@@ -4,10 +4,12 @@ import { actsOf } from '../../engine/acts.ts'
 import type { Intervention } from '../../engine/interventions.ts'
 import { loadProtocol } from '../../roster.ts'
 import { Run } from '../../session/run.ts'
-import { accountOf } from './account.ts'
+import { accountOf, type Account } from './account.ts'
 import { changeAt } from './change.ts'
+import { leadIn, leadOf } from './leading.ts'
 import { openlyOf } from './say.ts'
 import { stakeOf } from './topics.ts'
+import { writesThatAre } from './writes.ts'
 
 const storyOf = async (id: string): Promise<Run> => {
   const scenario = await loadScenario(id)
@@ -79,4 +81,33 @@ test('after the end what nobody could reach then is told as the panel tells it',
   expect(new Set(said)).toEqual(
     new Set(['So 235 acknowledged writes are out of reach because S1 and S2 are down.']),
   )
+})
+
+test('a server that is down is given as the reason only where it is the reason for every write', async () => {
+  const story = await storyOf('E1')
+  const awayAfter = (...lines: readonly Intervention[]) => {
+    const run = story.edit([...story.plan.script, ...lines])
+    run.timeline.advanceTo(600_000)
+    return writesThatAre('outOfReach', accountOf(run, run.timeline.momentAt(600_000)))
+  }
+  const kill = { atMs: 600, do: 'crash', node: 'n2' } as const
+  expect(awayAfter(kill, { ...kill, node: 'n1' }).on).toEqual(['n1', 'n2'])
+  // S2's disk has the older writes; the newer ones are only on their way to it.
+  const mixed = awayAfter(kill, { atMs: 600, do: 'wipe', node: 'n1' })
+  expect(mixed.writes.length).toBeGreaterThan(10)
+  expect(mixed.on).toBeUndefined()
+})
+
+test('whoever is elected a moment sooner or later is no other leader', async () => {
+  const story = await storyOf('E3')
+  const run = story.edit([
+    ...story.plan.script,
+    { atMs: 5060, do: 'slowLink', from: 'n2', to: 'n3', delayMs: 30 },
+  ])
+  const [late, soon] = [run, story].map((each) => {
+    each.timeline.advanceTo(5_600_000)
+    return accountOf(each, each.timeline.momentAt(5_600_000))
+  }) as [Account, Account]
+  expect([late, soon].map(leadIn)).toMatchObject([{ who: ['n1'] }, { who: ['n1', 'n2'] }])
+  expect([leadOf(late, soon), leadOf(soon, late)]).toEqual([undefined, undefined])
 })
