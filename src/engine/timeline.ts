@@ -134,12 +134,7 @@ export class Timeline {
     return false
   }
 
-  /** How far it or that copy has been played. */
-  get finishedTo(): Micros {
-    return this.sum === null ? (this.ending ?? this.head).at : this.plan.endsAt
-  }
-
-  /** How many steps that has taken. */
+  /** How many steps it or that copy has been played. */
   get finishedSteps(): number {
     return this.sum === null ? (this.ending ?? this.head).steps : this.stepsInAll
   }

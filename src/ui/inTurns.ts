@@ -1,4 +1,3 @@
-import type { Micros } from '../engine/contract.ts'
 import type { Timeline } from '../engine/timeline.ts'
 import { patience } from '../session/patience.ts'
 import type { Run } from '../session/run.ts'
@@ -44,32 +43,22 @@ export const playOut = (timeline: Timeline, count?: (played: number) => void): P
   })
 
 /**
- * Plays what comes from elsewhere as far as it is to be shown, and a copy of it to its end, while the page shows how far it is. Throws a
- * `ScenarioError` for a run of more than `stepsMost`, which may never end, and an `AbortError` where somebody stops it or opens
- * something else meanwhile.
+ * Plays and records what comes from elsewhere to its end, while the page shows how far it is: however slow its steps are, a jump in it then
+ * replays only those since a checkpoint. Throws a `ScenarioError` for a run of more than `stepsMost`, which may never end, and an
+ * `AbortError` where somebody stops it or opens something else meanwhile.
  */
-export const playThrough = (run: Run, shownTo: Micros, stepsMost?: number): Promise<void> =>
+export const playThrough = ({ timeline, plan }: Run, stepsMost?: number): Promise<void> =>
   awaited(says.playedOnce(), async (signal, tellShare) => {
-    const { timeline, plan } = run
-    const { endsAt } = plan
-    const goal = Math.min(shownTo, endsAt)
     const count = patience(plan, stepsMost)
-    const reach = () => {
-      for (let step = 0; step < STEPS_AT_ONCE; step++) {
-        if (timeline.frontier.at >= goal || !timeline.advanceStep()) return true
-      }
-      count(STEPS_AT_ONCE)
-      return false
-    }
-    const finish = () => {
-      if (timeline.finish(STEPS_AT_ONCE)) return true
-      count(STEPS_AT_ONCE)
+    const record = () => {
+      if (!timeline.advanceStep()) return true
+      count(1)
       return false
     }
     const tell = () => {
       signal.throwIfAborted()
-      tellShare(timeline.finishedTo / endsAt)
+      tellShare(timeline.frontier.at / plan.endsAt)
     }
-    await inTurns(reach, tell)
-    await inTurns(finish, tell)
+    await inTurns(record, tell)
+    await inTurns(() => timeline.finish(STEPS_AT_ONCE), tell)
   })

@@ -91,12 +91,12 @@ function presetOf(origin: Scenario, protocol: Protocol, variant?: string): Work 
 }
 
 /** Throws a `LinkError` for what no catalogue would have. */
-async function vet(run: Run, shownTo: number, origin: Scenario | undefined): Promise<void> {
+async function vet(run: Run, origin: Scenario | undefined): Promise<void> {
   const { playThrough } = await import('./inTurns.ts')
   const { inWords } = await import('../session/link/error.ts')
   try {
     if (origin) refuseUnknownNames(origin, run.plan.protocol)
-    await playThrough(run, shownTo)
+    await playThrough(run)
   } catch (error) {
     throw inWords(error)
   }
@@ -114,7 +114,7 @@ export async function openShared(text: string): Promise<Work> {
   const protocol = await loadProtocol(scenario.protocol)
   const run = Run.create(scenario, protocol, told)
   const at = Math.min(moment?.at ?? 0, run.plan.endsAt)
-  await vet(run, at, isPreset ? undefined : origin)
+  await vet(run, isPreset ? undefined : origin)
   const player = createPlayer({ run, variant, at, steps: moment?.steps, isGiven: true })
   return {
     origin,

@@ -49,7 +49,7 @@ export async function runIt(opener: Opener): Promise<void> {
 async function workOf({ scenario, protocol }: Draft): Promise<Work> {
   refuseUnknownNames(scenario, protocol)
   const run = Run.create(scenario, protocol, ownWords(scenario))
-  await playThrough(run, 0)
+  await playThrough(run)
   const player = createPlayer({ run, at: 0 })
   const work = { origin: scenario, isPreset: false, protocol, player }
   // As long as nothing is done to it, the draft has it all.

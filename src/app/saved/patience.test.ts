@@ -50,7 +50,7 @@ describe('endless', () => {
   })
 
   const played = async (change: Partial<Scenario>) =>
-    refusal(playThrough(Run.create({ ...bare, ...change }, await loadProtocol('primary-backup')), 0, 5000))
+    refusal(playThrough(Run.create({ ...bare, ...change }, await loadProtocol('primary-backup')), 5000))
 
   test('a run that lasts for years', async () => {
     expect(await played({ endMs: YEARS_MS })).toMatch(/^ScenarioError: .*more than 5000 steps/)
@@ -129,12 +129,10 @@ test('a moment after the end of a run is its end', async () => {
   expect(player.getState().at).toBe(player.run().plan.endsAt)
 })
 
-test('a run is shown as far as it was to be, and its characters are those that it has anyway', async () => {
+test('a run is recorded to its end, so that no jump in it plays for long, and its characters are those that it has anyway', async () => {
   const played = Run.create(bare, await loadProtocol('primary-backup'))
-  await playThrough(played, 2_000_000)
-  const { at } = played.timeline.frontier
-  expect(at).toBeGreaterThanOrEqual(2_000_000)
-  expect(at).toBeLessThan(3_000_000)
+  await playThrough(played)
+  expect(played.timeline.advanceStep()).toBeUndefined()
   const checksum = played.timeline.checksum()
   expect(checksum).toBe(Run.create(bare, await loadProtocol('primary-backup')).timeline.checksum())
   expect(checksum).not.toBe((await openPreset('E1')).player.run().timeline.checksum())

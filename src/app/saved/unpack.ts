@@ -44,7 +44,7 @@ export async function openText(content: string, file: string): Promise<Work> {
     const protocol = await loadProtocol(read.protocol)
     refuseUnknownNames(read, protocol)
     const run = Run.create(read, protocol, ownWords(read))
-    await playThrough(run, 0)
+    await playThrough(run)
     const player = createPlayer({ run, at: 0 })
     return { origin: read, isPreset: false, protocol, player }
   })
@@ -102,7 +102,7 @@ async function entryOf(saved: SavedRun, place: number, own: Protocol, stepsMost?
   const protocol = await loadProtocol(scenario.protocol)
   if (protocol.id !== id) throw new ScenarioError('plays.protocol', `"${protocol.id}"`, oneOf([id]))
   const run = Run.create(scenario, protocol, words)
-  await playThrough(run, seen.at, stepsMost)
+  await playThrough(run, stepsMost)
   return {
     id: letterOf(place),
     run,
