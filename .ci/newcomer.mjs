@@ -83,7 +83,7 @@ test(
     }
 
     const page = await get(address)
-    assert.ok(page.includes('The primary is cut off'), 'the page does not show its first scenario')
+    assert.ok(page.includes('Three servers keep one promise'), 'the page does not show its first scenario')
     const files = [...page.matchAll(/(?:src|href)="(\.\/[^"]+)"/g)].map(([, file = '']) => file)
     assert.ok(files.some((file) => file.includes('/e3-safe-mode-isnt-')))
     await Promise.all(files.map((file) => get(new URL(file, address).href)))

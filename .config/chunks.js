@@ -29,6 +29,7 @@ export const unasked = {
     'canvas/input/hands.ts',
     'canvas/tools/Rail.tsx',
     'timeline/lanes/Lanes.tsx',
+    'timeline/transport/Transport.tsx',
   ].map(idOf),
   soon: [
     'app/Attendants.tsx',
@@ -39,6 +40,7 @@ export const unasked = {
     'app/story/changed/StoryOrYours.tsx',
     'app/story/lesson/Answers.tsx',
     'app/story/lesson/Lesson.tsx',
+    'app/welcome/Welcome.tsx',
   ].map(idOf),
 }
 

@@ -1,7 +1,7 @@
 /// <reference lib="dom" />
 /**
- * The opening screen stands complete in the page that is served: drawn when the page is built, by the page itself, once for a phone and
- * once for a laptop. It is a picture that is seen until the page is ready, and remembers what is clicked and typed meanwhile.
+ * The first ten seconds stand complete in the page that is served: drawn when the page is built, by the page itself, once for a phone and
+ * once for a laptop. It is a picture that is seen until the page is ready, and remembers what is drawn, clicked and typed meanwhile.
  */
 import { execFile } from 'node:child_process'
 import { createHash } from 'node:crypto'
@@ -13,8 +13,8 @@ import { root } from './process.mjs'
 
 /** In px. The stage grows and shrinks with the window; its shape is nearly the same. */
 const screens = [
-  { name: 'narrow', window: [390, 844], stage: [390, 352] },
-  { name: 'wide', window: [1440, 900], stage: [1040, 540] },
+  { name: 'narrow', window: [390, 844], stage: [390, 520] },
+  { name: 'wide', window: [1440, 900], stage: [1440, 601] },
 ]
 
 /** What the early page does, as text: it knows nothing but the document. */
@@ -23,16 +23,16 @@ function early() {
   const query = new URLSearchParams(location.search)
   const theme = query.get('theme')
   if (theme) page.dataset['theme'] = theme
-  let isReloaded = false
+  let isKnown = theme === 'projector'
   try {
-    isReloaded = sessionStorage.length > 0
+    isKnown ||= sessionStorage.length > 0 || localStorage.getItem('faultline.visited') !== null
   } catch {
     // Then nothing was kept either.
   }
   const isOther = ['embed', 'speaker', 'lang'].some((name) => query.has(name))
   if (isOther) page.dataset['opens'] = 'other'
   // Some programs write the # of a link as %23.
-  else if (isReloaded || /(?:#|%23)./.test(location.href) || query.has('scenario'))
+  else if (isKnown || /(?:#|%23)./.test(location.href) || query.has('scenario'))
     page.dataset['opens'] = 'elsewhere'
 
   /** @type {Event[]} */
@@ -50,7 +50,13 @@ function early() {
       },
       { capture: true, signal: stop.signal },
     )
-  listen('click', () => true)
+  // A line that is drawn on the picture is drawn on the stage; where the picture is only a frame, nobody knew what they hit.
+  const isPictured = () => page.dataset['opens'] === undefined
+  listen('pointerdown', isPictured)
+  listen('pointermove', ({ buttons }) => isPictured() && buttons > 0)
+  listen('pointerup', isPictured)
+  listen('pointercancel', isPictured)
+  listen('click', isPictured)
   listen(
     'keydown',
     ({ key, ctrlKey, metaKey, altKey }) => !(ctrlKey || metaKey || altKey || /^(Tab|F\d+)$/.test(key)),

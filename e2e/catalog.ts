@@ -20,20 +20,44 @@ export async function loadPreset(id: string): Promise<Scenario> {
   return scenario
 }
 
+async function protocolOf(scenario: Scenario): Promise<Protocol> {
+  const index = new URL(`../src/protocols/${scenario.protocol}/protocol.ts`, import.meta.url).href
+  return ((await import(index)) as { protocol: Protocol }).protocol
+}
+
+/** In ms: where its story stops, when most messages with words are under way, and its end. */
+export async function momentsOf(id: string): Promise<{ stops: number[]; busiest: number; end: number }> {
+  const { Run } = await import('../src/session/run.ts')
+  const { haltsOf } = await import('../src/session/player/stops.ts')
+  const scenario = await loadPreset(id)
+  const protocol = await protocolOf(scenario)
+  const { timeline, plan } = Run.create(scenario, protocol)
+  timeline.advanceTo(plan.endsAt)
+  let busiest = { at: 0, count: 0 }
+  for (let step = 1; step < timeline.frontier.step; step++) {
+    const [now, next] = [timeline.momentOfStep(step), timeline.momentOfStep(step + 1)]
+    if (now.at === next.at) continue
+    const { flights } = timeline.worldAt(now)
+    const count = flights.filter(({ message }) => !protocol.label(message).routine).length
+    if (count > busiest.count) busiest = { at: (now.at + next.at) / 2, count }
+  }
+  const stops = haltsOf(timeline).map(({ moment }) => moment.at / 1000)
+  return { stops, busiest: Math.floor(busiest.at) / 1000, end: plan.endsAt / 1000 }
+}
+
 /** The link to one of its moments, as the page itself would write it. */
 export async function presetLink(id: string, atMs: number, variant?: string): Promise<string> {
   const { applyVariant } = await import('../src/engine/read.ts')
   const { encodeLink } = await import('../src/session/link/link.ts')
   const { finish } = await import('../src/session/verdicts.ts')
   const scenario = await loadPreset(id)
-  const index = new URL(`../src/protocols/${scenario.protocol}/protocol.ts`, import.meta.url).href
-  const { protocol } = (await import(index)) as { protocol: Protocol }
+  const protocol = await protocolOf(scenario)
   const told = variant === undefined ? scenario : applyVariant(scenario, variant)
   return encodeLink({
     base: { preset: id },
     ...(variant !== undefined && { variant }),
     edits: {},
-    moment: { at: atMs * 1000 },
+    moment: { at: Math.round(atMs * 1000) },
     protocolVersion: protocol.version,
     checksum: finish(told, protocol).checksum,
   })

@@ -3,6 +3,8 @@ import { defineConfig } from '@playwright/test'
 import { findBrowser } from '../.scripts/browser.mjs'
 import { root } from '../.scripts/process.mjs'
 import { freePort } from './freePort.ts'
+import { onTheWeb } from './screen/camera.ts'
+import { visitedAt } from './screen/page.ts'
 
 // Workers read this file too, and must come to the same answers: they inherit the environment.
 process.env['E2E_PORT'] ??= String(await freePort())
@@ -65,6 +67,8 @@ export default defineConfig({
   },
   use: {
     baseURL: address,
+    // Only those of the first ten seconds are newcomers.
+    storageState: visitedAt(address, onTheWeb.baseURL),
     // Only what is about it needs one: it loads all there is.
     serviceWorkers: 'block',
     launchOptions: {

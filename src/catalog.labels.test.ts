@@ -6,12 +6,11 @@ import { createPlayer, type Player } from './session/player/player.ts'
 import { Run } from './session/run.ts'
 import { isRing } from './scene/layout/crowd.ts'
 import { filled } from './scene/layout/filled.ts'
-import { layoutOf, parted, type Layout } from './scene/layout/layout.ts'
+import { layoutOf } from './scene/layout/layout.ts'
 import { ringLayoutOf } from './scene/layout/ring-layout.ts'
-import { clashesIn, clashesOf, stages } from './scene/layout/testing/clashes.ts'
-import { sceneOf } from './scene/scene.ts'
+import { clashesOf, stages } from './scene/layout/testing/clashes.ts'
 
-/** Wherever a story stops, and at its end, all that is written on the stage can be read. */
+/** Wherever a story stops, and at its end, the rooms that are kept for words lie apart. What is drawn is measured in `e2e/readable.spec.ts`. */
 
 const playerOf = async (id: string): Promise<Player> => {
   const scenario = await loadScenario(id)
@@ -41,38 +40,3 @@ test.each(scenarioIds)('%s: no label lies on another at any stop, on any screen'
   )
   expect(clashes).toEqual([])
 })
-
-/** The stage of a phone, and what the story leaves of it. */
-const narrow = { phone: stages.phone, told: { ...stages.phone, height: 220 } }
-
-test.each(scenarioIds)(
-  '%s: whoever lost what was acknowledged holds a receipt, and no word lies on another, at any stop on a phone',
-  async (id) => {
-    const player = await playerOf(id)
-    const run = player.run()
-    const { plan, timeline } = run
-    if (isRing(plan.nodes.length)) return
-    const apart = plan.script.find((line) => line.do === 'partition')?.sides ?? []
-    const layouts = Object.entries(narrow).map(([screen, box]): readonly [string, Layout] => [
-      screen,
-      layoutOf(filled(plan.nodes, box), apart, box),
-    ])
-    const clashes = [...stopsOf(player)].flatMap((at) => {
-      const world = player.world()
-      const { moment } = player.getState()
-      const traced = timeline.traceCount(moment)
-      const endangered = new Map(
-        [...run.fatesAt(moment)].flatMap(([op, { fate }]) =>
-          fate === 'atRisk' || fate === 'lost' ? [[op, fate] as const] : [],
-        ),
-      )
-      const seen = { world, at, plan, trace: timeline.trace, traced, endangered, motion: false }
-      return layouts.flatMap(([screen, whole]) => {
-        const layout = parted(whole, plan.nodes, world.sides)
-        const scene = sceneOf({ ...seen, layout, places: layout.places })
-        return clashesIn(scene, layout).map((clash) => `${screen} at ${at / 1000} ms: ${clash}`)
-      })
-    })
-    expect(clashes).toEqual([])
-  },
-)

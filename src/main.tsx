@@ -7,12 +7,13 @@ import { rememberLeft, slotLeft, givenBefore } from './app/saved/left.ts'
 import { linkInside } from './app/saved/offline/linkInside.ts'
 import { compareWithShared, complain, openLinked } from './app/share/open.ts'
 import { isTraceLink } from './app/trace/store.ts'
+import { visited } from './app/welcome/visited.ts'
 import { Catching, Fallen } from './ui/kit/views/Boundary.tsx'
 import { useUi } from './ui/store.ts'
 import { themeOf } from './ui/theme.ts'
 import { speakAs } from './ui/locale/locale.ts'
 import './ui/theme.css'
-import { openFirst, type Work } from './ui/work.ts'
+import { openFirst, openWelcome, type Work } from './ui/work.ts'
 import { Waiting } from './ui/kit/Awaited.tsx'
 
 /** What the address names (`?scenario=F1&variant=fixed`, or a link); what cannot be opened is told in words, over the page that opens without one. */
@@ -26,7 +27,12 @@ async function openAddress(): Promise<Work> {
   const query = new URLSearchParams(location.search)
   const scenario = query.get('scenario')
   const hasLink = hash.length > 1 && !isTraced
-  if (!hasLink && scenario === null) return openFirst()
+  if (!hasLink && scenario === null) {
+    const isNew = visited.read() === null && !isTraced && useUi.getState().theme !== 'projector'
+    if (!isNew && !query.has('welcome')) return openFirst()
+    useUi.setState({ welcome: 'stage' })
+    return openWelcome()
+  }
   try {
     if (!hasLink && scenario !== null) {
       const { openAsked } = await import('./app/library/asked.ts')

@@ -6,6 +6,15 @@ export const laptop = { viewport: { width: 1440, height: 900 } }
 export const phone = { viewport: { width: 390, height: 844 }, hasTouch: true }
 export const projector = { viewport: { width: 1280, height: 720 } }
 
+/** What a browser keeps that has been at these addresses before: it opens the lab there, not the first ten seconds. */
+export const visitedAt = (...addresses: readonly string[]) => ({
+  cookies: [],
+  origins: addresses.map((address) => ({
+    origin: new URL(address).origin,
+    localStorage: [{ name: 'faultline.visited', value: 'yes' }],
+  })),
+})
+
 /** Another machine, on which nothing of the first one is. */
 export const machine = async (browser: Browser, options: BrowserContextOptions = {}): Promise<Page> =>
   (await browser.newContext(options)).newPage()

@@ -326,7 +326,7 @@ export const doors: Readonly<Record<string, Door>> = {
       }
       return changed(record, dice, [record, ...scenarios])
     },
-    texts: (made) => [asJson(made)],
+    texts: (made) => [asJson(made ?? null)],
     open: async ([text = ''], breathe) => {
       const record = JSON.parse(text) as unknown
       const [kept] = lecturesIn([record])

@@ -1,5 +1,5 @@
 import type { World } from '../../src/engine/world.ts'
-import { fitted, shortened, textWidth, valueIn } from '../../src/canvas/draw/measure.ts'
+import { fitted, textWidth, valueIn } from '../../src/canvas/draw/measure.ts'
 import { wrapped } from '../../src/canvas/draw/wrap.ts'
 import { isRing } from '../../src/scene/layout/crowd.ts'
 import { filled } from '../../src/scene/layout/filled.ts'
@@ -65,7 +65,6 @@ export async function lookAt(player: Player, breathe: () => Promise<void>): Prom
       ]),
     )) {
       fitted(text, 14, 80)
-      shortened(text, 14, 80)
       valueIn(text, 14, 80, 'mono')
       wrapped(text, (line) => textWidth(line, 14) <= 80, 3)
     }

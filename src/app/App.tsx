@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState, useSyncExternalStore } from 'react'
+import { useEffect, useMemo, useState, useSyncExternalStore, type ReactNode } from 'react'
 import { told } from '../words.ts'
 import { CaptionBand } from './story/caption/CaptionBand.tsx'
 import { Header } from './frame/header/Header.tsx'
@@ -13,8 +13,9 @@ import { useMedia } from '../ui/kit/useMedia.ts'
 import { BESIDE, openPanel } from '../ui/show.ts'
 import { useUi } from '../ui/store.ts'
 import { useTheme } from '../ui/theme.ts'
-import { MoreControls, Transport } from '../timeline/transport/Transport.tsx'
 import { TimelinePlace } from './story/TimelinePlace.tsx'
+import { visited } from './welcome/visited.ts'
+import { isAsTold } from '../engine/acts.ts'
 import { tickWhilePlaying } from './tick.ts'
 import { OpenerContext, useWork, WorkContext } from '../ui/usePlayer.ts'
 import type { Work } from '../ui/work.ts'
@@ -29,6 +30,16 @@ const WithTheFix = lazily(() => import('./runs/compare/WithTheFix.tsx'), 'WithTh
 const WhoseTime = lazily(() => import('./runs/compare/Compare.tsx'), 'WhoseTime')
 const Rail = lazily(() => import('../canvas/tools/Rail.tsx'), 'Rail')
 const RunControls = lazily(() => import('./runs/compare/RunControls.tsx'), 'RunControls')
+const MoreControls = lazily<'MoreControls', { children: ReactNode }>(
+  () => import('../timeline/transport/Transport.tsx'),
+  'MoreControls',
+)
+const Transport = lazily(() => import('../timeline/transport/Transport.tsx'), 'Transport')
+const welcoming = () => import('./welcome/Welcome.tsx')
+const Accompanying = lazily(welcoming, 'Accompanying')
+const Welcome = lazily(welcoming, 'Welcome')
+const WelcomeHeader = lazily(welcoming, 'WelcomeHeader')
+const WhereToDraw = lazily(welcoming, 'WhereToDraw')
 const Attendants = lazily(() => import('./Attendants.tsx'), 'Attendants')
 const Drawers = lazily(() => import('./Drawers.tsx'), 'Drawers')
 
@@ -38,14 +49,22 @@ export function App({ first }: { first: Work }) {
   const drawer = useUi((ui) => ui.drawer)
   const hasDetails = useUi((ui) => ui.hasDetails)
   const hasPanel = useUi((ui) => ui.hasDetails || ui.theme !== 'projector')
+  const welcome = useUi((ui) => ui.welcome)
+  const isWelcoming = welcome !== null
+  const hasTools = welcome === 'tools' || !isWelcoming
   const isWide = useMedia(BESIDE)
   useTheme()
   const opener = useMemo(() => openerOf(work, setWork), [work])
   useEffect(() => tickWhilePlaying(work.player), [work])
+  useEffect(() => {
+    if (!isWelcoming) visited.write('yes')
+  }, [isWelcoming])
   const isComparing = useSyncExternalStore(
     work.player.subscribe,
     () => work.player.getState().beside !== undefined,
   )
+
+  const isTold = useSyncExternalStore(work.player.subscribe, () => isAsTold(work.player.run().plan))
 
   const { chapter } = work.origin
   // Whoever prepares a demo gives it a title of its own.
@@ -59,20 +78,27 @@ export function App({ first }: { first: Work }) {
         <div
           className="page"
           data-comparing={isComparing || undefined}
+          data-welcome={welcome ?? undefined}
+          data-told={isTold || undefined}
           data-details={hasDetails || undefined}
         >
           <Boundary view="Header" className="page-header">
-            <Header title={title} chapter={chapter} />
+            {hasTools ? <Header title={title} chapter={chapter} /> : <WelcomeHeader />}
           </Boundary>
           <main className="contents">
             <div className="page-stage">
               {isComparing ? <Compare /> : <StageOrLogs />}
               {!isWide && <Whose isAlone />}
-              <WithTheFix />
+              {welcome === 'stage' ? <WhereToDraw /> : <WithTheFix />}
             </div>
-            {!isComparing && (
+            {welcome === 'stage' && (
+              <Boundary view="CaptionBand" className="page-caption">
+                <Welcome />
+              </Boundary>
+            )}
+            {!isComparing && welcome !== 'stage' && (
               <>
-                <Rail />
+                {hasTools && <Rail />}
                 <div className="page-below">
                   <Boundary view="CaptionBand" className="page-caption">
                     <CaptionBand />
@@ -86,23 +112,26 @@ export function App({ first }: { first: Work }) {
                     </Button>
                   </div>
                   <aside aria-label={says.inspector()} className="page-side bg-panel">
-                    {hasPanel && (isWide || hasDetails) && <Inspector />}
+                    {hasPanel && !isWelcoming && (isWide || hasDetails) && <Inspector />}
                   </aside>
                 </div>
               </>
             )}
           </main>
-          <Boundary view="TimelinePlace" className="page-timeline">
-            <TimelinePlace>
-              <Transport title={isComparing && <WhoseTime />}>
-                <RunControls />
-              </Transport>
-            </TimelinePlace>
-          </Boundary>
+          {welcome !== 'stage' && (
+            <Boundary view="TimelinePlace" className="page-timeline">
+              <TimelinePlace>
+                <Transport title={isComparing && <WhoseTime />}>
+                  <RunControls />
+                </Transport>
+              </TimelinePlace>
+            </Boundary>
+          )}
         </div>
         <NoticeBar />
         {drawer && <Drawers open={drawer} />}
         <Attendants />
+        {isWelcoming && <Accompanying />}
       </OpenerContext>
     </WorkContext>
   )

@@ -26,6 +26,8 @@ export function Attendants() {
   const opener = useOpener()
   // It has a bar of its own, since nothing behind a whole page can be pressed.
   const hasOwnToasts = useUi((ui) => ui.drawer === 'lecture')
+  // The welcome speaks for itself, and nothing is to talk over it.
+  const isWelcomed = useUi((ui) => ui.welcome === 'stage')
   useEffect(keepFocus, [])
   useEffect(tellErrors, [])
   useEffect(keepForOffline, [])
@@ -49,7 +51,7 @@ export function Attendants() {
     <>
       <TargetMenu />
       {!hasOwnToasts && <ToastBar />}
-      <LiveRegion />
+      {!isWelcomed && <LiveRegion />}
       <FileCheck />
       <Hall />
     </>

@@ -42,6 +42,8 @@ export interface Thing {
   readonly text: string
   /** What the text leaves out, and copies of one thing have in common all the same: a term, a stamp. */
   readonly version?: string
+  /** The part of that on which the story may turn, short enough for the stage: `T2`, `2.002 s`. */
+  readonly stamp?: string
   /** In a row its column: how many-eth it is, or a name; an id of a node is shown as its name. */
   readonly at?: number | string
   /** Which part of a track or ring it takes up: 0 to 1, clockwise from the top. */

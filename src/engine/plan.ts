@@ -52,6 +52,7 @@ export interface PlannedNode {
   readonly hash: number
   readonly region?: string
   readonly at?: readonly [number, number]
+  readonly upright?: readonly [number, number]
   readonly disk?: unknown
   readonly offset: Micros
   readonly driftPpm: number
@@ -196,6 +197,7 @@ function planNodes(scenario: Scenario, protocol: Protocol): readonly PlannedNode
       hash: hashId(spec.id),
       ...(spec.region !== undefined && { region: spec.region }),
       ...(spec.at && { at: spec.at }),
+      ...(spec.upright && { upright: spec.upright }),
       ...(spec.disk !== undefined && { disk: spec.disk }),
       offset: micros(spec.clock?.offsetMs ?? 0),
       driftPpm: spec.clock?.driftPpm ?? 0,

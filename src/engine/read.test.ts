@@ -76,7 +76,7 @@ describe('a malformed scenario is refused with the path of the field, what was f
     ],
     [
       { colour: 'red' },
-      'colour: found the unknown field "colour"; expected one of id, name, role, region, at, disk, clock',
+      'colour: found the unknown field "colour"; expected one of id, name, role, region, at, upright, disk, clock',
     ],
     [{ at: [1] }, 'at[1]: found nothing; expected a number'],
     [{ at: [1, 2, 3] }, 'at[2]: found 3; expected a pair of numbers'],

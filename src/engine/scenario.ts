@@ -45,6 +45,8 @@ const nodeSpec = fields({
   region: v.optional(text),
   /** The place on the stage, as shares of its width and height. */
   at: v.optional(pair),
+  /** The same on a stage that is hardly wider than high, as a phone's. It counts where all nodes have one. */
+  upright: v.optional(pair),
   /** What is on its disk when the run begins; checked by the protocol. Of most clients: the servers that they may ask. */
   disk: v.optional(v.unknown()),
   clock: v.optional(fields({ offsetMs: v.optional(ms), driftPpm: v.optional(drift) })),

@@ -229,5 +229,26 @@ export const scenario: Scenario = {
         { measure: 'rolledBack', min: 1, max: 1 },
       ],
     },
+    {
+      id: 'welcome',
+      title: 'Nothing is cut until you cut it',
+      patch: {
+        title: 'Three servers, one promise',
+        question: 'Three servers promise to keep what they have said OK to. Can you make them lose it?',
+        network: { delayMs: [200, 200], clientDelayMs: [200, 200] },
+        pace: 1000,
+        endMs: 30_000,
+        knobs: { detectMs: 2200, heartbeatMs: 500, stepDownMs: 20_000, clientTimeoutMs: 1200 },
+        nodes: [
+          { id: 'n1', at: [0.36, 0.36], upright: [0.27, 0.3] },
+          { id: 'n2', at: [0.76, 0.26], upright: [0.8, 0.18] },
+          { id: 'n3', at: [0.8, 0.77], upright: [0.8, 0.76] },
+        ],
+        clients: [{ id: 'c1', name: 'Ana', at: [0.12, 0.74], upright: [0.14, 0.84] }],
+        workload: [{ atMs: 300, every: 1300, client: 'c1', op: 'write', key: 'x', to: 'n1' }],
+        script: [],
+      },
+      expect: [{ measure: 'ackedLost', max: 0 }],
+    },
   ],
 }

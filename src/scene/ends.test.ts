@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { TraceEvent } from '../engine/trace.ts'
 import { endingsOf, type Ending } from './endings.ts'
-import { endsOf, readable } from './ends.ts'
+import { endsOf } from './ends.ts'
 import { ending, protocol } from './testing/stage.ts'
 import type { Way } from './travel.ts'
 
@@ -92,32 +92,4 @@ test('the recent endings of a trace: what has happened by now and not too long a
   ]
   expect(endingsOf(trace, 4, 15_000).map(({ birth }) => birth.to)).toEqual(['n4', 'n3'])
   expect(endingsOf(trace, 0, 0)).toEqual([])
-})
-
-describe('what a server stores can be read', () => {
-  const store = { x: 270, y: 10, half: { x: 30, y: 12 } }
-  const one = endsOf(
-    [ending('n1', 'n2', 100, 'refused')],
-    100_000,
-    100_000,
-    protocol,
-    (id) => id,
-    () => way,
-    [store],
-  )
-
-  test('a sign stands before it, not on it', () => {
-    expect(one[0]?.x).toBeLessThan(store.x - store.half.x)
-  })
-
-  test('its word stands on the free side, or nowhere', () => {
-    const left = { x: 190, y: 0, half: { x: 10, y: 10 } }
-    const sides = [[], [left], [left, store]].flatMap((others) => readable(one, others, { small: 14 }))
-    expect(sides.map((each) => each.text && each.side)).toEqual(['left', 'right', ''])
-  })
-
-  test('where several ended at one place, no word lies on another', () => {
-    const three = readable([...one, ...one, ...one], [], { small: 14 })
-    expect(three.map((each) => each.text && each.side)).toEqual(['left', 'right', ''])
-  })
 })

@@ -2,9 +2,7 @@ import type { Micros, Protocol } from '../engine/contract.ts'
 import type { Loss } from '../engine/trace.ts'
 import type { Ending } from './endings.ts'
 import { pillText } from './faces.ts'
-import type { Pill } from './apart.ts'
-import { between, type Point } from './layout/geometry.ts'
-import type { Sizes } from './layout/sizes.ts'
+import type { Point } from './layout/geometry.ts'
 import type { NameOf } from './describe.ts'
 import { birthKey } from './packets.ts'
 import { says } from './words.ts'
@@ -15,7 +13,9 @@ export interface End extends Point {
   readonly key: string
   readonly why: Loss
   readonly text: string
-  /** On which side of the sign its word stands. */
+  /** Where the message set out. */
+  readonly from: Point
+  /** On which side of the sign its word is liked best. */
   readonly side: 'left' | 'right'
   /** 1: new; 0: gone. */
   readonly strength: number
@@ -34,7 +34,6 @@ export function endsOf(
   protocol: Protocol,
   nameOf: NameOf,
   wayOf: (from: string, to: string) => Way | undefined,
-  stores: readonly Pill[] = [],
 ): readonly End[] {
   const ends = new Map<string, End>()
   for (const ending of endings) {
@@ -42,54 +41,10 @@ export function endsOf(
     const age = (at - ending.at) / lastsUs
     const way = wayOf(ending.birth.from, ending.birth.to)
     if (ends.size >= MOST_ENDS || age > 1 || ends.has(place) || !way) continue
-    const end = endOf(ending, place, age, way, pillText(protocol, ending.message, nameOf), nameOf)
-    ends.set(place, ending.why === 'refused' ? { ...end, ...before(end, way.start, stores) } : end)
+    ends.set(place, endOf(ending, place, age, way, pillText(protocol, ending.message, nameOf), nameOf))
   }
   return [...ends.values()]
 }
-
-/** Each word stands where it lies on nothing, nor on that of a newer one: on the other side, or not at all. */
-export function readable(
-  ends: readonly End[],
-  others: readonly Pill[],
-  { small }: Pick<Sizes, 'small'>,
-): readonly End[] {
-  const taken = [...others]
-  return ends.map((end) => {
-    for (const side of end.side === 'left' ? (['left', 'right'] as const) : (['right', 'left'] as const)) {
-      const word = wordOf({ ...end, side }, small)
-      if (taken.some((other) => areOver(other, word))) continue
-      taken.push(word)
-      return { ...end, side }
-    }
-    return { ...end, text: '' }
-  })
-}
-
-/** Where its word stands. */
-export function wordOf({ text, side, x, y }: End, small: number): Pill {
-  const half = { x: (text.length * small) / 3.5, y: small / 2 }
-  return { x: x + (side === 'left' ? -1 : 1) * (SIGN + half.x), y, half }
-}
-
-const areOver = (one: Pill, other: Pill): boolean =>
-  Math.abs(one.x - other.x) < one.half.x + other.half.x &&
-  Math.abs(one.y - other.y) < one.half.y + other.half.y
-
-/** Half of a sign. */
-const SIGN = 15
-
-/** As near to the door as it lies on nothing that the node stores. */
-function before(door: Point, start: Point, stores: readonly Pill[]): Point {
-  const isFree = ({ x, y }: Point): boolean =>
-    !stores.some(
-      (store) => Math.abs(store.x - x) < store.half.x + SIGN && Math.abs(store.y - y) < store.half.y + SIGN,
-    )
-  const { x, y } = STEPS.map((share) => between(door, start, share)).find(isFree) ?? door
-  return { x, y }
-}
-
-const STEPS = [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7]
 
 /** What meets a crack from both ends, and what comes to a dead node, has one place; the rest ended where it was. */
 function placeKey({ why, birth }: Ending): string {
@@ -108,6 +63,7 @@ function endOf(ending: Ending, key: string, age: number, way: Way, pill: string,
     why,
     x,
     y,
+    from: way.start,
     text: endingWord(why),
     side: sideOf(ending, way),
     strength: age < STEADY ? 1 : Math.max(0, (1 - age) / (1 - STEADY)),

@@ -43,19 +43,20 @@ const MOST_CLEAR = 6
 /** More lines than between every two of twelve say nothing: then only those with something to say are drawn. */
 const MOST_LINES = 66
 
-/** `spokenTo`: the servers that a client has turned to last. */
+/** `spokenTo`: the servers that a client has turned to last. `isTied`: other lines between nodes say more than links do. */
 export function linksOf(
   world: World,
   plan: Plan,
   nameOf: NameOf,
   spokenTo: (client: NodeId) => readonly NodeId[],
+  isTied = false,
 ): readonly LinkLook[] {
   const busy = new Set(world.flights.map(({ birth }) => pairKey(birth.from, birth.to)))
   for (const { now, client } of world.nodes) {
     if (client) for (const server of spokenTo(now.id)) busy.add(pairKey(now.id, server))
   }
   const parting = partingOf(world, plan)
-  const isMesh = world.nodes.filter(({ client }) => !client).length > MOST_CLEAR
+  const isMesh = isTied || world.nodes.filter(({ client }) => !client).length > MOST_CLEAR
   const looks = pairsOf(world, plan).map(([a, b]) => {
     const severed = areParted(a.now.id, b.now.id, parting)
     const look = lookOf(a.now.id, b.now.id, a.client || b.client, severed, world, nameOf)

@@ -1,7 +1,7 @@
 import type { Figure, Place, State, Thing, Mark } from '../engine/marks.ts'
 import { told } from '../words.ts'
 import type { Rect } from './layout/geometry.ts'
-import type { Box, Sizes } from './layout/sizes.ts'
+import { isUpright, type Box, type Sizes } from './layout/sizes.ts'
 import { inState } from './words.ts'
 import { bundlesOf, type Bundle } from './store.ts'
 import { arc } from 'd3-shape'
@@ -10,13 +10,10 @@ import { LINE } from './layout/wordrooms.ts'
 /** Where a protocol has places that lie on no node, nodes leave them this share of the stage. */
 const SHARE = 0.46
 
-/** On a stage that is not this much wider than high, as on a phone, one is above the other. */
-const WIDE = 1.3
-
 /** What is left to the nodes, and what to the picture. */
 export const halves = (box: Box): { readonly nodes: Box; readonly picture: Rect } => {
   const whole = { left: EDGE, right: box.width - EDGE, top: EDGE, bottom: box.height - EDGE }
-  if (box.width < box.height * WIDE) {
+  if (isUpright(box)) {
     const nodes = { ...box, height: box.height * (1 - SHARE) }
     return { nodes, picture: { ...whole, top: nodes.height + EDGE } }
   }

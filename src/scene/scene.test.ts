@@ -73,23 +73,6 @@ describe('E3, safe mode isn’t', () => {
     expect(blocked(heal.atMs + 1)).toEqual([])
   })
 
-  test('a routine word gives way to a packet that it would lie on, and is there where it has room', () => {
-    const packets = Array.from({ length: 400 }, (_, i) => sceneAt(7900 + i).packets).flat()
-    expect(packets.filter(({ isMute, look }) => isMute && !look.routine && !look.isRepeated)).toEqual([])
-    const routine = packets.filter(({ look }) => look.routine)
-    expect(new Set(routine.map(({ isMute }) => isMute))).toEqual(new Set([true, false]))
-  })
-
-  test('a message has words where they fit between its nodes, and is a dot where they would lie on both', () => {
-    const { places } = layoutOf(plan.nodes, [], box)
-    const [ana, s1] = [places.get('c1')!, places.get('n1')!]
-    const isDot = (where: SceneInput['places']) =>
-      sceneAt(4101, 0, true, { places: where }).packets.find(({ look }) => look.birth.from === 'c1')?.look
-        .isRepeated
-    expect(isDot(places)).toBe(false)
-    expect(isDot(new Map([...places, ['c1', { x: s1.x + (ana.x > s1.x ? 90 : -90), y: s1.y }]]))).toBe(true)
-  })
-
   test('packets move on between events, along their links; with less motion they stand', () => {
     const moments = Array.from({ length: 60 }, (_, i) => 4000 + i)
     const busy = moments.find((at) => sceneAt(at).packets.length > 0)!

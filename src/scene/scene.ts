@@ -1,24 +1,18 @@
 import type { Micros, NodeId } from '../engine/contract.ts'
 import type { Tie } from '../engine/marks.ts'
 import type { Plan } from '../engine/plan.ts'
-import { remembered } from '../engine/remembered.ts'
 import type { Eye } from '../engine/scenario.ts'
 import type { Birth, TraceEvent } from '../engine/trace.ts'
 import type { World } from '../engine/world.ts'
-import { isCovered, spread, type Pill } from './apart.ts'
 import { nameOf, timeText, type NameOf } from './describe.ts'
 import { endingsOf, type Ending } from './endings.ts'
-import { heldIn } from './held.ts'
-import { rectAround, type Point, type Rect } from './layout/geometry.ts'
+import type { Point } from './layout/geometry.ts'
 import type { Layout } from './layout/layout.ts'
-import { roomForLinkWords } from './layout/link-words.ts'
-import { rectOfRow, rectOfWords } from './layout/rooms.ts'
 import { roomForSince } from './layout/since.ts'
 import { packetHalf } from './layout/sizes.ts'
-import { stackOf, wideAs } from './layout/stack.ts'
 import type { WordRoom } from './layout/wordrooms.ts'
 import { linksOf, pairKey, partingOf, unhurt, type LinkLook } from './links.ts'
-import { endsOf, readable, type End } from './ends.ts'
+import { endsOf, type End } from './ends.ts'
 import { marksOf } from './faces.ts'
 import { clockText, dialAt, looksOf, ringOf, silent, type DialLook, type NodeLook } from './nodes.ts'
 import { isNearlyThere, packetsOf, progressOf, stillProgress, type PacketLook } from './packets.ts'
@@ -37,15 +31,11 @@ export interface SceneNode extends Point {
   readonly clock: string
   /** The eye should be on something else. */
   readonly isBack: boolean
-  /** Where a client holds what it was told. */
-  readonly receipt: Rect | undefined
 }
 
 export interface ScenePacket extends Point {
   readonly look: PacketLook
   readonly way: Way
-  /** Its word would lie on another packet's, or repeat it. */
-  readonly isMute: boolean
   readonly isBack: boolean
 }
 
@@ -97,24 +87,7 @@ export function sceneOf(input: SceneInput): Scene {
     if (!ways.has(key)) ways.set(key, wayBetween(from, to, places, layout, still.radii(layout)))
     return ways.get(key)
   }
-  const stores = storesOf(still.nodes, layout)
-  const { packets, pills } = packetsAt(still.packets, stores, input, wayOf)
-  const discs = still.nodes.flatMap(({ id }): readonly Pill[] => {
-    const [place, radius] = [places.get(id), still.radii(layout)(id)]
-    return place ? [{ ...place, half: { x: radius, y: radius } }] : []
-  })
   const { since } = partingOf(world, plan)
-  const cutRoom = roomForSince(layout, still.clients)
-  const written = [
-    ...layout.regions.map(({ rect }) => rect),
-    ...(cutRoom ? [rectOfWords(cutRoom, layout.sizes)] : []),
-    ...still.links.flatMap((link) => {
-      const [a, b] = [places.get(link.a), places.get(link.b)]
-      const room = a && b && roomForLinkWords(link, a, b, layout)
-      return room ? [rectOfWords(room, layout.sizes)] : []
-    }),
-  ]
-  const held = heldIn(still.receipts, still.nodes, [...stores.map(rectOf), ...written], layout)
   return {
     nodes: still.nodes.flatMap((look): SceneNode[] => {
       const place = places.get(look.id)
@@ -128,71 +101,24 @@ export function sceneOf(input: SceneInput): Scene {
           dial: dialAt(look, at, world.at),
           clock: clockText(look, at, plan),
           isBack: isBack(input.eye, look.id),
-          receipt: held.get(look.id),
         },
       ]
     }),
     links: still.links,
     ties: tiesIn(still.ties, places, layout.sizes, still.isUp),
     receipts: still.receipts,
-    packets,
-    ends: readable(
-      endsOf(still.endings, at, lastsUs(plan), plan.protocol, still.named, wayOf, stores),
-      [...pills, ...stores, ...discs, ...[...written, ...held.values()].map(pillIn)],
-      layout.sizes,
-    ),
+    packets: packetsAt(still.packets, input, wayOf),
+    ends: endsOf(still.endings, at, lastsUs(plan), plan.protocol, still.named, wayOf),
     cutText: since === undefined ? '' : says.cutAt({ time: timeText(since, plan) }),
-    cutRoom,
+    cutRoom: roomForSince(layout, still.clients),
   }
 }
 
-export const rectOf = (pill: Pill): Rect => rectAround(pill, pill.half.x, pill.half.y)
-
-function pillIn({ left, right, top, bottom }: Rect): Pill {
-  const half = { x: (right - left) / 2, y: (bottom - top) / 2 }
-  return { x: left + half.x, y: top + half.y, half }
-}
-
-/** What lies on nodes, where it stands: nothing is written over it. */
-export const storesOf = (nodes: readonly NodeLook[], { rooms, sizes }: Layout): readonly Pill[] =>
-  nodes.flatMap(({ id, store }) => {
-    const row = rooms.get(id)?.cells
-    if (!row?.width) return []
-    return stackOf(store, row, sizes).piles.map(({ pile: { as, name, bundles }, middle, lines }): Pill => {
-      const each = bundles.map((bundle) => wideAs(bundle, sizes))
-      const wide = as === 'queue' ? Math.max(...each) : each.reduce((sum, one) => sum + one, 0)
-      // Of a long name a box says the first part alone.
-      const names = as === 'box' ? [name, name.split(',')[0] ?? ''] : ['']
-      const widths = names.map((words) => wide + words.length * 0.55 * sizes.cell)
-      const width = widths.find((one) => one <= row.width) ?? row.width
-      const { left, right } = rectOfRow({ ...row, width }, sizes)
-      const half = { x: width / 2, y: (sizes.cellHeight * lines) / 2 }
-      return { x: (left + right) / 2, y: row.y - sizes.cellHeight + middle + half.y, half }
-    })
-  })
-
-/** A message with its words is as wide as so many lines are high. */
-const WORDS = 9
-const LEAST_SPEAKING = 3
-
-/** Where there are more with words than have room side by side, the later ones are dots. */
-function speakingIn({ box, sizes }: Layout, looks: readonly PacketLook[]): readonly PacketLook[] {
-  const most = Math.max(LEAST_SPEAKING, Math.floor(box.width / (WORDS * sizes.pill)))
-  let speaking = 0
-  return looks.map((look) => {
-    return look.routine || look.isRepeated || ++speaking <= most ? look : quieted(look)
-  })
-}
-
-/** As a dot without a word. */
-const quieted = remembered((look: PacketLook): PacketLook => ({ ...look, isRepeated: true }))
-
 function packetsAt(
   looks: readonly PacketLook[],
-  stores: readonly Pill[],
   { at, eye, layout, motion }: SceneInput,
   wayOf: (from: NodeId, to: NodeId) => Way | undefined,
-): { readonly packets: readonly ScenePacket[]; readonly pills: readonly Pill[] } {
+): readonly ScenePacket[] {
   const queues = new Map<string, number>()
   const standing = (look: PacketLook, progress: number): number => {
     const place = `${look.birth.from}>${look.birth.to}:${isNearlyThere(progress)}`
@@ -200,39 +126,17 @@ function packetsAt(
     queues.set(place, ahead + 1)
     return stillProgress(progress, ahead)
   }
-  const { crowded, small } = layout.sizes
-  const flying: Omit<ScenePacket, 'isMute' | 'isBack'>[] = []
-  const pills: (Pill & { readonly place: number })[] = []
-  for (const speaking of speakingIn(layout, looks)) {
-    const way = wayOf(speaking.birth.from, speaking.birth.to)
-    if (!way) continue
-    // Where one is twice as long as its way, its words would lie on both nodes.
-    const isLong =
-      !speaking.routine && reachAlong(way, packetHalf(speaking.text, false, layout.sizes)) > way.length
-    const look = isLong ? quieted(speaking) : speaking
-    const progress = progressOf(look, at)
-    const isDot = look.routine || look.isRepeated
-    const half = packetHalf(look.text, isDot, layout.sizes)
-    const { x, y } = along(way, motion ? flown(progress) : standing(look, progress), look.barred, half)
-    if (!isDot && !crowded) pills.push({ x, y, half, place: flying.length })
-    flying.push({ look, way, x, y })
-  }
-  const downs = new Map(spread(pills).map((down, i) => [pills[i]?.place, down]))
-  const words: Pill[] = []
-  const packets = flying.map((packet, place): ScenePacket => {
-    const { look } = packet
-    const isRepeated = look.isRepeated && !crowded
-    const isWord = look.routine && !crowded && !isRepeated
-    const letters = { x: Math.min(look.text.length * small * 0.25, layout.sizes.packet / 2), y: small / 2 }
-    const isMute =
-      isRepeated ||
-      (isWord && reachAlong(packet.way, letters) * 2 > packet.way.length) ||
-      (isWord && [pills, words, stores].some((others) => isCovered(packet, look.text.length, small, others)))
-    if (isWord && !isMute) words.push({ ...packet, half: letters })
+  return looks.flatMap((look) => {
     const { from, to } = look.birth
-    return { ...packet, y: packet.y + (downs.get(place) ?? 0), isMute, isBack: isBack(eye, from, to) }
+    const way = wayOf(from, to)
+    if (!way) return []
+    const pill = packetHalf(look.text, look.routine || look.isRepeated, layout.sizes)
+    // One whose words are longer than its way goes all of it, as a dot.
+    const half = reachAlong(way, pill) * 2 > way.length ? packetHalf('', true, layout.sizes) : pill
+    const progress = progressOf(look, at)
+    const place = along(way, motion ? flown(progress) : standing(look, progress), look.barred, half)
+    return { look, way, ...place, isBack: isBack(eye, from, to) }
   })
-  return { packets, pills }
 }
 
 /** Whether the eye should be on something else than these nodes, and what passes between them. */
@@ -266,7 +170,9 @@ function stillOf({ world, plan, trace, traced, endangered, hidden }: SceneInput)
   const named: NameOf = (id) => names.get(id) ?? id
   const clients = new Set(world.nodes.filter((view) => view.client).map((view) => view.now.id))
   const isOpen = ({ from, to }: Pick<Birth, 'from' | 'to'>) => !hidden?.has(from) && !hidden?.has(to)
-  const links = linksOf(world, plan, named, (client) => spokenTo(client, trace, traced, plan)).map((link) =>
+  const ties = tiesOf(world, plan, hidden)
+  const turnedTo = (client: NodeId) => spokenTo(client, trace, traced, plan)
+  const links = linksOf(world, plan, named, turnedTo, ties.length > 0).map((link) =>
     isOpen({ from: link.a, to: link.b }) ? link : unhurt(link),
   )
   // Once a cut is healed, nothing tells any more of what it stopped.
@@ -280,7 +186,7 @@ function stillOf({ world, plan, trace, traced, endangered, hidden }: SceneInput)
       hidden?.has(look.id) ? silent(look) : look,
     ),
     links,
-    ties: tiesOf(world, plan, hidden),
+    ties,
     clients,
     isUp: (id) => !downs.has(id),
     // What is sent to somebody of whom nothing is heard is seen to leave; whether it arrives is not known.

@@ -6,6 +6,10 @@ import { says } from './words.ts'
 /** One thing, or several that follow on each other, as the stage shows what lies on a node. */
 export interface Bundle {
   readonly text: string
+  /** The same without its key, where all things of its place have one and the same. */
+  readonly brief?: string
+  /** Of all its things. */
+  readonly stamp?: string
   /** risk: told OK, and nowhere else; lost: told OK, and nobody can bring it back. */
   readonly state: State | 'risk' | 'lost'
   /** The operations that wrote it. */
@@ -55,6 +59,7 @@ function wordsOf({ at, text }: Thing, nameOf: NameOf): string {
 
 interface Run {
   readonly state: Bundle['state']
+  readonly stamp: string | undefined
   readonly pieces: Piece[]
   count: number
 }
@@ -74,22 +79,26 @@ export function bundlesOf(things: readonly Thing[], endangered: Risks, isTold = 
     if (words === '') continue
     const state = stateOf(thing, endangered)
     let run = runs.at(-1)
-    if (run?.state !== state) runs.push((run = { state, pieces: [], count: 0 }))
+    const { stamp } = thing
+    if (run?.state !== state || run.stamp !== stamp) runs.push((run = { state, stamp, pieces: [], count: 0 }))
     run.count++
     add(run.pieces, words, thing.op)
   }
   const keys = new Set(runs.flatMap(({ pieces }) => pieces.map(({ key }) => key)))
-  return runs.flatMap(({ state, pieces, count }): readonly Bundle[] =>
+  return runs.flatMap(({ state, stamp, pieces, count }): readonly Bundle[] =>
     pieces.length > (isTold ? MOST.told : MOST.things)
       ? [
           {
             text: says.entries({ count }),
+            ...(stamp && { stamp }),
             state,
             ops: pieces.flatMap(({ ops }) => ops),
           },
         ]
       : pieces.map((piece) => ({
           text: textOf(piece, keys.size === 1 && !isTold),
+          ...(keys.size === 1 && piece.key !== '' && { brief: rangeOf(piece) }),
+          ...(stamp && { stamp }),
           state,
           ops: piece.ops,
         })),
@@ -114,7 +123,9 @@ function add(pieces: Piece[], words: string, op: string | undefined): void {
   if (op !== undefined) piece.ops.push(op)
 }
 
-function textOf({ key, first, last }: Piece, isOnlyKey: boolean): string {
-  const range = first === last ? first : says.range({ first, last })
-  return key === '' || (isOnlyKey && first !== last) ? range : `${key} = ${range}`
-}
+const rangeOf = ({ first, last }: Piece): string => (first === last ? first : says.range({ first, last }))
+
+const textOf = (piece: Piece, isOnlyKey: boolean): string =>
+  piece.key === '' || (isOnlyKey && piece.first !== piece.last)
+    ? rangeOf(piece)
+    : `${piece.key} = ${rangeOf(piece)}`

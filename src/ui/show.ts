@@ -28,11 +28,16 @@ export const BESIDE = '(min-width: 1000px)'
 
 /** Opens the panel on one of its tabs. */
 export function openPanel(tab: Tab): void {
-  useUi.setState(({ hasDetails }) => ({ tab, hasDetails: hasDetails || !matchMedia(BESIDE).matches }))
+  useUi.setState(({ hasDetails }) => ({
+    tab,
+    welcome: null,
+    hasDetails: hasDetails || !matchMedia(BESIDE).matches,
+  }))
 }
 
 /** Selects a node, and shows it from inside. */
 export function inspect(id: NodeId): void {
   useUi.getState().select({ kind: 'node', id })
-  openPanel('node')
+  // A newcomer who touches a server has not asked for the whole lab.
+  if (useUi.getState().welcome !== 'stage') openPanel('node')
 }

@@ -78,10 +78,15 @@ export async function openPreset(id: string, variant?: string): Promise<Work> {
   return presetOf(origin, await loadProtocol(origin.protocol), variant)
 }
 
-/** The first ten seconds: the scenario made for them. */
-export async function openFirst(): Promise<Work> {
+/** What the lab opens on where nothing else is asked for. */
+export const openFirst = (): Promise<Work> => openingAs('opening')
+
+/** The first ten seconds: a cluster that nobody has broken yet. */
+export const openWelcome = (): Promise<Work> => openingAs('welcome')
+
+async function openingAs(variant: string): Promise<Work> {
   const { scenario, protocol } = await loadOpening()
-  return presetOf(scenario, protocol, 'opening')
+  return presetOf(scenario, protocol, variant)
 }
 
 function presetOf(origin: Scenario, protocol: Protocol, variant?: string): Work {

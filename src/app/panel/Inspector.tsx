@@ -1,8 +1,10 @@
+import { useRef, type ReactNode } from 'react'
 import { Tab, TabList, TabPanel, Tabs } from 'react-aria-components/Tabs'
 import { Button } from '../../ui/kit/Button.tsx'
 import { Icon } from '../../ui/kit/Icon.tsx'
 import { lazily } from '../../ui/kit/lazily.tsx'
 import { letGo } from '../../ui/kit/letGo.ts'
+import { useWholeRows } from '../../ui/kit/useWholeRows.ts'
 import { Boundary } from '../../ui/kit/views/Boundary.tsx'
 import { useUi, type Tab as Id } from '../../ui/store.ts'
 import { says as saysPage } from '../../ui/words.ts'
@@ -56,13 +58,38 @@ export function Inspector() {
         <TabPanel
           key={id}
           id={id}
-          className="min-h-0 flex-1 overflow-y-auto px-6 pt-2 pb-6 -outline-offset-3"
+          className="group/rows relative flex min-h-0 flex-1 flex-col -outline-offset-3"
         >
-          <Boundary view={view}>
-            <Part />
-          </Boundary>
+          <Scrolled>
+            <Boundary view={view}>
+              <Part />
+            </Boundary>
+          </Scrolled>
         </TabPanel>
       ))}
     </Tabs>
+  )
+}
+
+/** Whole rows, and below them a sign that there are more. */
+function Scrolled({ children }: { children: ReactNode }) {
+  const box = useRef<HTMLDivElement>(null)
+  useWholeRows(box)
+  return (
+    <>
+      <div ref={box} className="min-h-0 flex-1 scroll-pb-12 overflow-y-auto px-6 pt-2 pb-6">
+        <div>{children}</div>
+      </div>
+      <div
+        aria-hidden="true"
+        className="pointer-events-none absolute start-0 end-4 bottom-5 h-(--torn) bg-panel"
+      />
+      <div
+        aria-hidden="true"
+        className="invisible flex h-5 shrink-0 justify-center text-muted group-data-more/rows:visible"
+      >
+        <Icon name="chevron" size={18} />
+      </div>
+    </>
   )
 }

@@ -14,7 +14,7 @@ export function openerOf(present: Work, put: (work: Work) => void): Opener {
       const replace = async () => {
         if (!how) await (await import('./address.ts')).leaveInHistory(present, work)
         put(work)
-        useUi.setState({ selection: null, menu: null, notice: null })
+        useUi.setState({ selection: null, menu: null, notice: null, welcome: null })
         void compareWithShared(work)
       }
       const { replaceOrAsk } = await notices()

@@ -5,7 +5,7 @@ import type { World } from '../../engine/world.ts'
 import { nameOf } from '../../scene/describe.ts'
 import { partingOf } from '../../scene/links.ts'
 import { isRing } from '../../scene/layout/crowd.ts'
-import { filled } from '../../scene/layout/filled.ts'
+import { filled, typeFor } from '../../scene/layout/filled.ts'
 import type { Rect } from '../../scene/layout/geometry.ts'
 import { layoutOf, parted, type Layout } from '../../scene/layout/layout.ts'
 import type { Placeable } from '../../scene/layout/regions.ts'
@@ -37,6 +37,7 @@ export class Arrangement {
   private placeables: readonly Placeable[] = []
   private sides = ''
   private ids = ''
+  private isGliding = false
   private readonly onLoad: () => void
   /** The layout of very many nodes, which few scenarios need. */
   private ring: typeof layoutOf | undefined
@@ -54,8 +55,10 @@ export class Arrangement {
     this.fault.dispose()
   }
 
-  /** In another box everything takes its new place at once. */
+  /** In another box everything takes its new place at once; where the sentence below takes or leaves room, nodes glide. */
   resize(box: Box): void {
+    const { given } = this
+    this.isGliding = given?.width === box.width && given.scale === box.scale && given.height !== box.height
     this.given = box
     this.divide(this.picture !== undefined)
   }
@@ -95,13 +98,18 @@ export class Arrangement {
       client,
       name: nameOf(plan, id),
     }))
-    const next = legible(this.box, (box) => lay(filled(placeables, box), apartIn(plan), box), placeables)
+    const next = legible(
+      typeFor(this.box, nodes.length),
+      (box) => lay(filled(placeables, box), apartIn(plan), box),
+      placeables,
+    )
     this.placeables = filled(placeables, next.box)
-    if (this.whole) this.moveTo(next.places)
+    if (this.whole || this.isGliding) this.moveTo(next.places)
     else {
       this.glide.stop()
       this.places = next.places
     }
+    this.isGliding = false
     this.whole = next
     this.ids = ids
     return true

@@ -1,3 +1,6 @@
+import { CROWN } from '../../scene/layout/free.ts'
+import { clamp, rectAround, type Rect } from '../../scene/layout/geometry.ts'
+import { discAt, type Ink } from '../../scene/layout/ink.ts'
 import { clientNameSize, hasNameInside, type Sizes } from '../../scene/layout/sizes.ts'
 import type { NodeLook } from '../../scene/nodes.ts'
 import { Brush, rounded } from './brush.ts'
@@ -9,9 +12,13 @@ import type { Motion } from './motion.ts'
 
 /** What a node itself looks like, around (0, 0). */
 export interface Body {
-  /** `isLive`: it happens now, and is not just where the playhead was put. */
-  draw(look: NodeLook, sizes: Sizes, isLive: boolean): void
+  /** `isLive`: it happens now, and is not just where the playhead was put. `room`: how far the stage reaches to the left and to the right. Returns what it covers. */
+  draw(look: NodeLook, sizes: Sizes, isLive: boolean, room: Span): readonly Ink[]
 }
+
+type Span = Pick<Rect, 'left' | 'right'>
+
+const MIDDLE = { x: 0, y: 0 }
 
 /** A client is a square with a person in it, its name below, and what it holds at its corner. */
 export class ClientBody implements Body {
@@ -33,7 +40,7 @@ export class ClientBody implements Body {
     this.badge = new Badge(group)
   }
 
-  draw({ name, badge, up }: NodeLook, sizes: Sizes): void {
+  draw({ id, name, badge, up }: NodeLook, sizes: Sizes, _isLive: boolean, room: Span): readonly Ink[] {
     const { client, unit } = sizes
     const side = (half: number) => ({ x: -half, y: -half, width: half * 2, height: half * 2, rx: 10 * unit })
     this.outer.setAll(side(client))
@@ -42,11 +49,21 @@ export class ClientBody implements Body {
     const px = clientNameSize(sizes)
     this.name.show(!sizes.crowded).setAll({ y: client + 7 * unit + px, 'font-size': px })
     // A first name is never cut, however small its owner.
-    this.name.say(fitted(name, px, Math.max(2 * (client + 14 * unit), 3.2 * px)))
+    const called = fitted(name, px, Math.max(2 * (client + 14 * unit), 3.2 * px))
+    this.name.say(called)
     this.cross.show(up === 'down').set('d', crossed(client * 0.72))
     this.bars.show(up === 'paused')
     this.bars.set('transform', `translate(${-client},${-client}) scale(${unit * 1.3})`)
-    this.badge.draw(badge, client, -client, sizes)
+    // Above its corner a long one would lie on the name of whoever stands there: it goes beside the square.
+    const half = badgeWidth(badge, sizes) / 2
+    const isBrief = half <= client * 0.7
+    const towards = client * 0.7 + 2 * half < room.right ? 1 : -1
+    const [x, y] = isBrief ? [client, -client] : [towards * (client * 0.7 + half), -client * 0.6]
+    return [
+      { ...rectAround(MIDDLE, client + 1, client + 1), is: 'client', of: id },
+      rectAround({ x: 0, y: client + 7 * unit + px * 0.65 }, textWidth(called, px) / 2 + 2, px * 0.6),
+      ...this.badge.draw(badge, x, y, sizes, room),
+    ]
   }
 }
 
@@ -82,7 +99,7 @@ export class ServerBody implements Body {
     this.badge = new Badge(group)
   }
 
-  draw(look: NodeLook, sizes: Sizes, isLive: boolean): void {
+  draw(look: NodeLook, sizes: Sizes, isLive: boolean, room: Span): readonly Ink[] {
     const { radius, unit } = sizes
     const isDown = look.up === 'down'
     this.outer.set('r', radius)
@@ -99,9 +116,18 @@ export class ServerBody implements Body {
     // In its corner a long one would lie on the name: there it is on top, beside the crown.
     const isBrief = badgeWidth(badge, sizes) < radius * 0.8
     const beside = look.kind === 'leader' ? 24 * unit + badgeWidth(badge, sizes) / 2 : 0
-    if (isBrief) this.badge.draw(badge, corner, -corner, sizes)
-    else this.badge.draw(badge, beside, beside > 0 ? -radius - 12 * unit : aboveName(look, sizes), sizes)
+    const [x, y] = isBrief
+      ? [corner, -corner]
+      : [beside, beside > 0 ? -radius - 12 * unit : aboveName(look, sizes)]
     this.write(look, sizes)
+    const isCrowned = look.kind === 'leader' || votesOf(look, sizes)
+    return [
+      { ...discAt(MIDDLE, radius + 1), of: look.id },
+      ...(isCrowned
+        ? [{ left: -22 * unit, right: 22 * unit, top: -radius - CROWN * unit, bottom: -radius }]
+        : []),
+      ...this.badge.draw(badge, x, y, sizes, room),
+    ]
   }
 
   private write(look: NodeLook, sizes: Sizes): void {
@@ -170,14 +196,16 @@ class Badge {
     this.text = parent.later('text', 'badge')
   }
 
-  draw(words: string, x: number, y: number, sizes: Sizes): void {
+  draw(words: string, wanted: number, y: number, sizes: Sizes, room: Span): readonly Ink[] {
     const { label } = sizes
     const height = badgeHeight(sizes)
     this.box.show(words !== '')
     this.text.show(words !== '')
-    if (words === '') return
+    if (words === '') return []
     const width = badgeWidth(words, sizes)
+    const x = clamp(wanted, room.left + width / 2, room.right - width / 2)
     this.box.setAll({ x: x - width / 2, y: y - height / 2, width, height, rx: height / 2 })
     this.text.setAll({ x, y: y + label * 0.35, 'font-size': label }).say(words)
+    return [rectAround({ x, y }, width / 2, height / 2)]
   }
 }

@@ -1,7 +1,7 @@
-import type { NodeId } from '../../engine/contract.ts'
 import { placeCallout, type Size, type Subject, type InTheWay } from '../../scene/layout/callout.ts'
 import { edgesOf, bodyOf } from '../../scene/layout/free.ts'
 import { between } from '../../scene/layout/geometry.ts'
+import type { Ink } from '../../scene/layout/ink.ts'
 import type { Layout } from '../../scene/layout/layout.ts'
 import { rectsOf } from '../../scene/layout/rooms.ts'
 import type { Box } from '../../scene/layout/sizes.ts'
@@ -19,9 +19,9 @@ export function callOut(drawing: Drawing, player: Player): () => void {
   const tell = (): void => {
     const { callout } = useUi.getState()
     const { runs, shown } = player.getState()
-    bubble.say(callout?.run === runs[shown]?.id ? callout : null)
+    if (bubble.say(callout?.run === runs[shown]?.id ? callout : null)) drawing.paint()
   }
-  drawing.bring((nodes, layout) => bubble.draw(nodes, layout))
+  drawing.bring((nodes, layout, ink) => bubble.draw(nodes, layout, ink))
   tell()
   const stops = [
     player.subscribe(tell),
@@ -62,7 +62,7 @@ class Bubble {
   private readonly box: Brush<'rect'>
   private readonly rows: { readonly sign: Brush<'path'>; readonly text: Brush<'text'> }[] = []
   private callout: Callout | null = null
-  private nodes: readonly SceneNode[] = []
+  private covered: readonly Ink[] = []
   private layout: Layout | undefined
 
   constructor(layer: Brush) {
@@ -73,32 +73,34 @@ class Bubble {
     this.box = this.group.add('rect', 'box')
   }
 
-  say(callout: Callout | null): void {
-    if (callout === this.callout) return
+  /** Whether that is news. */
+  say(callout: Callout | null): boolean {
+    if (callout === this.callout) return false
     this.callout = callout
-    this.place()
+    this.layout = undefined
+    return true
   }
 
-  /** Another layout gives it another place; whatever else is drawn, it stays where it is. */
-  draw(nodes: readonly SceneNode[], layout: Layout): void {
-    this.nodes = nodes
-    if (layout === this.layout) return
-    this.layout = layout
-    this.place()
+  /** Another layout gives it another place; whatever else is drawn, it stays where it is. Returns what it covers. */
+  draw(nodes: readonly SceneNode[], layout: Layout, ink: readonly Ink[]): readonly Ink[] {
+    if (layout !== this.layout) this.covered = this.place(nodes, layout, ink)
+    // While nodes glide, what is in its way is not yet where it will be.
+    this.layout = nodes.every(({ look, y }) => layout.places.get(look.id)?.y === y) ? layout : undefined
+    return this.covered
   }
 
-  private place(): void {
-    const { callout, layout, nodes } = this
-    const subject = callout && layout && subjectOf(callout.at, nodes, layout)
+  private place(nodes: readonly SceneNode[], layout: Layout, ink: readonly Ink[]): readonly Ink[] {
+    const { callout } = this
+    const subject = callout && subjectOf(callout.at, nodes, layout)
     this.group.show(false)
-    if (!subject || layout.box.height < LEAST_PX * layout.box.scale) return
+    if (!subject || layout.box.height < LEAST_PX * layout.box.scale) return []
     const { box } = layout
     const px = typeFor(box) * box.scale
     const shapes = shapesOf(callout, px, box.width)
-    const ground = { edges: edgesOf(box), inTheWay: inTheWay(nodes, layout, callout.at), line: px * LEADING }
+    const ground = { edges: edgesOf(box), inTheWay: inTheWay(nodes, layout, ink), line: px * LEADING }
     const placed = placeCallout(subject, shapes, ground)
     const shape = placed && shapes[placed.size]
-    if (!shape) return
+    if (!shape) return []
     const { rect, from, to } = placed
     this.group.show(true)
     this.tie.setAll({ x1: rounded(from.x), y1: rounded(from.y), x2: rounded(to.x), y2: rounded(to.y) })
@@ -106,6 +108,7 @@ class Bubble {
     const { width, height } = shape
     this.box.setAll({ x: rounded(rect.left), y: rounded(rect.top), width, height, rx: rounded(px * 0.5) })
     this.write(shape, rect.left, rect.top, px)
+    return [rect]
   }
 
   private write({ lines }: Shape, left: number, top: number, px: number): void {
@@ -164,26 +167,18 @@ function shapesOf({ lines }: Callout, px: number, stageWidth: number): readonly 
   })
 }
 
-const NODE = 40
-const OWN_WORDS = 30
-const WORDS = 15
+const WRITTEN = 40
+const KEPT = 4
 
-/** What would be missed: nodes with their crowns, and what is written under them; of those that are spoken about more than elsewhere. */
-function inTheWay(
+/** What would be missed: all that is there, and less so the rooms in which more may be written while it stays. */
+const inTheWay = (
   nodes: readonly SceneNode[],
-  { sizes, places, rooms, regions }: Layout,
-  about: readonly NodeId[],
-): readonly InTheWay[] {
-  const names = regions.map(({ rect }) => ({ rect, weight: WORDS }))
-  const others = nodes.flatMap(({ look, receipt }): InTheWay[] => {
-    const place = places.get(look.id)
-    if (!place) return []
-    const weight = about.includes(look.id) ? OWN_WORDS : WORDS
-    return [
-      { rect: bodyOf({ ...place, client: look.client }, sizes), weight: NODE },
-      ...rectsOf(rooms.get(look.id), sizes).map((rect) => ({ rect, weight })),
-      ...(receipt ? [{ rect: receipt, weight: NODE }] : []),
-    ]
-  })
-  return [...names, ...others]
-}
+  { sizes, rooms }: Layout,
+  ink: readonly Ink[],
+): readonly InTheWay[] => [
+  ...ink.map((rect) => ({ rect, weight: WRITTEN })),
+  ...nodes.flatMap(({ look, x, y }) => [
+    { rect: bodyOf({ x, y, client: look.client }, sizes), weight: sizes.crowded ? WRITTEN : KEPT },
+    ...rectsOf(rooms.get(look.id), sizes).map((rect) => ({ rect, weight: KEPT })),
+  ]),
+]

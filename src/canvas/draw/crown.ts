@@ -63,7 +63,9 @@ export class FallenCrown {
       this.put({ x, y: y - 110 * unit * Math.sin(Math.PI * way) }, side * TURNED * (1 - way), unit)
     }
     this.await(lost.to)
-    if (isLive && !isSame) return this.motion.run(lastsMs, paint)
+    // Where nodes have moved meanwhile, it goes on from as far as the moment says.
+    const fromMs = isSame ? (at - lost.since) / pace : 0
+    if (isLive && fromMs < lastsMs) return this.motion.run(lastsMs - fromMs, (ageMs) => paint(fromMs + ageMs))
     this.motion.stop()
     // Right when it happens it stands in its telling moment.
     paint(at === lost.since ? Infinity : (at - lost.since) / pace)

@@ -1,6 +1,8 @@
 import { arc } from 'd3-shape'
 import type { NodeId } from '../../engine/contract.ts'
 import { dialPlace, type DialPlace } from '../../scene/layout/dial.ts'
+import { rectAround } from '../../scene/layout/geometry.ts'
+import { discAt, type Ink } from '../../scene/layout/ink.ts'
 import type { Layout } from '../../scene/layout/layout.ts'
 import type { DialLook } from '../../scene/nodes.ts'
 import { Brush, rounded } from './brush.ts'
@@ -27,11 +29,17 @@ export class Dial {
     this.text = this.group.add('text', 'word')
   }
 
-  /** `rim`: from the node’s middle to its edge. `dials`: of whom one is shown. */
-  draw(dial: DialLook | undefined, id: NodeId, rim: number, layout: Layout, dials: readonly NodeId[]): void {
+  /** `rim`: from the node’s middle to its edge. `dials`: of whom one is shown. Returns what it covers, seen from the node. */
+  draw(
+    dial: DialLook | undefined,
+    id: NodeId,
+    rim: number,
+    layout: Layout,
+    dials: readonly NodeId[],
+  ): readonly Ink[] {
     const { small, crowded } = layout.sizes
     this.group.show(dial !== undefined && !crowded)
-    if (!dial || crowded) return
+    if (!dial || crowded) return []
     const widest = dial.text.replace(/[\d.]+/, '0.00')
     const isSame = layout === this.layout && widest === this.widest && dials === this.dials
     if (!this.place || !isSame) {
@@ -46,12 +54,18 @@ export class Dial {
     const endAngle = (Math.round(dial.left * STEPS) / STEPS) * 2 * Math.PI
     this.part.set('d', arc()({ innerRadius: 0, outerRadius: radius, startAngle: 0, endAngle }) ?? '')
     this.text.show(hasWords)
-    if (!hasWords) return
+    const face = discAt({ x, y }, radius)
+    if (!hasWords) return [face]
     const beside = radius + small * 0.4
     this.text.setAll({ x: rounded(towards === 'left' ? -beside : beside), y: rounded(small * 0.35) })
     this.text
       .set('text-anchor', towards === 'left' ? 'end' : 'start')
       .set('font-size', small)
       .say(dial.text)
+    const half = textWidth(widest, small) / 2
+    return [
+      face,
+      rectAround({ x: x + (towards === 'left' ? -1 : 1) * (beside + half), y }, half, small * 0.6),
+    ]
   }
 }

@@ -4,6 +4,9 @@ import type { Birth } from '../../engine/trace.ts'
 import type { Point } from '../../scene/layout/geometry.ts'
 import type { Layout } from '../../scene/layout/layout.ts'
 import { birthKey } from '../../scene/packets.ts'
+import { labelled, signed } from '../../scene/labels.ts'
+import { discAt, type Ink } from '../../scene/layout/ink.ts'
+import { rectOfWords } from '../../scene/layout/rooms.ts'
 import type { Box, Sizes } from '../../scene/layout/sizes.ts'
 import { sceneOf, type Scene, type SceneNode, type ScenePacket } from '../../scene/scene.ts'
 import { Arrangement } from './arrangement.ts'
@@ -14,6 +17,7 @@ import { addHatchings } from './faultline.ts'
 import { Links } from './links.ts'
 import type { Blows } from './blows.ts'
 import { Ends } from './ends.ts'
+import { textWidth } from './measure.ts'
 import { Motion, type Clock } from './motion.ts'
 import { LEAST_FRAMES, newsOf, type News, type Shown } from './news.ts'
 import { Nodes } from './nodes.ts'
@@ -25,12 +29,11 @@ import { Tally } from './tally.ts'
 import { Ties } from './ties.ts'
 import { Pointing } from '../input/pointing.ts'
 
-type Later = (nodes: readonly SceneNode[], layout: Layout) => void
+/** Is drawn where `ink` leaves room, and returns what it covers. */
+type Later = (nodes: readonly SceneNode[], layout: Layout, ink: readonly Ink[]) => readonly Ink[]
 
 /** Of what is thrown, in pixels a millisecond. */
 const MOST_SPEED = 0.7
-/** Narrower than this, signs stand without their words. */
-const SMALL = 500
 
 /** The whole stage: its layers from the ground up, and what is drawn on each. */
 export class Drawing {
@@ -137,7 +140,6 @@ export class Drawing {
   /** Another size of the box or of its type. */
   resize(box: Box): void {
     this.arrangement.resize(box)
-    this.svg.toggleAttribute('data-small', box.width < SMALL)
     if (this.shown) this.draw(this.shown)
   }
 
@@ -174,35 +176,46 @@ export class Drawing {
     this.paint()
   }
 
-  private paint(news?: News): void {
+  /** Once more, since something that came later has changed; `news` is what the run has brought. */
+  paint(news?: News): void {
     const { shown } = this
     const { layout, places } = this.arrangement
     if (!shown || !layout) return
     const { sizes } = layout
     if (sizes !== this.sizes) this.dress(sizes)
     const scene = sceneOf({ ...shown, eye: this.eye, layout, places, motion: !this.isStill() })
-    this.nodes.draw(scene.nodes, layout, news)
+    const { cutText, cutRoom } = scene
+    const ink = [
+      ...this.nodes.draw(scene.nodes, layout, news, [
+        ...layout.regions.map(({ rect }) => rect),
+        ...(cutRoom && cutText ? [rectOfWords(cutRoom, sizes)] : []),
+        ...scene.ties.flatMap(({ dots }) => dots.map((dot) => discAt(dot, 6 * sizes.unit))),
+      ]),
+    ]
     this.blows?.draw(scene, shown, this.arrangement, news?.isLive ?? false)
     this.ties.draw(scene.ties, sizes.unit)
     this.regions.draw(layout, this.eye)
     this.picture.draw(shown.picture ?? [], this.arrangement.picture, sizes, this.eye)
-    this.receipts.draw(scene.receipts, scene.nodes, sizes)
-    if (!this.fault.isRunning) this.drawTraffic(scene, layout, news)
-    for (const draw of this.later) draw(scene.nodes, layout)
+    ink.push(...this.receipts.draw(scene, ink, layout))
+    // What the network does stands still until a crack is through.
+    const isThrough = !this.fault.isRunning
+    if (isThrough) ink.push(...this.links.draw(scene.links, places, layout, this.eye, ink))
+    for (const draw of this.later) ink.push(...draw(scene.nodes, layout, ink))
+    if (isThrough) this.drawTraffic(scene, layout, ink, news)
     this.pointing.placeHandle()
   }
 
-  /** What the network does. It stands still until a crack is through. */
-  private drawTraffic({ links, packets, ends, cutText, cutRoom }: Scene, layout: Layout, news?: News): void {
+  private drawTraffic(scene: Scene, layout: Layout, standing: readonly Ink[], news?: News): void {
     const { sizes } = layout
-    const isFalling = (key: string) => (news?.isLive ?? false) && ends.some((end) => end.key === key)
-    const { places } = this.arrangement
+    const isFalling = (key: string) => (news?.isLive ?? false) && scene.ends.some((end) => end.key === key)
     const isSeen = ({ look }: ScenePacket) => look.arrivesAt - look.sentAt >= LEAST_FRAMES * this.stride
-    this.links.draw(links, places, layout, this.eye)
-    this.packets.draw(this.stride > 0 ? packets.filter(isSeen) : packets, sizes, this.isStill(), isFalling)
-    if (news) this.tally.draw(news.isHurried ? news.asked : undefined, links, places, sizes)
+    const { ends, ink } = signed(scene.ends, standing, layout, textWidth)
+    const packets = labelled(scene.packets.filter(isSeen), ink, layout, textWidth, !this.shown?.isPlaying)
+    this.packets.draw(packets, sizes, this.isStill(), isFalling)
+    if (news)
+      this.tally.draw(news.isHurried ? news.asked : undefined, scene.links, this.arrangement.places, sizes)
     this.ends.draw(ends, sizes)
-    this.fault.say(cutText, cutRoom)
+    this.fault.say(scene.cutText, scene.cutRoom)
   }
 
   /** What the style sheet needs to know: strokes grow with the discs. */

@@ -1,5 +1,5 @@
 import type { Sizes } from '../../scene/layout/sizes.ts'
-import type { End } from '../../scene/ends.ts'
+import { signScale, type Signed } from '../../scene/labels.ts'
 import { Brush, rounded } from './brush.ts'
 import { endings } from './glyphs.ts'
 
@@ -12,7 +12,7 @@ export class Ends {
     this.layer = layer
   }
 
-  draw(ends: readonly End[], sizes: Sizes): void {
+  draw(ends: readonly Signed[], sizes: Sizes): void {
     while (this.drawings.length < ends.length) this.drawings.push(new EndDrawing(this.layer))
     for (const [i, drawing] of this.drawings.entries()) drawing.draw(ends[i], sizes)
   }
@@ -33,22 +33,17 @@ class EndDrawing {
     this.text = this.group.add('text', 'word')
   }
 
-  draw(end: End | undefined, { unit, small }: Sizes): void {
+  draw(end: Signed | undefined, sizes: Sizes): void {
     this.group.show(end !== undefined)
     if (!end) return
     this.group.moveTo(end.x, end.y).setAll({ 'aria-label': end.title, 'data-why': end.why })
     this.group.set('opacity', Math.round(end.strength * 20) / 20)
     const { outline, sign } = endings[end.why]
-    this.sign.set('transform', `scale(${rounded(Math.max(unit, 0.8))})`)
+    this.sign.set('transform', `scale(${rounded(signScale(sizes))})`)
     this.outline.set('d', outline)
     this.stroke.set('d', sign)
-    const away = (end.side === 'left' ? -1 : 1) * (13 * Math.max(unit, 0.8) + 8 * unit)
     this.text
-      .setAll({
-        x: rounded(away),
-        y: rounded(small * 0.35),
-        'text-anchor': end.side === 'left' ? 'end' : 'start',
-      })
+      .setAll({ x: rounded(end.beside.x), y: rounded(end.beside.y + sizes.small * 0.35) })
       .say(end.text)
   }
 }

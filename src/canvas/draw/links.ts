@@ -1,6 +1,8 @@
 import type { NodeId } from '../../engine/contract.ts'
 import type { Eye } from '../../engine/scenario.ts'
 import { between, type Point } from '../../scene/layout/geometry.ts'
+import type { Ink } from '../../scene/layout/ink.ts'
+import { rectOfWords } from '../../scene/layout/rooms.ts'
 import type { Layout } from '../../scene/layout/layout.ts'
 import { roomForLinkWords, shareOfSign } from '../../scene/layout/link-words.ts'
 import { pairKey, type LinkLook } from '../../scene/links.ts'
@@ -26,8 +28,25 @@ export class Links {
     this.signs = signs
   }
 
-  draw(links: readonly LinkLook[], places: Places, layout: Layout, eye?: Eye): void {
-    if (links === this.links && places === this.places && eye === this.eye) return
+  /** What was done to them is written where `ink` leaves room; returns where. */
+  draw(
+    links: readonly LinkLook[],
+    places: Places,
+    layout: Layout,
+    eye?: Eye,
+    ink: readonly Ink[] = [],
+  ): readonly Ink[] {
+    if (links !== this.links || places !== this.places || eye !== this.eye)
+      this.lay(links, places, layout, eye)
+    const written: Ink[] = []
+    for (const drawing of this.drawn.values()) {
+      const words = drawing.write(layout, drawing.look.words === '' ? [] : [...ink, ...written])
+      if (words) written.push(words)
+    }
+    return written
+  }
+
+  private lay(links: readonly LinkLook[], places: Places, layout: Layout, eye?: Eye): void {
     this.eye = eye
     this.links = links
     this.places = places
@@ -129,15 +148,19 @@ export class LinkDrawing {
         'transform',
         `translate(${rounded(middle.x)},${rounded(middle.y)}) rotate(${rounded(turn)}) scale(${unit})`,
       )
-    const room = roomForLinkWords(link, a, b, layout)
+  }
+
+  write(layout: Layout, ink: readonly Ink[]): Ink | undefined {
+    const room = roomForLinkWords(this.look, this.a, this.b, layout, ink)
     this.words.show(room !== undefined)
-    if (!room) return
+    if (!room) return undefined
     this.words
       .setAll({
         x: rounded(room.x),
         y: rounded(room.y + layout.sizes.small * 0.35),
         'text-anchor': room.anchor,
       })
-      .say(link.words)
+      .say(this.look.words)
+    return rectOfWords(room, layout.sizes)
   }
 }

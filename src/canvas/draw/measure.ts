@@ -5,10 +5,11 @@ let pen: CanvasRenderingContext2D | null | undefined
 
 export function textWidth(text: string, px: number, font: 'sans' | 'mono' = 'sans'): number {
   if (font === 'mono' && text.length > 1) return text.length * textWidth('0', px, font)
-  const key = `${font}${text}`
+  // Figures are as wide as each other, and a clock shows ever new ones.
+  const key = `${font}${text.replaceAll(/\d/g, '0')}`
   let width = widths.get(key)
   if (width === undefined) {
-    width = measured(text, font)
+    width = measured(key.slice(font.length), font)
     widths.set(key, width)
   }
   return (width * px) / SAMPLE
@@ -47,29 +48,19 @@ export function fitted(text: string, px: number, width: number, font: 'sans' | '
   return cut(fits)
 }
 
-/** `x = `, where nothing else follows that has a key. */
-const KEY = /^[^=]* = (?=[^=]*$)/
+/** Ever shorter ways to say what a thing is: `budget = Ana’s` without its key, `19 entries` as `× 19`, `red · 2` as `red`, `append 7` as `7`. */
+const SHORTER: readonly (readonly [RegExp, string])[] = [
+  [/^[^=:]*(?: =|:) (?=[^=:]*$)/, ''],
+  [/^(\d+) (?:entry|entries|members)$/, '× $1'],
+  [/ · .*/, ''],
+  [/^[a-z]+ (?=\S+$)/, ''],
+]
 
-/** `19 entries`: how many there are is what matters. */
-const COUNTED = /^(\d+) (?:entry|entries|members)$/
-
-/** Without its key, if that makes it fit: of `budget = Ana’s` the value is what differs. */
+/** As much of it as fits, in whole words where that can be: its value is what tells one thing from another. */
 export function valueIn(text: string, px: number, width: number, font: 'sans' | 'mono'): string {
-  if (textWidth(text, px, font) <= width) return text
-  const value = text.replace(KEY, '')
-  return fitted(textWidth(value, px, font) > width ? value.replace(COUNTED, '× $1') : value, px, width, font)
+  const value = SHORTER.reduce(
+    (words, [part, instead]) => (textWidth(words, px, font) <= width ? words : words.replace(part, instead)),
+    text,
+  )
+  return fitted(value, px, width, font)
 }
-
-/** Of whose reign a message is. */
-const REIGN = /, (?:term|epoch) \d+\??$/
-
-/** Without the term, if that makes it fit: `Append x = 7, term 4` says enough as `Append x = 7`. */
-export const shortened = (text: string, px: number, width: number): string =>
-  fitted(textWidth(text, px) > width ? text.replace(REIGN, '') : text, px, width)
-
-/** No letter is wider, in its type: what is this short need not be measured. */
-const WIDEST = 0.58
-
-/** Like `shortened`, for words that change all the time: few of them are ever measured. */
-export const briefly = (text: string, px: number, width: number): string =>
-  text.length * px * WIDEST <= width ? text : shortened(text, px, width)

@@ -1,12 +1,12 @@
 import type { NodeId } from '../../engine/contract.ts'
-import { CROWN, RIM } from '../../scene/layout/free.ts'
-import type { Point } from '../../scene/layout/geometry.ts'
+import { roomForAbout, type About, type Line } from '../../scene/layout/about.ts'
+import { edgesOf, RIM } from '../../scene/layout/free.ts'
+import { moved, type Ink } from '../../scene/layout/ink.ts'
 import type { Layout } from '../../scene/layout/layout.ts'
 import type { Berth } from '../../scene/layout/ring.ts'
-import type { Room } from '../../scene/layout/rooms.ts'
+import { rectOfWords, type Room } from '../../scene/layout/rooms.ts'
 import { hasNameInside, type Sizes } from '../../scene/layout/sizes.ts'
-import { stackOf } from '../../scene/layout/stack.ts'
-import { alone, LINE, type WordRoom } from '../../scene/layout/wordrooms.ts'
+import { LINE } from '../../scene/layout/wordrooms.ts'
 import { looksAlike, type NodeLook } from '../../scene/nodes.ts'
 import type { SceneNode } from '../../scene/scene.ts'
 import { standsFor } from '../input/things.ts'
@@ -15,10 +15,11 @@ import { Brush, rounded } from './brush.ts'
 import { ClockFace } from './clockFace.ts'
 import { detailsOf, headline } from './details.ts'
 import { Dial } from './dial.ts'
-import { briefly } from './measure.ts'
+import { fitted, textWidth } from './measure.ts'
 import type { Motion } from './motion.ts'
 import type { News } from './news.ts'
-import { Piles } from './piles.ts'
+import { inkOf, type LaidPile } from './pile.ts'
+import { laidUnder, Piles } from './piles.ts'
 import { Pulse } from './pulse.ts'
 import { says } from './words.ts'
 
@@ -46,7 +47,13 @@ export class Nodes {
     this.motion = motion
   }
 
-  draw(nodes: readonly SceneNode[], layout: Layout, news?: News): void {
+  /** Words about them yield to `written`, and to each other. Returns all that is covered then. */
+  draw(
+    nodes: readonly SceneNode[],
+    layout: Layout,
+    news?: News,
+    written: readonly Ink[] = [],
+  ): readonly Ink[] {
     const isSame =
       layout === this.layout &&
       nodes.length === this.shown.length &&
@@ -56,6 +63,7 @@ export class Nodes {
     if (!isSame) this.detail()
     const dials = nodes.flatMap(({ look, dial }) => (dial ? look.id : []))
     if (dials.join() !== this.dials.join()) this.dials = dials
+    const ink = [...written]
     for (const node of nodes) {
       const { id } = node.look
       let drawing = this.drawn.get(id)
@@ -65,14 +73,19 @@ export class Nodes {
         drawing.piles.choose(this.chosen)
         drawing.differ(this.differing.has(id))
       }
-      drawing.draw(node, layout, this.dials, this.details.get(id), news)
+      ink.push(...drawing.draw(node, layout, this.dials, this.details.get(id), news))
     }
-    if (nodes.length === this.drawn.size) return
+    for (const node of nodes) {
+      const words = this.drawn.get(node.look.id)?.write(node, layout, ink, this.details.has(node.look.id))
+      if (words) ink.push(words)
+    }
+    if (nodes.length === this.drawn.size) return ink
     for (const [id, drawing] of this.drawn) {
       if (nodes.some((node) => node.look.id === id)) continue
       drawing.remove()
       this.drawn.delete(id)
     }
+    return ink
   }
 
   /** What is said on demand only is said about these; the first matters most. */
@@ -134,6 +147,9 @@ class NodeDrawing {
   private look: NodeLook | undefined
   private layout: Layout | undefined
   private room: Room | undefined
+  private laid: readonly LaidPile[] = []
+  /** What it covers with all that lies on it, seen from its middle. */
+  private ink: readonly Ink[] = []
 
   constructor(layer: Brush, under: Brush, look: NodeLook, motion: () => Motion) {
     this.group = layer.add('g', 'thing node').setAll({ role: 'button', tabindex: -1 })
@@ -171,29 +187,32 @@ class NodeDrawing {
     this.group.set('aria-description', differs ? says.differs() : '')
   }
 
-  /** `detail`: the room for what is said about it on demand. */
+  /** `detail`: the room for what is said about it on demand. Returns what it covers. */
   draw(
-    { look, x, y, ring, dial, clock, isBack }: SceneNode,
+    { look, x, y, ring, dial, isBack }: SceneNode,
     layout: Layout,
     dials: readonly NodeId[],
     detail: Room | undefined,
     { isLive, reached }: Pick<News, 'isLive' | 'reached'> = nothing,
-  ): void {
+  ): readonly Ink[] {
     const { sizes } = layout
     const place = layout.places.get(look.id)
     const room = detail ?? layout.rooms.get(look.id)
-    if (!place || !room) return
+    if (!place || !room) return []
     this.group.moveTo(x, y)
     this.store.moveTo(x, y)
     for (const part of [this.group, this.store, this.words.group]) part.set('data-back', String(isBack))
     const rim = look.client ? sizes.client : sizes.radius
     this.ring.draw(sizes.crowded && !detail ? undefined : ring, rim + 7 * sizes.unit, look.up === 'paused')
-    this.dial.draw(dial, look.id, rim, layout, dials)
+    const dialled = this.dial.draw(dial, look.id, rim, layout, dials)
     const offset = look.clock && look.clock.wall - look.clock.at
     this.face.draw(sizes.crowded ? undefined : offset, rim * 0.74, sizes.unit, isLive)
     const brought = isLive ? reached.get(look.id) : undefined
     if (brought) this.pulse.beat(rim, !look.client, sizes)
     if (!looksAlike(look, this.look) || layout !== this.layout || room !== this.room) {
+      if (look.store !== this.look?.store || room !== this.room)
+        this.laid = laidUnder(look.store, room.cells, place, sizes)
+      const { laid } = this
       this.look = look
       this.layout = layout
       this.room = room
@@ -208,39 +227,45 @@ class NodeDrawing {
       const berth = layout.berths?.get(look.id)
       this.hit.show(berth !== undefined)
       if (berth) this.hit.setAll(hitOf(berth, sizes))
-      this.body.draw(look, sizes, isLive)
+      const { left, right } = edgesOf(layout.box)
+      this.ink = [
+        ...this.body.draw(look, sizes, isLive, { left: left - place.x, right: right - place.x }),
+        ...laid.flatMap((pile) => inkOf(pile, sizes)).map((ink) => ({ ...ink, of: look.id })),
+      ]
       this.unequal.draw(this.differs, look.client, sizes)
-      this.pulse.afterwards(
-        () => this.piles.draw(look.store, room.cells, place, sizes, isLive && (brought ?? [])),
-        isLive,
-      )
+      this.pulse.afterwards(() => this.piles.draw(laid, sizes, isLive && (brought ?? [])), isLive)
     }
-    const under = sizes.crowded || look.client ? room.text : below(look, room, sizes)
-    const isNameless = !sizes.crowded && !look.client && under.lines < 1 && !isNamedInside(look.name, sizes)
-    const text = isNameless ? above(look, place, room, sizes) : under
-    const at = { x: text.x + x - place.x, y: text.y + y - place.y }
-    this.words.draw(look, clock, at, text, sizes, detail !== undefined)
+    // On a ring nothing is written where anything else is.
+    return sizes.crowded ? [] : [...this.ink, ...dialled].map((ink) => moved(ink, { x, y }))
+  }
+
+  /** What its disc does not say, where `ink` leaves room; returns where that is. `isDetailed`: on a ring, somebody has asked for it. */
+  write(
+    { look, clock, x, y }: SceneNode,
+    layout: Layout,
+    ink: readonly Ink[],
+    isDetailed: boolean,
+  ): Ink | undefined {
+    const { sizes } = layout
+    const [place, room] = [layout.places.get(look.id), this.room?.text]
+    if (!place || !room) return undefined
+    const lines = linesOf(look, clock, sizes, sizes.crowded && !isDetailed)
+    if (sizes.crowded) {
+      const shown = lines
+        .slice(0, room.lines)
+        .map(({ as, text }) => ({ as, text: fitted(text, sizes.small, room.width) }))
+      const there = { ...room, x: room.x + x - place.x, y: room.y + y - place.y }
+      this.words.draw(look, { lines: shown, room: there }, sizes, isDetailed)
+      return undefined
+    }
+    const rim = (look.client ? sizes.client : sizes.radius) + RIM * sizes.unit
+    const above = Math.max(rim, ...this.ink.map(({ top }) => -top))
+    const below = Math.max(rim, ...this.ink.map(({ bottom }) => bottom)) + 1
+    const about = roomForAbout(lines, { x, y, beside: rim, above, below }, ink, layout, textWidth)
+    this.words.draw(look, about, sizes, false)
+    return about && rectOfWords(about.room, sizes)
   }
 }
-
-/** Words stand right under what lies on a node, or in its place where nothing does: as many lines as are left. */
-function below({ store }: NodeLook, { cells, text }: Room, sizes: Sizes): WordRoom {
-  if (cells.width === 0) return text
-  const line = sizes.small * LINE
-  const { height } = stackOf(store, cells, sizes)
-  const lines = Math.min(text.lines || 1, Math.floor((cells.depth - height) / line))
-  const width = text.width || cells.width
-  return { ...text, y: cells.y - sizes.cellHeight / 2 + height + line / 2, lines, width }
-}
-
-/** Nobody is without a name: where what a server stores leaves no room for it, it stands on top. */
-const above = ({ kind }: NodeLook, { x, y }: Point, { cells }: Room, { radius, unit, small }: Sizes) =>
-  alone(
-    x,
-    y - radius - (kind === 'leader' ? CROWN : RIM) * unit - small / 2,
-    'middle',
-    Math.max(cells.width, 8 * small),
-  )
 
 const FINGER = 44
 
@@ -251,57 +276,45 @@ function hitOf({ inward, stretch }: Berth, { radius }: Sizes) {
   return { x: -width / 2, y: -height / 2, width, height, transform: `rotate(${rounded(turn)})` }
 }
 
-/** Up to three lines near a node: what its disc is too small for, its trouble or the state of what it stores, its own clock. */
+/** A few lines near a node: what its disc is too small for, its trouble or the state of what it stores, its own clock. */
 class NodeWords {
   readonly group: Brush<'g'>
-  private readonly lines: readonly Brush<'text'>[]
+  private readonly lines: Brush<'text'>[] = []
 
   constructor(layer: Brush) {
     this.group = layer.add('g', 'node-words')
-    this.lines = ['aside', 'trouble', 'clock'].map((name) => this.group.later('text', name))
   }
 
   remove(): void {
     this.group.node.remove()
   }
 
-  draw(
-    look: NodeLook,
-    clock: string,
-    at: { x: number; y: number },
-    room: Room['text'],
-    sizes: Sizes,
-    detailed: boolean,
-  ): void {
-    this.group.moveTo(at.x, at.y).set('text-anchor', room.anchor).set('data-kind', look.kind)
-    this.group.set('data-detailed', String(detailed))
+  draw(look: NodeLook, about: About | undefined, { small }: Sizes, isDetailed: boolean): void {
+    const lines = about?.lines ?? []
+    if (about) this.group.moveTo(about.room.x, about.room.y).set('text-anchor', about.room.anchor)
+    this.group.set('data-kind', look.kind).set('data-detailed', String(isDetailed))
     this.group.set('data-risk', String(look.trouble === '' && look.standing !== ''))
-    const tiny = sizes.crowded && !detailed
-    const texts = wordsOf(look, clock, sizes, tiny, room.lines)
-    let row = 0
-    for (const [i, line] of this.lines.entries()) {
-      const words = texts[i] ?? ''
-      const isShown = words !== '' && row < room.lines
-      line.show(isShown)
-      if (!isShown) continue
-      line.set('y', rounded(sizes.small * (0.35 + LINE * row))).say(briefly(words, sizes.small, room.width))
-      row++
+    while (this.lines.length < lines.length) this.lines.push(this.group.add('text', ''))
+    for (const [i, text] of this.lines.entries()) {
+      const line = lines[i]
+      text.show(line !== undefined)
+      if (line) text.setAll({ class: line.as, y: rounded(small * (0.35 + LINE * i)) }).say(line.text)
     }
   }
 }
 
-/** What is written near a node, line by line; an empty line is left out. Where there is one line only, a clock shares it. */
-function wordsOf(
-  look: NodeLook,
-  clock: string,
-  sizes: Sizes,
-  tiny: boolean,
-  lines: number,
-): readonly string[] {
-  if (tiny) return [nameBeside(look, sizes)]
-  const { trouble, standing } = look
-  const isShared = lines === 1 && trouble !== '' && clock !== ''
-  return [aside(look, sizes), ...(isShared ? [`${trouble} · ${clock}`] : [trouble || standing, clock])]
+/** In its type: nobody reads a longer one beside a node. */
+const LONGEST_LINE = 30
+
+/** What is written near a node, what would be missed most first. */
+function linesOf(look: NodeLook, clock: string, sizes: Sizes, isTiny: boolean): readonly Line[] {
+  const { small } = sizes
+  const texts = isTiny
+    ? { aside: nameBeside(look, sizes) }
+    : { aside: aside(look, sizes), trouble: look.trouble || look.standing, clock }
+  return Object.entries(texts).flatMap(([as, text]) =>
+    text === '' ? [] : { as, text: fitted(text, small, LONGEST_LINE * small) },
+  )
 }
 
 function aside(look: NodeLook, sizes: Sizes): string {

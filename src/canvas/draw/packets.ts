@@ -2,10 +2,9 @@ import type { Point } from '../../scene/layout/geometry.ts'
 import type { Sizes } from '../../scene/layout/sizes.ts'
 import type { Way } from '../../scene/travel.ts'
 import type { PacketLook } from '../../scene/packets.ts'
-import type { ScenePacket } from '../../scene/scene.ts'
+import type { Labelled } from '../../scene/labels.ts'
 import { Brush, rounded } from './brush.ts'
 import { pause } from './glyphs.ts'
-import { shortened, textWidth } from './measure.ts'
 import { partOf, type Motion } from './motion.ts'
 import { standsFor } from '../input/things.ts'
 import { says } from './words.ts'
@@ -30,7 +29,7 @@ export class Packets {
 
   /** `isFalling`: was it lost on its way just now? */
   draw(
-    packets: readonly ScenePacket[],
+    packets: readonly Labelled[],
     sizes: Sizes,
     numbered: boolean,
     isFalling: (key: string) => boolean,
@@ -110,7 +109,7 @@ export class PacketDrawing {
   private readonly hold: Brush<'path'>
   private readonly number: Brush<'text'>
   private sizes: Sizes | undefined
-  private shape = { width: 0, height: 0 }
+  shape = { width: 0, height: 0 }
   private readonly motion: Motion
 
   constructor(layer: Brush, motion: Motion) {
@@ -157,13 +156,18 @@ export class PacketDrawing {
     )
   }
 
-  draw({ look, way, x, y, isMute, isBack }: ScenePacket, sizes: Sizes, numbered: boolean): void {
+  draw(packet: Labelled, sizes: Sizes, numbered: boolean): void {
+    const { look, way, x, y, text, beside, half, isBack } = packet
     this.place = { x, y }
     this.group.moveTo(x + this.led.x, y + this.led.y).set('data-back', String(isBack))
-    if (look !== this.look || sizes !== this.sizes) this.dress(look, sizes)
+    if (look !== this.look || sizes !== this.sizes || half.x * 2 !== this.shape.width)
+      this.dress(packet, sizes)
     this.trail(way, x, y)
-    if (look.routine && !sizes.crowded) this.label(way, x, y)
-    this.text.show(!isMute)
+    this.text.show(text !== '')
+    if (text !== '') {
+      const at = { x: rounded(beside?.x ?? 0), y: rounded((beside?.y ?? 0) + sizes.pill * 0.34) }
+      this.text.setAll({ ...at, 'font-size': sizes.pill }).say(text)
+    }
     this.number.show(numbered)
     if (numbered) this.number.say(String(look.order))
   }
@@ -184,39 +188,18 @@ export class PacketDrawing {
     this.tail.setAll({ x2: Math.round(ux * length), y2: Math.round(uy * length) })
   }
 
-  /** The word of a dot stands where there is more room: before it while it leaves, behind it when it comes near, beside it on its way up or down. */
-  private label({ start, end }: Way, x: number, y: number): void {
-    const { look, sizes } = this
-    if (!look || !sizes) return
-    const isSteep = Math.abs(end.y - start.y) > Math.abs(end.x - start.x) * 1.5
-    const isLate = Math.hypot(end.x - x, end.y - y) < Math.hypot(x - start.x, y - start.y)
-    const isRightwards = isSteep || end.x > start.x !== isLate
-    const { width, height } = this.shape
-    this.text.setAll({
-      'text-anchor': isRightwards ? 'start' : 'end',
-      x: (isRightwards ? 1 : -1) * (isSteep ? width : 0),
-      y: isSteep ? sizes.small * 0.35 : -height / 2 - 4 * sizes.unit,
-    })
-  }
-
-  private dress(look: PacketLook, sizes: Sizes): void {
-    const isSame =
-      look.key === this.look?.key &&
-      look.text === this.look.text &&
-      look.heldAt === this.look.heldAt &&
-      look.isRepeated === this.look.isRepeated
-    const isSameDress = isSame && sizes === this.sizes && look.tone === this.look?.tone
+  private dress({ look, half, beside }: Labelled, sizes: Sizes): void {
+    if (look.key !== this.look?.key) standsFor(this.group.node, { kind: 'message', birth: look.birth })
     this.look = look
     this.sizes = sizes
-    if (isSameDress) return
-    standsFor(this.group.node, { kind: 'message', birth: look.birth })
-    const { width, height } = shapeOf(look, sizes)
+    const [width, height] = [half.x * 2, half.y * 2]
     this.shape = { width, height }
     const held = look.heldAt !== undefined
     this.group.show(true).setAll({
       'aria-label': says.message({ message: look.title }),
       'data-tone': look.tone,
       'data-routine': String(look.routine),
+      'data-dot': String(beside !== undefined),
       'data-held': String(held),
     })
     this.body.setAll({
@@ -229,29 +212,10 @@ export class PacketDrawing {
     const target = sizes.crowded ? DOT_TARGET : TARGET
     const reach = { width: Math.max(width, target), height: Math.max(height, target) }
     this.hit.setAll({ x: -reach.width / 2, y: -reach.height / 2, ...reach })
-    const px = look.routine ? sizes.small : sizes.pill
-    const above = sizes.crowded ? -height / 2 - px * 0.6 : px * 0.34
-    this.text.setAll({ x: 0, y: above, 'font-size': px, 'text-anchor': 'middle' })
-    this.text.say(wordsOf(look, sizes))
     this.hold
       .show(held)
       .set('transform', `translate(${-width / 2 - 12 * sizes.unit},0) scale(${sizes.unit * 1.4})`)
-    const y = isDot(look, sizes) ? height / 2 + sizes.small : -height / 2 + 4
+    const y = beside ? height / 2 + sizes.small : -height / 2 + 4
     this.number.setAll({ x: width / 2 + 4, y, 'font-size': sizes.small })
   }
-}
-
-/** A pill around its text, or, for routine, a dot. */
-export function shapeOf(look: PacketLook, sizes: Sizes): { width: number; height: number } {
-  const { pill, unit } = sizes
-  const dot = Math.max(11 * unit, 8) + (look.routine ? 0 : 4)
-  if (isDot(look, sizes)) return { width: dot, height: dot }
-  return { width: textWidth(wordsOf(look, sizes), pill) + 26 * unit, height: pill * 1.9 }
-}
-
-const isDot = ({ routine, isRepeated }: PacketLook, { crowded }: Sizes): boolean =>
-  routine || isRepeated || crowded
-
-function wordsOf({ text, routine }: PacketLook, { pill, packet, small, unit, crowded }: Sizes): string {
-  return routine || crowded ? shortened(text, small, packet) : shortened(text, pill, packet - 26 * unit)
 }

@@ -7,7 +7,7 @@ import type { Lying, Words } from '../../scene/picture.ts'
 import { pictureIn } from '../../scene/picture.ts'
 import { Brush, rounded } from './brush.ts'
 import { textWidth } from './measure.ts'
-import { PileDrawing } from './pile.ts'
+import { laid, PileDrawing } from './pile.ts'
 import { wrapped } from './wrap.ts'
 
 /** What lies on no node: places beside them, and the one number that they are about. */
@@ -89,7 +89,7 @@ class PlaceDrawing {
         width: Infinity,
         depth: cellHeight,
       } as const
-      if (bundles) row.draw({ key, as: 'row', name: says, bundles }, room, 1, sizes)
+      if (bundles) row.draw(laid({ key, as: 'row', name: says, bundles }, room, 1, sizes), sizes)
       else row.hide()
     }
     this.words.write(words)

@@ -1,3 +1,5 @@
+import { rectAround, type Point } from '../../scene/layout/geometry.ts'
+import type { Ink } from '../../scene/layout/ink.ts'
 import { rectOfRow, type CellRoom } from '../../scene/layout/rooms.ts'
 import type { Sizes } from '../../scene/layout/sizes.ts'
 import type { Bundle, Pile } from '../../scene/store.ts'
@@ -8,6 +10,91 @@ import { ThingBox, widthOf } from './thing.ts'
 interface Sized {
   readonly bundle: Bundle
   readonly width: number
+}
+
+/** From the middle of its left edge. */
+interface Written extends Point {
+  readonly text: string
+  readonly width: number
+}
+
+/** One place, measured: where each of its things stands. */
+export interface LaidPile extends Pick<Pile, 'key' | 'as'> {
+  readonly things: readonly (Sized & Point)[]
+  /** What stands for those that find no room. */
+  readonly more?: Written
+  /** Of a box. */
+  readonly frame?: Omit<Written, 'text'>
+  readonly name?: Written
+}
+
+/** `room`: `y` is the middle of the first line. */
+export const laid = (pile: Omit<Pile, 'isTable'>, room: CellRoom, lines: number, sizes: Sizes): LaidPile =>
+  pile.as === 'queue' ? queue(pile, room, lines, sizes) : row(pile, room, sizes)
+
+/** The newest that find room, in their order; a box says beside them what it is. */
+function row({ key, as, name, bundles }: Omit<Pile, 'isTable'>, room: CellRoom, sizes: Sizes): LaidPile {
+  const { y } = room
+  const whole = choose(bundles, room.width, sizes)
+  const brief = choose(
+    bundles.map((bundle) => ({ ...bundle, text: bundle.brief ?? bundle.text })),
+    room.width,
+    sizes,
+  )
+  const { shown, width } = brief.shown.length > whole.shown.length ? brief : whole
+  const words = as === 'box' ? whichFits(name, sizes.small, room.width - width - sizes.cell) : ''
+  const named = words === '' ? 0 : textWidth(words, sizes.small)
+  const gap = words === '' ? 0 : sizes.cell * 0.7
+  const { left } = rectOfRow({ ...room, width: width + gap + named }, sizes)
+  const isCut = bundles.length > shown.length
+  let x = left + (isCut ? dotsWidth(sizes) : 0)
+  const things = shown.map((thing) => {
+    const at = { ...thing, x, y }
+    x += thing.width + sizes.gap
+    return at
+  })
+  return {
+    key,
+    as,
+    things,
+    ...(isCut && { more: { text: '…', x: left, y, width: dotsWidth(sizes) } }),
+    ...(as === 'box' && { frame: { x: left, y, width } }),
+    ...(words !== '' && { name: { text: words, x: left + width + gap, y, width: named } }),
+  }
+}
+
+/** Who is next stands at the node; who finds no room is counted. */
+function queue(
+  { key, as, bundles }: Omit<Pile, 'isTable'>,
+  room: CellRoom,
+  lines: number,
+  sizes: Sizes,
+): LaidPile {
+  const isCut = bundles.length > lines
+  const shown = isCut ? bundles.slice(0, lines - 1) : bundles
+  const width = Math.min(room.width, Math.max(...bundles.map((bundle) => widthOf(bundle, sizes))))
+  const { left: x } = rectOfRow({ ...room, width }, sizes)
+  const yOf = (line: number) => room.y + line * (sizes.cellHeight + 3)
+  const text = `+ ${bundles.length - shown.length}`
+  return {
+    key,
+    as,
+    things: shown.map((bundle, i) => ({ bundle, width, x, y: yOf(i) })),
+    ...(isCut && { more: { text, x, y: yOf(shown.length), width: textWidth(text, sizes.cell, 'mono') } }),
+  }
+}
+
+/** What it covers. */
+export function inkOf({ things, more, name }: LaidPile, { cellHeight }: Sizes): readonly Ink[] {
+  const rectOf = ({ x, y, width }: Omit<Written, 'text'>) =>
+    rectAround({ x: x + width / 2, y }, width / 2 + 1, cellHeight / 2 + 1)
+  return [
+    ...things.map((thing): Ink => ({
+      ...rectOf(thing),
+      ...(thing.bundle.state === 'lost' && { is: 'lost' }),
+    })),
+    ...[more, name].flatMap((words) => (words ? rectOf(words) : [])),
+  ]
 }
 
 /** One place: things side by side, in a frame, or under each other. */
@@ -33,65 +120,31 @@ export class PileDrawing {
     for (const box of this.boxes) box.hide()
   }
 
-  /** `room`: seen from the node, `y` the middle of the first line. */
-  draw(pile: Omit<Pile, 'isTable'>, room: CellRoom, lines: number, sizes: Sizes): void {
-    this.key = pile.key
-    this.group.show(true).set('data-as', pile.as)
-    this.frame.show(pile.as === 'box')
-    this.name.show(pile.as === 'box')
-    if (pile.as === 'queue') this.queue(pile.bundles, room, lines, sizes)
-    else this.row(pile, room, sizes)
-  }
-
-  /** The newest that find room, in their order; a box says beside them what it is. */
-  private row({ as, name, bundles }: Omit<Pile, 'isTable'>, room: CellRoom, sizes: Sizes): void {
-    const isBox = as === 'box'
-    const { shown, width } = choose(bundles, room.width, sizes)
-    const left = room.width - width - sizes.cell
-    const words = isBox ? whichFits(name, sizes.small, left) : ''
-    const whole = width + (words === '' ? 0 : sizes.cell * 0.7 + textWidth(words, sizes.small))
-    let x = rectOfRow({ ...room, width: whole }, sizes).left
-    if (isBox) {
-      const { cellHeight } = sizes
-      this.frame.setAll({ x: rounded(x - FRAME), y: rounded(room.y - cellHeight / 2 - FRAME) })
-      this.frame.setAll({ width: rounded(width + 2 * FRAME), height: rounded(cellHeight + 2 * FRAME), rx: 8 })
-      this.name
-        .setAll({ x: rounded(x + width + sizes.cell * 0.7), y: rounded(room.y + sizes.small * 0.35) })
-        .set('font-size', sizes.small)
-        .say(words)
+  draw({ key, as, things, more, frame, name }: LaidPile, sizes: Sizes): void {
+    const { cellHeight, cell } = sizes
+    this.key = key
+    this.group.show(true).set('data-as', as)
+    this.frame.show(frame !== undefined)
+    if (frame) {
+      this.frame.setAll({ x: rounded(frame.x - FRAME), y: rounded(frame.y - cellHeight / 2 - FRAME), rx: 8 })
+      this.frame.setAll({ width: rounded(frame.width + 2 * FRAME), height: rounded(cellHeight + 2 * FRAME) })
     }
-    const isCut = bundles.length > shown.length
-    this.more.show(isCut)
-    if (isCut) {
-      this.more.say('…').setAll({ x: rounded(x), y: rounded(room.y + sizes.cell * 0.2) })
-      this.more.set('font-size', sizes.cell)
-      x += dotsWidth(sizes)
+    for (const [text, words] of [
+      [this.more, more],
+      [this.name, name],
+    ] as const) {
+      text.show(words !== undefined)
+      if (words)
+        text
+          .setAll({ x: rounded(words.x), y: rounded(words.y + cell * 0.35), 'font-size': cell })
+          .say(words.text)
     }
-    this.fill(shown.length)
+    while (this.boxes.length < things.length) this.boxes.push(new ThingBox(this.group))
     for (const [i, box] of this.boxes.entries()) {
-      box.draw(shown[i]?.bundle, { x, y: room.y }, shown[i]?.width ?? 0, sizes)
-      x += (shown[i]?.width ?? 0) + sizes.gap
+      const thing = things[i]
+      if (thing) box.draw(thing.bundle, thing, thing.width, sizes)
+      else box.hide()
     }
-  }
-
-  /** Who is next stands at the node; who finds no room is counted. */
-  private queue(bundles: readonly Bundle[], room: CellRoom, lines: number, sizes: Sizes): void {
-    const isCut = bundles.length > lines
-    const shown = isCut ? bundles.slice(0, lines - 1) : bundles
-    const width = Math.min(room.width, Math.max(...bundles.map((bundle) => widthOf(bundle, sizes))))
-    const { left } = rectOfRow({ ...room, width }, sizes)
-    const yOf = (line: number) => room.y + line * (sizes.cellHeight + 3)
-    this.more.show(isCut)
-    if (isCut) {
-      this.more.say(`+ ${bundles.length - shown.length}`).set('font-size', sizes.cell)
-      this.more.setAll({ x: rounded(left), y: rounded(yOf(shown.length) + sizes.cell * 0.35) })
-    }
-    this.fill(shown.length)
-    for (const [i, box] of this.boxes.entries()) box.draw(shown[i], { x: left, y: yOf(i) }, width, sizes)
-  }
-
-  private fill(count: number): void {
-    while (this.boxes.length < count) this.boxes.push(new ThingBox(this.group))
   }
 }
 

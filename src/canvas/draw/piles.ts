@@ -5,17 +5,29 @@ import { stackOf } from '../../scene/layout/stack.ts'
 import type { Pile } from '../../scene/store.ts'
 import type { Brush } from './brush.ts'
 import { partOf, type Motion } from './motion.ts'
-import { PileDrawing } from './pile.ts'
+import { laid, PileDrawing, type LaidPile } from './pile.ts'
 
 const SLIDE_MS = 500
+
+/** Seen from the node, which stands at `place`; the room is in the stage's own pixels. */
+export const laidUnder = (
+  piles: readonly Pile[],
+  room: CellRoom,
+  place: Point,
+  sizes: Sizes,
+): readonly LaidPile[] =>
+  stackOf(piles, room, sizes).piles.map(({ pile, middle, lines }) => {
+    const y = room.y - place.y - sizes.cellHeight / 2 + middle
+    return laid(pile, { ...room, x: room.x - place.x, y }, lines, sizes)
+  })
 
 /** What lies on a node, under it. */
 export class Piles {
   private readonly group: Brush<'g'>
   private readonly drawn: PileDrawing[] = []
   private readonly motion: Motion
-  private piles: readonly Pile[] | undefined
-  private room: CellRoom | undefined
+  private piles: readonly LaidPile[] | undefined
+  private sizes: Sizes | undefined
   private chosen: string | undefined
 
   constructor(parent: Brush, motion: Motion) {
@@ -23,30 +35,18 @@ export class Piles {
     this.motion = motion
   }
 
-  /** `place`: where the node stands; the room is in the stage's own pixels. `brought`: by a message, just now; false: nothing comes about now. */
-  draw(
-    piles: readonly Pile[],
-    room: CellRoom,
-    place: Point,
-    sizes: Sizes,
-    brought: readonly string[] | false,
-  ): void {
-    if (piles === this.piles && room === this.room) return
-    const before = brought && room === this.room ? this.spots() : undefined
+  /** `brought`: by a message, just now; false: nothing comes about now. */
+  draw(piles: readonly LaidPile[], sizes: Sizes, brought: readonly string[] | false): void {
+    if (piles === this.piles) return
+    const before = brought && sizes === this.sizes ? this.spots() : undefined
     this.piles = piles
-    this.room = room
+    this.sizes = sizes
     this.motion.stop()
-    const stack = stackOf(piles, room, sizes)
-    while (this.drawn.length < stack.piles.length) this.drawn.push(new PileDrawing(this.group))
+    while (this.drawn.length < piles.length) this.drawn.push(new PileDrawing(this.group))
     for (const [i, drawing] of this.drawn.entries()) {
-      const stacked = stack.piles[i]
-      if (!stacked) {
-        drawing.hide()
-        continue
-      }
-      const top = room.y - place.y - sizes.cellHeight / 2
-      const edge = { ...room, x: room.x - place.x, y: top + stacked.middle }
-      drawing.draw(stacked.pile, edge, stacked.lines, sizes)
+      const pile = piles[i]
+      if (pile) drawing.draw(pile, sizes)
+      else drawing.hide()
     }
     this.choose(this.chosen)
     if (brought && before) this.slide(before, new Set(brought))

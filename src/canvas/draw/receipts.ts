@@ -2,9 +2,13 @@ import { line } from 'd3-shape'
 import type { Rect } from '../../scene/layout/geometry.ts'
 import type { Sizes } from '../../scene/layout/sizes.ts'
 import type { Receipt } from '../../scene/receipts.ts'
-import type { SceneNode } from '../../scene/scene.ts'
+import { heldIn, type Held } from '../../scene/held.ts'
+import type { Ink } from '../../scene/layout/ink.ts'
+import type { Layout } from '../../scene/layout/layout.ts'
+import { reachOf } from '../../scene/layout/receipt-rooms.ts'
+import type { Scene } from '../../scene/scene.ts'
 import { Brush, rounded } from './brush.ts'
-import { fitted, textWidth } from './measure.ts'
+import { textWidth } from './measure.ts'
 import { LASTS_MS } from '../../session/player/unhurried.ts'
 import { partOf, type Motion } from './motion.ts'
 import { inTwo } from './wrap.ts'
@@ -19,6 +23,8 @@ const wideOf = (count: number, small: number): number =>
 /** What clients hold, beside them. */
 export class Receipts {
   private readonly layer: Brush
+  /** They stay until the next step of the run, or until nodes have come to rest. */
+  private last: (Pick<Scene, 'receipts'> & { layout: Layout; isSettled: boolean; held: Held }) | undefined
   private readonly cards = new Map<string, Card>()
   private readonly motion: () => Motion
 
@@ -27,15 +33,24 @@ export class Receipts {
     this.motion = motion
   }
 
-  draw(receipts: readonly Receipt[], nodes: readonly SceneNode[], sizes: Sizes): void {
+  /** Where `ink` leaves room. Returns what they cover. */
+  draw({ receipts, nodes }: Scene, ink: readonly Ink[], layout: Layout): readonly Ink[] {
+    const { sizes } = layout
+    if (receipts !== this.last?.receipts || layout !== this.last.layout || !this.last.isSettled) {
+      const looks = nodes.map(({ look }) => look)
+      const isSettled = nodes.every(({ look, y }) => layout.places.get(look.id)?.y === y)
+      this.last = { receipts, layout, isSettled, held: heldIn(receipts, looks, ink, layout) }
+    }
+    const { held } = this.last
     for (const receipt of receipts) {
       if (this.cards.has(receipt.client)) continue
       this.cards.set(receipt.client, new Card(this.layer, this.motion()))
     }
     for (const [client, card] of this.cards) {
       const receipt = receipts.find((each) => each.client === client)
-      card.draw(receipt, receipt && nodes.find(({ look }) => look.id === client)?.receipt, sizes)
+      card.draw(receipt, held.get(client), sizes)
     }
+    return [...held].flatMap(([of, room]) => [{ ...room, is: 'receipt', of }, reachOf(room, sizes)])
   }
 }
 
@@ -67,7 +82,7 @@ class Card {
   }
 
   draw(receipt: Receipt | undefined, room: Rect | undefined, { small }: Sizes): void {
-    const given = [receipt, room, small]
+    const given = [receipt, room?.left, room?.top, room?.right, small]
     if (given.every((each, i) => each === this.drawn[i])) return
     this.drawn = given
     this.group.show(receipt !== undefined && room !== undefined)
@@ -109,7 +124,8 @@ class Card {
     const ways = what.map((text) => inTwo(text, fits))
     const lines =
       ways.find((way) => way !== undefined) ??
-      what.slice(0, 1).map((text) => fitted(text, small, inner, 'mono'))
+      // `order`, of `order seats = 7`.
+      (what[0] ?? '').split(' ', 1).filter((word) => word.length > 2 && fits(word, 2))
     const heights = [[1.2], [1.5, 2.8], [1.1, 2.2, 3.25]][lines.length] ?? []
     const put = (text: Brush<'text'>, place: number, words: string): void => {
       text.setAll({ x: rounded(small * 0.6), y: rounded(small * (heights[place] ?? 0)), 'font-size': small })

@@ -6,10 +6,14 @@ import { check } from './glyphs.ts'
 import { textWidth, valueIn } from './measure.ts'
 
 /** Where nothing is known to be safe, there is room for the sign all the same: a commit moves nothing. */
-export const widthOf = ({ text, state }: Bundle, sizes: Sizes): number =>
+export const widthOf = ({ text, state, stamp }: Bundle, sizes: Sizes): number =>
+  stampWidth(stamp, sizes) +
   textWidth(text, sizes.cell, 'mono') +
   sizes.cell * 1.1 +
   (state === 'sure' || state === 'open' ? signWidth(sizes) : 0)
+
+const stampWidth = (stamp: string | undefined, { cell }: Sizes): number =>
+  stamp === undefined ? 0 : textWidth(stamp, cell) + cell * 0.6
 
 const signWidth = ({ cell }: Sizes): number => cell * 0.85
 
@@ -22,6 +26,8 @@ export class ThingBox {
   private readonly group: Brush<'g'>
   private readonly box: Brush<'rect'>
   private readonly text: Brush<'text'>
+  private readonly tab: Brush<'rect'>
+  private readonly stamp: Brush<'text'>
   private readonly sign: Brush<'path'>
   private readonly strike: Brush<'line'>
 
@@ -29,6 +35,8 @@ export class ThingBox {
     this.group = parent.add('g', 'cell')
     this.box = this.group.add('rect', 'box')
     this.text = this.group.add('text', 'value')
+    this.tab = this.group.later('rect', 'tab')
+    this.stamp = this.group.later('text', 'stamp')
     this.strike = this.group.later('line', 'strike')
     this.sign = this.group.later('path', 'sign').set('d', check)
   }
@@ -38,18 +46,21 @@ export class ThingBox {
     this.group.show(false)
   }
 
-  draw(bundle: Bundle | undefined, at: Point, width: number, sizes: Sizes): void {
-    if (!bundle) return this.hide()
+  draw(bundle: Bundle, at: Point, whole: number, sizes: Sizes): void {
     this.bundle = bundle
     this.at = at
-    this.width = width
+    this.width = whole
     const { cell, cellHeight } = sizes
     const { text, state } = bundle
     this.group.show(true).set('data-state', state)
     this.moveTo(at)
-    this.box.setAll({ y: -cellHeight / 2, width: rounded(width), height: cellHeight, rx: 6 })
+    this.box.setAll({ y: -cellHeight / 2, width: rounded(whole), height: cellHeight, rx: 6 })
     const inset = state === 'sure' ? signWidth(sizes) : 0
-    const shown = valueIn(text, cell, width - inset - cell * 0.6, 'mono')
+    const inner = whole - inset - cell * 0.6
+    // A stamp takes the room of a key, but not that of a value.
+    const isStamped = !valueIn(text, cell, inner - stampWidth(bundle.stamp, sizes), 'mono').endsWith('…')
+    const width = whole - this.date(isStamped ? bundle.stamp : undefined, whole, sizes)
+    const shown = valueIn(text, cell, inner - (whole - width), 'mono')
     this.text
       .setAll({ x: rounded((width + inset) / 2), y: rounded(cell * 0.34), 'font-size': cell })
       .say(shown)
@@ -58,6 +69,20 @@ export class ThingBox {
     if (isOut) this.strike.setAll({ x1: cell * 0.4, x2: rounded(width - cell * 0.4), y1: 0, y2: 0 })
     this.sign.show(inset > 0)
     if (inset > 0) this.sign.set('transform', `translate(${rounded(inset)},0) scale(${rounded(cell / 13)})`)
+  }
+
+  /** At its right end; returns how wide that is. */
+  private date(stamp: string | undefined, right: number, sizes: Sizes): number {
+    const { cell, cellHeight } = sizes
+    const width = stampWidth(stamp, sizes)
+    for (const part of [this.tab, this.stamp]) part.show(stamp !== undefined)
+    if (stamp === undefined) return 0
+    this.tab.setAll({ x: rounded(right - width), y: 2 - cellHeight / 2, rx: 4 })
+    this.tab.setAll({ width: rounded(width - 2), height: cellHeight - 4 })
+    this.stamp
+      .setAll({ x: rounded(right - width / 2 - 1), y: rounded(cell * 0.34), 'font-size': cell })
+      .say(stamp)
+    return width
   }
 
   moveTo({ x, y }: Point): void {

@@ -1,10 +1,9 @@
 import type { NodeId } from '../../engine/contract.ts'
 import type { Moment } from '../../engine/timeline.ts'
 import { isAsTold } from '../../engine/acts.ts'
-import { bodyOf, edgesOf } from '../../scene/layout/free.ts'
-import { between, isWithin, overlap, rectAround, type Point, type Rect } from '../../scene/layout/geometry.ts'
+import type { Ink } from '../../scene/layout/ink.ts'
 import type { Layout } from '../../scene/layout/layout.ts'
-import { rectOf, storesOf, type SceneNode } from '../../scene/scene.ts'
+import { sealAt, threadBetween } from '../../scene/layout/thread.ts'
 import { beatAt, beatsOf } from '../../session/player/pace.ts'
 import type { Player } from '../../session/player/player.ts'
 import { isVeiled } from '../../session/player/veil.ts'
@@ -19,14 +18,6 @@ import { partOf, type Motion } from './motion.ts'
 const OCTAGON = 'M-6,-14.5 H6 L14.5,-6 V6 L6,14.5 H-6 L-14.5,6 V-6 Z'
 
 type Ends = readonly [NodeId, NodeId]
-type Curve = readonly [from: Point, by: Point, to: Point]
-
-/** How far a thread swings out, as shares of its length: beside the link, which may lie between the two. */
-const BOWS = [0.16, -0.16, 0.3, -0.3, 0.5, -0.5, 0.9, -0.9]
-const SAMPLES = 20
-/** Half of the octagon, and what it costs to have it on something, in samples of the thread. */
-const SEAL = 14.5
-const HIDING = 8
 
 /**
  * The two who have what cannot both be true, of the promise that broke last: the client that was told OK and the server that let go of its
@@ -76,7 +67,7 @@ export function joinClash(drawing: Drawing, player: Player): () => void {
     seen.add(String(ends))
     if (!beat) player.linger(LASTS_MS.clash)
   }
-  drawing.bring((nodes, layout) => thread.draw(nodes, layout))
+  drawing.bring((_, layout, ink) => thread.draw(layout, ink))
   look()
   const stops = [
     lookTogether(player, look),
@@ -88,50 +79,12 @@ export function joinClash(drawing: Drawing, player: Player): () => void {
   return () => stops.forEach((stop) => stop())
 }
 
-/** What is written on the stage: a thread through it could not be read. */
-const inItsWay = (nodes: readonly SceneNode[], layout: Layout, ends: Ends): readonly Rect[] => [
-  ...storesOf(
-    nodes.map(({ look }) => look),
-    layout,
-  ).map(rectOf),
-  ...nodes
-    .filter(({ look }) => !ends.includes(look.id))
-    .map(({ look, x, y }) => bodyOf({ x, y, client: look.client }, layout.sizes)),
-  ...nodes.flatMap(({ look, receipt }) => receipt ?? layout.rooms.get(look.id)?.receipt ?? []),
-]
-
-const middleOf = ([a, by, b]: Curve): Point => between(between(a, by, 0.5), between(by, b, 0.5), 0.5)
-
-/** The one that runs through least and hides least, also of the `two` that it joins; of several the first. */
-function clearest(
-  curves: readonly Curve[],
-  rects: readonly Rect[],
-  two: readonly SceneNode[],
-  { box, sizes }: Layout,
-): Curve | undefined {
-  const stage = edgesOf(box)
-  const solid = [...rects, ...two.map(({ look, x, y }) => bodyOf({ x, y, client: look.client }, sizes))]
-  const hidden = (curve: Curve): number => {
-    const seal = rectAround(middleOf(curve), SEAL, SEAL)
-    return solid.filter((rect) => overlap(rect, seal)).length * HIDING
-  }
-  const hits = ([a, by, b]: Curve): number =>
-    Array.from({ length: SAMPLES }, (_, i) => {
-      const share = i / (SAMPLES - 1)
-      const { x, y } = between(between(a, by, share), between(by, b, share), share)
-      const point = { left: x, right: x, top: y, bottom: y }
-      return rects.filter((rect) => isWithin(point, rect)).length + (isWithin(point, stage) ? 0 : 2)
-    }).reduce((sum, each) => sum + each, 0)
-  return curves.toSorted((a, b) => hits(a) + hidden(a) - hits(b) - hidden(b))[0]
-}
-
 /** The rest has faded, the thread is drawn, and the octagon has landed, after so many ms. */
 const [FADED_MS, DRAWN_MS, LANDED_MS] = [200, 600, 750]
 
 class Thread {
   /** What it passes stays readable. */
   private readonly line: Brush<'path'>
-  private readonly layer: Brush
   private readonly seal: Brush<'g'>
   private readonly octagon: Brush<'g'>
   private readonly motion: Motion
@@ -139,7 +92,6 @@ class Thread {
 
   constructor({ threads, calls }: Pick<Drawing, 'threads' | 'calls'>, motion: Motion) {
     // The band under the stage says the same, to everybody.
-    this.layer = threads
     this.line = threads.add('path', 'thread').setAll({ pathLength: 1, 'aria-hidden': 'true' })
     this.seal = calls.add('g', 'clash').set('aria-hidden', 'true')
     this.reveal(false)
@@ -164,9 +116,9 @@ class Thread {
     return false
   }
 
-  private reveal(isThere: boolean): void {
-    this.layer.set('data-joined', String(isThere))
-    for (const part of [this.line, this.seal]) part.show(isThere)
+  private reveal(isThere: boolean, isSealed = isThere): void {
+    this.line.show(isThere)
+    this.seal.show(isSealed)
   }
 
   private show(ageMs: number): void {
@@ -179,29 +131,15 @@ class Thread {
     this.octagon.setAll({ opacity: rounded(landed), transform: `scale(${rounded(12 - 2 * landed) / 10})` })
   }
 
-  draw(nodes: readonly SceneNode[], layout: Layout): void {
-    const { sizes } = layout
-    const [from, to] = (this.ends ?? []).map((id) => nodes.find(({ look }) => look.id === id))
-    this.reveal(from !== undefined && to !== undefined)
-    if (!from || !to) return
-    const [dx, dy] = [to.x - from.x, to.y - from.y]
-    const length = Math.hypot(dx, dy) || 1
-    const reach = ({ look }: SceneNode) => (look.client ? sizes.client : sizes.radius) + 4 * sizes.unit
-    const along = (node: SceneNode, way: 1 | -1) => ({
-      x: node.x + (way * dx * reach(node)) / length,
-      y: node.y + (way * dy * reach(node)) / length,
-    })
-    const [a, b] = [along(from, 1), along(to, -1)]
-    const curves = BOWS.map((bow): Curve => {
-      const middle = { x: (a.x + b.x) / 2 - dy * bow, y: (a.y + b.y) / 2 + dx * bow }
-      return [a, middle, b]
-    })
-    const inTheWay = inItsWay(nodes, layout, [from.look.id, to.look.id])
-    const curve = clearest(curves, inTheWay, [from, to], layout) ?? [a, a, b]
-    const [, middle] = curve
-    const d = `M${rounded(a.x)},${rounded(a.y)} Q${rounded(middle.x)},${rounded(middle.y)} ${rounded(b.x)},${rounded(b.y)}`
-    this.line.set('d', d)
-    const seal = middleOf(curve)
-    this.seal.moveTo(seal.x, seal.y)
+  /** Returns what its octagon covers. */
+  draw(layout: Layout, ink: readonly Ink[]): readonly Ink[] {
+    const way = this.ends && threadBetween(this.ends, ink, layout)
+    this.reveal(way !== undefined, way?.seal !== undefined)
+    if (!way) return []
+    const [from, by, to] = way.curve.map(({ x, y }) => `${rounded(x)},${rounded(y)}`)
+    this.line.set('d', `M${from} Q${by} ${to}`)
+    if (!way.seal) return []
+    this.seal.moveTo(way.seal.x, way.seal.y)
+    return [sealAt(way.seal)]
   }
 }

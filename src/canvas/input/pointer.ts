@@ -92,7 +92,8 @@ export function listenToPointers(svg: SVGSVGElement, drawing: Drawing, grammar: 
       drawing.leads(press.target.birth, { x: event.clientX - press.from.x, y: event.clientY - press.from.y })
     if (!canCut) return
     if (!press.stroke) {
-      svg.setPointerCapture(event.pointerId)
+      // What was drawn before the page was ready is replayed, and its finger is gone.
+      if (event.isTrusted) svg.setPointerCapture(event.pointerId)
       press.stroke = new Stroke(svg, drawing, press.from)
     }
     press.stroke.to({ x: event.clientX, y: event.clientY })

@@ -6,7 +6,7 @@ import type { Arrangement } from '../draw/arrangement.ts'
 import { placeOfHandle } from '../draw/details.ts'
 import type { Handle } from './handle.ts'
 import type { Links } from '../draw/links.ts'
-import { shapeOf, type Packets } from '../draw/packets.ts'
+import type { Packets } from '../draw/packets.ts'
 import type { Nodes } from '../draw/nodes.ts'
 import type { Regions } from '../draw/regions.ts'
 
@@ -104,7 +104,7 @@ export class Pointing {
       case 'message': {
         const packet = this.things.packets.get(birthKey(target.birth))
         if (!packet?.look) return undefined
-        return { x: packet.place.x + shapeOf(packet.look, layout.sizes).width / 2 + 18, y: packet.place.y }
+        return { x: packet.place.x + packet.shape.width / 2 + 18, y: packet.place.y }
       }
       case 'link': {
         const link = this.things.links.get(target.from, target.to)

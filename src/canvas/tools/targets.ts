@@ -41,6 +41,7 @@ export function markTargets(svg: SVGSVGElement, drawing: Drawing, player: Player
   // the stage back, which had made room for the logs.
   drawing.bring(() => {
     if (useUi.getState().tool) mark()
+    return []
   })
   const stops = [
     player.subscribe(() => {

@@ -61,6 +61,7 @@ function thing({ term, command, members }: Entry, index: number, isCommitted: bo
         ? ''
         : deed(command),
     version: `term ${term}`,
+    stamp: `T${term}`,
     state: isCommitted ? 'sure' : 'open',
     says: `Entry ${index}: ${what}; ${isCommitted ? 'committed' : 'stored, not known to be committed'}.`,
     ...(command && { op: command.id }),

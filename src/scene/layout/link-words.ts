@@ -1,7 +1,7 @@
 import type { LinkLook } from '../links.ts'
 import { crossing } from './fault.ts'
-import { edgesOf } from './free.ts'
-import { between, distance, distanceTo, isWithin, type Point } from './geometry.ts'
+import { between, distance, type Point } from './geometry.ts'
+import { isClear, type Ink } from './ink.ts'
 import type { Layout } from './layout.ts'
 import { rectOfWords } from './rooms.ts'
 import { alone, type WordRoom } from './wordrooms.ts'
@@ -18,10 +18,16 @@ export function shareOfSign({ state }: Link, a: Point, b: Point, { faults, sizes
   return state === 'cutA' ? near : state === 'cutB' ? 1 - near : 0.5
 }
 
-/** What was done to a link stands beside it, on the side where it reads best and lies on no node. Undefined: the sign says it alone. */
-export function roomForLinkWords(link: Link, a: Point, b: Point, layout: Layout): WordRoom | undefined {
+/** What was done to a link stands beside it, on the side where it reads best and lies on nothing. Undefined: the sign says it alone. */
+export function roomForLinkWords(
+  link: Link,
+  a: Point,
+  b: Point,
+  layout: Layout,
+  ink: readonly Ink[],
+): WordRoom | undefined {
   if (link.words === '') return undefined
-  const { box, sizes, places } = layout
+  const { box, sizes } = layout
   const { small, unit } = sizes
   const share = shareOfSign(link, a, b, layout)
   // Where what was blocked is marked, no words stand.
@@ -36,12 +42,8 @@ export function roomForLinkWords(link: Link, a: Point, b: Point, layout: Layout)
   }
   const sides = [1, -1] as const
   return [0, 1, 2]
-    .flatMap((away) => [aside, share].flatMap((along) => sides.map((side) => at(along, side, away))))
-    .find((room) => {
-      const rect = rectOfWords(room, sizes)
-      return (
-        isWithin(rect, edgesOf(box)) &&
-        [...places.values()].every((place) => distanceTo(rect, place) > sizes.radius)
-      )
-    })
+    .flatMap((away) =>
+      [aside, share, 0.35, 0.65].flatMap((along) => sides.map((side) => at(along, side, away))),
+    )
+    .find((room) => isClear(rectOfWords(room, sizes), ink, box))
 }

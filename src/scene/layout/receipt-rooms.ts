@@ -1,4 +1,4 @@
-import { bodyOf, edgesOf, RIM } from './free.ts'
+import { bodyOf, edgesOf } from './free.ts'
 import { isWithin, overlap, rectAround, touches, type Point, type Rect } from './geometry.ts'
 import type { Box, Sizes } from './sizes.ts'
 
@@ -93,25 +93,20 @@ const tornOf = ({ left, top, right, bottom }: Rect, { torn }: Size, { small }: S
   bottom: bottom + torn.below * small,
 })
 
-/** Where nothing else is free: on a corner of whoever holds it, the one that hides least of others. */
-export function cornerFor(node: Standing, taken: readonly Rect[], box: Box, sizes: Sizes): Rect {
+/** All that a receipt in this room may cover, once it is counted and torn. */
+export const reachOf = (room: Rect, sizes: Sizes): Rect =>
+  tornOf(room, (room.bottom - room.top > 2 * sizes.small && RECEIPTS[0]) || SLIP, sizes)
+
+const TURNS = 16
+const RINGS = 8
+
+/** Where nothing beside whoever holds it is free: as near as there is room, else on their corner. */
+export function nearestSlip(node: Standing, isFree: (room: Rect) => boolean, sizes: Sizes): Rect {
   const [x, y] = [(SLIP.width * sizes.small) / 2, (SLIP.height * sizes.small) / 2]
-  const away = sizes.client + RIM * sizes.unit
-  const edges = edgesOf(box)
-  const corners = [
-    [-1, -1],
-    [-1, 1],
-    [1, 1],
-    [1, -1],
-  ] as const
-  const rects = corners.map(([right, down]) => {
-    const middle = { x: node.x + right * away, y: node.y + down * away }
-    const within = {
-      x: Math.min(Math.max(middle.x, edges.left + x), edges.right - x),
-      y: Math.min(Math.max(middle.y, edges.top + y), edges.bottom - y),
-    }
-    return rectAround(within, x, y)
+  const rooms = Array.from({ length: TURNS * RINGS }, (_, i) => {
+    const away = sizes.client + y + Math.floor(i / TURNS) * y
+    const turn = (2 * Math.PI * i) / TURNS
+    return rectAround({ x: node.x + away * Math.cos(turn), y: node.y - away * Math.sin(turn) }, x, y)
   })
-  const hidden = (rect: Rect) => taken.filter((other) => overlap(rect, other)).length
-  return rects.toSorted((a, b) => hidden(a) - hidden(b))[0] ?? rectAround(node, x, y)
+  return rooms.find(isFree) ?? rectAround({ x: node.x + sizes.client, y: node.y - sizes.client }, x, y)
 }

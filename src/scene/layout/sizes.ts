@@ -48,6 +48,8 @@ export const clientNameSize = ({ small }: Sizes): number => small * 1.14
 const STAGE_AREA = 956 * 540
 /** Of a disc there, by how many servers share it. */
 const RADII = [
+  { servers: 1, radius: 84 },
+  { servers: 2, radius: 72 },
   { servers: 3, radius: 64 },
   { servers: 5, radius: 52 },
   { servers: 9, radius: 44 },
@@ -62,6 +64,11 @@ const NAME_ROOM = 1.55
 export const TEXT = 14
 const SMALL_TEXT = 13
 const PHONE = 500
+
+export const isPhone = ({ width }: Box): boolean => width < PHONE
+
+/** Not much wider than high, as on a phone that is held upright. */
+export const isUpright = ({ width, height }: Box): boolean => width < height * 1.3
 
 /** The radius that the box alone would allow for so many servers. */
 export function largestRadius({ width, height, scale }: Box, servers: number): number {

@@ -19,17 +19,21 @@ export function expectPart(): () => void {
   }
 }
 
-/** What was clicked and typed on the picture that was served, before the page could hear it. */
+/** What was drawn, clicked and typed on the picture that was served, before the page could hear it. */
 interface Early {
   readonly events: readonly (MouseEvent | KeyboardEvent)[]
   readonly stop: () => void
 }
 
-/** The page that is ready takes the place of its picture (`.scripts/opening.mjs`); no early click, key or focus is lost. */
+/** The page that is ready takes the place of its picture (`.scripts/opening.mjs`); no early stroke, click, key or focus is lost. */
 function takeOver(): void {
   const picture = document.getElementById('opening')
   const { early } = window as { early?: Early }
   if (!picture || !early) return
+  // A finger that draws keeps to the picture that it came down on.
+  if (['pointerdown', 'pointermove'].includes(early.events.at(-1)?.type ?? '')) {
+    return void requestAnimationFrame(takeOver)
+  }
   early.stop()
   const focused = stopsIn(picture).indexOf(document.activeElement)
   picture.remove()
@@ -41,9 +45,7 @@ function takeOver(): void {
       ;(activeElement ?? body).dispatchEvent(new KeyboardEvent(event.type, event))
     } else {
       const target = document.elementFromPoint(event.clientX, event.clientY)
-      for (const type of ['pointerdown', 'pointerup', 'click']) {
-        target?.dispatchEvent(new PointerEvent(type, event))
-      }
+      target?.dispatchEvent(new PointerEvent(event.type, event))
     }
   }
 }

@@ -46,7 +46,7 @@ const places = 1000
 const rounded = (share: number): number => Math.round(Math.min(1, Math.max(0, share)) * places) / places
 
 export const moveNode = (scenario: Scenario, id: string, [x, y]: At): Scenario =>
-  changeNode(scenario, id, (spec) => ({ ...spec, at: [rounded(x), rounded(y)] }))
+  changeNode(scenario, id, (spec) => ({ ...without(spec, 'upright'), at: [rounded(x), rounded(y)] }))
 
 /** Whoever has no place of their own stays where they are drawn now, whatever comes or goes. */
 export function pinned(scenario: Scenario, drawn: ReadonlyMap<string, At>): Scenario {

@@ -56,7 +56,6 @@ export const Small = memo(function Small({ picture }: { picture: Thumbnail | und
     <svg
       aria-hidden="true"
       className="stage small-picture"
-      data-small=""
       data-resting=""
       viewBox={`0 0 ${thumbnail.width} ${thumbnail.height}`}
       style={style}

@@ -1,6 +1,7 @@
 import { lazily } from '../../../ui/kit/lazily.tsx'
 import { GoalInFull } from '../../story/lesson/GoalLine.tsx'
 import { Fold } from '../Fold.tsx'
+import { AllWays } from './AllWays.tsx'
 import { Differs } from './Differs.tsx'
 import { EachAct } from './EachAct.tsx'
 import { SoFar } from './Moments.tsx'
@@ -18,6 +19,7 @@ export function Evidence() {
   return (
     <>
       <GoalInFull />
+      <AllWays />
       <Differs />
       <EachAct />
       <WhatHappened />

@@ -28,6 +28,15 @@ export const says = catalogue('evidence', {
   down: 'down',
   entries: 'Entry by entry',
 
+  // All ways to fail.
+  allWays: 'All {count} ways to lose {dead} of {of}',
+  fatalWays: {
+    one: 'The red one takes every copy of a part of the data. Choose any to play it.',
+    other: '{count} of them, in red, take every copy of a part of the data. Choose any to play it.',
+  },
+  fatalWay: '{servers}: every copy of a part',
+  harmlessWay: '{servers}: not every copy of any part',
+
   // Promises.
   promises: 'Promises',
   atStake: { one: 'One promise is at stake', other: '{count} promises are at stake' },

@@ -81,7 +81,7 @@ function Variants() {
   const present = runs.filter(({ isPruned }) => !isPruned).map(({ title }) => title)
   // The fix has a button of its own, and the page's opening is the same story on a stage of its own.
   const variants = (origin.variants ?? []).filter(
-    ({ id, title }) => id !== 'fixed' && id !== 'opening' && !present.includes(title),
+    ({ id, title }) => !['fixed', 'opening', 'welcome'].includes(id) && !present.includes(title),
   )
   if (variants.length === 0 || from !== origin) return null
   return (

@@ -5,7 +5,7 @@ export const says = catalogue('lesson', {
   writtenBefore: 'Written before the run was changed: it may not be true here.',
   answers: 'Answers',
   stopped: '{time}, stopped. The timeline returns with your answer.',
-  whatIs: '{terms}?',
+  whatIs: 'Words explained: {terms}',
   justShowMe: 'Just show me',
   goOn: 'Continue',
   right: 'Right: “{answer}”.',

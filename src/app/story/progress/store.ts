@@ -75,8 +75,9 @@ export const forget = (): void => write({ ...useProgress.getState(), scenarios: 
 /** Notes what is done with a scenario of the catalogue: seen to the end, and which answers were given. */
 export function keepProgress({ player, origin, isPreset }: Work): () => void {
   const look = () => {
-    // Whoever presents or rehearses learns nothing.
-    if (useUi.getState().theme === 'projector') return
+    const { theme, welcome } = useUi.getState()
+    // Whoever presents or rehearses learns nothing, and a newcomer's cluster has no story to be seen.
+    if (theme === 'projector' || welcome !== null) return
     const { runs, shown, stop, status } = player.getState()
     const entry = runs[shown]
     if (!entry || !(entry.source?.isPreset ?? isPreset)) return

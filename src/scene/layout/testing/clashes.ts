@@ -1,12 +1,8 @@
 import { bodyOf, nameOf } from '../free.ts'
 import { distanceTo, isWithin, overlap, rectAround, type Rect } from '../geometry.ts'
 import type { Layout } from '../layout.ts'
-import { roomForLinkWords } from '../link-words.ts'
 import type { Placeable } from '../regions.ts'
 import { rectOfRow, rectOfWords } from '../rooms.ts'
-import { packetHalf } from '../sizes.ts'
-import { wordOf } from '../../ends.ts'
-import { rectOf, storesOf, type Scene } from '../../scene.ts'
 
 /** The stage as it is on each screen, less what the tools take. */
 export const stages = {
@@ -54,54 +50,6 @@ export function clashesOf(layout: Layout, nodes: readonly Placeable[]): readonly
       .map(({ id }) => `${what} on ${id}`),
   ])
   return [...covered, ...clashes]
-}
-
-/** Where there is little room, a message does without it. */
-const TERM = /, term \d+$/
-
-/** What is on the stage at one moment alone: receipts, what was done to links, what was blocked there, messages. */
-export function clashesIn(
-  { nodes, receipts, links, ends, packets }: Scene,
-  layout: Layout,
-): readonly string[] {
-  const { sizes, places, regions } = layout
-  const { small, packet } = sizes
-  const looks = nodes.map(({ look }) => look)
-  const held = receipts.map(({ client }) => ({
-    client,
-    rect: nodes.find(({ look }) => look.id === client)?.receipt,
-  }))
-  const solid = [
-    ...nodes.map(({ look: { id, client }, x, y }) => ({ id, rect: bodyOf({ client, x, y }, sizes) })),
-    ...storesOf(looks, layout).map((store) => ({ id: 'cells', rect: rectOf(store) })),
-    ...regions.map(({ name, rect }) => ({ id: name, rect })),
-  ]
-  const onLinks = links.flatMap((link) => {
-    const [a, b] = [places.get(link.a), places.get(link.b)]
-    const room = a && b && roomForLinkWords(link, a, b, layout)
-    return room ? [{ words: link.words, rect: rectOfWords(room, sizes) }] : []
-  })
-  return [
-    ...held.flatMap(({ client, rect }, i) =>
-      rect
-        ? [...solid, ...held.slice(i + 1).map((other) => ({ id: `receipt of ${other.client}`, ...other }))]
-            .filter((other) => other.rect && overlap(rect, other.rect))
-            .map(({ id }) => `receipt of ${client} on ${id}`)
-        : [`no receipt of ${client}`],
-    ),
-    ...ends
-      .filter(({ text }) => text !== '')
-      .flatMap((end) =>
-        onLinks
-          .filter(({ rect }) => overlap(rect, rectOf(wordOf(end, small))))
-          .map(({ words }) => `${end.text} on ${words}`),
-      ),
-    ...packets
-      .filter(({ look }) => !look.routine && !look.isRepeated)
-      .map(({ look }) => look.text.replace(TERM, ''))
-      .filter((text) => packetHalf(text, false, { ...sizes, packet: Infinity }).x * 2 > packet)
-      .map((text) => `${text} is cut off`),
-  ]
 }
 
 /** Of very many nodes only names are written, and none is wider than `S42`, however much room there is. */

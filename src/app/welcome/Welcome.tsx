@@ -1,0 +1,142 @@
+import { useEffect, useRef, useState, type ReactNode } from 'react'
+import { curveNatural, line } from 'd3-shape'
+import { isAsTold } from '../../engine/acts.ts'
+import { firstCut, greetingAt, type Greeting } from '../../tell/welcome.ts'
+import { act } from '../../ui/act.ts'
+import { Button } from '../../ui/kit/Button.tsx'
+import { Mark } from '../../ui/kit/Icon.tsx'
+import { useUi } from '../../ui/store.ts'
+import { useOpener, usePlayer, useView, useWork } from '../../ui/usePlayer.ts'
+import { openFirst } from '../../ui/work.ts'
+import { says as headerSays } from '../frame/header/words.ts'
+import { addFix } from '../story/lesson/fix.tsx'
+import { accompany } from './arrive.ts'
+import { says } from './words.ts'
+import './welcome.css'
+
+/** The thread is drawn and the receipt torn before the run stands still. */
+const SEEN_MS = 900
+
+const useGreeting = () => useView((player) => greetingAt(player.run(), player.getState().moment))
+
+/** Is there until the whole page has arrived. */
+export function Accompanying() {
+  const player = usePlayer()
+  useEffect(() => accompany(player), [player])
+  return null
+}
+
+/** In the place of the header: the two ways past the first ten seconds. */
+export function WelcomeHeader() {
+  const player = usePlayer()
+  const opener = useOpener()
+  // Whoever has broken something keeps that run.
+  const skip = () =>
+    isAsTold(player.run().plan) ? void opener.work(openFirst) : useUi.setState({ welcome: null })
+  return (
+    <header className="page-header flex items-center gap-3 px-4 laptop:px-6">
+      <Mark />
+      <h1 className="flex-1 text-18 font-bold">{headerSays.faultline()}</h1>
+      <nav aria-label={headerSays.page()} className="flex shrink-0 items-center gap-1">
+        <Button className="min-w-20 text-14" onClick={() => useUi.getState().openDrawer('library')}>
+          {headerSays.library()}
+        </Button>
+        <Button className="min-w-16 text-14" onClick={skip}>
+          {says.skip()}
+        </Button>
+      </nav>
+    </header>
+  )
+}
+
+const way = line().curve(curveNatural)(firstCut.along.map(([x, y]) => [x, 8 + y * 0.84])) ?? ''
+
+/** Over the stage: where to draw, and a finger that does it. */
+export function WhereToDraw() {
+  if (useGreeting()?.step !== 'invite') return null
+  return (
+    <svg className="where-to-draw" viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
+      <path d={way} />
+      <g>
+        <path d="M0,0h0" />
+        <path d="M0,0h0" />
+      </g>
+    </svg>
+  )
+}
+
+/** Under the stage, in the largest type of the page: the story of one cut, and what can be done at each step of it. */
+export function Welcome() {
+  const work = useWork()
+  const { player } = work
+  const greeting = useGreeting()
+  const step = greeting?.step
+  const [bet, setBet] = useState<'saidStay' | 'saidGo'>()
+  const band = useRef<HTMLElement>(null)
+  if (step === 'invite' && bet) setBet(undefined)
+  useEffect(() => {
+    if (step === undefined) useUi.setState({ welcome: 'timeline' })
+    if (step !== 'bet' && step !== 'lost') return undefined
+    const timer = setTimeout(() => player.pause(), SEEN_MS)
+    return () => clearTimeout(timer)
+  }, [step, player])
+  if (!greeting) return null
+
+  const offer = (label: string, look: 'outline' | 'filled', go: () => void) => (
+    <Button
+      look={look}
+      className="rounded-pill"
+      onClick={() => {
+        // The button leaves with the sentence; Tab then leads to those that come.
+        band.current?.focus()
+        go()
+      }}
+    >
+      {label}
+    </Button>
+  )
+  const heal = (said: typeof bet) => () => {
+    setBet(said)
+    act(player, { do: 'heal' })
+  }
+  const breakMore = () => {
+    useUi.setState({ welcome: 'tools' })
+    player.play()
+  }
+  const ways: Partial<Record<Greeting['step'], ReactNode>> = {
+    invite: offer(says.drawForMe(), 'outline', () => act(player, firstCut)),
+    bet: (
+      <>
+        {offer(says.stay({ count: greeting.count }), 'outline', heal('saidStay'))}
+        {offer(says.go({ count: greeting.count }), 'outline', heal('saidGo'))}
+      </>
+    ),
+    lost: (
+      <>
+        {offer(says.loseNone(), 'filled', () => addFix(work))}
+        {offer(says.breakMore(), 'outline', breakMore)}
+      </>
+    ),
+  }
+  return (
+    <section
+      ref={band}
+      tabIndex={-1}
+      aria-label={says.welcome()}
+      className="page-caption welcome"
+      data-step={step}
+    >
+      <output>
+        <span key={step} className="welcome-text">
+          {greeting.text}
+        </span>{' '}
+        <span className="welcome-detail">
+          {greeting.detail} {step === 'lost' && bet && says[bet]()}
+        </span>
+      </output>
+      <div key={step} className="welcome-ways">
+        {ways[greeting.step]}
+      </div>
+    </section>
+  )
+}

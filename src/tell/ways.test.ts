@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest'
+import { loadScenario } from '../catalog.ts'
+import { applyVariant } from '../engine/read.ts'
+import { loadProtocol } from '../roster.ts'
+import { Run } from '../session/run.ts'
+import { scriptWith, waysOf } from './ways.ts'
+
+const a8 = await loadScenario('A8')
+const protocol = await loadProtocol(a8.protocol)
+
+test.each([
+  ['neighbours', a8, 9],
+  ['groups', applyVariant(a8, 'fixed'), 3],
+])('on %s the fatal ways are exactly those after which the database stops', (_, scenario, fatal) => {
+  const story = Run.create(scenario, protocol)
+  const all = waysOf(story)!
+  expect([all.ways.length, all.ways.filter(({ isFatal }) => isFatal).length]).toEqual([84, fatal])
+  for (const way of all.ways) {
+    const run = story.edit(scriptWith(story, all, way))
+    expect(waysOf(run)?.ways.find(({ isPlayed }) => isPlayed)?.dead).toEqual(way.dead)
+    run.timeline.advanceTo(4_000_000)
+    const { nodes } = run.timeline.worldAt(run.timeline.frontier)
+    const hasStopped = nodes.some(({ now }) => now.up === 'up' && protocol.view(now).label === 'stopped')
+    expect(hasStopped, way.dead.join()).toBe(way.isFatal)
+  }
+})
+
+test('crashes at different times are no choice of three', () => {
+  const story = Run.create(a8, protocol)
+  expect(waysOf(story.edit([...story.plan.script, { atMs: 100, do: 'crash', node: 'n7' }]))).toBeUndefined()
+})
