@@ -2,8 +2,8 @@ import { expect, test, type Locator, type Page } from '@playwright/test'
 import { drawer, open } from './screen/page.ts'
 import { deleteButtons, inspector, ledger, openTab, rollback, timeOf, unfold } from './screen/side.ts'
 import { crack, expectDown, expectUp, freeze, heal, kill, node, restart } from './screen/stage.ts'
-import { undoButton } from './screen/story.ts'
-import { nextEvent, now, runs, step, stepUntil, toStart } from './screen/time.ts'
+import { answers, skipQuestion, undoButton } from './screen/story.ts'
+import { nextEvent, nextStop, now, runs, step, stepUntil, toEnd, toStart } from './screen/time.ts'
 import { openFaults } from './screen/tools.ts'
 
 /** The cluster of the first page without its scripted faults. */
@@ -142,4 +142,25 @@ test('faults without aiming: a partition by ticking, a message dropped from the 
   await expect(drop).toHaveCount(0)
   await undoButton(page).click()
   await expect(drop).toHaveCount(1)
+})
+
+test('A8: all 84 trios are there once the question is answered, and any of them is played by a click', async ({
+  page,
+}) => {
+  await open(page, '?scenario=A8')
+  const ways = inspector(page).getByRole('radio')
+  await nextStop(page)
+  await expect(answers(page)).toBeVisible()
+  await expect(ways).toHaveCount(0)
+  await skipQuestion(page)
+  await toEnd(page)
+  await expect(ways).toHaveCount(84)
+  const lostPart = page.locator('.stage .tie[data-missing="true"]')
+  await expect(lostPart).toHaveCount(1)
+  await inspector(page)
+    .getByRole('radio', { name: /^S2, S5 and S8/ })
+    .check()
+  await expectDown(page, 'S8')
+  await expectUp(page, 'S3')
+  await expect(lostPart).toHaveCount(0)
 })

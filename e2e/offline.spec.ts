@@ -3,11 +3,13 @@ import { expect, test, type Page } from '@playwright/test'
 import { host, nextBuild, type Answer, type Host } from './host.ts'
 import { checkFile, checkVerdict, openScenario } from './screen/library.ts'
 import { playMany } from './screen/many.ts'
-import { machine, open, openDrawer, ready } from './screen/page.ts'
+import { hasVisited, machine, open, openDrawer, ready } from './screen/page.ts'
 import { bytesOf, respond, save, shared } from './screen/share.ts'
 import { promiseOf } from './screen/side.ts'
 import { expectDown, kill } from './screen/stage.ts'
 import { nextEvent, now, playToTheEnd } from './screen/time.ts'
+
+test.beforeEach(({ context }) => hasVisited(context))
 
 /** Without a network. */
 

@@ -1,10 +1,38 @@
 import { expect, test, type Page } from '@playwright/test'
-import { drawer, drawerButtons, heading, laptop, notice, open, phone, ready } from './screen/page.ts'
+import { violations } from './screen/measure.ts'
+import {
+  drawer,
+  drawerButtons,
+  heading,
+  laptop,
+  notice,
+  open,
+  phone,
+  ready,
+  tabTo,
+  visitedAt,
+} from './screen/page.ts'
 import { respond } from './screen/share.ts'
-import { node } from './screen/stage.ts'
-import { pauseButton, playButton } from './screen/time.ts'
+import { inspector } from './screen/side.ts'
+import { crack, disc, drag, expectDown, middleOf, node } from './screen/stage.ts'
+import { undoButton } from './screen/story.ts'
+import { clock, pauseButton, playButton } from './screen/time.ts'
 
-/** What is served is complete before any script has run, and nobody has to wait for it. */
+/** The first ten seconds. What is served is complete before any script has run, and nobody has to wait for it. */
+
+test.use({ storageState: visitedAt() })
+
+const welcome = (page: Page) => page.getByRole('region', { name: 'Welcome' }).filter({ visible: true })
+const button = (page: Page, name: string | RegExp) =>
+  page.getByRole('button', { name }).filter({ visible: true })
+/** The story takes its time. */
+const played = { timeout: 15_000 }
+
+/** From the top of the stage to its foot, along the dots. */
+async function drawTheLine(page: Page): Promise<void> {
+  const { x = 0, y = 0, width = 0, height = 0 } = (await page.locator('.stage:visible').boundingBox()) ?? {}
+  await drag(page, { x: x + width * 0.61, y: y + 20 }, { x: x + width * 0.57, y: y + height - 20 })
+}
 
 /** The page as it comes over a slow network: all but its scripts is there. */
 async function openSlowly(page: Page, path = '/'): Promise<() => void> {
@@ -22,18 +50,31 @@ for (const [name, screen] of Object.entries({ laptop, phone })) {
   test.describe(`on a ${name}`, () => {
     test.use(screen)
 
-    test('the opening is there before any script, and what is done to it counts', async ({ page }) => {
+    test('a line drawn before any script has run cracks the ground; a bet, a loss, and then the lab', async ({
+      page,
+    }) => {
       const go = await openSlowly(page)
-      await expect(heading(page).filter({ visible: true })).toHaveText('The primary is cut off')
+      await expect(welcome(page)).toContainText('Draw a line. Break it.')
       await expect(node(page, 'S1').filter({ visible: true })).toBeVisible()
-      await playButton(page).filter({ visible: true }).click()
+      for (const name of ['Library', 'Skip']) await expect(button(page, name)).toBeInViewport()
+      await drawTheLine(page)
       go()
+      await ready(page)
+      await expect(crack(page)).toBeVisible()
+      await expect(clock(page)).toHaveCount(0)
+      await button(page, /stays?$/).click(played)
+      await expect(welcome(page)).toContainText(/writes are lost.*You trusted that OK/, played)
+      await expect(page.locator('.stage .receipt')).toHaveAttribute('data-torn', 'true')
+      await button(page, 'Break something else').click()
       await expect(pauseButton(page)).toBeVisible()
+      await expect(button(page, /^Kill/)).toBeVisible()
     })
   })
 }
 
-test('a key pressed early counts too, and nothing moves when the page takes over', async ({ page }) => {
+test('nothing moves when the page takes over; who skips has the lab, and has it again when they come back', async ({
+  page,
+}) => {
   await page.addInitScript(() => {
     new PerformanceObserver((list) => {
       for (const entry of list.getEntries()) {
@@ -46,18 +87,52 @@ test('a key pressed early counts too, and nothing moves when the page takes over
   })
   await open(page)
   expect(Number(await page.locator('html').getAttribute('data-moved'))).toBeLessThan(0.02)
-  const go = await openSlowly(page)
-  await expect(heading(page).filter({ visible: true })).toBeVisible()
-  await page.keyboard.press('Space')
+  await button(page, 'Skip').click()
+  await expect(heading(page)).toHaveText('The primary is cut off')
+  await expect(playButton(page)).toBeVisible()
+
+  const again = await page.context().newPage()
+  const go = await openSlowly(again)
+  await expect(again.locator('#opening')).toBeVisible()
+  await expect(welcome(again)).toHaveCount(0)
+  await again.keyboard.press('Space')
   go()
-  await expect(pauseButton(page)).toBeVisible()
+  await expect(pauseButton(again)).toBeVisible()
+  await expect(heading(again)).toHaveText('The primary is cut off')
+})
+
+test('by keys alone, as far as the fix', async ({ page }) => {
+  await open(page)
+  expect(await violations(page)).toEqual([])
+  for (const name of [/^Draw it for me/, /lost$/, /^How to lose none/]) {
+    await expect(button(page, name)).toBeVisible(played)
+    await tabTo(page, name)
+    await page.keyboard.press('Enter')
+  }
+  await expect(page.getByText(/^None of Ana’s writes is lost/)).toBeVisible()
+})
+
+test('who does something else is told what that has changed, and Undo leads back to the invitation', async ({
+  page,
+}) => {
+  await open(page)
+  const { x, y } = await middleOf(disc(page, 'S1'))
+  await page.mouse.move(x, y)
+  await page.mouse.down()
+  await expectDown(page, 'S1')
+  await page.mouse.up()
+  await expect(page.getByText(/^You killed S1/)).toBeVisible()
+  await expect(clock(page)).toBeVisible()
+  await expect(inspector(page).getByRole('tab')).toHaveCount(0)
+  await undoButton(page).click()
+  await expect(welcome(page)).toContainText('Draw a line.')
 })
 
 for (const path of ['?scenario=F2', '%23ABpjBM-soWmqN']) {
   test(`of ${path} only the frame is there at first: nothing is told that is not so`, async ({ page }) => {
     const go = await openSlowly(page, `/${path}`)
     await expect(page.locator('#opening')).toBeVisible()
-    await expect(heading(page).filter({ visible: true })).toHaveCount(0)
+    await expect(welcome(page)).toHaveCount(0)
     go()
     await ready(page)
     await expect(heading(page)).toHaveText('Logs that disagree')
@@ -65,7 +140,7 @@ for (const path of ['?scenario=F2', '%23ABpjBM-soWmqN']) {
 }
 
 test('a part that does not load is told, takes nothing with it, and is tried again', async ({ page }) => {
-  await open(page)
+  await open(page, '?scenario=E3')
   await page.route(/Share-.*js/, (route) => route.abort())
   await drawerButtons(page).getByText('Share').click()
   await expect(notice(page)).toContainText('Your run is untouched')

@@ -1,16 +1,16 @@
 import { expect, test, type Page } from '@playwright/test'
 import type { Scenario } from '../src/engine/scenario.ts'
-import { loadPreset, presetIds, presetLink } from './catalog.ts'
+import { loadPreset, momentsOf, presetIds, presetLink } from './catalog.ts'
 import { linkOf, raft } from './clusters.ts'
 import { clashes } from './screen/clashes.ts'
 import { cutOff, leastType } from './screen/measure.ts'
 import { laptop, open, phone, projector } from './screen/page.ts'
-import { answers, standing } from './screen/story.ts'
-import { nextStop } from './screen/time.ts'
+import { answers } from './screen/story.ts'
+import { drawn, nextStop } from './screen/time.ts'
 
 /**
- * All there is can be read, in the type that browsers really draw: on each commit where words are many, in the soak set wherever the
- * story of any scenario stops. That rooms for words lie apart is tested without a browser, for all scenarios and screens.
+ * All there is can be read, in the type that browsers really draw: on each commit where words are many and in the ten busiest
+ * scenarios, in the soak set in all. There is no list of exceptions. That rooms for words lie apart is tested without a browser, for all scenarios and screens.
  */
 
 /** A leader that was outrun, a pause with messages waiting, skewed clocks, slow nodes, a crash. */
@@ -43,10 +43,8 @@ const sizes = [
   { theme: 'light', viewports: [laptop.viewport, phone.viewport] },
 ] as const
 
-// Nothing is on its way when it is looked at.
-test.use({ contextOptions: { reducedMotion: 'reduce' } })
-
 async function expectReadable(page: Page, where: string): Promise<void> {
+  await drawn(page)
   await expect.poll(() => clashes(page), where).toEqual([])
   expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth), where).toBe(0)
 }
@@ -69,41 +67,37 @@ test('where words are many, none lies on another, and all are there', async ({ p
   }
 })
 
-/** From stop to stop and to the end: a question, its answer and why are one each. */
-async function* stopsOf(page: Page): AsyncGenerator<number> {
-  for (let count = 1; ; count++) {
-    const before = await standing(page)
-    await nextStop(page)
-    const isOver = await expect
-      .poll(() => standing(page), { timeout: 3000 })
-      .not.toBe(before)
-      .then(
-        () => false,
-        () => true,
-      )
-    if (isOver) return
-    yield count
-  }
-}
+/** As it was last measured: most words are under way, or on the stage, in these. */
+const busiest = new Set(['A8', 'C9', 'E2', 'F5', 'F6', 'G6', 'J1', 'J2', 'K3', 'K11'])
+
+const screens = [
+  { width: 1440, height: 900, theme: 'light' },
+  { width: 1280, height: 720, theme: 'light' },
+  { width: 390, height: 844, theme: 'light' },
+  { width: 1920, height: 1080, theme: 'projector' },
+] as const
 
 for (const id of presetIds) {
-  test(`${id} can be read at each of its stops @soak`, async ({ page }) => {
+  test(`${id} can be read at its stops, its busiest moment and its end${busiest.has(id) ? '' : ' @soak'}`, async ({
+    page,
+  }) => {
     test.slow()
-    const { stops = [] } = await loadPreset(id)
+    const moments = await momentsOf(id)
+    const times = [...new Set([...moments.stops, moments.busiest, moments.end])]
+    const { logs } = await loadPreset(id)
     const errors: string[] = []
     page.on('pageerror', ({ message }) => errors.push(message))
-    for (const { theme, viewports } of sizes) {
+    for (const atMs of times) {
       await page.goto('about:blank')
-      await open(page, `?theme=${theme}${await presetLink(id, 0)}`)
-      let count = 0
-      for await (const stop of stopsOf(page)) {
-        count = stop
-        for (const viewport of viewports) {
-          await page.setViewportSize(viewport)
-          await expectReadable(page, `stop ${stop}, ${viewport.width} px, ${theme}`)
-        }
+      await open(page, await presetLink(id, atMs))
+      if (logs) await page.keyboard.press('j')
+      for (const { theme, ...viewport } of screens) {
+        if (theme === 'projector')
+          await page.locator('header button', { hasText: 'Present' }).dispatchEvent('click')
+        await page.setViewportSize(viewport)
+        await expectReadable(page, `${atMs} ms, ${viewport.width} px`)
+        expect(await cutOff(page), `${atMs} ms, ${viewport.width} px`).toEqual([])
       }
-      expect(count).toBeGreaterThanOrEqual(stops.length)
     }
     expect(errors).toEqual([])
   })

@@ -1,11 +1,13 @@
 import { expect, test, type Page } from '@playwright/test'
 import { host, nextBuild, type Host } from './host.ts'
 import { stopAct, stopForm } from './screen/demo.ts'
-import { drawerButtons, notice, openDrawer, ready } from './screen/page.ts'
+import { hasVisited, drawerButtons, notice, openDrawer, ready } from './screen/page.ts'
 import { respond } from './screen/share.ts'
 import { unfold } from './screen/side.ts'
 import { expectDown, kill } from './screen/stage.ts'
 import { nextEvent, now } from './screen/time.ts'
+
+test.beforeEach(({ context }) => hasVisited(context))
 
 /**
  * The host has a newer build, and none of the files of the one that is open: no service worker has kept them (a page of one's own network,

@@ -18,6 +18,11 @@ const until = (visitor: Visitor, look: () => boolean): Promise<void> =>
 /** Through the page, by what every window has: the runs, and what is said of them, are the same in each engine and at each size. */
 export async function walk(visitor: Visitor, address: string): Promise<void> {
   await open(visitor, address)
+  await visitor.click(button('Draw it for me'))
+  await until(visitor, () => document.querySelector('.welcome[data-step=bet]') !== null)
+  await visitor.click('//*[@class="welcome-ways"]/button')
+  await until(visitor, () => document.querySelector('.welcome[data-step=lost]') !== null)
+  await open(visitor, `${address}?scenario=E3&variant=opening`)
   await until(visitor, () => {
     const term = document.querySelector('.said-band .term')
     const { textDecorationLine: line, textDecorationStyle: style } = getComputedStyle(term ?? document.body)

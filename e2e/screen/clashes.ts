@@ -5,7 +5,9 @@ import type { Page } from '@playwright/test'
  * cut short or stand beyond its edge (`cut: Append x…`).
  */
 export const clashes = (page: Page): Promise<readonly string[]> =>
-  page.locator('svg.stage').evaluate((stage) => {
+  page.evaluate(() => {
+    const stage = document.querySelector('svg.stage')
+    if (!stage) return ['there is no stage']
     const owners = '.cell, .packet, .receipt, .node, .callout, .end, .tally, .clash'
     const solids =
       '.cell .box, .packet[data-dot="false"] .body, .paper, .outer, .badge-box, .callout .box, .end .rim, .octagon'

@@ -1,4 +1,11 @@
-import { expect, type Browser, type BrowserContextOptions, type Locator, type Page } from '@playwright/test'
+import {
+  expect,
+  type Browser,
+  type BrowserContext,
+  type BrowserContextOptions,
+  type Locator,
+  type Page,
+} from '@playwright/test'
 
 /** The page as a whole: how it is opened, what it says over itself, and its drawers. */
 
@@ -14,6 +21,12 @@ export const visitedAt = (...addresses: readonly string[]) => ({
     localStorage: [{ name: 'faultline.visited', value: 'yes' }],
   })),
 })
+
+/** The same at whatever address. */
+export const hasVisited = async (context: BrowserContext): Promise<void> =>
+  void (await context.addInitScript(
+    () => location.protocol !== 'about:' && localStorage.setItem('faultline.visited', 'yes'),
+  ))
 
 /** Another machine, on which nothing of the first one is. */
 export const machine = async (browser: Browser, options: BrowserContextOptions = {}): Promise<Page> =>

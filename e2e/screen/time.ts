@@ -40,7 +40,7 @@ export async function seek(page: Page, share: number): Promise<void> {
 }
 
 /** What was just done can be seen. */
-const drawn = (page: Page): Promise<void> =>
+export const drawn = (page: Page): Promise<void> =>
   page.evaluate(
     () =>
       new Promise((resolve) =>

@@ -9,6 +9,7 @@ const nextFrame = (now: number) => frames.splice(0).forEach((frame) => frame(now
 
 beforeEach(() => {
   frames = []
+  useUi.setState({ notice: null })
   vi.stubGlobal('requestAnimationFrame', (frame: (now: number) => void) => frames.push(frame))
   vi.stubGlobal('cancelAnimationFrame', () => {})
 })

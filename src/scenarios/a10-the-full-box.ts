@@ -68,10 +68,16 @@ export const scenario: Scenario = {
   protocol: 'services',
   knobs: { callTimeoutMs: 60_000, clientTimeoutMs: 60_000, queueMax: 5, splitAt: 10, moveMs: 700 },
   nodes: [
-    { id: 'box1', name: 'Box 1', at: [0.42, 0.32], disk: { workMs: 50, splitsTo: 'box2' } },
-    { id: 'box2', name: 'Box 2', at: [0.82, 0.32], disk: { workMs: 50 } },
+    {
+      id: 'box1',
+      name: 'Box 1',
+      at: [0.42, 0.32],
+      upright: [0.28, 0.66],
+      disk: { workMs: 50, splitsTo: 'box2' },
+    },
+    { id: 'box2', name: 'Box 2', at: [0.82, 0.32], upright: [0.76, 0.24], disk: { workMs: 50 } },
   ],
-  clients: [{ id: 'c1', name: 'Ana', at: [0.1, 0.32], disk: ['box1'] }],
+  clients: [{ id: 'c1', name: 'Ana', at: [0.1, 0.32], upright: [0.14, 0.12], disk: ['box1'] }],
   network: {
     delayMs: [5, 5],
     clientDelayMs: [5, 5],

@@ -42,13 +42,13 @@ export const scenario: Scenario = {
     quorumTimeoutMs: 400,
   },
   nodes: [
-    { id: 'london', name: 'London', region: 'London', at: [0.44, 0.3] },
-    { id: 'newyork', name: 'New York', region: 'New York', at: [0.16, 0.42] },
-    { id: 'sydney', name: 'Sydney', region: 'Sydney', at: [0.82, 0.66] },
+    { id: 'london', name: 'London', region: 'London', at: [0.44, 0.3], upright: [0.5, 0.24] },
+    { id: 'newyork', name: 'New York', region: 'New York', at: [0.16, 0.42], upright: [0.17, 0.52] },
+    { id: 'sydney', name: 'Sydney', region: 'Sydney', at: [0.82, 0.66], upright: [0.82, 0.68] },
   ],
   clients: [
-    { id: 'c1', name: 'Ana', region: 'London', at: [0.56, 0.14] },
-    { id: 'c2', name: 'Ben', region: 'Sydney', at: [0.68, 0.84] },
+    { id: 'c1', name: 'Ana', region: 'London', at: [0.7, 0.1], upright: [0.84, 0.08] },
+    { id: 'c2', name: 'Ben', region: 'Sydney', at: [0.56, 0.84], upright: [0.5, 0.88] },
   ],
   network: {
     delayMs: [0.5, 0.5],

@@ -36,12 +36,12 @@ export const scenario: Scenario = {
   protocol: 'register',
   knobs: { syncEveryMs: 500 },
   nodes: [
-    { id: 'S1', name: 'Site 1', at: [0.36, 0.42] },
-    { id: 'S2', name: 'Site 2', at: [0.66, 0.42] },
+    { id: 'S1', name: 'Site 1', at: [0.3, 0.58], upright: [0.24, 0.62] },
+    { id: 'S2', name: 'Site 2', at: [0.72, 0.58], upright: [0.76, 0.62] },
   ],
   clients: [
-    { id: 'c1', name: 'Ana', at: [0.12, 0.42] },
-    { id: 'c2', name: 'Ben', at: [0.9, 0.42] },
+    { id: 'c1', name: 'Ana', at: [0.1, 0.2], upright: [0.24, 0.12] },
+    { id: 'c2', name: 'Ben', at: [0.92, 0.2], upright: [0.76, 0.12] },
   ],
   network: {
     delayMs: [30, 30],

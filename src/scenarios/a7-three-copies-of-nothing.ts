@@ -36,13 +36,13 @@ export const scenario: Scenario = {
   protocol: 'primary-backup',
   knobs: { ack: 'majority', failover: 'automatic', clientTimeoutMs: 500, clientRetries: 1 },
   nodes: [
-    { id: 'n1', at: [0.5, 0.56] },
-    { id: 'n2', at: [0.16, 0.56] },
-    { id: 'n3', at: [0.84, 0.56] },
+    { id: 'n1', at: [0.5, 0.56], upright: [0.5, 0.42] },
+    { id: 'n2', at: [0.16, 0.56], upright: [0.2, 0.8] },
+    { id: 'n3', at: [0.84, 0.56], upright: [0.8, 0.8] },
   ],
   clients: [
-    { id: 'c1', name: 'Ana', at: [0.34, 0.14] },
-    { id: 'c2', name: 'Ben', at: [0.66, 0.14] },
+    { id: 'c1', name: 'Ana', at: [0.34, 0.14], upright: [0.16, 0.12] },
+    { id: 'c2', name: 'Ben', at: [0.66, 0.14], upright: [0.84, 0.12] },
   ],
   network: { delayMs: [10, 10], clientDelayMs: [2, 2] },
   seed: 1,

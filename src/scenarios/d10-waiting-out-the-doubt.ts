@@ -37,10 +37,10 @@ export const scenario: Scenario = {
   },
   protocol: 'register',
   nodes: [
-    { id: 'n1', at: [0.52, 0.24] },
-    { id: 'n2', at: [0.52, 0.76] },
+    { id: 'n1', at: [0.5, 0.18], upright: [0.74, 0.14] },
+    { id: 'n2', at: [0.84, 0.68], upright: [0.62, 0.72] },
   ],
-  clients: [{ id: 'c1', name: 'Ana', at: [0.16, 0.5] }],
+  clients: [{ id: 'c1', name: 'Ana', at: [0.16, 0.5], upright: [0.12, 0.3] }],
   network: { delayMs: [10, 10], clientDelayMs: [2, 2] },
   seed: 1,
   endMs: 3500,

@@ -32,10 +32,10 @@ export const scenario: Scenario = {
   protocol: 'register',
   knobs: { syncEveryMs: 1000 },
   nodes: [
-    { id: 'S1', name: 'S1', at: [0.52, 0.2] },
-    { id: 'S2', name: 'S2', at: [0.52, 0.8] },
+    { id: 'S1', name: 'S1', at: [0.5, 0.18], upright: [0.74, 0.14] },
+    { id: 'S2', name: 'S2', at: [0.84, 0.68], upright: [0.62, 0.72] },
   ],
-  clients: [{ id: 'c1', name: 'Ana', at: [0.16, 0.5] }],
+  clients: [{ id: 'c1', name: 'Ana', at: [0.16, 0.5], upright: [0.12, 0.3] }],
   network: { delayMs: [100, 100], clientDelayMs: [40, 40] },
   seed: 1,
   endMs: 8500,

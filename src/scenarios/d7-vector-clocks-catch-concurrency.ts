@@ -55,13 +55,13 @@ export const scenario: Scenario = {
   protocol: 'register',
   knobs: { after: 'client', syncEveryMs: 1000 },
   nodes: [
-    { id: 'S1', name: 'S1', at: [0.32, 0.2] },
-    { id: 'S2', name: 'S2', at: [0.55, 0.52] },
+    { id: 'S1', name: 'S1', at: [0.32, 0.2], upright: [0.28, 0.12] },
+    { id: 'S2', name: 'S2', at: [0.55, 0.52], upright: [0.72, 0.42] },
   ],
   clients: [
-    { id: 'c1', name: 'Ana', at: [0.12, 0.84] },
-    { id: 'c2', name: 'Ben', at: [0.88, 0.84] },
-    { id: 'c3', name: 'Cleo', at: [0.42, 0.86] },
+    { id: 'c1', name: 'Ana', at: [0.12, 0.84], upright: [0.1, 0.88] },
+    { id: 'c2', name: 'Ben', at: [0.88, 0.84], upright: [0.9, 0.88] },
+    { id: 'c3', name: 'Cleo', at: [0.42, 0.86], upright: [0.46, 0.88] },
   ],
   network: { delayMs: [100, 100], clientDelayMs: [40, 40] },
   seed: 7,

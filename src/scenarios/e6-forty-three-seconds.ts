@@ -49,13 +49,13 @@ export const scenario: Scenario = {
     clientTimeoutMs: 400,
   },
   nodes: [
-    { id: 'n1', region: 'East', at: [0.74, 0.36] },
-    { id: 'n2', region: 'West', at: [0.26, 0.22] },
-    { id: 'n3', region: 'West', at: [0.26, 0.62] },
+    { id: 'n1', region: 'East', at: [0.74, 0.36], upright: [0.78, 0.3] },
+    { id: 'n2', region: 'West', at: [0.26, 0.22], upright: [0.3, 0.12] },
+    { id: 'n3', region: 'West', at: [0.26, 0.62], upright: [0.3, 0.74] },
   ],
   clients: [
-    { id: 'c1', name: 'Ana', region: 'East', at: [0.88, 0.76] },
-    { id: 'c2', name: 'Ben', region: 'West', at: [0.08, 0.42] },
+    { id: 'c1', name: 'Ana', region: 'East', at: [0.88, 0.76], upright: [0.8, 0.88] },
+    { id: 'c2', name: 'Ben', region: 'West', at: [0.08, 0.42], upright: [0.06, 0.46] },
   ],
   network: {
     delayMs: [1, 1],

@@ -51,14 +51,14 @@ export const scenario: Scenario = {
     quorumTimeoutMs: 1000,
   },
   nodes: [
-    { id: 'n1', at: [0.24, 0.38] },
-    { id: 'n2', at: [0.5, 0.16] },
-    { id: 'n3', at: [0.76, 0.38] },
+    { id: 'n1', at: [0.18, 0.3], upright: [0.16, 0.44] },
+    { id: 'n2', at: [0.5, 0.16], upright: [0.5, 0.12] },
+    { id: 'n3', at: [0.82, 0.3], upright: [0.84, 0.44] },
   ],
   clients: [
-    { id: 'c1', name: 'Ana', at: [0.5, 0.82] },
-    { id: 'c2', name: 'Ben', at: [0.15, 0.82] },
-    { id: 'c3', name: 'Chi', at: [0.85, 0.82] },
+    { id: 'c1', name: 'Ana', at: [0.5, 0.82], upright: [0.5, 0.9] },
+    { id: 'c2', name: 'Ben', at: [0.15, 0.82], upright: [0.14, 0.9] },
+    { id: 'c3', name: 'Chi', at: [0.85, 0.82], upright: [0.86, 0.9] },
   ],
   // Ben hears S2 first: that he takes the newer answer, not the first, matters here.
   network: { clientDelayMs: [10, 10], links: [{ from: 'c2', to: 'n2', both: true, delayMs: [8, 8] }] },

@@ -76,14 +76,14 @@ export const scenario: Scenario = {
   knobs: { gossip: 'delta', gossipMs: 250, limit: 'local', clientTimeoutMs: 500 },
   rulesOff: ['own-entry'],
   nodes: [
-    { id: 'n1', at: [0.24, 0.42] },
-    { id: 'n2', at: [0.5, 0.17] },
-    { id: 'n3', at: [0.76, 0.42] },
+    { id: 'n1', at: [0.24, 0.42], upright: [0.16, 0.36] },
+    { id: 'n2', at: [0.5, 0.17], upright: [0.5, 0.1] },
+    { id: 'n3', at: [0.76, 0.42], upright: [0.84, 0.36] },
   ],
   clients: [
-    { id: 'c1', name: 'Ana', at: [0.24, 0.84] },
-    { id: 'c2', name: 'Ben', at: [0.5, 0.66] },
-    { id: 'c3', name: 'Chi', at: [0.76, 0.84] },
+    { id: 'c1', name: 'Ana', at: [0.24, 0.84], upright: [0.14, 0.9] },
+    { id: 'c2', name: 'Ben', at: [0.5, 0.66], upright: [0.5, 0.62] },
+    { id: 'c3', name: 'Chi', at: [0.76, 0.84], upright: [0.86, 0.9] },
   ],
   network: {
     delayMs: [10, 10],

@@ -54,7 +54,7 @@ export const scenario: Scenario = {
   ],
   clients: [
     { id: 'c1', name: 'Ana', at: [0.1, 0.24] },
-    { id: 'c2', name: 'Ben', at: [0.3, 0.12] },
+    { id: 'c2', name: 'Ben', at: [0.46, 0.14] },
     { id: 'c3', name: 'Chi', at: [0.1, 0.54] },
     { id: 'c4', name: 'Dana', at: [0.18, 0.8] },
     { id: 'c5', name: 'Eli', at: [0.86, 0.76] },

@@ -49,10 +49,10 @@ export const scenario: Scenario = {
   },
   protocol: 'transactions',
   knobs: { level: 'snapshot', clientTimeoutMs: 20_000, idleMs: 30_000 },
-  nodes: [{ id: 'n1', at: [0.5, 0.42], disk: { rows: { room: 'room' } } }],
+  nodes: [{ id: 'n1', at: [0.5, 0.52], disk: { rows: { room: 'room' } } }],
   clients: [
-    { id: 'c1', name: 'Ana', at: [0.2, 0.42] },
-    { id: 'c2', name: 'Ben', at: [0.8, 0.42] },
+    { id: 'c1', name: 'Ana', at: [0.2, 0.16] },
+    { id: 'c2', name: 'Ben', at: [0.8, 0.16] },
   ],
   network: { delayMs: [300, 300], clientDelayMs: [300, 300] },
   seed: 1,

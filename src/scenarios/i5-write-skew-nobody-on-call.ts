@@ -49,7 +49,7 @@ const lockRota: Steps = [...begin, { do: 'read', key: 'rota', value: 'for update
 const changeRota = (by: string): Steps => [...begin, { do: 'write', key: 'rota', value: by }]
 
 const guarded: Scenario['nodes'] = [
-  { id: 'n1', at: [0.5, 0.42], disk: { rows: { ana: 1, ben: 1, rota: 'rota' } } },
+  { id: 'n1', at: [0.5, 0.52], disk: { rows: { ana: 1, ben: 1, rota: 'rota' } } },
 ]
 
 export const scenario: Scenario = {
@@ -96,10 +96,10 @@ export const scenario: Scenario = {
   },
   protocol: 'transactions',
   knobs: { level: 'snapshot', clientTimeoutMs: 20_000, idleMs: 30_000 },
-  nodes: [{ id: 'n1', at: [0.5, 0.42], disk: { rows: { ana: 1, ben: 1 } } }],
+  nodes: [{ id: 'n1', at: [0.5, 0.52], disk: { rows: { ana: 1, ben: 1 } } }],
   clients: [
-    { id: 'c1', name: 'Ana', at: [0.2, 0.42] },
-    { id: 'c2', name: 'Ben', at: [0.8, 0.42] },
+    { id: 'c1', name: 'Ana', at: [0.2, 0.16] },
+    { id: 'c2', name: 'Ben', at: [0.8, 0.16] },
   ],
   network: { delayMs: [300, 300], clientDelayMs: [300, 300] },
   seed: 5,

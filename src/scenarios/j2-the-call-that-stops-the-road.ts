@@ -2,10 +2,10 @@ import type { Scenario } from '../engine/scenario.ts'
 
 /** Each sells one town’s seats: its part of the data is that of this server. */
 const sellers = [
-  { client: 'c1', name: 'Ana', town: 'Rome', to: 'n1', at: [0.16, 0.32], from: [0.02, 0.36] },
-  { client: 'c2', name: 'Ben', town: 'Paris', to: 'n2', at: [0.34, 0.12], from: [0.16, 0.1] },
-  { client: 'c3', name: 'Chi', town: 'Oslo', to: 'n3', at: [0.66, 0.12], from: [0.84, 0.1] },
-  { client: 'c4', name: 'Dana', town: 'Bern', to: 'n4', at: [0.84, 0.32], from: [0.98, 0.36] },
+  { client: 'c1', name: 'Ana', town: 'Rome', to: 'n1', at: [0.24, 0.52], from: [0.03, 0.56] },
+  { client: 'c2', name: 'Ben', town: 'Paris', to: 'n2', at: [0.36, 0.1], from: [0.1, 0.1] },
+  { client: 'c3', name: 'Chi', town: 'Oslo', to: 'n3', at: [0.64, 0.1], from: [0.9, 0.1] },
+  { client: 'c4', name: 'Dana', town: 'Bern', to: 'n4', at: [0.76, 0.52], from: [0.97, 0.56] },
 ] as const
 
 const END_MS = 2105
@@ -47,8 +47,13 @@ export const scenario: Scenario = {
     timeoutMs: 20_000,
     clientTimeoutMs: 10_000,
   },
-  nodes: sellers.map(({ to, at }) => ({ id: to, at })),
-  clients: sellers.map(({ client, name, from }) => ({ id: client, name, at: from })),
+  nodes: sellers.map(({ to, at }) => ({ id: to, at, upright: [at[0] < 0.5 ? 0.32 : 0.68, at[1]] })),
+  clients: sellers.map(({ client, name, from }) => ({
+    id: client,
+    name,
+    at: from,
+    upright: [from[0] < 0.5 ? 0.03 : 0.97, from[1]],
+  })),
   network: { delayMs: [100, 100], clientDelayMs: [2, 2] },
   seed: 1,
   endMs: END_MS,

@@ -28,13 +28,13 @@ export const scenario: Scenario = {
   knobs: { clientTimeoutMs: 1000, clientRetries: 3 },
   rulesOff: ['readers-check'],
   nodes: [
-    { id: 'n1', at: [0.5, 0.66] },
-    { id: 'n2', at: [0.2, 0.66] },
-    { id: 'n3', at: [0.8, 0.66] },
+    { id: 'n1', at: [0.5, 0.66], upright: [0.5, 0.44] },
+    { id: 'n2', at: [0.2, 0.66], upright: [0.2, 0.8] },
+    { id: 'n3', at: [0.8, 0.66], upright: [0.8, 0.8] },
   ],
   clients: [
-    { id: 'c1', name: 'Ana', at: [0.1, 0.2], disk: ['n1'] },
-    { id: 'c2', name: 'Eli', at: [0.9, 0.2], disk: ['n1'] },
+    { id: 'c1', name: 'Ana', at: [0.1, 0.2], upright: [0.12, 0.12], disk: ['n1'] },
+    { id: 'c2', name: 'Eli', at: [0.9, 0.2], upright: [0.88, 0.12], disk: ['n1'] },
   ],
   network: {
     delayMs: [200, 200],

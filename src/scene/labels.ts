@@ -1,5 +1,5 @@
 import type { End } from './ends.ts'
-import { between, distance, rectAround, type Point, type Rect } from './layout/geometry.ts'
+import { between, distance, overlap, rectAround, type Point, type Rect } from './layout/geometry.ts'
 import { discAt, isClear, type Ink, type Measure } from './layout/ink.ts'
 import type { Layout } from './layout/layout.ts'
 import { isPhone, type Sizes } from './layout/sizes.ts'
@@ -16,6 +16,8 @@ export interface Labelled extends ScenePacket {
   readonly beside: Point | undefined
   /** Half of its width and height. */
   readonly half: Point
+  /** It is a dot that passes below the words of another message. */
+  readonly isUnder?: boolean
 }
 
 /** Of whose reign a message is. */
@@ -79,7 +81,12 @@ export function labelled(
     return mute
   }
   const first = packets.map((packet) => (packet.look.routine ? undefined : label(packet)))
-  return packets.map((packet, i) => first[i] ?? label(packet))
+  const all = packets.map((packet, i) => first[i] ?? label(packet))
+  const words = ink.slice(standing.length)
+  return all.map((each) => {
+    const dot = rectAround(each, each.half.x, each.half.y)
+    return each.text === '' && words.some((word) => overlap(dot, word)) ? { ...each, isUnder: true } : each
+  })
 }
 
 const NOWHERE: Point = { x: 0, y: 0 }

@@ -54,8 +54,6 @@ export class Drawing {
   /** A new movement, on the clock of this drawing. */
   readonly motion: () => Motion
   private readonly svg: SVGSVGElement
-  private readonly under: SVGElement
-  private readonly packetLayer: SVGElement
   private readonly nodes: Nodes
   private readonly packets: Packets
   private readonly ends: Ends
@@ -82,7 +80,7 @@ export class Drawing {
       svg.append(brush.node)
       return brush
     }
-    const [sides, ties, wires, cracks, signs, threads, regions, under] = [
+    const [sides, ties, wires, cracks, signs, threads, regions] = [
       layer('sides'),
       layer('ties'),
       layer('wires'),
@@ -90,7 +88,6 @@ export class Drawing {
       layer('signs'),
       layer('threads'),
       layer('regions'),
-      layer('under'),
     ]
     this.motion = () => new Motion(isStill, clock)
     this.links = new Links(wires, signs)
@@ -99,10 +96,8 @@ export class Drawing {
     this.regions = new Regions(regions)
     this.ties = new Ties(ties)
     this.picture = new Picture(layer('picture'))
-    const packetLayer = layer('packets')
-    this.packetLayer = packetLayer.node
-    this.under = under.node
-    this.packets = new Packets(packetLayer, this.motion)
+    this.packets = new Packets(layer('packets'), this.motion)
+    const under = layer('under')
     this.nodes = new Nodes(layer('nodes'), under, this.motion)
     this.crowns = layer('crowns')
     this.fault = new Faultline(
@@ -224,8 +219,5 @@ export class Drawing {
     this.svg.style.setProperty('--u', String(sizes.unit))
     this.svg.style.setProperty('--small', `${sizes.small}px`)
     this.svg.toggleAttribute('data-crowded', sizes.crowded)
-    // What is said on demand is worth more than what flies over it.
-    if (sizes.crowded) this.packetLayer.after(this.under)
-    else this.packetLayer.before(this.under)
   }
 }

@@ -1,4 +1,5 @@
 import type { NodeId } from '../../engine/contract.ts'
+import { commas } from '../../scene/describe.ts'
 import { roomForAbout, type About, type Line } from '../../scene/layout/about.ts'
 import { edgesOf, RIM } from '../../scene/layout/free.ts'
 import { moved, type Ink } from '../../scene/layout/ink.ts'
@@ -40,7 +41,7 @@ export class Nodes {
   private dials: readonly NodeId[] = []
   private readonly motion: () => Motion
 
-  /** `under` lies under the packets: a packet may pass over what is written beside a node. `motion` makes a new one. */
+  /** `under` takes what is written beside them; packets pass below it. `motion` makes a new one. */
   constructor(layer: Brush, under: Brush, motion: () => Motion) {
     this.layer = layer
     this.under = under
@@ -319,8 +320,10 @@ function linesOf(look: NodeLook, clock: string, sizes: Sizes, isTiny: boolean): 
 
 function aside(look: NodeLook, sizes: Sizes): string {
   if (sizes.crowded) return headline(look, sizes)
-  if (!look.client && !isNamedInside(look.name, sizes)) return look.name
   const isInside = !look.client && labelSize(look.label, sizes) > 0
+  // That it is down is worth as much as its name.
+  if (!look.client && !isNamedInside(look.name, sizes))
+    return isInside || look.up === 'up' ? look.name : commas([look.name, look.label])
   if (isInside) return isTermInside(look, sizes) ? '' : look.term
   return [look.label, look.term].filter((word) => word !== '').join(', ')
 }

@@ -157,11 +157,12 @@ export class PacketDrawing {
   }
 
   draw(packet: Labelled, sizes: Sizes, numbered: boolean): void {
-    const { look, way, x, y, text, beside, half, isBack } = packet
+    const { look, way, x, y, text, beside, half, isBack, isUnder = false } = packet
     this.place = { x, y }
     this.group.moveTo(x + this.led.x, y + this.led.y).set('data-back', String(isBack))
     if (look !== this.look || sizes !== this.sizes || half.x * 2 !== this.shape.width)
       this.dress(packet, sizes)
+    this.group.set('data-under', String(isUnder))
     this.trail(way, x, y)
     this.text.show(text !== '')
     if (text !== '') {

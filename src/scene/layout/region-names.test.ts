@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { distanceTo } from './geometry.ts'
 import { layoutOf } from './layout.ts'
 import type { Placeable } from './regions.ts'
+import { ringLayoutOf } from './ring-layout.ts'
 import { clashesOf, stages } from './testing/clashes.ts'
 
 const node = (id: string, region?: string, name = id): Placeable => ({
@@ -42,4 +43,11 @@ test('a name that one of its nodes has is not written twice, nor one that everyb
   ])
   expect(namesIn([node('n1', 'London'), node('n2', 'London')])).toEqual([])
   expect(namesIn([node('n1', 'London'), node('n2')])).toEqual(['London'])
+})
+
+test('128 servers, each in a region of its own, are laid out at once', () => {
+  const many = Array.from({ length: 128 }, (_, i) => node(`n${i}`, `Region ${i}`))
+  const before = process.cpuUsage()
+  expect(ringLayoutOf(many, [], stages.laptop).regions).not.toEqual([])
+  expect(process.cpuUsage(before).user / 1000).toBeLessThan(2000)
 })

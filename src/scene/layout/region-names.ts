@@ -1,4 +1,5 @@
 import type { NodeId } from '../../engine/contract.ts'
+import { isRing } from './crowd.ts'
 import { bodyOf, edgesOf } from './free.ts'
 import { distance, distanceTo, overlap, touches, type Rect } from './geometry.ts'
 import type { Placeable } from './regions.ts'
@@ -55,7 +56,8 @@ function placeFor(
   const edges = edgesOf(box)
   const own = standing.filter(({ id }) => ids.includes(id))
   const others = standing.filter(({ id }) => !ids.includes(id))
-  const lines = standing.flatMap((a, i) =>
+  // On a ring no lines are drawn between all of them, and there would be thousands.
+  const lines = (isRing(standing.length) ? [] : standing).flatMap((a, i) =>
     standing.slice(i + 1).flatMap((b) => (a.client && b.client ? [] : [[a, b] as const])),
   )
   const troubleOf = (rect: Rect): number => {

@@ -1,6 +1,6 @@
 import { useEffect, type RefObject } from 'react'
 
-const ROWS = 'li, tr, p, h2, h3, summary, button'
+const ROWS = 'li, tr, p, h2, h3, summary, button, label'
 /** Of a higher one, some lines are better than none. */
 const HIGHEST_PX = 120
 

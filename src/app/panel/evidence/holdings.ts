@@ -3,7 +3,7 @@ import type { Player } from '../../../session/player/player.ts'
 import { hiddenAt } from '../../../session/player/veil.ts'
 import type { Place, State } from '../../../engine/marks.ts'
 import { nameOf } from '../../../scene/describe.ts'
-import { placesOf } from '../../../scene/faces.ts'
+import { marksOf, placesOf } from '../../../scene/faces.ts'
 import { requestText } from '../../../scene/requests.ts'
 import { rangeText } from './groups.ts'
 import { isAsking, isFresh } from './settled.ts'
@@ -50,6 +50,10 @@ export function holdingsAt(player: Player): Holdings | undefined {
   if (!keepsLog) return undefined
   const fates = run.fatesAt(player.getState().moment)
   const logs = seen.map((node) => ({ node, states: statesIn(placesOf(plan.protocol, node)) }))
+  // Where each server has a part of the data, writes to different parts are in no one order.
+  const isInParts = servers.some((node) =>
+    marksOf(plan.protocol, node).some((mark) => mark.is === 'tie' && mark.as === 'part'),
+  )
   const spans: Building[] = []
   for (const { op, calledAt } of player.world().operations) {
     const of = fates.get(op.id)
@@ -60,13 +64,14 @@ export function holdingsAt(player: Player): Holdings | undefined {
       if (!of.on.includes(node.id) && !of.aside.includes(node.id)) return undefined
       return states.get(op.id) ?? (of.on.includes(node.id) || node.up === 'down' ? 'plain' : 'out')
     })
-    const last = spans.at(-1)
-    const isAlike = last?.fate === fate && last.has.join() === has.join()
-    if (isFresh(calledAt, player) && !isAlike) continue
+    const alike = (isInParts ? spans : spans.slice(-1)).find(
+      (span) => span.fate === fate && span.has.join() === has.join(),
+    )
+    if (isFresh(calledAt, player) && !alike) continue
     const text = requestText(op, plan)
-    if (isAlike) {
-      last.texts.push(text)
-      last.ops.push(op.id)
+    if (alike) {
+      alike.texts.push(text)
+      alike.ops.push(op.id)
     } else spans.push({ op: op.id, ops: [op.id], text, texts: [text], fate, has })
   }
   return {
