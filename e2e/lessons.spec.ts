@@ -187,7 +187,7 @@ test('where nothing may be kept, lessons work all the same', async ({ page }) =>
       },
     })
   })
-  await open(page)
+  await open(page, '?scenario=E3&variant=opening')
   await nextStop(page)
   // Play alone passes a question by.
   await press(page, 'Space')

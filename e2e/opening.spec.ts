@@ -56,7 +56,7 @@ for (const [name, screen] of Object.entries({ laptop, phone })) {
       const go = await openSlowly(page)
       await expect(welcome(page)).toContainText('Draw a line. Break it.')
       await expect(node(page, 'S1').filter({ visible: true })).toBeVisible()
-      for (const name of ['Library', 'Skip']) await expect(button(page, name)).toBeInViewport()
+      for (const way of ['Library', 'Skip']) await expect(button(page, way)).toBeInViewport()
       await drawTheLine(page)
       go()
       await ready(page)

@@ -67,7 +67,7 @@ test('where words are many, none lies on another, and all are there', async ({ p
   }
 })
 
-/** As it was last measured: most words are under way, or on the stage, in these. */
+/** The ten that have most on their stage at once. */
 const busiest = new Set(['A8', 'C9', 'E2', 'F5', 'F6', 'G6', 'J1', 'J2', 'K3', 'K11'])
 
 const screens = [

@@ -10,9 +10,6 @@ export const goal = (page: Page): Locator => page.getByRole('region', { name: 'G
 /** At the end of a story, where the timeline is otherwise. */
 export const whatNext = (page: Page): Locator => page.getByRole('region', { name: 'What next' })
 
-/** All that can be read around the run: another text, another place in the story. */
-export const standing = (page: Page): Promise<string> => page.getByRole('main').innerText()
-
 /** The run waits until it was read what is right. */
 export const answer = (page: Page, option: string): Promise<void> =>
   answers(page).getByRole('button', { name: option }).click()

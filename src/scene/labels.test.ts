@@ -55,11 +55,17 @@ test('wherever messages are, their words never lie on anything, nor on each othe
   )
 })
 
-test('the sign of a message that did not arrive stands before what a server stores, and its word on the free side', () => {
-  const end = { x: 100, y: 200, from: { x: 400, y: 200 }, text: 'not received', side: 'left' } as End
-  const [sign] = signed([end], [cell], laptop, measure).ends
-  expect(sign?.x).toBeGreaterThan(cell.right)
-  expect(sign?.beside.x).toBeGreaterThan(0)
+test('the sign of a message that did not arrive stands clear of what a server stores, also where it never left', () => {
+  for (const from of [
+    { x: 400, y: 200 },
+    { x: 100, y: 200 },
+  ]) {
+    const end = { x: 100, y: 200, from, text: 'not received', side: 'left' } as End
+    const signs = signed([end], [cell], laptop, measure).ends
+    expect(signs.map((sign) => [sign.text, isClear(rectAround(sign, 14, 14), [cell], laptop.box)])).toEqual([
+      ['not received', true],
+    ])
+  }
 })
 
 test('words about a node stand below it, break in two before they go elsewhere, and are never cut', () => {

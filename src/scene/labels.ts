@@ -134,7 +134,7 @@ const SIGN = 14
 const BACK = [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8]
 
 /**
- * Each sign where its message ended, or as near to that on its way as it hides nothing, with its word where there is room. Signs may lie on
+ * Each sign where its message ended, or as near to that as it hides nothing, with its word where there is room. Signs may lie on
  * each other; one that finds no place is left out, and the timeline still has it. Returns them, and the stage with them on it.
  */
 export function signed(
@@ -148,23 +148,19 @@ export function signed(
   const radius = SIGN * signScale(sizes)
   const written = standing.filter(({ is }) => is !== 'disc')
   const placed = ends.flatMap((end) => {
-    const length = distance(end, end.from) || 1
-    const across = {
-      x: ((end.from.y - end.y) * radius) / length,
-      y: ((end.x - end.from.x) * radius) / length,
-    }
-    const places = [0, 1, -1, 2, -2].flatMap((step) =>
-      BACK.map((share) => between(end, end.from, share)).map(({ x, y }) => ({
-        x: x + across.x * step,
-        y: y + across.y * step,
+    // It may touch a disc, at whose door it stands.
+    const isFree = (place: Point) =>
+      isClear(rectAround(place, radius, radius), written, box) &&
+      isClear(rectAround(place, radius * 0.6, radius * 0.6), standing, box)
+    if (isFree(end)) return [end]
+    const back = BACK.map((share) => between(end, end.from, share))
+    const around = [1, 2, 3, 4].flatMap((steps) =>
+      AROUND.map(([right, down]) => ({
+        x: end.x + right * steps * radius,
+        y: end.y + down * steps * radius,
       })),
     )
-    // It may touch a disc, at whose door it stands.
-    const place = places.find(
-      (each) =>
-        isClear(rectAround(each, radius, radius), written, box) &&
-        isClear(rectAround(each, radius * 0.6, radius * 0.6), standing, box),
-    )
+    const place = [...back, ...around].toSorted((a, b) => distance(a, end) - distance(b, end)).find(isFree)
     return place ? [{ ...end, ...place }] : []
   })
   const ink = [...standing, ...placed.map((end) => discAt(end, radius))]

@@ -23,7 +23,7 @@ const MOST_LINES = 7
 const GAP = 3
 
 /** Of a thing, about: its letters and what is around them. The drawing measures more exactly. */
-export const wideAs = ({ text }: Bundle, { cell }: Sizes): number => (text.length * 0.65 + 2.5) * cell
+const wideAs = ({ text }: Bundle, { cell }: Sizes): number => (text.length * 0.65 + 2.5) * cell
 
 /** As many places as there is room for, the first one first; a queue goes down from its head at the node. */
 export function stackOf(piles: readonly Pile[], { depth, width }: CellRoom, sizes: Sizes): Stack {
