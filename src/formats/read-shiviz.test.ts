@@ -151,3 +151,9 @@ test.each([
   'INFO  jepsen.util - 0\t:invoke\t:read\tnil',
   ':nemesis\t:info\t:start\t{"n1" #{"n2"}}',
 ])('%s is none', (text) => expect(isClockedLog(text)).toBe(false))
+
+test('ten thousand runs in one file are counted at once', () => {
+  const before = process.cpuUsage()
+  expect(runsIn('=== one ===\na {"a":1} one\n'.repeat(10_000))).toHaveLength(10_000)
+  expect(process.cpuUsage(before).user / 1000).toBeLessThan(1000)
+})

@@ -243,8 +243,8 @@ export function runsIn(text: string): readonly { readonly name: string; readonly
     return found ? [{ place, name: found.groups?.['trace'] ?? line }] : []
   })
   return starts.map(({ place, name }, number) => {
-    const before = lines.slice(0, place + 1).map((line, i) => (i < header.length ? line : ''))
-    return { name, text: [...before, ...lines.slice(place + 1, starts[number + 1]?.place)].join('\n') }
+    const before = header.join('\n') + '\n'.repeat(place + 1 - Math.max(0, header.length - 1))
+    return { name, text: before + lines.slice(place + 1, starts[number + 1]?.place).join('\n') }
   })
 }
 

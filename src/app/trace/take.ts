@@ -60,7 +60,8 @@ async function runsOf(given: Given, name: string, msMost?: number): Promise<read
     return []
   }
   try {
-    const { runs, counts } = await readApart(given, name, msMost)
+    const { runs, counts, many } = await readApart(given, name, msMost)
+    if (many !== undefined) return refuse(says.manyRuns({ file: name, many, most: budget.few }))
     return counts === undefined ? runs : refuse(says.crowded({ file: name, counts, most: budget.counts }))
   } catch (error) {
     if (isStopped(error)) return []

@@ -16,6 +16,8 @@ export const says = catalogue('trace', {
   reading: 'Reading {file} …',
   patternTooSlow:
     'The pattern in the first line of {file} found no end within {seconds} seconds. A simpler one may do.',
+  manyRuns:
+    '{file} holds {many} runs, and the page opens files of at most {most}. Put the one that you want into a file of its own.',
   crowded:
     '{file} has {counts} counts in its clocks, and the page holds {most}. Look at a part of it: fewer hosts, or fewer events.',
   search: 'Find events',

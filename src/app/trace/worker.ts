@@ -15,10 +15,14 @@ export interface Answer {
   readonly runs: readonly TracedRun[]
   /** In all clocks, where that is more than the page holds. */
   readonly counts?: number
+  /** Of runs in one file, where that is more than anybody chooses from. */
+  readonly many?: number
 }
 
 /** Throws a `LinkError` for what is no link to a trace. */
 function read(given: Given): Answer {
+  const many = typeof given === 'string' ? 1 : Math.max(...given.map((text) => runsIn(text).length))
+  if (many > budget.few) return { runs: [], many }
   const runs = typeof given === 'string' ? [runIn(given)] : runsOf(given)
   const counts = runs.reduce((sum, { log }) => sum + countsIn(log.events), 0)
   return counts > budget.counts ? { runs: [], counts } : { runs }

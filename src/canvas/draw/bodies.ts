@@ -103,7 +103,7 @@ export class ServerBody implements Body {
     const { radius, unit } = sizes
     const isDown = look.up === 'down'
     this.outer.set('r', radius)
-    this.focus.set('r', radius + 15 * unit)
+    this.focus.set('r', radius + 11 * unit)
     this.crowning.draw(look, sizes, isLive)
     this.cross.show(isDown).set('d', crossed(radius * 0.66, radius * 0.47))
     if (!isDown || !isLive) this.blow.stop()

@@ -20,9 +20,13 @@ export const refOf = ({ from, to, type, sentAt, k, copy }: Birth) => ({
 
 export const dropLine = (birth: Birth): Act => ({ do: 'drop', ...refOf(birth) })
 
-/** Undefined once the message has ended. */
-export const flightOf = (birth: Birth, { flights }: World): Flight | undefined =>
-  flights.find((each) => isSameBirth(each.birth, birth))
+/** What arrives in this very instant is there before any act. */
+export const catchableIn = ({ flights, at }: World): readonly Flight[] =>
+  flights.filter(({ arrivesAt, heldAt }) => arrivesAt > at || heldAt !== undefined)
+
+/** Undefined once nothing can be done to the message any more. */
+export const flightOf = (birth: Birth, world: World): Flight | undefined =>
+  catchableIn(world).find((each) => isSameBirth(each.birth, birth))
 
 /** What a click on a link does: cuts it both ways, or heals it where anything is wrong with it. */
 export const toggleLine = (from: NodeId, to: NodeId, world: World): Act =>

@@ -5,6 +5,8 @@ import { Run } from '../../session/run.ts'
 import { scenario } from '../../scenarios/e3-safe-mode-isnt.ts'
 import { scenario as e11 } from '../../scenarios/e11-token-33.ts'
 import { createPlayer } from '../../session/player/player.ts'
+import type { Flight } from '../../engine/world.ts'
+import { dropLine } from '../input/script-lines.ts'
 import { actOf, fits, formOf, meantBy, standStill } from './tool.ts'
 import type { Tool } from '../../ui/target.ts'
 import type { Target } from '../../ui/target.ts'
@@ -45,6 +47,17 @@ describe('a tool', () => {
     const message: Target = { kind: 'message', birth: first.birth }
     const fitsAt = (ms: number) => fits('drop', message, worldAt(ms), run.plan)
     expect([3010, 5000].map(fitsAt)).toEqual([true, false])
+  })
+
+  test('does not offer what arrives in this very instant: the act would come too late', () => {
+    const [{ birth, arrivesAt }] = worldAt(3010).flights as [Flight]
+    worldAt(4000)
+    const { step } = run.timeline.momentAt(arrivesAt - 1)
+    const world = run.timeline.worldAt({ at: arrivesAt, step })
+    const late = run.act({ at: arrivesAt, step }, { ...dropLine(birth), atMs: 0 })
+    expect(world.flights.map((flight) => flight.birth)).toContainEqual(birth)
+    expect(late.timeline.trace.findLast(({ kind }) => kind === 'script')).toMatchObject({ applied: false })
+    expect(fits('drop', { kind: 'message', birth }, world, run.plan)).toBe(false)
   })
 
   test('sets the clock of a client wrong where that can change something', () => {

@@ -5,7 +5,7 @@ import type { World } from '../../engine/world.ts'
 import type { Act, Player } from '../../session/player/player.ts'
 import type { Target, Tool } from '../../ui/target.ts'
 import { areParted } from '../../scene/links.ts'
-import { dropLine, flightOf, regionLine, toggleLine } from '../input/script-lines.ts'
+import { catchableIn, dropLine, flightOf, regionLine, toggleLine } from '../input/script-lines.ts'
 
 export const tools: readonly Tool[] = ['drop', 'cut', 'kill', 'skew']
 
@@ -61,7 +61,7 @@ export function actOf(tool: Tool, target: Target, world: World): Act | undefined
 /** Time stands while one aims; without a message under way, where the next one is half way. */
 export function standStill(player: Player): void {
   player.pause()
-  if (player.world().flights.length > 0) return
+  if (catchableIn(player.world()).length > 0) return
   const halfWay = nextFlight(player.run().timeline, player.getState().at)
   if (halfWay !== undefined) player.seek(halfWay)
 }

@@ -2,6 +2,7 @@ import * as v from 'valibot'
 import { empty } from '../../engine/chunks.ts'
 import type { Chunks } from '../../engine/chunks.ts'
 import type { Boot, Micros, NodeId, Value } from '../../engine/contract.ts'
+import { fewOf } from '../../engine/schema.ts'
 import { vocabulary } from '../shared/vocabulary.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../shared/vocabulary.ts'
 
@@ -65,7 +66,7 @@ export interface Part {
 
 export const diskSchema = (nodeId: v.GenericSchema<string>) =>
   v.strictObject({
-    asks: v.optional(v.array(v.pipe(v.array(nodeId), v.minLength(1)))),
+    asks: v.optional(fewOf(v.pipe(fewOf(nodeId), v.minLength(1)))),
     workMs: v.optional(v.pipe(v.number(), v.minValue(0))),
     varies: v.optional(v.boolean()),
     rounds: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1))),
