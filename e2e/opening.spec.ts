@@ -28,10 +28,10 @@ const button = (page: Page, name: string | RegExp) =>
 /** The story takes its time. */
 const played = { timeout: 15_000 }
 
-/** From the top of the stage to its foot, along the dots. */
+/** Along the dots, and no farther than people bother to. */
 async function drawTheLine(page: Page): Promise<void> {
   const { x = 0, y = 0, width = 0, height = 0 } = (await page.locator('.stage:visible').boundingBox()) ?? {}
-  await drag(page, { x: x + width * 0.61, y: y + 20 }, { x: x + width * 0.57, y: y + height - 20 })
+  await drag(page, { x: x + width * 0.61, y: y + 20 }, { x: x + width * 0.59, y: y + height * 0.4 })
 }
 
 /** The page as it comes over a slow network: all but its scripts is there. */
@@ -109,7 +109,7 @@ test('by keys alone, as far as the fix', async ({ page }) => {
     await tabTo(page, name)
     await page.keyboard.press('Enter')
   }
-  await expect(page.getByText(/^None of Ana’s writes is lost/)).toBeVisible()
+  await expect(welcome(page)).toContainText('This time the promise holds.', played)
 })
 
 test('who does something else is told what that has changed, and Undo leads back to the invitation', async ({

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { loadScenario } from '../catalog.ts'
+import type { Intervention } from '../engine/interventions.ts'
 import { applyVariant } from '../engine/read.ts'
 import { loadProtocol } from '../roster.ts'
 import { Run } from '../session/run.ts'
@@ -16,7 +17,7 @@ test.each([
   const all = waysOf(story)!
   expect([all.ways.length, all.ways.filter(({ isFatal }) => isFatal).length]).toEqual([84, fatal])
   for (const way of all.ways) {
-    const run = story.edit(scriptWith(story, all, way))
+    const run = story.edit(scriptWith(all, way))
     expect(waysOf(run)?.ways.find(({ isPlayed }) => isPlayed)?.dead).toEqual(way.dead)
     run.timeline.advanceTo(4_000_000)
     const { nodes } = run.timeline.worldAt(run.timeline.frontier)
@@ -25,7 +26,10 @@ test.each([
   }
 })
 
-test('crashes at different times are no choice of three', () => {
+test.each<Intervention>([
+  { atMs: 100, do: 'crash', node: 'n7' },
+  { atMs: 100, do: 'pause', node: 'n7' },
+])('after another fault nobody can tell by the places alone which ways are fatal: $do', (line) => {
   const story = Run.create(a8, protocol)
-  expect(waysOf(story.edit([...story.plan.script, { atMs: 100, do: 'crash', node: 'n7' }]))).toBeUndefined()
+  expect(waysOf(story.edit([...story.plan.script, line]))).toBeUndefined()
 })

@@ -1,3 +1,4 @@
+import { changedAt } from '../engine/acts.ts'
 import { micros, type NodeId } from '../engine/contract.ts'
 import type { Intervention } from '../engine/interventions.ts'
 import { remembered } from '../engine/remembered.ts'
@@ -26,7 +27,7 @@ const MOST = 126
 const MOST_SERVERS = 12
 
 /**
- * Where servers share parts of the data and the script crashes several at one instant, and no others: all ways to choose as many (Cidon et
+ * Where servers share parts of the data and the script crashes several at one instant, and nothing else is done or set: all ways to choose as many (Cidon et
  * al. 2013, "Copysets"). The parts are those of the instant before. Undefined for any other run.
  */
 export const waysOf = remembered(({ plan, timeline }: Run): Ways | undefined => {
@@ -35,7 +36,9 @@ export const waysOf = remembered(({ plan, timeline }: Run): Ways | undefined => 
   const played = servers.filter((id) => lines.some(({ node }) => node === id))
   const [first] = lines
   const isTogether = lines.every(({ atMs }) => atMs === first?.atMs) && played.length === lines.length
-  if (!first || lines.length < 2 || !isTogether || servers.length > MOST_SERVERS) return undefined
+  // A server that another fault has put out of the cluster holds no copy, whatever it is meant to.
+  const isPlain = lines.length === plan.script.length && changedAt(plan) > 0
+  if (!first || lines.length < 2 || !isTogether || !isPlain || servers.length > MOST_SERVERS) return undefined
   const before = Math.max(0, Math.min(micros(first.atMs), plan.endsAt) - 1)
   timeline.advanceTo(before)
   const parts = timeline
@@ -57,13 +60,13 @@ const choicesOf = (ids: readonly NodeId[], count: number): readonly (readonly No
     ? [[]]
     : ids.flatMap((id, i) => choicesOf(ids.slice(i + 1), count - 1).map((rest) => [id].concat(rest)))
 
-/** The script in which these crash instead. */
-export const scriptWith = ({ plan }: Run, { lines }: Ways, { dead }: Way): readonly Intervention[] => {
-  const kept = lines.filter((line) => line.do === 'crash' && dead.includes(line.node))
-  const added = dead.filter((id) => !kept.some((line) => line.do === 'crash' && line.node === id))
-  const atMs = lines[0]?.atMs ?? 0
-  return [
-    ...plan.script.filter((line) => !lines.includes(line) || kept.includes(line)),
-    ...added.map((node) => ({ atMs, do: 'crash', node }) as const),
-  ]
-}
+/** The script in which these crash instead; lines that stay are the same objects. */
+export const scriptWith = ({ lines }: Ways, { dead }: Way): readonly Intervention[] =>
+  dead.map(
+    (node) =>
+      lines.find((line) => line.do === 'crash' && line.node === node) ?? {
+        atMs: lines[0]?.atMs ?? 0,
+        do: 'crash',
+        node,
+      },
+  )

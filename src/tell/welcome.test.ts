@@ -13,8 +13,9 @@ const untouched = Run.create(
   await loadProtocol('primary-backup'),
 )
 
-function after(script: readonly Intervention[], atMs: number) {
-  const run = untouched.edit(script)
+function after(script: readonly Intervention[], atMs: number, ack = 'async') {
+  const { scenario, protocol } = untouched.plan
+  const run = Run.create({ ...scenario, script, knobs: { ...scenario.knobs, ack } }, protocol, scenario)
   run.timeline.advanceTo(atMs * 1000)
   const moment = run.timeline.momentAt(atMs * 1000)
   return { ...greetingAt(run, moment), lost: measureAt(run, moment, 'ackedLost') }
@@ -37,13 +38,13 @@ test('the story, sentence by sentence', () => {
     Draw a line. Break it. The promise: once Ana is told OK, her write stays.",
       "You cut the network. S2 and S3 hear nothing from S1. Is it dead? They cannot tell.",
       "Now there are two primaries. Ana has an OK for three writes that only S1 has. What becomes of them when the network heals?",
-      "The network heals. S1 can hear S2 again, and only one of them can stay primary.",
-      "Four writes are lost. Ana was told OK for each. But S2 never got them, and S1 now follows S2.",
+      "Now the network heals. S1 goes on saying OK until it hears of S2. Only one of them can stay primary.",
+      "Four writes are lost. Ana was told OK for each. But S2 never got them, and S1 now has to copy S2.",
     ]
   `)
 })
 
-test('whenever the line is drawn, a bet is asked within five seconds, and at least the writes that it names are lost', () => {
+test('whenever the line is drawn, a bet is asked within five seconds, and at least the writes that it names are lost; with the fix, none', () => {
   fc.assert(
     fc.property(
       fc.integer({ min: 0, max: LATEST_CUT / 1000 }),
@@ -53,6 +54,8 @@ test('whenever the line is drawn, a bet is asked within five seconds, and at lea
         const bet = after(script.slice(0, 1), atMs + waitMs)
         const end = after(script, atMs + waitMs + 3000)
         expect([bet.step, end.step]).toEqual(['bet', 'lost'])
+        const fixed = [atMs, atMs + waitMs, atMs + waitMs + 3000].map((at) => after(script, at, 'majority'))
+        expect(fixed.map(({ step, lost }) => `${step} ${lost}`)).toEqual(['again 0', 'again 0', 'safe 0'])
         expect(end.count).toBe(end.lost)
         expect(end.count).toBeGreaterThanOrEqual(bet.count ?? Infinity)
       },

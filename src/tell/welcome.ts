@@ -22,13 +22,19 @@ const says = catalogue('first story', {
     one: 'Ana has an OK for a write that only S1 has. What becomes of it when the network heals?',
     other: 'Ana has an OK for {number} writes that only S1 has. What becomes of them when the network heals?',
   },
-  healed: 'The network heals.',
-  oneMustGo: 'S1 can hear {heir} again, and only one of them can stay primary.',
+  healed: 'Now the network heals.',
+  oneMustGo: 'S1 goes on saying OK until it hears of {heir}. Only one of them can stay primary.',
   lost: { one: `One write is ${fates.lost}.`, other: `{number} writes are ${fates.lost}.` },
   why: {
-    one: 'Ana was told OK for it. But {heir} never got it, and S1 now follows {heir}.',
-    other: 'Ana was told OK for each. But {heir} never got them, and S1 now follows {heir}.',
+    one: 'Ana was told OK for it. But {heir} never got it, and S1 now has to copy {heir}.',
+    other: 'Ana was told OK for each. But {heir} never got them, and S1 now has to copy {heir}.',
   },
+  again: 'The same cut, with one change.',
+  waits:
+    'S1 says OK only once two of the three servers have a write. While it is cut off, Ana waits in vain.',
+  safe: 'This time the promise holds.',
+  price:
+    'S1 sets aside what only it had, but it never said OK to that. The price: every OK takes longer, and a primary that is cut off gives none.',
 })
 
 /** The line that a newcomer is invited to draw: S1 and Ana on one side of it, S2 and S3 on the other. */
@@ -52,8 +58,8 @@ export const LATEST_CUT = micros(15_000)
 
 /** What a newcomer is told at one moment. */
 export interface Greeting {
-  /** bet: two lead, and the run waits for a guess; lost: the story is over. */
-  readonly step: 'invite' | 'cut' | 'bet' | 'healed' | 'lost'
+  /** bet: two lead, and the run waits for a guess. From `again` on the same acts are played with the fix. */
+  readonly step: 'invite' | 'cut' | 'bet' | 'healed' | 'lost' | 'again' | 'safe'
   readonly text: string
   readonly detail: string
   /** Of the writes that it is about. */
@@ -67,11 +73,14 @@ export interface Greeting {
 export function greetingAt(run: Run, moment: Moment): Greeting | undefined {
   const { plan, timeline } = run
   const [cut, heal, ...more] = actsOf(plan).map(({ line }) => line)
-  if (changedAt(plan) !== (cut ? micros(cut.atMs) : Infinity) || more.length > 0) return undefined
+  const isFixed = plan.scenario.knobs?.['ack'] === 'majority'
+  const isSetAsTold = changedAt(plan) === (cut ? micros(cut.atMs) : Infinity)
+  if (!(isSetAsTold || (isFixed && heal)) || more.length > 0 || moment.at >= plan.endsAt) return undefined
   if (!cut) return { step: 'invite', text: says.invite(), detail: says.promise(), count: 0 }
   if (cut.do !== 'partition' || !isFirstCut(cut) || (heal && (heal.do !== 'heal' || heal.from)))
     return undefined
-  if (actsBy(plan, moment.at).length < actsOf(plan).length || moment.at >= plan.endsAt) return undefined
+  if (isFixed) return withTheFix(run, moment)
+  if (actsBy(plan, moment.at).length < actsOf(plan).length) return undefined
 
   const lastParted = heal ? timeline.momentAt(micros(heal.atMs)) : moment
   const leaders = reignsUpTo(run, lastParted).at(-1)?.who ?? []
@@ -86,6 +95,14 @@ export function greetingAt(run: Run, moment: Moment): Greeting | undefined {
   const count = recordsThatAre('lost', run, moment).length
   if (count === 0) return { step: 'healed', text: says.healed(), detail: says.oneMustGo({ heir }), count }
   return { step: 'lost', text: sentence(says.lost(counted(count))), detail: says.why({ count, heir }), count }
+}
+
+function withTheFix(run: Run, moment: Moment): Greeting | undefined {
+  if (recordsThatAre('lost', run, moment).length > 0) return undefined
+  const isOver = [...run.fatesAt(moment).values()].some(({ aside }) => aside.includes('n1'))
+  return isOver
+    ? { step: 'safe', text: says.safe(), detail: says.price(), count: 0 }
+    : { step: 'again', text: says.again(), detail: says.waits(), count: 0 }
 }
 
 const counted = (count: number) => ({ count, number: countText(count) })

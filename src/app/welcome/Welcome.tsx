@@ -1,21 +1,25 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react'
 import { curveNatural, line } from 'd3-shape'
-import { isAsTold } from '../../engine/acts.ts'
+import { actsOf, isAsTold } from '../../engine/acts.ts'
+import { micros } from '../../engine/contract.ts'
 import { firstCut, greetingAt, type Greeting } from '../../tell/welcome.ts'
+import { says as timeSays } from '../../timeline/transport/words.ts'
 import { act } from '../../ui/act.ts'
 import { Button } from '../../ui/kit/Button.tsx'
 import { Mark } from '../../ui/kit/Icon.tsx'
 import { useUi } from '../../ui/store.ts'
-import { useOpener, usePlayer, useView, useWork } from '../../ui/usePlayer.ts'
+import { useOpener, usePlayer, usePlayerState, useView, useWork } from '../../ui/usePlayer.ts'
 import { openFirst } from '../../ui/work.ts'
 import { says as headerSays } from '../frame/header/words.ts'
-import { addFix } from '../story/lesson/fix.tsx'
+import { mendedOf } from '../runs/compare/variant.ts'
 import { accompany } from './arrive.ts'
 import { says } from './words.ts'
 import './welcome.css'
 
 /** The thread is drawn and the receipt torn before the run stands still. */
 const SEEN_MS = 900
+/** With the fix one write is seen to get its OK before the cut comes. */
+const BEFORE_CUT = micros(2000)
 
 const useGreeting = () => useView((player) => greetingAt(player.run(), player.getState().moment))
 
@@ -73,10 +77,12 @@ export function Welcome() {
   const step = greeting?.step
   const [bet, setBet] = useState<'saidStay' | 'saidGo'>()
   const band = useRef<HTMLElement>(null)
-  if (step === 'invite' && bet) setBet(undefined)
+  const isPaused = usePlayerState().status === 'paused'
+  if (bet && step !== 'healed' && step !== 'lost') setBet(undefined)
   useEffect(() => {
     if (step === undefined) useUi.setState({ welcome: 'timeline' })
-    if (step !== 'bet' && step !== 'lost') return undefined
+    if (step !== 'bet' && step !== 'lost' && step !== 'safe') return undefined
+    player.linger(SEEN_MS)
     const timer = setTimeout(() => player.pause(), SEEN_MS)
     return () => clearTimeout(timer)
   }, [step, player])
@@ -99,8 +105,17 @@ export function Welcome() {
     setBet(said)
     act(player, { do: 'heal' })
   }
+  const seeFix = () => {
+    const cutAt = micros(actsOf(player.run().plan)[0]?.line.atMs ?? 0)
+    const fixed = mendedOf(player.run(), work)
+    if (fixed) player.addRun(fixed, { title: timeSays.theFix(), kind: 'fix' })
+    player.seek(cutAt - BEFORE_CUT)
+    player.play()
+  }
   const breakMore = () => {
     useUi.setState({ welcome: 'tools' })
+    // A whole cluster again; Undo brings the cut back.
+    player.editScript([])
     player.play()
   }
   const ways: Partial<Record<Greeting['step'], ReactNode>> = {
@@ -113,7 +128,13 @@ export function Welcome() {
     ),
     lost: (
       <>
-        {offer(says.loseNone(), 'filled', () => addFix(work))}
+        {offer(says.loseNone(), 'filled', seeFix)}
+        {offer(says.breakMore(), 'outline', breakMore)}
+      </>
+    ),
+    safe: (
+      <>
+        {offer(says.lessons(), 'filled', () => useUi.getState().openDrawer('library'))}
         {offer(says.breakMore(), 'outline', breakMore)}
       </>
     ),
@@ -135,7 +156,7 @@ export function Welcome() {
         </span>
       </output>
       <div key={step} className="welcome-ways">
-        {ways[greeting.step]}
+        {ways[greeting.step] ?? (isPaused && offer(says.goOn(), 'filled', () => player.play()))}
       </div>
     </section>
   )

@@ -32,8 +32,10 @@ export function accompany(player: Player): () => void {
       if (at >= LATEST_CUT && acts === 0 && useUi.getState().welcome === 'stage') player.stand(start, true)
     }),
     player.subscribe(look),
-    useUi.subscribe(({ welcome, tool, theme, timeView, hasDetails }) => {
+    useUi.subscribe(({ welcome, tool, theme, timeView, hasDetails, drawer }, before) => {
       if (welcome === null) return
+      // The library had stopped a cluster that has no Play.
+      if (before.drawer && !drawer && acts === 0) player.play()
       if (theme === 'projector' || hasDetails) useUi.setState({ welcome: null })
       else if (welcome !== 'tools' && (tool || timeView !== 'lanes')) useUi.setState({ welcome: 'tools' })
     }),

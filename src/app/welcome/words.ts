@@ -10,5 +10,7 @@ export const says = catalogue('welcome', {
   saidStay: 'You trusted that OK, as she did.',
   saidGo: 'You saw it coming.',
   loseNone: 'How to lose none',
+  goOn: 'Go on',
+  lessons: 'See all lessons',
   breakMore: 'Break something else',
 })

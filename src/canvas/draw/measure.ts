@@ -53,7 +53,7 @@ const SHORTER: readonly (readonly [RegExp, string])[] = [
   [/^[^=:]*(?: =|:) (?=[^=:]*$)/, ''],
   [/^(\d+) (?:entry|entries|members)$/, '× $1'],
   [/ · .*/, ''],
-  [/^[a-z]+ (?=\S+$)/, ''],
+  [/^(?!not? )[a-z]+ (?=\S+$)/, ''],
 ]
 
 /** As much of it as fits, in whole words where that can be: its value is what tells one thing from another. */

@@ -20,6 +20,8 @@ export interface Grammar {
   use(target: Target | undefined, client: Point): boolean
   /** Whether it is a server, which can be held until it breaks. */
   breaks(target: Target): boolean
+  /** A newcomer's line need not reach across: it goes on by itself to the edges of the stage. */
+  isForgiving(): boolean
   /** The tool in the hand. */
   held(): Tool | null
   /** Drops a message, cuts or heals a link or a region, kills a server or brings it back; a client has its menu. */
@@ -47,6 +49,7 @@ export function grammarOf(player: Player): Grammar {
     openMenu: (target, client) => useUi.getState().openMenu(target, client),
     select: (target) => (target?.kind === 'node' ? inspect(target.id) : useUi.getState().select(target)),
     use: (target, client) => use(player, target, client),
+    isForgiving: () => useUi.getState().welcome === 'stage',
     held: () => useUi.getState().tool,
     strike(target) {
       // It may have arrived between the press and the release.

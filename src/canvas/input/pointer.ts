@@ -104,7 +104,7 @@ export function listenToPointers(svg: SVGSVGElement, drawing: Drawing, grammar: 
     const { target, from, stroke, speed } = press
     const client = { x: event.clientX, y: event.clientY }
     const isClick = Math.hypot(client.x - from.x, client.y - from.y) <= SLACK_ON_PACKET
-    const crossing = stroke?.crossing()
+    const crossing = stroke?.crossing(grammar.isForgiving())
     end()
     if (crossing) grammar.cutAll(crossing)
     else if (grammar.use(target, client)) return
@@ -183,22 +183,21 @@ class Stroke {
     this.line = drawing.stroke
   }
 
-  /** Whoever crosses every link between the servers on both sides of the line means to part them. */
-  crossing(): Crossing {
+  /** Whoever crosses every link between the servers on both sides of the line means to part them. `isForgiving`: so does who only begins to. */
+  crossing(isForgiving: boolean): Crossing {
     const { links, arrangement } = this.drawing
-    const crossed = [...this.chosen].map(({ look, isWhole }) => ({
-      ends: [look.a, look.b] as const,
-      isWhole,
-    }))
-    if (!arrangement.layout) return { links: crossed, parting: undefined }
+    const crossedOf = (some: Iterable<LinkDrawing>) =>
+      Array.from(some, ({ look, isWhole }) => ({ ends: [look.a, look.b] as const, isWhole }))
+    if (!arrangement.layout) return { links: crossedOf(this.chosen), parting: undefined }
     const { box } = arrangement.layout
     const along = drawnOf(this.points, box)
     const [before] = sidesOf(along, arrangement.places, box)
     const between = links
       .all()
       .filter(({ look }) => !look.client && before.includes(look.a) !== before.includes(look.b))
-    const isParted = between.length > 0 && between.every((link) => this.chosen.has(link))
-    return { links: crossed, parting: isParted ? { before, along } : undefined }
+    const isParted = between.length > 0 && (isForgiving || between.every((link) => this.chosen.has(link)))
+    const crossed = isParted ? new Set([...this.chosen, ...between]) : this.chosen
+    return { links: crossedOf(crossed), parting: isParted ? { before, along } : undefined }
   }
 
   to(client: Point): void {

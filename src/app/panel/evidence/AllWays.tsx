@@ -1,10 +1,15 @@
+import { micros } from '../../../engine/contract.ts'
 import { listOf, nameOf } from '../../../scene/describe.ts'
 import { isVeiled } from '../../../session/player/veil.ts'
 import { countText } from '../../../tell/change/phrases.ts'
 import { scriptWith, waysOf, type Way } from '../../../tell/ways.ts'
+import { letGo } from '../../../ui/kit/letGo.ts'
 import { Section } from '../../../ui/kit/Section.tsx'
 import { usePlayer, usePlayerState, useView } from '../../../ui/usePlayer.ts'
 import { says } from './words.ts'
+
+/** Of watching: all are seen to be up before some of them crash. */
+const BEFORE_MS = 300
 
 /** Where a question is about all ways in which some servers can fail: all of them, as small pictures to play. */
 export function AllWays() {
@@ -23,6 +28,11 @@ export function AllWays() {
   })
   const labelOf = ({ dead, isFatal }: Way) =>
     says[isFatal ? 'fatalWay' : 'harmlessWay']({ servers: listOf(dead.map((id) => nameOf(run.plan, id))) })
+  const play = (way: Way) => {
+    player.editScript(scriptWith(all, way))
+    player.seek(micros(lines[0]?.atMs ?? 0) - run.plan.pace * BEFORE_MS)
+    player.play()
+  }
   return (
     <Section title={title}>
       <p className="mb-2 text-14">
@@ -45,7 +55,8 @@ export function AllWays() {
               className="absolute inset-0 size-full cursor-pointer opacity-0"
               aria-label={labelOf(way)}
               checked={way.isPlayed}
-              onChange={() => player.editScript(scriptWith(run, all, way))}
+              onClick={letGo}
+              onChange={() => play(way)}
             />
             <Trio way={way} servers={servers} />
           </label>
