@@ -226,6 +226,7 @@ test('on a phone, by finger: select, drag, long press, menu; nothing scrolls sid
   }
   await expectWithinReach(page, 'building')
   await pressBuilder(page, 'Run it')
+  await expect(builder(page)).toBeHidden()
   await expect(node(page, 'S1')).toBeVisible()
   await page.context().close()
 })
@@ -268,6 +269,7 @@ test('what is asked, how far regions are apart and a run of the catalogue are se
 
   // What was done to the run before is not lost without a word.
   await pressBuilder(page, 'Run it')
+  await expect(builder(page)).toBeHidden()
   await expect(node(page, 'S3')).not.toHaveAccessibleName(/paused/i)
   await expect(notice(page)).toContainText('is kept as you left it')
   await expect(pauseButton(page)).toBeVisible()

@@ -257,6 +257,7 @@ for (const [width, height, leastStage] of [
       expect(await violations(page), query).toEqual([])
       await nextStop(page)
       await expect(question(page)).toBeInViewport({ ratio: 1 })
+      await expect(answers(page)).toBeVisible()
       const options = await answers(page).getByRole('button').all()
       expect(options.length).toBeGreaterThanOrEqual(4)
       for (const option of options) await expect(option, query).toBeInViewport({ ratio: 1 })
