@@ -47,6 +47,7 @@ export function labelled(
   const { pill, small, unit } = sizes
   const ink = [...standing]
   let turns = isPhone(box) ? 1 : Math.max(LEAST_SPEAKING, Math.floor(box.width / (WORDS * pill)))
+  const isUnderWords = (dot: Rect) => ink.slice(standing.length).some((words) => overlap(dot, words))
   const label = (packet: ScenePacket): Labelled => {
     const { look, way } = packet
     const dot = dotOf(look.routine, sizes)
@@ -56,8 +57,11 @@ export function labelled(
       return { ...mute, text: look.text.slice(0, LONGEST), beside: { x: 0, y: -dot - small } }
     if (look.isRepeated || (look.routine ? !isResting || isPhone(box) : turns === 0)) return mute
     const texts = [...new Set([look.text, withoutReign(look.text)])].filter(({ length }) => length <= LONGEST)
-    const speak = (found: Pick<Labelled, 'text' | 'beside' | 'half'>, rect: Rect): Labelled => {
-      ink.push(rect)
+    const speak = (
+      found: Pick<Labelled, 'text' | 'beside' | 'half'>,
+      ...rects: readonly Rect[]
+    ): Labelled => {
+      ink.push(...rects)
       if (!look.routine) turns--
       return { ...packet, ...found }
     }
@@ -73,20 +77,21 @@ export function labelled(
     const here = pillAt(packet, ink)
     if (here && (isResting || here.text === (usual ?? here).text))
       return speak(here, rectAround(packet, here.half.x, here.half.y))
-    if (usual && !isResting) return mute
+    const body = rectAround(packet, dot, dot)
+    if ((usual && !isResting) || isUnderWords(body)) return mute
     for (const text of texts) {
       const word = wordBeside(packet, dot, text, ink, { box, sizes }, measure)
-      if (word) return speak({ text, beside: word.away, half: mute.half }, word.rect)
+      if (word) return speak({ text, beside: word.away, half: mute.half }, word.rect, body)
     }
     return mute
   }
   const first = packets.map((packet) => (packet.look.routine ? undefined : label(packet)))
   const all = packets.map((packet, i) => first[i] ?? label(packet))
-  const words = ink.slice(standing.length)
-  return all.map((each) => {
-    const dot = rectAround(each, each.half.x, each.half.y)
-    return each.text === '' && words.some((word) => overlap(dot, word)) ? { ...each, isUnder: true } : each
-  })
+  return all.map((each) =>
+    each.text === '' && isUnderWords(rectAround(each, each.half.x, each.half.y))
+      ? { ...each, isUnder: true }
+      : each,
+  )
 }
 
 const NOWHERE: Point = { x: 0, y: 0 }

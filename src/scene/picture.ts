@@ -9,12 +9,14 @@ import { LINE } from './layout/wordrooms.ts'
 
 /** Where a protocol has places that lie on no node, nodes leave them this share of the stage. */
 const SHARE = 0.46
+/** Less where it stands below them. */
+const SHARE_BELOW = 0.41
 
 /** What is left to the nodes, and what to the picture. */
 export const halves = (box: Box): { readonly nodes: Box; readonly picture: Rect } => {
   const whole = { left: EDGE, right: box.width - EDGE, top: EDGE, bottom: box.height - EDGE }
   if (isUpright(box)) {
-    const nodes = { ...box, height: box.height * (1 - SHARE) }
+    const nodes = { ...box, height: box.height * (1 - SHARE_BELOW) }
     return { nodes, picture: { ...whole, top: nodes.height + EDGE } }
   }
   const nodes = { ...box, width: box.width * (1 - SHARE) }

@@ -172,9 +172,13 @@ function stillOf({ world, plan, trace, traced, endangered, hidden }: SceneInput)
   const isOpen = ({ from, to }: Pick<Birth, 'from' | 'to'>) => !hidden?.has(from) && !hidden?.has(to)
   const ties = tiesOf(world, plan, hidden)
   const turnedTo = (client: NodeId) => spokenTo(client, trace, traced, plan)
-  const links = linksOf(world, plan, named, turnedTo, ties.length > 0).map((link) =>
-    isOpen({ from: link.a, to: link.b }) ? link : unhurt(link),
-  )
+  const links = linksOf(
+    world,
+    plan,
+    named,
+    turnedTo,
+    ties.some(({ ends }) => ends.length > 1),
+  ).map((link) => (isOpen({ from: link.a, to: link.b }) ? link : unhurt(link)))
   // Once a cut is healed, nothing tells any more of what it stopped.
   const whole = new Set(links.flatMap(({ a, b, state }) => (state === 'whole' ? [pairKey(a, b)] : [])))
   const isHealed = ({ why, birth }: Ending) => why === 'blocked' && whole.has(pairKey(birth.from, birth.to))
