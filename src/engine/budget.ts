@@ -31,6 +31,8 @@ export const budget = {
   steps: 100_000,
   /** Steps × nodes: in many protocols a step looks at all of them. */
   looks: 2_000_000,
+  /** The same of what is played out of sight after the end, to see which writes come back. */
+  looksMended: 200_000,
 
   /** Of a log with vector clocks: the counts in all of its clocks, so hosts × events where every host knows of every other. */
   counts: 2_000_000,

@@ -2,6 +2,8 @@ import { expect, test } from 'vitest'
 import type { Intervention } from '../engine/interventions.ts'
 import { loadScenario } from '../catalog.ts'
 import { loadProtocol } from '../roster.ts'
+import { budget } from '../engine/budget.ts'
+import { Run } from './run.ts'
 import { finish } from './verdicts.ts'
 
 test('a cut to a server that belongs to nothing parts nobody: whether copies agree is told all the same', async () => {
@@ -15,4 +17,13 @@ test('a cut to a server that belongs to nothing parts nobody: whether copies agr
     )?.holds
   expect(converges()).toBe(false)
   expect(converges(add, cut)).toBe(false)
+})
+
+test('what is played on out of sight after the end keeps to a budget, however long a second of watching is', async () => {
+  const scenario = await loadScenario('E1')
+  const run = Run.create({ ...scenario, pace: 3_600_000 }, await loadProtocol(scenario.protocol))
+  run.timeline.advanceTo(run.plan.endsAt)
+  const mended = run.factsAt(run.timeline.frontier).mended?.()
+  expect(mended?.at).toBeLessThan(mended?.endsAt ?? 0)
+  expect(mended?.messagesSent).toBeLessThan(budget.looksMended)
 })

@@ -1,6 +1,7 @@
 import type { Facts } from '../checks/check.ts'
 import { whyNotAtRest } from '../checks/rest.ts'
 import type { Suite } from '../checks/suite.ts'
+import { budget } from '../engine/budget.ts'
 import { micros, millis, type Fold, type Micros, type NodeId } from '../engine/contract.ts'
 import { nextEnd } from '../engine/ends.ts'
 import { withScript, type Plan } from '../engine/plan.ts'
@@ -72,13 +73,17 @@ export function mendedFacts(plan: Plan, { folds, discards }: Suite, from: Snapsh
   const past = plan.script.filter(({ atMs }) => micros(atMs) <= endsAt)
   const mended = withScript(plan, [...past, heal])
   const simulation = new Simulation(mended, { folds }, from)
+  // Nobody can stop this. Cut short, it is judged as a run that is not over: what may yet come back is not called lost.
+  const lastStep = simulation.steps + budget.looksMended / plan.nodes.length
   const playOn = (end: Micros, turns: number): Facts => {
     const next = nextEnd({ endsAt: end, pace: plan.pace })
-    simulation.runTo(next)
+    while (simulation.steps < lastStep && simulation.step(next));
+    const isSpent = simulation.steps >= lastStep
+    if (!isSpent) simulation.runTo(next)
     const now = { ...mended, endsAt: next }
     const facts = factsOf(now, simulation.world(), (fold) => simulation.memoryOf(fold))
     const isAtRest = whyNotAtRest(facts, facts.recall(discards)) === undefined
-    return isAtRest || turns === 1 ? facts : playOn(next, turns - 1)
+    return isAtRest || isSpent || turns === 1 ? facts : playOn(next, turns - 1)
   }
   return playOn(endsAt, TURNS)
 }

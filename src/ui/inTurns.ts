@@ -59,6 +59,8 @@ export const playThrough = ({ timeline, plan }: Run, stepsMost?: number): Promis
       signal.throwIfAborted()
       tellShare(timeline.frontier.at / plan.endsAt)
     }
+    // Hundreds of short runs, one after the other, are a long one.
+    await others()
     await inTurns(record, tell)
     await inTurns(() => timeline.finish(STEPS_AT_ONCE), tell)
   })
