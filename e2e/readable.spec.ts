@@ -67,6 +67,18 @@ test('where words are many, none lies on another, and all are there', async ({ p
   }
 })
 
+/** Until it is open: what was shown before is then in the history. */
+async function paste(page: Page, link: string): Promise<void> {
+  const before = await page.evaluate((text) => {
+    const clipboardData = new DataTransfer()
+    clipboardData.setData('text', text)
+    document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
+    return history.length
+  }, link)
+  await page.waitForFunction((length) => history.length > length, before)
+  await drawn(page)
+}
+
 /** The ten that have most on their stage at once. */
 const busiest = new Set(['A8', 'C9', 'E2', 'F5', 'F6', 'G6', 'J1', 'J2', 'K3', 'K11'])
 
@@ -87,13 +99,16 @@ for (const id of presetIds) {
     const { logs } = await loadPreset(id)
     const errors: string[] = []
     page.on('pageerror', ({ message }) => errors.push(message))
-    for (const atMs of times) {
-      await page.goto('about:blank')
-      await open(page, await presetLink(id, atMs))
+    const present = page.locator('header button', { hasText: 'Present' })
+    for (const [i, atMs] of times.entries()) {
+      const link = await presetLink(id, atMs)
+      // Pasted, it opens without loading the page again.
+      await (i === 0 ? open(page, link) : paste(page, link))
       if (logs) await page.keyboard.press('j')
-      for (const { theme, ...viewport } of screens) {
-        if (theme === 'projector')
-          await page.locator('header button', { hasText: 'Present' }).dispatchEvent('click')
+      // There and back again: the screen that one moment ends on, the next begins on.
+      for (const { theme, ...viewport } of i % 2 === 0 ? screens : screens.toReversed()) {
+        if ((await present.getAttribute('aria-pressed')) !== String(theme === 'projector'))
+          await present.dispatchEvent('click')
         await page.setViewportSize(viewport)
         await expectReadable(page, `${atMs} ms, ${viewport.width} px`)
         expect(await cutOff(page), `${atMs} ms, ${viewport.width} px`).toEqual([])
