@@ -4,7 +4,7 @@ import type { End } from './ends.ts'
 import { labelled, signed, type Labelled } from './labels.ts'
 import { roomForAbout } from './layout/about.ts'
 import { rectAround } from './layout/geometry.ts'
-import { discAt, isClear, type Ink } from './layout/ink.ts'
+import { discAt, liesOn, type Ink } from './layout/ink.ts'
 import { sizesFor } from './layout/sizes.ts'
 import { stages } from './layout/testing/clashes.ts'
 import { threadBetween } from './layout/thread.ts'
@@ -48,7 +48,7 @@ test('wherever messages are, their words never lie on anything, nor on each othe
           measure(text, 14) / 2,
           7,
         )
-        expect(isClear(word, ink, laptop.box)).toBe(true)
+        expect(ink.filter((each) => liesOn(word, each))).toEqual([])
         ink.push(word)
       }
     }),
@@ -62,7 +62,7 @@ test('the sign of a message that did not arrive stands clear of what a server st
   ]) {
     const end = { x: 100, y: 200, from, text: 'not received', side: 'left' } as End
     const signs = signed([end], [cell], laptop, measure).ends
-    expect(signs.map((sign) => [sign.text, isClear(rectAround(sign, 14, 14), [cell], laptop.box)])).toEqual([
+    expect(signs.map((sign) => [sign.text, !liesOn(rectAround(sign, 14, 14), cell)])).toEqual([
       ['not received', true],
     ])
   }
