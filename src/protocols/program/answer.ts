@@ -93,8 +93,8 @@ export function readTop(answer: string): Top {
 export interface Fields {
   readonly names: readonly string[]
   readonly changed: ReadonlyMap<string, { readonly value: unknown; readonly text: string }>
-  /** How many large fields it has neither read nor written. */
-  readonly unread: number
+  /** The large fields that it has neither read nor written. */
+  readonly unread: ReadonlySet<string>
 }
 
 export interface Answer {
@@ -123,10 +123,10 @@ function fieldsOf(now: unknown, unasked: unknown, { data: old, texts }: Before):
   if (!isRecord(now) || !isRecord(unasked)) throw new Refusal(garbled)
   const names = Object.keys(now)
   const changed = new Map<string, { value: unknown; text: string }>()
-  let unread = 0
+  const unread = new Set<string>()
   for (const field of names) {
     const value = now[field]
-    if (unasked[field] === true && isLarge(texts.get(field))) unread++
+    if (unasked[field] === true && isLarge(texts.get(field))) unread.add(field)
     else if (value !== old?.[field]) {
       const text = JSON.stringify(value)
       if (text !== texts.get(field)) changed.set(field, { value, text })

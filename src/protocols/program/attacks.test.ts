@@ -144,7 +144,7 @@ describe('nothing is remembered but state and disk', () => {
 
   test('work is counted alike on every machine: in version 1 of the interface this number may fall, and never rise', async () => {
     const { simulation } = await play(`on('start', () => { state.sorted = [3, 1, 2].sort() })`)
-    expect(simulation.snapshot().shells[0]?.now.context).toMatchObject({ spent: { fuel: 8226 } })
+    expect(simulation.snapshot().shells[0]?.now.context).toMatchObject({ spent: { fuel: 7744 } })
   })
 })
 

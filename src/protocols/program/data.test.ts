@@ -60,6 +60,15 @@ test('one that is written unread is written, though it once held that already', 
   expect(notes).toEqual(['2', '2'])
 })
 
+test('of two large fields, the one that a handler reads is found as it is now, in `state` and on `disk`', async () => {
+  const { notes } = await play(`state = { still: [${PADDING}], list: [${PADDING}] }
+    disk = { still: [${PADDING}], list: [${PADDING}] }
+    every('state', 300, () => { state.list.push(1) })
+    every('disk', 500, () => { disk.list.push(1) })
+    every('look', 190, () => note([state.list.length, disk.list.length]))`)
+  expect(notes).toEqual(['1,1', '2,1', '2,2', '3,2', '4,2'])
+})
+
 test('what is changed deep inside is changed: a field gone, one more, another order', async () => {
   const { notes } = await play(`state = { step: 0, of: { a: 1, b: 2 } }
     const next = [{ a: 1 }, { a: 1, c: [1, 2] }, { c: [1, 2], a: 1 }, { c: [1], a: 1 }, {}]

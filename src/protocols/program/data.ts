@@ -10,9 +10,9 @@ export interface Written extends Before {
   readonly large: readonly string[]
   /** As JSON: the data, with 0 for each large field; a comma; and the names of those. */
   readonly brief: string
-  /** These stand for the brief, and for the whole, where an event is looked up: no others have the same. */
+  /** These stand for the brief, and for each large field, where an event is looked up: no others have the same. */
   readonly briefSerial: number
-  readonly serial: number
+  readonly largeSerials: readonly number[]
   /** Of all names and values. */
   readonly length: number
 }
@@ -25,19 +25,19 @@ const written = new WeakMap<Data, Written>()
 
 function write(data: Data, texts: ReadonlyMap<string, string>): Written {
   const large: string[] = []
-  let [small, rest, length] = ['', '', 1]
+  const largeSerials: number[] = []
+  let [small, length] = ['', 1]
   for (const [name, text] of texts) {
     const quoted = JSON.stringify(name)
     small += `${small && ','}${quoted}:${isLarge(text) ? 0 : text}`
     length += quoted.length + text.length + 2
     if (!isLarge(text)) continue
     large.push(name)
-    rest += `\n${text}`
+    largeSerials.push(serialOf(text))
   }
   const brief = `{${small}},${JSON.stringify(large)}`
   const briefSerial = serialOf(brief)
-  const serial = rest ? serialOf(briefSerial + rest) : briefSerial
-  const made = { data, texts, large, brief, briefSerial, serial, length: Math.max(2, length) }
+  const made = { data, texts, large, brief, briefSerial, largeSerials, length: Math.max(2, length) }
   written.set(data, made)
   return made
 }
@@ -49,7 +49,7 @@ const FIRST: Written = {
   large: [],
   brief: 'null,[]',
   briefSerial: 0,
-  serial: 0,
+  largeSerials: [],
   length: 0,
 }
 

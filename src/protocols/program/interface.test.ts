@@ -28,6 +28,30 @@ test('an event that finds all as it was reads the clock anew', async () => {
   expect((await play(`every('t', 400, () => note(Date.now()))`)).notes).toEqual(['400', '800'])
 })
 
+describe('servers that are alike still know who they are', () => {
+  test.each([
+    ['in a handler', `on('start', () => note(me))`],
+    ['at the top', `const mine = me; on('start', () => note(mine))`],
+    ['at a top that draws a number', `Math.random(); const mine = me; on('start', () => note(mine))`],
+    ['by the others', `on('start', () => note(['n1', 'n2', 'n3'].find((id) => !peers.includes(id))))`],
+    ['after the clock', `on('start', () => note(Date.now() >= 0 && me))`],
+  ])('%s', async (_where, program) => {
+    expect((await play(program, { nodes: 3 })).notes).toEqual(['n1', 'n2', 'n3'])
+  })
+
+  test('and how many they are', async () => {
+    const program = `on('start', () => note(most))`
+    expect((await play(program, { nodes: 1 })).notes).toEqual(['1'])
+    expect((await play(program, { nodes: 3 })).notes).toEqual(['2', '2', '2'])
+  })
+
+  test('and whom they stand beside', async () => {
+    const program = `on('start', () => me === 'n1' && note(peers))`
+    expect((await play(program, { nodes: 2 })).notes).toEqual(['n2'])
+    expect((await play(program, { nodes: 3 })).notes).toEqual(['n2,n3'])
+  })
+})
+
 test('a setting that is turned holds from the next event on', async () => {
   const script = [{ atMs: 500, do: 'set', knob: 'n', value: 7 }] as const
   expect((await play(`const n = setting('n', 1); every('t', 400, () => note(n))`, { script })).notes).toEqual(

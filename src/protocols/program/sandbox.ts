@@ -1,26 +1,29 @@
 import { noteEffort } from '../../engine/effort.ts'
 import { ProgramError, type Mistake } from '../../engine/program.ts'
 import { readTop, Refusal, thrownIn, type Answer, type Data, type Top } from './answer.ts'
-import { memoryAfter, writtenOf, type Memory } from './data.ts'
-import { Exchange, type Moment, type Needs } from './exchange.ts'
+import { memoryAfter, writtenOf } from './data.ts'
+import { Exchange, MOMENT, replyIn, SEAT, type Moment, type Situation } from './exchange.ts'
 import { limits } from './limits.ts'
 import { endlessAmong, TURN, withCounters, type Turns } from './loops.ts'
 import { Machine, type Handle, type Image } from './machine.ts'
-import { Recent } from './recent.ts'
+import { Outcomes } from './outcomes.ts'
 import type { Wish } from './wishes.ts'
 import { garbled, halted, tooMuch, unreadable } from './wording.ts'
 import world from './world.js?raw'
 
 /** A program in the interpreter. Handling an event is a pure function: it begins from an image of the memory, and its work is counted. */
 
-/** Who a server is: all that the top of a program is given. */
-interface Seat {
-  readonly me: string
-  readonly peers: readonly string[]
+/** Who a server is: all that the top of a program can know. */
+interface Seat extends Pick<Situation, 'me' | 'peers'> {
   readonly settings: object
 }
 
-export interface Input extends Seat, Memory {
+const ONE_OF_THREE: Seat = { me: 'n1', peers: ['n2', 'n3'], settings: {} }
+
+/** What the top is told without asking. */
+const givenToTop = ({ peers, settings }: Seat) => ({ most: Math.floor((peers.length + 1) / 2) + 1, settings })
+
+export interface Input extends Seat, Situation {
   /** The handler: `on` and `start` for a server that boots. */
   readonly kind: 'serve' | 'on' | 'timer'
   readonly name: string
@@ -54,7 +57,7 @@ const words = 'serve, on, every, timer, setting, holds, send, reply, refuse, sta
 
 /** The program begins on the first line, so that its lines keep their numbers; and in a function of its own, so that it may use any name. */
 const wrapped = (text: string): string =>
-  `'use strict'; (${TURN}) => ({ ${words} }, me, peers, most) => (() => { let state = {}, disk = {}; ${text}
+  `'use strict'; (${TURN}) => ({ ${words} }, most) => (() => { let state = {}, disk = {}; ${text}
 ;return (...given) => { if (given.length > 0) { state = given[0]; disk = given[1] } return [state, disk] } })()`
 
 /** What a machine that has halted is given to tell where it stood. */
@@ -62,7 +65,7 @@ const LAST_FUEL = 200_000
 /** A top that leaves more than this is run anew for each event. */
 const READY_BYTES = 1024 * 1024
 /** What it takes to keep an answer, beside its text. */
-const ANSWER_BYTES = 500
+const ANSWER_BYTES = 400
 
 /** About what the engine takes for a step. */
 const STEP_FUEL = 1000
@@ -71,9 +74,9 @@ const STEP_FUEL = 1000
 const readingFuel = (length: number): number => 25 * Math.max(0, length - 32 * 1024)
 
 /** `length`: about that of its JSON. */
-type Played = Costly<Answer> & { readonly needs: Needs; readonly length: number }
+type Played = Costly<Answer> & { readonly length: number }
 
-/** The memory after the top has run for one seat. No image: it must run with each event. */
+/** The memory after the top has run. No image: it must run with each event. */
 interface Ready {
   readonly image: Image | undefined
   readonly fuel: number
@@ -83,10 +86,10 @@ interface Ready {
 
 /**
  * Only a matter of speed: with or without them an event comes to the same, and costs the same fuel. Most events are heartbeats that find a
- * server as the last one did, and runs that are compared begin alike.
+ * server as the last one did, followers are alike, and runs that are compared begin alike.
  */
-const seats = new Recent<Ready>(16 * READY_BYTES)
-const answers = new Recent<Played>(8 * 1024 * 1024)
+const tops = new Outcomes<Ready>(16 * READY_BYTES)
+const answers = new Outcomes<Played>(8 * 1024 * 1024)
 let serials = 0
 
 interface Call {
@@ -147,41 +150,35 @@ export class Sandbox {
 
   #answer(input: Input, fuelLeft: number): Costly<Answer> {
     const ready = this.#readyFor(input)
-    const { kind, name, from, message, moment } = input
+    const { kind, name, from, message } = input
     const event = JSON.stringify({ kind, name, from, message })
     const fuel = Math.min(limits.eventFuel, fuelLeft - ready.fuel)
     const [state, disk] = [writtenOf(input.state), writtenOf(input.disk)]
-    const brief = `${ready.serial} ${state.briefSerial} ${disk.briefSerial}${event}`
-    const whole = `${brief}${state.serial} ${disk.serial}`
-    const now = `${whole} ${moment.seed} ${moment.wallMs}`
     // With less fuel than an event may have, it may end sooner.
-    const last = `${now} ${fuel}`
-    const known =
-      fuel < limits.eventFuel
-        ? answers.get(last)
-        : (answers.get(brief) ?? answers.get(whole) ?? answers.get(now))
-    const answer = known ?? this.#play(input, event, ready, fuel)
+    const key = `${ready.serial} ${fuel} ${state.briefSerial} ${disk.briefSerial}${event}`
+    const replyTo = (place: number) => replyIn(input, place)
+    const known = answers.get(key, replyTo)
+    let answer = known
+    if (!answer) {
+      const exchange = new Exchange(input)
+      answer = this.#play(input, event, ready, fuel, exchange)
+      // What holds for this moment only is kept for replays: stepping back must not take as long as a slow program did.
+      answers.keep(key, exchange.asked, replyTo, answer, answer.length + ANSWER_BYTES)
+    }
     // What is sent and kept is work for the engine and the checks, too, and that is never remembered.
     const carried = STEP_FUEL + event.length + answer.length + (state.length + disk.length) / 8
     noteEffort(answer.fuel + carried, (known ? 0 : answer.fuel) + carried)
-    if (known) return known
-    // What holds for this moment only is kept for replays: stepping back must not take as long as a slow program did.
-    const key =
-      fuel < limits.eventFuel ? last : { nothing: brief, 'large fields': whole, moment: now }[answer.needs]
-    return answers.keep(key, answer, key.length + answer.length + ANSWER_BYTES)
+    return answer
   }
 
-  #play(input: Input, event: string, ready: Ready, fuel: number): Played {
+  #play(input: Input, event: string, ready: Ready, fuel: number, exchange: Exchange): Played {
     const { machine, handle } = this.#interpreter
     const line = this.lineOf(input)
-    const outside = () => new Exchange(input.moment, writtenOf(input.state), writtenOf(input.disk))
-    const exchange = outside()
-    const failed = (spent: number, mistake: Mistake): Played => ({
-      fuel: ready.fuel + spent,
-      mistake,
-      needs: 'moment',
-      length: 0,
-    })
+    const outside = () => new Exchange(input)
+    const failed = (spent: number, mistake: Mistake): Played => {
+      exchange.dependOnAll()
+      return { fuel: ready.fuel + spent, mistake, length: 0 }
+    }
     let said: string
     try {
       machine.resume(ready.image ?? this.#compiled, fuel, exchange)
@@ -193,9 +190,9 @@ export class Sandbox {
     }
     const used = fuel - machine.fuel
     try {
-      const { answer, needs, length } = exchange.read(said)
+      const { answer, length } = exchange.read(said)
       const { state, disk, wishes } = answer
-      return { fuel: ready.fuel + used + readingFuel(length), state, disk, wishes, needs, length }
+      return { fuel: ready.fuel + used + readingFuel(length), state, disk, wishes, length }
     } catch (error) {
       return failed(used + readingFuel(said.length + exchange.length), this.#refused(error, line))
     }
@@ -205,7 +202,7 @@ export class Sandbox {
     const { machine, empty, load, told } = this.#interpreter
     let answer = ''
     try {
-      machine.resume(empty, 4 * limits.eventFuel, new Exchange())
+      machine.resume(empty, 4 * limits.eventFuel, new Exchange(ONE_OF_THREE))
       const { value, isThrown } = machine.evaluate(wrapped(text), 'program.js')
       answer = machine.call(isThrown ? told : load, value)
       const image = isThrown ? undefined : machine.image()
@@ -229,13 +226,14 @@ export class Sandbox {
 
   #readTop(): Top {
     const { machine, prepare } = this.#interpreter
-    const input = JSON.stringify({ me: 'n1', peers: ['n2', 'n3'], settings: {}, isRead: true })
+    const input = JSON.stringify({ ...givenToTop(ONE_OF_THREE), isRead: true })
+    const outside = () => new Exchange(ONE_OF_THREE)
     let answer: string
     try {
-      machine.resume(this.#compiled, limits.eventFuel, new Exchange())
+      machine.resume(this.#compiled, limits.eventFuel, outside())
       answer = machine.call(prepare, input)
     } catch {
-      throw new ProgramError(this.#halt({ door: prepare, input, outside: () => new Exchange() }, 1))
+      throw new ProgramError(this.#halt({ door: prepare, input, outside }, 1))
     }
     try {
       return readTop(answer)
@@ -244,26 +242,30 @@ export class Sandbox {
     }
   }
 
-  #readyFor({ me, peers, settings }: Seat): Ready {
+  #readyFor(seat: Seat): Ready {
+    const { me, peers, settings } = seat
     let life = this.#lives.get(peers)
     if (life?.settings !== settings) {
-      life = { settings, key: JSON.stringify([this.#serial, me, peers, settings]) }
+      life = { settings, key: JSON.stringify([this.#serial, givenToTop(seat)]) }
       this.#lives.set(peers, life)
     }
-    const known = seats.get(life.key)
+    const replyTo = () => replyIn(seat, SEAT)
+    const known = tops.get(life.key, replyTo)
     if (known) return known
-    const { image, fuel } = this.#prepare(JSON.stringify({ me, peers, settings }))
+    const exchange = new Exchange({ me, peers })
+    const { image, fuel } = this.#prepare(seat, exchange)
     const { length } = image ?? this.#compiled
     // Putting the memory back is work as well.
-    return seats.keep(life.key, { image, fuel: fuel + (length >> 6), serial: serials++ }, length)
+    const ready = { image, fuel: fuel + (length >> 6), serial: serials++ }
+    return tops.keep(life.key, exchange.asked.has(SEAT) ? [SEAT] : [], replyTo, ready, length)
   }
 
-  #prepare(seat: string): Omit<Ready, 'serial'> {
+  #prepare(seat: Seat, exchange: Exchange): Omit<Ready, 'serial'> {
     const { machine, prepare } = this.#interpreter
     try {
-      const exchange = new Exchange()
       machine.resume(this.#compiled, limits.eventFuel, exchange)
-      const isSteady = machine.call(prepare, seat) === 'ready' && !exchange.hasAskedTime
+      const said = machine.call(prepare, JSON.stringify(givenToTop(seat)))
+      const isSteady = said === 'ready' && !exchange.asked.has(MOMENT)
       const fuel = limits.eventFuel - machine.fuel
       const image = isSteady ? machine.image() : undefined
       return { fuel, image: image && image.length <= READY_BYTES ? image : undefined }
@@ -320,7 +322,7 @@ export class Sandbox {
 }
 
 /** What `handle` in `world.js` is given. `event`: as JSON. */
-function written({ me, peers, settings, state, disk }: Input, event: string, withTop: boolean): string {
-  const top = withTop ? `,${JSON.stringify({ me, peers, settings })}` : ''
-  return `[${event},${writtenOf(state).brief},${writtenOf(disk).brief}${top}]`
+function written(input: Input, event: string, withTop: boolean): string {
+  const top = withTop ? `,${JSON.stringify(givenToTop(input))}` : ''
+  return `[${event},${writtenOf(input.state).brief},${writtenOf(input.disk).brief}${top}]`
 }

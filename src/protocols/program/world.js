@@ -18,6 +18,13 @@
   /** The node's clock and the event's draw are asked for when they are first needed. */
   let moment
   const present = () => (moment ??= fetch(-1))
+  /** So are `me` and `peers`: a handler that needs neither is played once for all servers that are alike. */
+  let seat
+  for (const name of ['me', 'peers']) {
+    const get = () => (seat ??= fetch(-2))[name]
+    const set = (value) => ((seat ??= fetch(-2))[name] = value)
+    defineProperty(globalThis, name, { get, set })
+  }
   /** From the first value on that is not plain; and in a program that may inherit a `toJSON`, which JSON alone heeds. */
   let needsJson = false
   function hand(value) {
@@ -210,11 +217,11 @@
 
   // ------------------------------------------------------------- what is asked of it
 
-  function runTop({ me, peers }) {
+  function runTop({ most }) {
     const none = () => create(null)
     declared = { serve: none(), on: none(), timer: none(), setting: none(), holds: none() }
     isAtTop = true
-    memory = program(api, me, peers, Math.floor((peers.length + 1) / 2) + 1)
+    memory = program(api, most)
     isAtTop = false
     if (typeof memory !== 'function') fail('return must stand inside a function')
     memory().forEach(freeze)
@@ -286,7 +293,13 @@
   const turns = new Map()
   const turn = (line) => turns.set(line, (turns.get(line) ?? 0) + 1)
 
+  /** Logs hold requests. QuickJS builds an object faster while others are alive that have its first field, its first two, and so on. */
+  const shapes = ['id', 'op', 'key', 'value', 'client'].map((_, i, names) =>
+    Object.fromEntries(names.slice(0, i + 1).map((name) => [name, 0])),
+  )
+
   return {
+    shapes,
     fetchBy(given) {
       fetch = given
     },
