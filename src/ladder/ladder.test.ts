@@ -1,93 +1,42 @@
 import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { programmed } from '../engine/program.ts'
 import { protocolOf } from '../roster.ts'
 import { judgeScenario, tryRun, tryStories } from '../session/workshop/judge.ts'
 import { shortestFailure } from '../tell/workshop/failure.ts'
 import { ladder } from './ladder.ts'
-import type { Rung, StoryId } from './rung.ts'
+import { withMistake, type Mistake } from './mistake.ts'
+import type { Rung } from './rung.ts'
 
 /** `LADDER=all` plays the full table, which takes a quarter of an hour: 100 runs of each program, from `FIRST_SEED` on. */
 const isFull = process.env['LADDER'] === 'all'
 const runs = Array.from({ length: 100 }, (_, i) => Number(process.env['FIRST_SEED'] ?? 1) + i)
 const FULL_MS = 600_000
 
-const folderOf = ({ number, id }: Rung) =>
-  new URL(`${String(number).padStart(2, '0')}-${id}/`, import.meta.url)
-const textOf = (rung: Rung, name: string) => readFileSync(new URL(`${name}.js`, folderOf(rung)), 'utf8')
+const folderOf = ({ number, id }: Rung) => `${String(number).padStart(2, '0')}-${id}`
+const pathOf = (rung: Rung) => join(import.meta.dirname, folderOf(rung))
+const textOf = (rung: Rung, file = 'solution.js') => readFileSync(join(pathOf(rung), file), 'utf8')
 const open = (text: string) => protocolOf(programmed(text))
 const rungAt = (number: number) => ladder[number - 1] as Rung
 
-/** For each rung, the story that is aimed at each of its wrong programs. */
-const aimed: readonly Readonly<Record<string, StoryId>>[] = [
-  { begin: 'busy' },
-  { begin: 'blackout', 'wrong-one-note': 'busy' },
-  { begin: 'atOnce', 'wrong-counts-in-state': 'blackout', 'wrong-time-of-day': 'atOnce' },
-  { begin: 'atOnce', 'wrong-for-ever': 'busy' },
-  { begin: 'longCut', 'wrong-forgets-whom-to-tell': 'aloneAndForgetful', 'wrong-gives-up': 'longCut' },
-  { begin: 'atOnce', 'wrong-tells-each-add': 'longCut', 'wrong-takes-an-old-total': 'oldNews' },
-  {
-    begin: 'missedWrites',
-    'wrong-copies-in-state': 'othersRemember',
-    'wrong-reader-keeps-nothing': 'halfWritten',
-    'wrong-keeps-the-last-to-arrive': 'lateCopy',
-    'wrong-no-write-back': 'halfWritten',
-    'wrong-equal-versions': 'twoWriters',
-    'wrong-one-version-twice': 'twoAtOneServer',
-    'wrong-any-answer-counts': 'lateAnswers',
-    'wrong-time-as-version': 'missedWrites',
-  },
-  {
-    begin: 'together',
-    'wrong-counts-old-votes': 'lateVotes',
-    'wrong-forgets-own-vote': 'together',
-    'wrong-vote-in-state': 'rivals',
-  },
-  {
-    begin: 'mateAway',
-    'wrong-appends-blindly': 'overtaken',
-    'wrong-log-in-state': 'blackout',
-    'wrong-waits-for-all': 'mateAway',
-  },
-  {
-    begin: 'laggard',
-    'wrong-crosses-out-too-much': 'overtaken',
-    'wrong-figure-8': 'figure8',
-    'wrong-longest-log-wins': 'deposed',
-    'wrong-reads-alone': 'deposed',
-    'wrong-votes-for-anybody': 'laggard',
-  },
-  {
-    begin: 'blackout',
-    'wrong-figure-8': 'figure8',
-    'wrong-confirms-all': 'lateConfirmation',
-    'wrong-keeps-the-tail': 'staleTail',
-    'wrong-old-confirmation': 'secondTerm',
-    'wrong-only-the-log': 'rivals',
-    'wrong-term-in-state': 'rivals',
-    'wrong-vote-in-state': 'rivals',
-  },
-  {
-    begin: 'lateOrder',
-    'wrong-answers-too-soon': 'deposed',
-    'wrong-never-answers-again': 'lateOrder',
-    'wrong-seen-in-state': 'lateOrder',
-  },
-]
+const lists = import.meta.glob<readonly Mistake[]>('./*/mistakes.ts', { import: 'mistakes', eager: true })
+const mistakesOf = (rung: Rung) => lists[`./${folderOf(rung)}/mistakes.ts`] ?? []
+const openWrong = (rung: Rung, mistake: Mistake) => open(withMistake(textOf(rung, mistake.file), mistake))
 
 /** Programs that go another way than the solution, and are right all the same. */
 const alsoRight: Readonly<Record<number, readonly string[]>> = {
-  6: ['right-takes-the-last-total'],
-  12: ['right-as-in-the-paper'],
+  6: ['right-takes-the-last-total.js'],
+  12: ['right-as-in-the-paper.js'],
 }
 
 describe.each(ladder)('rung $number, $title', (rung) => {
-  const wrong = Object.entries(aimed[rung.number - 1] ?? {})
-  const right = ['solution', ...(alsoRight[rung.number] ?? [])]
+  const wrong = mistakesOf(rung)
+  const right = ['solution.js', ...(alsoRight[rung.number] ?? [])]
 
   test('every program beside it is tried', () => {
-    const files = ['rung.ts', ...[...right, ...wrong.map(([name]) => name)].map((name) => `${name}.js`)]
-    expect(readdirSync(folderOf(rung)).toSorted()).toEqual(files.toSorted())
+    const files = new Set(['rung.ts', 'mistakes.ts', ...right, ...wrong.flatMap(({ file }) => file ?? [])])
+    expect(new Set(readdirSync(pathOf(rung)))).toEqual(files)
   })
 
   test.each(right)('%s holds', { timeout: FULL_MS }, async (name) => {
@@ -101,23 +50,40 @@ describe.each(ladder)('rung $number, $title', (rung) => {
     }
   })
 
-  test.each(wrong)('%s is caught by the story %s', async (name, story) => {
-    const protocol = await open(textOf(rung, name))
+  test.each(wrong)('$name is caught by the story $story', async (mistake) => {
+    const protocol = await openWrong(rung, mistake)
     // A story may miss its aim, when a timer rings by itself in between.
-    const isCaught = (seed: number) => tryStories(rung, protocol, seed, [story, rung.ending]).holds === false
-    expect([1, 2].some(isCaught)).toBe(true)
+    const isCaught = (seed: number) =>
+      tryStories(rung, protocol, seed, [mistake.story, rung.ending]).holds === false
+    expect([1, 2].some(isCaught), mistake.flaw).toBe(true)
   })
 
-  test.runIf(isFull).each(wrong)('%s is caught in half of all runs', { timeout: FULL_MS }, async (name) => {
-    const protocol = await open(textOf(rung, name))
-    const caught = runs.filter((run) => tryRun(rung, protocol, run).holds === false)
-    expect(caught.length).toBeGreaterThanOrEqual(runs.length / 2)
-  })
+  test.runIf(isFull).each(wrong)(
+    '$name is caught in half of all runs',
+    { timeout: FULL_MS },
+    async (mistake) => {
+      const protocol = await openWrong(rung, mistake)
+      const caught = runs.filter((run) => tryRun(rung, protocol, run).holds === false)
+      console.info(`Rung ${rung.number}, ${mistake.name}: caught in ${caught.length} of ${runs.length} runs.`)
+      expect(caught.length).toBeGreaterThanOrEqual(runs.length / 2)
+    },
+  )
+})
+
+test.each([
+  ['c', 0],
+  ['a', 2],
+])('a change that does not find exactly one place is an error: %s', (text, places) => {
+  const mistake: Mistake = { name: 'any', flaw: '', story: 'busy', changes: [[text, '']] }
+  expect(() => withMistake('a b a', mistake)).toThrow(`in ${places} places`)
 })
 
 test('a run that was made while it was played is a scenario that plays the same', async () => {
   const rung = rungAt(8)
-  const protocol = await open(textOf(rung, 'wrong-vote-in-state'))
+  const protocol = await openWrong(
+    rung,
+    mistakesOf(rung).find(({ name }) => name === 'vote-in-state') as Mistake,
+  )
   const { scenario, verdicts, steps } = tryRun(rung, protocol, 1)
   expect(judgeScenario(rung, protocol, scenario)).toMatchObject({ verdicts, steps })
 })
@@ -139,9 +105,7 @@ test('an echo that comes when nobody waits any more does not pass, whatever it s
 })
 
 test('a notebook may keep bare values, in which the checks see no requests', async () => {
-  const text = textOf(rungAt(2), 'solution')
-    .replace('= request\n', '= request.value\n')
-    .replace('?.value', '')
+  const text = textOf(rungAt(2)).replace('= request\n', '= request.value\n').replace('?.value', '')
   expect(tryRun(rungAt(2), await open(text), 1).holds).toBe(true)
 })
 

@@ -3,8 +3,9 @@ import type { FurtherCheck } from '../engine/further.ts'
 import type { LinkSpec } from '../engine/scenario.ts'
 
 /**
- * One exercise of the workshop. A folder `ladder/<number>-<id>/` holds `rung.ts`, which exports `rung: RungData`, and programs: `begin.js`,
- * `solution.js`, `right-<way>.js` and `wrong-<mistake>.js`. Only the first of these comes with the page. In texts, `this` is code.
+ * One exercise of the workshop. A folder `ladder/<number>-<id>/` holds `rung.ts`, which exports `rung: RungData`, and `begin.js`.
+ * Only these come with the page. Tests read the rest: `solution.js`, `right-<way>.js`, `mistakes.ts` and `wrong-<mistake>.js`.
+ * In texts, `this` is code.
  */
 export interface RungData {
   readonly id: string

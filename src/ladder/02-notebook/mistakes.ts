@@ -1,0 +1,16 @@
+import type { Mistake } from '../mistake.ts'
+
+export const mistakes: readonly Mistake[] = [
+  {
+    name: 'begin',
+    flaw: 'Its notes are only in its head.',
+    story: 'blackout',
+    file: 'begin.js',
+  },
+  {
+    name: 'one-note',
+    flaw: 'It has one note for all keys.',
+    story: 'busy',
+    changes: [{ every: 'notes[request.key]', by: 'notes.all' }],
+  },
+]

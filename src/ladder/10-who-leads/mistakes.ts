@@ -1,0 +1,56 @@
+import type { Mistake } from '../mistake.ts'
+
+export const mistakes: readonly Mistake[] = [
+  {
+    name: 'begin',
+    flaw: 'A server that has missed writes may come to lead.',
+    story: 'laggard',
+    file: 'begin.js',
+  },
+  {
+    name: 'crosses-out-too-much',
+    flaw: 'A late message cuts the log back to what it knew.',
+    story: 'overtaken',
+    changes: [
+      [
+        'entries.forEach((entry, i) => {\n    // Only what differs is crossed out, and all that follows it.\n    if (state.log[from + i]?.term !== entry.term)\n      state.log = [...state.log.slice(0, from + i), entry]\n  })',
+        'state.log = [...state.log.slice(0, from), ...entries]',
+      ],
+    ],
+  },
+  {
+    name: 'figure-8',
+    flaw: 'It counts the copies of entries of older terms, too (Raft’s Figure 8).',
+    story: 'figure8',
+    changes: [['if (state.log[onMost - 1]?.term !== state.term) return', '']],
+  },
+  {
+    name: 'longest-log-wins',
+    flaw: 'The longer log wins, however old it is.',
+    story: 'deposed',
+    changes: [
+      ['if (last < lastTerm()) return', ''],
+      ['last === lastTerm() && ', ''],
+    ],
+  },
+  {
+    name: 'reads-alone',
+    flaw: 'A leader answers reads by itself, though it may be deposed.',
+    story: 'deposed',
+    changes: [
+      [
+        "serve('read', take)",
+        "serve('read', (request) => {\nif (state.role !== 'leader') return refuse(request, state.leader)\nconst sure = state.log.slice(0, state.done)\nreply(request, sure.findLast(({ key }) => key === request.key)?.value)\n})",
+      ],
+    ],
+  },
+  {
+    name: 'votes-for-anybody',
+    flaw: 'It votes for whoever asks first.',
+    story: 'laggard',
+    changes: [
+      ['if (last < lastTerm()) return', ''],
+      ['if (last === lastTerm() && length < state.log.length) return', ''],
+    ],
+  },
+]
