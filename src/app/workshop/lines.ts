@@ -106,7 +106,7 @@ export function nameOfMessage(message: Message): string {
 
 /**
  * The line behind a step of a story: the handler that took a request, the line that answered it, or what was done, answered or got wrong in the very instant in which
- * somebody began to lead or a promise broke. Undefined where that is no single line.
+ * somebody began to lead, an old message arrived or a promise broke. Undefined where that is no single line.
  */
 export function lineBehind(run: Run, { at, kind }: Step): number | undefined {
   const only = (fits: (event: TraceEvent) => boolean) => {
@@ -120,6 +120,6 @@ export function lineBehind(run: Run, { at, kind }: Step): number | undefined {
     event.kind === 'deliver' && event.birth.type === 'request' && event.birth.sentAt === at
   if (kind === 'request') return only((event) => isAsked(event) || isAnswer(event))
   const handled = only((event) => event.kind !== 'send' && event.at === at)
-  if (kind === 'leader') return handled
+  if (kind === 'leader' || kind === 'overtaken') return handled
   return only((event) => event.kind === 'note' && event.at === at) ?? only(isAnswer) ?? handled
 }

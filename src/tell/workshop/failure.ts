@@ -2,6 +2,7 @@ import { quoted } from '../../checks/answers.ts'
 import { isFault } from '../../checks/effort.ts'
 import type { Verdict } from '../../checks/verdict.ts'
 import { micros, type Micros, type Protocol } from '../../engine/contract.ts'
+import { ifItFits } from '../../engine/errors.ts'
 import { NO_MISTAKES } from '../../engine/program.ts'
 import { rolesUpTo } from '../../engine/roles.ts'
 import type { Scenario } from '../../engine/scenario.ts'
@@ -15,9 +16,10 @@ import { requestText } from '../../scene/requests.ts'
 import { momentAt } from '../../session/player/session.ts'
 import { Run } from '../../session/run.ts'
 import { hasChance } from '../../session/search/chance.ts'
-import type { Trial } from '../../session/workshop/judge.ts'
+import { judgeScenario, type Trial } from '../../session/workshop/judge.ts'
 import { shortestOf } from '../../session/workshop/shortest.ts'
 import { told } from '../../words.ts'
+import { overtakenBehind, type Retrial } from './overtaken.ts'
 import { says } from './words.ts'
 
 /** How a program has failed, in words. */
@@ -40,18 +42,30 @@ export interface Step {
   readonly time: string
   readonly what: string
   /** `request`: also what becomes of one. The one that is `broken` says `why`. */
-  readonly kind: 'request' | 'fault' | 'mending' | 'leader' | 'broken'
+  readonly kind: 'request' | 'fault' | 'mending' | 'leader' | 'overtaken' | 'broken'
 }
 type Untimed = Omit<Step, 'time'>
 
 /** The shortest story of a run that broke a promise; undefined if it broke none. It plays many runs: up to some seconds. */
-export const shortestFailure = (rung: Rung, protocol: Protocol, trial: Trial): Failure | undefined =>
-  failureOf(protocol, shortestOf(rung, protocol, trial))
+export function shortestFailure(rung: Rung, protocol: Protocol, trial: Trial): Failure | undefined {
+  const shortest = shortestOf(rung, protocol, trial)
+  const { scenario } = shortest
+  const retried: Retrial = (changed) => {
+    const other = { ...scenario, network: { ...scenario.network, ...changed } }
+    // A run that cannot be played to its end shows no difference.
+    return (ifItFits(() => judgeScenario(rung, protocol, other)) ?? shortest).broken
+  }
+  return failureOf(protocol, shortest, retried)
+}
 
-/** A run as it is, however long: its headline and `why` can be shown while the shortest story is looked for. */
+/**
+ * A run as it is, however long: its headline and `why` can be shown while the shortest story is looked for. With `retried` it also tells of
+ * messages that were overtaken.
+ */
 export function failureOf(
   protocol: Protocol,
   { broken, scenario, steps: played }: Trial,
+  retried?: Retrial,
 ): Failure | undefined {
   if (!broken) return undefined
   const { plan, timeline } = Run.create(scenario, protocol)
@@ -71,10 +85,17 @@ export function failureOf(
         what: epoch === undefined ? says.leads({ server }) : says.leadsTerm({ server, term: epoch }),
       }
     })
+  const overtaken = (retried ? overtakenBehind(broken, timeline, retried) : []).map(
+    ({ at, birth: { from, to, type } }): Untimed => {
+      const what = says.overtaken({ server: nameOf(plan, to), sender: nameOf(plan, from), type })
+      return { at, kind: 'overtaken', what }
+    },
+  )
   const steps: readonly Untimed[] = [
     ...faultsIn(plan),
     ...operations.flatMap((record) => stepsOf(record, plan)),
     ...leaders,
+    ...overtaken,
     { at: broken.at ?? plan.endsAt, kind: 'broken', what: why },
   ]
   return {
@@ -104,7 +125,7 @@ function stepsOf(
   const client = nameOf(plan, id)
   const { to = '', ...request } = op
   const asks = says.asks({ client, server: nameOf(plan, to), request: requestText(request, plan) })
-  const isTold = value !== undefined || op.op === 'read'
+  const isTold = (value !== undefined && value !== null) || op.op === 'read'
   const ok = isTold ? says.told({ client, value: quoted(value) }) : says.confirmed({ client })
   const end = outcome === 'ok' ? ok : says[outcome === 'failed' ? 'refused' : 'givesUp']({ client })
   return [

@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest'
+import { programmed } from '../../engine/program.ts'
+import { ladder } from '../../ladder/ladder.ts'
+import type { Rung, StoryId } from '../../ladder/rung.ts'
+import { protocolOf } from '../../roster.ts'
+import { tryStories } from '../../session/workshop/judge.ts'
+import { told } from '../../words.ts'
+import { shortestFailure } from './failure.ts'
+
+const rungOf = (id: string) => ladder.find((rung) => rung.id === id) as Rung
+
+async function storyOf(id: string, text: string, story: StoryId): Promise<readonly string[]> {
+  const [rung, protocol] = [rungOf(id), await protocolOf(programmed(text))]
+  const failure = shortestFailure(rung, protocol, tryStories(rung, protocol, 2, [story, rung.ending]))
+  expect(failure).toBeDefined()
+  return failure?.steps.map(({ what }) => told(what)) ?? []
+}
+
+const overtakenIn = (steps: readonly string[]) => steps.filter((what) => what.includes('gets an old'))
+
+/** Each add is told once, and again and again there is small talk, which overtakes itself and does no harm. */
+const counter = (shown: string) => `disk = { of: {} }
+  serve('add', (request) => {
+    disk.of[me] = (disk.of[me] ?? 0) + request.value
+    send(peers, 'count', { count: disk.of[me] })
+    reply(request)
+  })
+  on('count', ({ count }, from) => { disk.of[from] = count })
+  every('talk', 100, () => me === 'n2' && [1, 2, 3, 4].forEach(() => send(peers, 'hello')))
+  on('hello', () => {})
+  serve('read', (request) => reply(request, ${shown}))`
+
+test('a story names the old message that has undone a newer one, and none from a line whose order does no harm', async () => {
+  const steps = await storyOf(
+    'visitors',
+    counter('Object.values(disk.of).reduce((a, b) => a + b, 0)'),
+    'oldNews',
+  )
+  expect(overtakenIn(steps)).toEqual(['S2 gets an old “count” from S3 after a newer message'])
+})
+
+test('it names none where the promise breaks in any order', async () => {
+  expect(overtakenIn(await storyOf('visitors', counter('0'), 'oldNews'))).toEqual([])
+})
+
+test('a write that is answered with nothing is confirmed, and only a read is told nothing', async () => {
+  const text = `serve('write', (request) => reply(request, undefined)); serve('read', (request) => reply(request))`
+  const steps = (await storyOf('notebook', text, 'busy')).join('\n')
+  expect(steps).toMatch(/ = \d+\n\w+ hears OK\n.*read.*\n\w+ is told nothing/)
+})
