@@ -110,12 +110,15 @@ describe('a whole run has a budget', () => {
     expect((context as { spent: { fuel: number } }).spent.fuel).toBeGreaterThan(1_500_000)
   })
 
-  test('a server dies whose every event is just short enough', async () => {
-    const { mistakes } = await play(`every('work', 1, () => { Array(20000).includes(1) })`, {
+  test('a server dies whose every event is just short enough, with the last of its share', async () => {
+    const { mistakes, simulation } = await play(`every('work', 1, () => { Array(20000).includes(1) })`, {
       nodes: 3,
       endMs: 60_000,
     })
     expect(mistakes).toEqual(Array(3).fill(`1: ${tooMuch.fuel}`))
+    // Though the same event has been answered many times before.
+    const spent = { fuel: Math.floor(limits.runFuel / 3) }
+    expect(simulation.snapshot().shells[0]?.now.context).toMatchObject({ spent })
   })
 })
 

@@ -5,7 +5,7 @@ import type { Rung, StoryId } from '../../ladder/rung.ts'
 import { protocolOf } from '../../roster.ts'
 import { tryStories } from '../../session/workshop/judge.ts'
 import { told } from '../../words.ts'
-import { shortestFailure } from './failure.ts'
+import { failureOf, shortestFailure } from './failure.ts'
 
 const rungOf = (id: string) => ladder.find((rung) => rung.id === id) as Rung
 
@@ -41,6 +41,13 @@ test('a story names the old message that has undone a newer one, and none from a
 
 test('it names none where the promise breaks in any order', async () => {
   expect(overtakenIn(await storyOf('visitors', counter('0'), 'oldNews'))).toEqual([])
+})
+
+test('nor where another order would only put the failure off', async () => {
+  const protocol = await protocolOf(programmed(counter('0')))
+  const trial = tryStories(rungOf('visitors'), protocol, 2, ['oldNews'])
+  const later = () => trial.broken && { ...trial.broken, at: Infinity }
+  expect(failureOf(protocol, trial, later)?.steps.map(({ kind }) => kind)).not.toContain('overtaken')
 })
 
 test('a write that is answered with nothing is confirmed, and only a read is told nothing', async () => {
