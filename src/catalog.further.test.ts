@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { calm } from './protocols/testing/calm.ts'
+import { givenUpBy } from './protocols/testing/given-up.ts'
 import { survives } from './protocols/testing/storms.ts'
 import { loadProtocol, protocolIds } from './roster.ts'
 
@@ -9,10 +10,17 @@ const protocols = (await Promise.all(protocolIds.map(loadProtocol))).filter(({ f
 
 test('some protocols can be asked for further checks', () => expect(protocols.length).toBeGreaterThan(5))
 
-describe.each(protocols)('$id', (protocol) => {
+const pinned: Readonly<Record<string, Readonly<Record<number, string>>>> = {
+  'primary-backup': { 97: 'a write in the rollback was taken for a second one in the log' },
+}
+
+describe.each(protocols)('$id', async (protocol) => {
+  const given = await givenUpBy(protocol.id)
   const also = (protocol.further ?? []).map(({ check }) => check)
   survives('where nothing fails, none of its further checks is called broken', {
     protocol,
+    ...given,
+    pinned: pinned[protocol.id] ?? {},
     checks: also,
     mayBeOpen: true,
     share: 0.1,

@@ -1,20 +1,15 @@
-import { existsSync } from 'node:fs'
 import { describe } from 'vitest'
 import { loadProtocol, protocolIds } from './roster.ts'
 import { calm } from './protocols/testing/calm.ts'
-import type { GivenUp } from './protocols/testing/given-up.ts'
+import { givenUpBy } from './protocols/testing/given-up.ts'
 import { survives } from './protocols/testing/storms.ts'
 
 /** A tool that judges never calls a healthy run broken: whoever looks at a protocol that works is to see that it does. */
 
 const protocols = await Promise.all(
-  protocolIds.map(async (id) => {
-    const hasSettingsThatGiveUp = existsSync(`src/protocols/${id}/testing/given-up.ts`)
-    const { givenUp } = hasSettingsThatGiveUp
-      ? ((await import(`./protocols/${id}/testing/given-up.ts`)) as { readonly givenUp: GivenUp })
-      : {}
-    return [id, { protocol: await loadProtocol(id), ...(givenUp && { givenUp }) }] as const
-  }),
+  protocolIds.map(
+    async (id) => [id, { protocol: await loadProtocol(id), ...(await givenUpBy(id)) }] as const,
+  ),
 )
 
 const pinned: Readonly<Record<string, Readonly<Record<number, string>>>> = {

@@ -133,8 +133,13 @@ function isOwed(
   return needed.every((id) => group.includes(id))
 }
 
-/** The first so many in a row; none if there are not. */
+/** The first so many in a row; none if there are not. Requests that wait at the same time share their luck, and count as one. */
 function unansweredIn(queue: readonly OperationRecord[], inARow: number): readonly OperationRecord[] {
-  const rows = queue.map((_, i) => queue.slice(i, i + inARow))
-  return rows.find((row) => row.length === inARow && !row.some(isAnswered)) ?? []
+  let row: readonly OperationRecord[] = []
+  for (const record of queue) {
+    if (isAnswered(record)) row = []
+    else if (record.calledAt >= (row.at(-1)?.returnedAt ?? 0)) row = [...row, record]
+    if (row.length === inARow) return row
+  }
+  return []
 }

@@ -61,7 +61,7 @@ export function askedChecks(suite: Suite): readonly Check[] {
       further[check]({
         suite,
         requests,
-        calm: calmOf(plan, micros(patienceMs)),
+        calm: calmOf(plan, micros(patienceMs), { regroups: suite.protocol.takesIn !== undefined }),
         owing: { ops: [requests.change, requests.read], needs: 'most', inARow: 3 },
       }),
     )

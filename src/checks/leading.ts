@@ -38,7 +38,11 @@ export const somebodyLeads = (roles: Roles, calm: Calm): Check => ({
       const how = within.some(({ who }) => who.length > 0)
         ? `none of them led alone for ${atMs(STEADY)} on end`
         : 'none of them led'
-      const why = `From ${atMs(stretch.from)} to ${atMs(end)} ${listed(group.toSorted())} ran and reached each other, and ${how}.`
+      const what =
+        group.length > 1
+          ? `ran and reached each other, and ${how}`
+          : `ran, and did not lead for ${atMs(STEADY)} on end`
+      const why = `From ${atMs(stretch.from)} to ${atMs(end)} ${listed(group.toSorted())} ${what}.`
       return { holds: false, at: end, why, evidence: { nodes: group } }
     }
     return { holds: true, why: 'Wherever most servers were left alone for long enough, one of them led.' }
@@ -61,9 +65,13 @@ export const nobodyLeadsAlone = (roles: Roles, { stretches, servers }: Calm): Ch
         ?.to ?? 0
     for (const { node, at, kind, epoch = 0, event } of changes) {
       const since = aloneSince(node, at)
-      if (kind !== 'leader' || since > at) continue
-      const before = changes.findLast((each) => each.node === node && each.at <= since && each.event < event)
-      if (!before || (before.epoch ?? 0) >= epoch) continue
+      // Whoever leads from the first moment was set up to.
+      if (kind !== 'leader' || since > at || at === 0) continue
+      // A server may show no term while it boots or follows, and know one all the same.
+      const before = changes.findLast(
+        (each) => each.node === node && each.at <= since && each.event < event && each.epoch !== undefined,
+      )
+      if ((before?.epoch ?? 0) >= epoch) continue
       const why = `${node} made itself leader of term ${epoch}, though it had reached no other server since ${atMs(since)}.`
       return { holds: false, at, why, evidence: { nodes: [node], trace: event } }
     }

@@ -48,13 +48,14 @@ export const sureEntriesAgree = (logs: Fold<Logs>): Check => ({
 export const confirmedIn = (logs: readonly (readonly string[])[], confirmed: readonly OperationRecord[]) =>
   logs.map((log) => log.filter((id) => confirmed.some(({ op }) => op.id === id)))
 
-/** Once they have had their time, all servers hold the confirmed writes that any of them holds, in one order. */
+/** Once they have had their time, all servers that keep copies hold the confirmed writes that any of them holds, in one order. */
 export const copiesCatchUp = (logs: Fold<Logs>, calm: Calm): Check => ({
   id: 'copies-catch-up',
   title: 'Every log catches up',
   whyUntested: (facts) => nothingAcknowledged(facts) ?? unlessCalm(wholeIn(calm), calm.patience, facts.at),
   judge(facts) {
     const changes = slice(facts.recall(logs).changes)
+    const keepers = facts.nodes.map(({ id }) => id).filter((id) => calm.servers.includes(id))
     for (const { from, to } of wholeIn(calm)) {
       const at = Math.min(to - 1, facts.at)
       if (at - calm.patience < from) continue
@@ -63,8 +64,8 @@ export const copiesCatchUp = (logs: Fold<Logs>, calm: Calm): Check => ({
       )
       const heldBy = (node: NodeId) =>
         changes.findLast((each) => each.node === node && each.at <= at)?.all ?? []
-      const held = confirmedIn(calm.servers.map(heldBy), due)
-      const why = differenceIn(held, calm.servers, facts)
+      const held = confirmedIn(keepers.map(heldBy), due)
+      const why = differenceIn(held, keepers, facts)
       if (why !== undefined)
         return {
           holds: false,

@@ -2,10 +2,12 @@ import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../engine/interventions.ts'
 import { programmed } from '../engine/program.ts'
 import type { OpSpec, Scenario } from '../engine/scenario.ts'
+import { protocol as chain } from '../protocols/chain-replication/protocol.ts'
 import { protocol as crdt } from '../protocols/crdt/protocol.ts'
 import { protocol as paxos } from '../protocols/paxos/protocol.ts'
 import { protocol as primaryBackup } from '../protocols/primary-backup/protocol.ts'
 import { protocol as raft } from '../protocols/raft/protocol.ts'
+import { protocol as swarm } from '../protocols/swarm/protocol.ts'
 import { cluster, read, write } from '../protocols/testing/cluster.ts'
 import { protocolOf } from '../roster.ts'
 import { namesOf } from './many/outcome.ts'
@@ -41,6 +43,13 @@ const withText = (scenario: Scenario, from: string, to: string) =>
 const echo = program("serve('echo', (r) => reply(r, r.value))", { workload: [ask(10, 'echo', 'n1', 7)] })
 const tickets = program("serve('generate', (r) => reply(r, me))", {
   workload: [ask(10, 'generate', 'n1'), ask(100, 'generate', 'n2')],
+})
+const crash = (atMs: number, node: string): Intervention => ({ atMs, do: 'crash', node })
+const threeWrites = (more?: Partial<OpSpec>) => [1500, 2600, 3700].map((atMs) => write(atMs, atMs, more))
+const cutOffPrimary = cluster(primaryBackup, {
+  knobs: { failover: 'automatic' },
+  workload: [write(200, 1), read(300)],
+  script: [apart(100, ['n1'], ['n2', 'n3']), { atMs: 2000, do: 'heal' }],
 })
 
 interface Case {
@@ -131,6 +140,100 @@ const cases: readonly Case[] = [
     change: withText(echo, 'r.value', '8'),
     why: /c1 said 7 and heard 8/,
   },
+  // Of the swarm: without an election the centre is all there is, and with a hasty one nobody stays in command.
+  {
+    check: 'somebody-leads',
+    sound: cluster(swarm, { knobs: { withoutOrders: 'elect' }, script: [crash(100, 'n1')] }),
+    change: { knobs: { withoutOrders: 'stop' } },
+    why: /n2 and n3 ran and reached each other, and none of them led\./,
+  },
+  {
+    check: 'somebody-leads',
+    sound: cluster(swarm, { nodes: 7, knobs: { withoutOrders: 'elect' } }),
+    change: { knobs: { withoutOrders: 'elect', orderEveryMs: 1000, electionTimeoutMs: [600, 900] } },
+    why: /none of them led alone for 1000 ms/,
+  },
+  // Of a chain: any server may fail but the master, which keeps no copies.
+  {
+    check: 'somebody-leads',
+    sound: cluster(chain, { nodes: 5, script: [crash(100, 'n2'), crash(100, 'n5')] }),
+    change: { script: [crash(100, 'n2'), crash(100, 'n1')] },
+    why: /n3, n4 and n5 ran and reached each other, and none of them led/,
+  },
+  {
+    check: 'somebody-leads',
+    sound: cluster(chain, { nodes: 2 }),
+    change: { nodes: 1 },
+    why: /n1 ran, and did not lead/,
+  },
+  {
+    check: 'enough-answered',
+    sound: cluster(chain, { nodes: 4, workload: threeWrites({ to: 'n2' }), script: [crash(100, 'n3')] }),
+    change: { script: [crash(100, 'n1')] },
+    why: /got no answer in time, like 2 requests before it, .* since 100 ms/,
+  },
+  {
+    check: 'enough-answered',
+    sound: cluster(chain, {
+      workload: [write(100, 1), ...threeWrites()],
+      script: [{ atMs: 0, do: 'drop', from: 'n2', to: 'n3', type: 'append' }],
+    }),
+    change: { knobs: { repairedBy: 'client' } },
+    why: /got no answer in time, like 2 requests before it, .* from the start/,
+  },
+  {
+    check: 'copies-catch-up',
+    sound: cluster(chain, {
+      workload: [write(100, 1)],
+      script: [crash(500, 'n2'), { atMs: 600, do: 'restart', node: 'n2' }],
+    }),
+    change: { script: [{ atMs: 500, do: 'wipe', node: 'n2' }] },
+    why: /n2 lacks c1's write of 1 to x, which n3 holds/,
+  },
+  {
+    check: 'sure-entries-agree',
+    // The middle one dies while the first write is on its way to it.
+    sound: cluster(chain, {
+      nodes: 4,
+      workload: [write(100, 1), write(1500, 2, { to: 'n2' })],
+      script: [crash(105, 'n3')],
+    }),
+    change: { rulesOff: ['resend-after-repair'] },
+    why: /n4 took c1's write of 2 to x for sure as write number 1 .* n2 took c1's write of 1/,
+  },
+  // Of primary and backups.
+  {
+    check: 'enough-answered',
+    sound: cluster(primaryBackup, {
+      knobs: { ack: 'majority' },
+      workload: threeWrites({ to: 'n1' }),
+      script: [crash(100, 'n3')],
+    }),
+    change: { knobs: { ack: 'sync' } },
+    why: /got no answer in time, like 2 requests before it, though most servers had been running/,
+  },
+  {
+    check: 'enough-answered',
+    sound: cluster(primaryBackup, { nodes: 2, knobs: { ack: 'semi-sync' }, workload: threeWrites() }),
+    change: { nodes: 1 },
+    why: /got no answer in time, like 2 requests before it/,
+  },
+  {
+    check: 'enough-answered',
+    sound: cluster(primaryBackup, {
+      workload: [write(100, 1), { atMs: 1400, client: 'c2', op: 'recover', key: 'x' }, ...threeWrites()],
+      clients: 2,
+      knobs: { snapshotEveryMs: 500 },
+    }),
+    change: { knobs: { snapshotEveryMs: 500, unpackMs: 3000 } },
+    why: /was refused, like 2 requests before it/,
+  },
+  {
+    check: 'seen-writes-survive',
+    sound: { ...cutOffPrimary, knobs: { failover: 'manual' } },
+    change: { knobs: { failover: 'automatic' } },
+    why: /in the end no server’s log holds that request/,
+  },
   { check: 'answers-differ', sound: tickets, change: withText(tickets, 'me', '1'), why: /c1 got 1 twice/ },
 ]
 
@@ -140,6 +243,51 @@ test.each(cases)('$check can fail: $why', async ({ check, sound, change, why }) 
     holds: false,
     why: expect.stringMatching(why),
   })
+})
+
+describe('nobody is blamed', () => {
+  test('for a log that lacks what another has rolled back', async () => {
+    expect(await verdictOf('copies-catch-up', cutOffPrimary)).toMatchObject({ holds: true })
+  })
+
+  test('three times for one bad moment, in which three clients ask at once', async () => {
+    const scenario = cluster(raft, {
+      clients: 3,
+      workload: ['c1', 'c2', 'c3'].map((client) => write(2000, 1, { client })),
+      script: ['c1', 'c2', 'c3'].map((from) => ({ atMs: 1900, do: 'drop', from, to: 'n1' })),
+    })
+    expect(await verdictOf('enough-answered', scenario)).toMatchObject({
+      holds: true,
+      why: expect.stringMatching(/^0 of 3 requests/),
+    })
+  })
+
+  test('for leading alone a term that it was set up to lead, at first or after a restart', async () => {
+    const appointed = program(
+      "state = { role: me === 'n1' ? 'leader' : 'follower', term: 1 }; serve('read', () => {})",
+      {
+        script: [apart(0, ['n1'], ['n2', 'n3']), crash(100, 'n1'), { atMs: 200, do: 'restart', node: 'n1' }],
+      },
+    )
+    expect(await verdictOf('nobody-leads-alone', appointed)).toMatchObject({ holds: true })
+  })
+
+  test.each(['somebody-leads', 'nobody-leads-alone'])(
+    'by %s, once an operator has named other members',
+    async (check) => {
+      const scenario = cluster(raft, {
+        workload: [write(1500, 1)],
+        script: [
+          { atMs: 10, do: 'timeout', node: 'n1', timer: 'election' },
+          { atMs: 1000, do: 'op', node: 'n1', op: 'reconfigure', value: ['n1'] },
+          apart(2000, ['n1'], ['n2', 'n3']),
+          crash(2100, 'n1'),
+          { atMs: 2200, do: 'restart', node: 'n1' },
+        ],
+      })
+      expect((await verdictOf(check, scenario))?.holds).not.toBe(false)
+    },
+  )
 })
 
 describe('what happens in the end', () => {

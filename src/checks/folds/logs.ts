@@ -2,6 +2,7 @@ import { empty, push, type Chunks } from '../../engine/chunks.ts'
 import type { Copy, Fold, Micros, NodeId, Protocol } from '../../engine/contract.ts'
 import { isSameList } from '../../engine/lists.ts'
 import { remembered } from '../../engine/remembered.ts'
+import { liveOp } from './replica.ts'
 
 /** From then on a server holds the writes of these operations, in this order, and takes those in `sure` for committed. */
 export interface Held {
@@ -16,8 +17,9 @@ export interface Logs {
   readonly latest: Readonly<Record<NodeId, Held>>
 }
 
+/** What a server has set aside is in its log no more. */
 export const opsIn = (copies: readonly Copy[]): readonly string[] =>
-  copies.map(({ op }) => op).filter((op) => op !== undefined)
+  copies.map(liveOp).filter((op) => op !== undefined)
 
 const heldIn = remembered((copies: readonly Copy[]) => ({
   all: opsIn(copies),

@@ -103,4 +103,4 @@ export function liveOnlyIn(copies: readonly Copy[], others: readonly Copy[]): re
   })
 }
 
-const liveOp = ({ op, fate }: Copy): string | undefined => (fate === 'undone' ? undefined : op)
+export const liveOp = ({ op, fate }: Copy): string | undefined => (fate === 'undone' ? undefined : op)

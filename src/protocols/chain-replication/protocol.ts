@@ -19,6 +19,12 @@ export const protocol = define(chainReplication, rules, {
     { op: 'read', label: 'Read', by: 'client', takes: ['key'], does: 'read' },
   ],
   invariants,
+  further: [
+    { check: 'somebody-leads' },
+    { check: 'sure-entries-agree' },
+    { check: 'copies-catch-up' },
+    { check: 'enough-answered' },
+  ],
   measures: [],
   view,
   marks,

@@ -254,3 +254,17 @@ describe('a full disk', () => {
     expect(run.log('n2')).toEqual(['2·1'])
   })
 })
+
+/**
+ * A defect of version 2. A primary that gives way to a candidate and refuses it the vote starts no `detect` timer, so it never stands
+ * itself. Where a majority needs it, nobody leads until it is restarted. To mend that changes runs, and so takes a new version.
+ */
+test('a primary that was unseated by a candidate with a shorter log waits for ever', () => {
+  const run = playCluster({
+    knobs: { failover: 'automatic' },
+    workload: [write(200, 1)],
+    script: [crash(100, 'n3'), promote(200, 'n2')],
+  })
+  expect(['n1', 'n2'].map((id) => run.role(id))).toEqual(['backup E2', 'candidate.dryRun E2'])
+  expect(run.node('n1').timers).toEqual([])
+})

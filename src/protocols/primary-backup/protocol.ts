@@ -65,7 +65,12 @@ export const protocol = define(primaryBackup, rules, {
     },
   ],
   invariants,
-  further: [{ check: 'somebody-leads' }, { check: 'copies-catch-up' }, { check: 'seen-writes-survive' }],
+  further: [
+    { check: 'somebody-leads' },
+    { check: 'copies-catch-up' },
+    { check: 'seen-writes-survive' },
+    { check: 'enough-answered' },
+  ],
   measures,
   view,
   label,

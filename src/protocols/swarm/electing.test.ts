@@ -73,3 +73,10 @@ test('acknowledged orders are exactly twice the messages', () => {
     finish(swarm({ knobs: { acks }, script: crash(5100, 'n1') }), protocol).measures['msgsPerSecondCalm']
   expect([perSecond(false), perSecond(true)]).toEqual([12, 24])
 })
+
+test('orders that come later than a drone may stand are doubted, if drones elect', () => {
+  const doubts = (withoutOrders: string, orderEveryMs: number) =>
+    protocol.doubts?.(playSwarm({ knobs: { withoutOrders, orderEveryMs }, endMs: 1 }).timeline.plan.config, 7)
+  expect([doubts('elect', 599), doubts('stop', 1000)]).toEqual([[], []])
+  expect(doubts('elect', 1000)).toEqual([expect.stringMatching(/every 1000 ms, .* after 600 ms/)])
+})

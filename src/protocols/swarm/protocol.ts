@@ -19,7 +19,14 @@ export const protocol = define(swarm, rules, {
   // A slow machine is slow to stop, too.
   tolerates: allButAmnesiaAndLies.filter((kind) => kind !== 'slow'),
   invariants,
+  further: [{ check: 'somebody-leads' }],
   measures,
+  doubts: ({ withoutOrders, orderEveryMs, electionTimeoutMs: [shortest] }) =>
+    withoutOrders !== 'elect' || orderEveryMs < shortest
+      ? []
+      : [
+          `Orders come every ${orderEveryMs} ms, and a drone may stop waiting after ${shortest} ms: it can replace a healthy controller.`,
+        ],
   view,
   marks,
   label,
