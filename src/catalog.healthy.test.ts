@@ -1,15 +1,20 @@
-import { describe } from 'vitest'
+import { existsSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
 import { loadProtocol, protocolIds } from './roster.ts'
 import { calm } from './protocols/testing/calm.ts'
-import { givenUpBy } from './protocols/testing/given-up.ts'
+import type { GivenUp } from './protocols/testing/given-up.ts'
 import { survives } from './protocols/testing/storms.ts'
 
 /** A tool that judges never calls a healthy run broken: whoever looks at a protocol that works is to see that it does. */
 
 const protocols = await Promise.all(
-  protocolIds.map(
-    async (id) => [id, { protocol: await loadProtocol(id), ...(await givenUpBy(id)) }] as const,
-  ),
+  protocolIds.map(async (id) => {
+    const hasSettingsThatGiveUp = existsSync(`src/protocols/${id}/testing/given-up.ts`)
+    const { givenUp } = hasSettingsThatGiveUp
+      ? ((await import(`./protocols/${id}/testing/given-up.ts`)) as { readonly givenUp: GivenUp })
+      : {}
+    return [id, { protocol: await loadProtocol(id), ...(givenUp && { givenUp }) }] as const
+  }),
 )
 
 const pinned: Readonly<Record<string, Readonly<Record<number, string>>>> = {
@@ -31,4 +36,32 @@ describe.each(protocols)('%s', (id, own) => {
 
   // Each protocol has storms of its own beside these.
   survives('its invariants hold under every mix of the faults that it tolerates', { ...own, share: 0.3 })
+})
+
+/** The same of the checks that a scenario must ask for. That each can fail is seen in `session/verdicts.further.test.ts`. */
+const offering = protocols.filter(([, { protocol }]) => protocol.further)
+
+const pinnedFurther: typeof pinned = {
+  'primary-backup': { 97: 'a write in the rollback was taken for a second one in the log' },
+}
+
+test('some protocols can be asked for further checks', () => expect(offering.length).toBeGreaterThan(5))
+
+describe.each(offering)('%s', (id, own) => {
+  const { protocol } = own
+  const also = (protocol.further ?? []).map(({ check }) => check)
+  survives('where nothing fails, none of its further checks is called broken', {
+    ...own,
+    pinned: pinnedFurther[id] ?? {},
+    checks: also,
+    mayBeOpen: true,
+    share: 0.1,
+    weather(dice) {
+      const { workload = [], ...usual } = calm(protocol, dice)
+      // The same requests once more, when the servers have had their time.
+      const later = workload.map((request) => ({ ...request, atMs: 3000 + (request.atMs ?? 0) }))
+      return { ...usual, workload: [...workload, ...later], endMs: 6000, checks: { also, patienceMs: 1500 } }
+    },
+    often: { 'engine events': [50, ({ events }) => events] },
+  })
 })

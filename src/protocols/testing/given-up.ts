@@ -20,11 +20,3 @@ export const orderOfAnswers = [
 
 export const isAsked = ({ script, workload = [] }: Scenario, op: string): boolean =>
   script.some((line) => line.do === 'op' && line.op === op) || workload.some((line) => line.op === op)
-
-const files = import.meta.glob<GivenUp>('../*/testing/given-up.ts', { import: 'givenUp' })
-
-/** What `survives` is to know of the protocol with this id. */
-export async function givenUpBy(id: string): Promise<{ readonly givenUp?: GivenUp }> {
-  const load = files[`../${id}/testing/given-up.ts`]
-  return load ? { givenUp: await load() } : {}
-}
