@@ -43,6 +43,7 @@ const offering = protocols.filter(([, { protocol }]) => protocol.further)
 
 const pinnedFurther: typeof pinned = {
   'primary-backup': { 97: 'a write in the rollback was taken for a second one in the log' },
+  'two-phase-commit': { 700098: 'an abort overtook its question, and the bank asked for it 5 s later' },
 }
 
 test('some protocols can be asked for further checks', () => expect(offering.length).toBeGreaterThan(5))
