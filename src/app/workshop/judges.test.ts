@@ -20,9 +20,9 @@ const alive = () => hired.filter(({ terminate }) => terminate.mock.calls.length 
 function asked(signal?: AbortSignal) {
   const job = { hasBegun: false, end: (): void => undefined, fate: 'open' }
   const work = () =>
-    new Promise<void>((end) => {
+    new Promise<void>((resolve) => {
       job.hasBegun = true
-      job.end = end
+      job.end = resolve
     })
   void ask(work, signal).then(
     () => (job.fate = 'done'),
