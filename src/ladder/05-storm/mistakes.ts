@@ -26,4 +26,10 @@ export const mistakes: readonly Mistake[] = [
       ['100, () => {', '100, () => {\nif (Date.now() - disk.heardAt > 8000) disk.untold = {}'],
     ],
   },
+  {
+    name: 'confirms-all',
+    flaw: 'It takes any confirmation for one of all that it has to tell.',
+    story: 'lateReceipt',
+    changes: [['!ids.includes(id)', 'false']],
+  },
 ]

@@ -24,7 +24,7 @@ export const rung: RungData = {
   knobs: { clientTimeoutMs: 400 },
   requests: 'broadcast',
   faults: ['crash', 'partition'],
-  stories: ['busy', 'aloneAndForgetful', 'longCut'],
+  stories: ['busy', 'aloneAndForgetful', 'longCut', 'lateReceipt'],
   ending: 'everybodyAsked',
 
   promises: ['all-know-in-the-end', 'enough-answered'],

@@ -24,7 +24,7 @@ export const rung: RungData = {
   knobs: { clientTimeoutMs: 400 },
   requests: 'add',
   faults: ['crash', 'partition'],
-  stories: ['busy', 'atOnce', 'aloneAndForgetful', 'longCut', 'oldNews'],
+  stories: ['busy', 'atOnce', 'aloneAndForgetful', 'longCut', 'oldNews', 'lateReceipt'],
   ending: 'everybodyAsked',
 
   promises: ['counts-add-up', 'enough-answered'],

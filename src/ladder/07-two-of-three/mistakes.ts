@@ -79,4 +79,46 @@ export const mistakes: readonly Mistake[] = [
       ['task.heard[me] = disk.prices[task.request.key] ?? null', ''],
     ],
   },
+  {
+    name: 'equal-numbers-agree',
+    flaw: 'A read passes nothing on if two have the same number, though from different writers.',
+    story: 'twoHalves',
+    changes: [
+      [
+        'task.kept = [me]',
+        "task.kept = [me]\nif (request.op === 'read' && task.heard[me]?.n === price?.n) return reply(request, newest?.value)",
+      ],
+    ],
+  },
+  {
+    name: 'writer-keeps-it-last',
+    flaw: 'A writer keeps its price only at the end, so its next write may get the same version.',
+    story: 'twoAtOneServer',
+    changes: [
+      ['keep(task.price)', ''],
+      ['  reply(\n', 'keep(task.price)\nreply('],
+    ],
+  },
+  {
+    name: 'numbers-in-state',
+    flaw: 'It numbers its questions, and begins at 1 again after a crash.',
+    story: 'answersAfterCrash',
+    changes: [
+      ['asked: {} }', 'asked: {}, count: 0 }'],
+      ['const ask = (request) => {', 'const ask = (request) => {\nstate.count++'],
+      { every: 'request.id', by: 'state.count' },
+    ],
+  },
+  {
+    name: 'read-gives-a-version',
+    flaw: 'A read passes on what it has found with a new version, as a write does.',
+    story: 'slowReaders',
+    changes: [[': newest\n', ': newest && { ...newest, n: newest.n + 1, by: me }\n']],
+  },
+  {
+    name: 'read-tells-its-own',
+    flaw: 'A read answers with what its server has by then, and not with what it has passed on.',
+    story: 'writeDuringRead',
+    changes: [['task.price?.value', 'disk.prices[task.request.key]?.value']],
+  },
 ]

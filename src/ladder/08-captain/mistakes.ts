@@ -29,4 +29,13 @@ export const mistakes: readonly Mistake[] = [
       { every: 'disk.votedFor', by: 'state.votedFor' },
     ],
   },
+  {
+    name: 'own-vote-in-state',
+    flaw: 'Its vote for itself is only in its head.',
+    story: 'rivals',
+    changes: [
+      ['disk.votedFor = me', 'disk.votedFor = null\nstate.stoodFor = disk.term'],
+      ['disk.votedFor = from', 'if (state.stoodFor === term) return\ndisk.votedFor = from'],
+    ],
+  },
 ]

@@ -30,4 +30,28 @@ export const mistakes: readonly Mistake[] = [
     story: 'mateAway',
     changes: [['[most - 1]', '[peers.length]']],
   },
+  {
+    name: 'waits-for-one-mate',
+    flaw: 'Only the copies of S2 count.',
+    story: 'mateAway',
+    changes: [['lengths.sort((a, b) => b - a)[most - 1]', 'state.has.n2']],
+  },
+  {
+    name: 'forgets-the-unsure',
+    flaw: 'After a crash the captain crosses out what was not sure, though it may yet be confirmed.',
+    story: 'captainTrips',
+    changes: [
+      ['answer(state.done++)', 'answer(state.done++)\ndisk.sure = state.done'],
+      [
+        "on('has',",
+        "on('start', () => { if (me === 'n1') disk.log = disk.log.slice(0, disk.sure ?? 0) })\non('has',",
+      ],
+    ],
+  },
+  {
+    name: 'read-sees-later',
+    flaw: 'A read tells of a write that stands after it, and is not sure yet.',
+    story: 'overboard',
+    changes: [['disk.log.slice(0, place)', 'disk.log']],
+  },
 ]

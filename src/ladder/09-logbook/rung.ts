@@ -25,7 +25,7 @@ export const rung: RungData = {
   knobs: { clientTimeoutMs: 600 },
   requests: 'write',
   faults: ['crash', 'partition', 'slowLink'],
-  stories: ['busy', 'mateAway', 'overtaken', 'blackout'],
+  stories: ['busy', 'mateAway', 'captainTrips', 'overtaken', 'blackout'],
   ending: 'overboard',
 
   promises: [

@@ -53,4 +53,49 @@ export const mistakes: readonly Mistake[] = [
       ['if (last === lastTerm() && length < state.log.length) return', ''],
     ],
   },
+  {
+    name: 'votes-for-an-old-term',
+    flaw: 'It gives its vote of the present term to a candidate of an older one.',
+    story: 'lateRequest',
+    changes: [['if (term < state.term) return\n  if (state.votedFor', 'if (state.votedFor']],
+  },
+  {
+    name: 'keeps-its-votes',
+    flaw: 'A candidate that stands again keeps the votes that it has.',
+    story: 'lateVotes',
+    changes: [
+      ['state.votes = [me]', ''],
+      [
+        "state.role = 'candidate'",
+        "if (state.role !== 'candidate') state.votes = [me]\nstate.role = 'candidate'",
+      ],
+    ],
+  },
+  {
+    name: 'counts-a-vote-twice',
+    flaw: 'A vote that arrives twice counts twice.',
+    story: 'together',
+    changes: [['if (!state.votes.includes(from)) ', '']],
+  },
+  {
+    name: 'compares-what-is-sure',
+    flaw: 'Voters compare how much they know to be sure, and not how much they hold.',
+    story: 'laggard',
+    changes: [
+      ['length: state.log.length', 'length: state.done'],
+      ['length < state.log.length', 'length < state.done'],
+    ],
+  },
+  {
+    name: 'any-entry-of-its-term',
+    flaw: 'It counts copies of older entries as soon as it has one of its own term, copied or not.',
+    story: 'figure8',
+    changes: [['state.log[onMost - 1]?.term !==', 'lastTerm() !==']],
+  },
+  {
+    name: 'read-sees-later',
+    flaw: 'A read tells of a write that stands after it, and is not sure yet.',
+    story: 'lateConfirmation',
+    changes: [['state.log.slice(0, place)', 'state.log']],
+  },
 ]

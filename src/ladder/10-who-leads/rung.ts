@@ -29,7 +29,7 @@ export const rung: RungData = {
     'busy',
     'rivals',
     'together',
-    'copiedVotes',
+    'lateRequest',
     'lateVotes',
     'deposed',
     'staleTail',

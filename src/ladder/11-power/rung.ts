@@ -26,7 +26,7 @@ export const rung: RungData = {
     'busy',
     'rivals',
     'together',
-    'copiedVotes',
+    'lateRequest',
     'lateVotes',
     'deposed',
     'staleTail',

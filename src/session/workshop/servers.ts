@@ -70,10 +70,12 @@ export class Servers {
     return this.ids.filter((id) => !some.includes(id))
   }
 
-  /** These groups, and all others as one more. Clients reach everybody. */
+  /** These groups, and all others as one more. Clients reach everybody. One group of all mends the network. */
   part(...groups: readonly (readonly NodeId[])[]): void {
     const sides = [...groups, this.but(...groups.flat())].filter(({ length }) => length > 0)
-    this.director.order({ do: 'partition', sides: sides.map((side) => side.toSorted()) })
+    this.director.order(
+      sides.length > 1 ? { do: 'partition', sides: sides.map((side) => side.toSorted()) } : { do: 'heal' },
+    )
   }
 
   /** They crash, and start again. */

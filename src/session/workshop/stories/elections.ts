@@ -1,11 +1,14 @@
 import { STEADY } from '../../../checks/leading.ts'
 import { millis, type NodeId } from '../../../engine/contract.ts'
 import { BEAT_MS, HOP_MS, ROUND_MS } from '../servers.ts'
-import { level, slow, type Story, type Troupe } from './story.ts'
+import { castOfFive, level, slow, type Story, type Troupe } from './story.ts'
 
 /** Stories for three or five servers that choose a leader (Raft, §5.2). Of five, each of two rivals has one more server on its side. */
 
-/** Two stand for the same term, one after the other. Their one common voter hears the winner in between, and crashes if the rung lets it. */
+/**
+ * Two stand for the same term, one after the other. Their one common voter hears the winner in between. If the rung lets them, both of
+ * these crash before the second asks them: a vote for oneself must be on disk, too.
+ */
 export const rivals: Story = (troupe) => {
   const { rung, director, servers } = troupe
   level(troupe)
@@ -13,13 +16,14 @@ export const rivals: Story = (troupe) => {
   servers.part([a, voter, ...rest.slice(0, 1)])
   servers.ring(a)
   director.wait(ROUND_MS + BEAT_MS)
-  servers.part([b, voter, ...rest.slice(1)])
-  if (rung.faults.includes('crash')) servers.trip([voter])
+  const crashing = rung.faults.includes('crash') ? [a, voter] : []
+  servers.part([b, ...(crashing.length > 0 ? crashing : [voter]), ...rest.slice(1)])
+  servers.trip(crashing)
   servers.ring(b)
   director.wait(ROUND_MS)
 }
 
-/** Two stand at once. Neither may win by the other's vote. */
+/** Two stand at once. Neither may win by the other's vote, nor, of five, by the vote of its one voter, which arrives twice. */
 export const together: Story = (troupe) => {
   const { director, servers } = troupe
   level(troupe)
@@ -27,22 +31,33 @@ export const together: Story = (troupe) => {
   servers.part([leader])
   if (ofA !== undefined && ofB !== undefined) {
     director.order({ do: 'cut', from: a, to: ofB }, { do: 'cut', from: b, to: ofA })
+    director.order({ do: 'duplicate', from: ofA, to: a }, { do: 'duplicate', from: ofB, to: b })
   }
   servers.ring(a)
   servers.ring(b)
   director.wait(ROUND_MS)
 }
 
-/** Of five, two stand at once with one voter each, whose vote arrives twice. */
-export const copiedVotes: Story = (troupe) => {
+/**
+ * Of five, the loser of a term lacks one vote. Its request reaches a server that has voted for the winner, and has since heard of a later
+ * term, in which it has not voted: that vote is not one for the old term.
+ */
+export const lateRequest: Story = (troupe) => {
   const { director, servers } = troupe
   level(troupe)
-  const [, a, b, ofA = a, ofB = b] = servers.cast()
-  servers.part([a, ofA], [b, ofB])
-  director.order({ do: 'duplicate', from: ofA, to: a }, { do: 'duplicate', from: ofB, to: b })
-  servers.ring(a)
-  servers.ring(b)
-  director.wait(ROUND_MS)
+  const [ofLoser, winner, loser, voter, next] = castOfFive(troupe)
+  const heldMs = 2 * ROUND_MS + HOP_MS
+  for (const to of [winner, next]) director.order({ do: 'cut', from: loser, to })
+  director.order(
+    { do: 'cut', from: winner, to: ofLoser },
+    { do: 'hold', from: loser, to: voter, forMs: heldMs },
+  )
+  servers.ring(winner)
+  servers.ring(loser)
+  director.wait(ROUND_MS + 5)
+  director.order({ do: 'drop', from: next, to: voter })
+  servers.ring(next)
+  director.wait(heldMs)
 }
 
 /** Of three, one has voted in a new term and then hears the leader of the old one: it must not go back, and stand for the new one again. */
@@ -59,22 +74,25 @@ export const oldLeader: Story = (troupe) => {
 
 const LATE_MS = 120
 
-/** Votes arrive when their candidate stands for the next term already, which another one wins. */
+/**
+ * A vote arrives when its candidate stands for the next term already, which another one wins. Of five, it has had one more vote in each of
+ * the two terms: neither the late one nor the earlier one counts in the second.
+ */
 export const lateVotes: Story = (troupe) => {
   const { director, servers } = troupe
   level(troupe)
   const [leader, a, b, ...rest] = servers.cast()
-  const voters = [leader, ...rest.slice(0, 1)]
-  for (const id of servers.but(a, ...voters)) director.order({ do: 'cut', from: a, to: id })
-  for (const from of voters) slow(troupe, from, [a], LATE_MS)
+  director.order({ do: 'cut', from: a, to: b })
+  for (const to of rest.slice(1)) director.order({ do: 'drop', from: a, to }, { do: 'cut', from: b, to })
+  slow(troupe, leader, [a], LATE_MS)
   servers.ring(a)
-  director.wait(HOP_MS)
-  for (const to of voters) director.order({ do: 'cut', from: a, to, oneWay: true })
+  director.wait(ROUND_MS)
+  for (const to of [leader, ...rest.slice(0, 1)]) director.order({ do: 'cut', from: a, to, oneWay: true })
   servers.ring(a)
   servers.ring(b)
   director.wait(2)
   servers.ring(b)
-  director.wait(LATE_MS + HOP_MS)
+  director.wait(LATE_MS)
 }
 
 /**

@@ -110,6 +110,22 @@ export const oldNews: Story = (troupe) => {
   learnsAll(troupe, hearer, clients.key())
 }
 
+const RECEIPT_MS = 600
+
+/** What confirms one change arrives when its server has taken the next, of which it has not been able to tell. */
+export const lateReceipt: Story = (troupe) => {
+  const { director, servers, clients } = troupe
+  const [teller, ...hearers] = servers.cast()
+  for (const from of hearers) slow(troupe, from, [teller], RECEIPT_MS)
+  clients.hear(clients.ask(teller, clients.change()))
+  director.wait(RECEIPT_MS - 100)
+  for (const to of hearers) director.order({ do: 'cut', from: teller, to, oneWay: true })
+  clients.hear(clients.ask(teller, clients.change()))
+  director.wait(RECEIPT_MS + 100)
+  servers.settle()
+  learnsAll(troupe, hearers[0], clients.key())
+}
+
 const SILENCE_MS = 1200
 
 /** Every server is asked what it knows, until it knows all; and then for a change, which would have given it a reason to talk. */

@@ -1,20 +1,50 @@
+import type { NodeId } from '../../../engine/contract.ts'
 import { KEYS } from '../clients.ts'
 import { BEAT_MS, HOP_MS, ROUND_MS } from '../servers.ts'
-import { catchUp, level, read, slow, write, type Story } from './story.ts'
+import { catchUp, level, logOf, read, slow, write, type Story, type Troupe } from './story.ts'
 
 /** Stories for a leader whose log the others copy. */
 
-/** One mate is cut off, is asked, and crashes. The captain must go on without it, and it must catch up without a new write to remind anybody. */
+/**
+ * Each mate in turn is cut off, is asked, and crashes. The captain must go on without it, and it must catch up without a new write to remind
+ * anybody.
+ */
 export const mateAway: Story = (troupe) => {
   const { servers, clients } = troupe
-  const [captain, mate, other] = servers.cast()
+  const [captain, ...mates] = servers.cast()
   const key = clients.key()
   write(troupe, key)
-  servers.part([mate])
-  write(troupe, key, [captain, other])
-  read(troupe, key, [captain, other])
-  clients.hear(clients.ask(mate, clients.read(key)), BEAT_MS)
-  servers.trip([mate])
+  for (const mate of mates) {
+    servers.part([mate])
+    write(troupe, key, [captain])
+    read(troupe, key, [captain])
+    clients.hear(clients.ask(mate, clients.read(key)), BEAT_MS)
+    servers.trip([mate])
+    servers.settle()
+    catchUp(troupe)
+  }
+}
+
+/** The captain takes a write and a read, and stops reaching the mates while their answers are under way. */
+function fallSilent(troupe: Troupe, captain: NodeId, key: string): void {
+  const { director, servers, clients } = troupe
+  const mates = servers.but(captain)
+  for (const from of mates) slow(troupe, from, [captain], 100)
+  clients.ask(captain, clients.change(key))
+  clients.ask(captain, clients.read(key))
+  director.wait(ROUND_MS)
+  for (const to of mates) director.order({ do: 'cut', from: captain, to, oneWay: true })
+}
+
+/** What confirms a write reaches the captain after it has crashed and taken another one, which reaches nobody. */
+export const captainTrips: Story = (troupe) => {
+  const { servers, clients } = troupe
+  const [captain] = servers.cast()
+  const key = clients.key()
+  clients.hearAll()
+  fallSilent(troupe, captain, key)
+  servers.trip([captain])
+  clients.hear(clients.ask(captain, clients.change(key)), BEAT_MS)
   servers.settle()
   catchUp(troupe)
 }
@@ -23,12 +53,14 @@ const HELD_MS = 130
 
 /** A message with a shorter log arrives after one with a longer log, at all whose copies have made a write sure (Raft, §5.3). */
 export const overtaken: Story = (troupe) => {
-  const { director, servers, clients } = troupe
+  const { rung, director, servers, clients } = troupe
   const key = clients.key()
-  level(troupe, key)
+  level(troupe)
   const [leader, first, ...rest] = servers.cast()
   const holders = [first, ...rest.slice(2)]
   servers.part([leader, ...holders])
+  // The next leader answers first, so it gets both writes before either is sure.
+  for (const from of rest.slice(2)) slow(troupe, from, [leader], 15)
   for (const to of holders) director.order({ do: 'hold', from: leader, to, forMs: HELD_MS })
   clients.ask(leader, clients.change(key))
   director.wait(10)
@@ -46,7 +78,31 @@ export const overtaken: Story = (troupe) => {
   servers.part([leader])
   director.wait(1)
   director.order({ do: 'heal' })
-  read(troupe, key, [servers.crown(first, rest)])
+  // After a crash it takes nothing in its log for sure.
+  if (rung.faults.includes('crash')) servers.trip([first])
+  readAfterHandover(troupe, key, servers.crown(first, rest))
+}
+
+/** A new leader may go back through a whole log, entry by entry. */
+const HANDOVER_MS = 2000
+
+/**
+ * A new leader is asked. Should it make a follower cross out a confirmed write, even to send it again, it is cut off in that moment, and
+ * that follower stands: Raft's entries keep the terms that they were made in (§5.4.2).
+ */
+function readAfterHandover(troupe: Troupe, key: string, leader: NodeId): void {
+  const { director, servers, clients } = troupe
+  const confirmed = new Set(director.operations.flatMap(({ op, outcome }) => (outcome === 'ok' ? op.id : [])))
+  const held = (id: NodeId) => logOf(troupe, id).filter((op) => confirmed.has(op)).length
+  const followers = servers.but(leader).map((id) => ({ id, before: held(id) }))
+  const robbed = () => followers.find(({ id, before }) => held(id) < before)?.id
+  const receipt = clients.ask(leader, clients.read(key))
+  const hasHeard = () => receipt()?.outcome === 'ok' || receipt()?.outcome === 'failed'
+  director.until(() => hasHeard() || robbed() !== undefined, HANDOVER_MS)
+  const follower = robbed()
+  if (follower !== undefined)
+    read(troupe, key, [servers.crown(follower, servers.but(leader, follower) as [NodeId, ...NodeId[]])])
+  else if (receipt()?.outcome !== 'ok') read(troupe, key, [leader])
 }
 
 /**
@@ -59,10 +115,7 @@ export const overboard: Story = (troupe) => {
   const key = clients.key()
   clients.hearAll()
   write(troupe, key)
-  for (const from of mates) slow(troupe, from, [captain], 100)
-  clients.ask(captain, clients.change(key))
-  director.wait(ROUND_MS)
-  for (const to of mates) director.order({ do: 'cut', from: captain, to, oneWay: true })
+  fallSilent(troupe, captain, key)
   clients.ask(captain, clients.change(key))
   director.wait(10)
   clients.hear(clients.ask(captain, clients.read(key)), 2 * BEAT_MS)

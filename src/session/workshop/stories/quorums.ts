@@ -1,4 +1,6 @@
 import type { NodeId } from '../../../engine/contract.ts'
+import type { Request } from '../clients.ts'
+import type { Servers } from '../servers.ts'
 import { read, slow, write, type Story, type Troupe } from './story.ts'
 
 /** Stories for three servers that keep a register without a leader (Attiya, Bar-Noy and Dolev 1995). */
@@ -29,23 +31,45 @@ export const halfWritten: Story = (troupe) => {
   readOfHalfWritten(troupe, 'elsewhere')
 }
 
+/** Asks a server for a write, and cuts it off as soon as that is on its disk. */
+function halfWrite({ director, servers, clients }: Troupe, server: NodeId, request: Request): void {
+  const disk = () => JSON.stringify(director.world.nodes.find(({ now }) => now.id === server)?.disk)
+  const value = new RegExp(`\\b${String(request.value)}\\b`, 'g')
+  const copies = () => disk()?.match(value)?.length ?? 0
+  const before = copies()
+  clients.ask(server, request)
+  director.until(() => copies() > before, 150)
+  servers.part([server])
+  director.wait(5)
+}
+
 function readOfHalfWritten(troupe: Troupe, where: 'there' | 'elsewhere'): void {
-  const { director, servers, clients } = troupe
+  const { servers, clients } = troupe
   const [a, b, c] = servers.cast()
   const key = clients.key()
-  const diskOfA = () => JSON.stringify(director.world.nodes.find(({ now }) => now.id === a)?.disk)
-  const request = clients.change(key)
-  const value = new RegExp(`\\b${String(request.value)}\\b`, 'g')
-  const copies = () => diskOfA()?.match(value)?.length ?? 0
-  const before = copies()
-  clients.ask(a, request)
-  director.until(() => copies() > before, 150)
-  servers.part([a])
-  director.wait(5)
+  clients.hearAll()
+  halfWrite(troupe, a, clients.change(key))
   servers.part([c])
   read(troupe, key, [where === 'there' ? a : b])
   servers.part([a])
   read(troupe, key, [b])
+}
+
+/** Two writes get the same number, and each reaches one server only. A reader that finds both has not found two that agree. */
+export const twoHalves: Story = (troupe) => {
+  const { director, servers, clients } = troupe
+  const [a, b, c] = servers.cast()
+  const key = clients.key()
+  const ofA = clients.change(key)
+  clients.hearAll()
+  halfWrite(troupe, a, ofA)
+  halfWrite(troupe, b, clients.change(key))
+  readInPairs(troupe, key, [[a, b]])
+  const [winner, loser] = director.operations.at(-1)?.value === ofA.value ? [a, b] : [b, a]
+  readInPairs(troupe, key, [
+    [loser, c],
+    [winner, c],
+  ])
 }
 
 /** All crash after a write, and the server that took it is cut off: the others must have had it on their disks. */
@@ -127,7 +151,10 @@ export const twoAtOneServer: Story = (troupe) => {
     director.wait(7)
   }
   reachOnly(b, c)
-  director.wait(100)
+  director.wait(25)
+  // The first is not over before the second has its version.
+  slow(troupe, b, [a], 160)
+  director.wait(75)
   reachOnly(c, b)
   clients.hearAll()
   readInPairs(troupe, key, [
@@ -138,26 +165,79 @@ export const twoAtOneServer: Story = (troupe) => {
 
 const LATE_MS = 300
 
-/** An answer counts only for its own question: not for a later request, nor for the second round of the same one. */
-export const lateAnswers: Story = (troupe) => {
+/** One server reads twice, and the answers to the first come during the second, after a write that it has not heard of. */
+function readTwice(
+  troupe: Troupe,
+  key: string,
+  [a, b, c]: ReturnType<Servers['cast']>,
+  beforeEach: () => void,
+): void {
   const { director, servers, clients } = troupe
-  const [a, b, c] = servers.cast()
-  const key = clients.key()
   clients.hearAll()
+  beforeEach()
   slow(troupe, c, [a], LATE_MS)
   read(troupe, key, [a])
   director.wait(25)
   slow(troupe, b, [a], LATE_MS)
   write(troupe, key, [b])
+  beforeEach()
   clients.ask(a, clients.read(key))
   director.wait(60)
   servers.settle()
   clients.hearAll()
+}
+
+/** A server that numbers its questions must not begin at 1 again after a crash: answers to the old ones may still come. */
+export const answersAfterCrash: Story = (troupe) => {
+  const cast = troupe.servers.cast()
+  readTwice(troupe, troupe.clients.key(), cast, () => troupe.servers.trip([cast[0]]))
+}
+
+/** An answer counts only for its own question: not for a later request, nor for the second round of the same one. */
+export const lateAnswers: Story = (troupe) => {
+  const { director, servers, clients } = troupe
+  const [a, b, c] = servers.cast()
+  const key = clients.key()
+  readTwice(troupe, key, [a, b, c], () => {})
   // Both answer the first round of a write, and neither hears its second.
   for (const from of [b, c]) slow(troupe, from, [a], 40)
   const receipt = clients.ask(a, clients.change(key))
   director.wait(35)
   slow(troupe, a, [b, c], LATE_MS)
   clients.hear(receipt, 70)
+  readInPairs(troupe, key, [[b, c]])
+}
+
+/** Two reads find a price, and a write replaces it before they have passed it on: they must pass it on with the version that it had. */
+export const slowReaders: Story = (troupe) => {
+  const { director, servers, clients } = troupe
+  const [a, b, c] = servers.cast()
+  const key = clients.key()
+  clients.hearAll()
+  write(troupe, key, [b])
+  director.order({ do: 'cut', from: a, to: c })
+  slow(troupe, b, [c], 120)
+  for (let i = 0; i < 2; i++) clients.ask(c, clients.read(key))
+  director.wait(30)
+  write(troupe, key, [a])
+  clients.hearAll()
+  readInPairs(troupe, key, [[b, c]])
+}
+
+/** While a read passes on what it has found, its server begins a write that reaches nobody: the read must not tell of that one. */
+export const writeDuringRead: Story = (troupe) => {
+  const { director, servers, clients } = troupe
+  const [a, b, c] = servers.cast()
+  const key = clients.key()
+  clients.hearAll()
+  servers.part([c])
+  // The first answer to the read comes after 115 to 155 ms, that to the write after 175 to 215 ms, and the read is over after 225 ms or more.
+  slow(troupe, b, [a], 100)
+  const receipt = clients.ask(a, clients.read(key))
+  director.wait(60)
+  clients.ask(a, clients.change(key))
+  director.wait(105)
+  slow(troupe, a, [b], AGES_MS)
+  clients.hear(receipt)
   readInPairs(troupe, key, [[b, c]])
 }

@@ -1,15 +1,28 @@
 import type { StoryId } from '../../../ladder/rung.ts'
-import { copiedVotes, lastCaptain, lateVotes, oldLeader, rivals, together } from './elections.ts'
-import { aloneAndForgetful, atOnce, blackout, busy, everybodyAsked, longCut, oldNews } from './everyday.ts'
-import { allAgree, mateAway, overboard, overtaken } from './logs.ts'
+import { lastCaptain, lateRequest, lateVotes, oldLeader, rivals, together } from './elections.ts'
 import {
+  aloneAndForgetful,
+  atOnce,
+  blackout,
+  busy,
+  everybodyAsked,
+  lateReceipt,
+  longCut,
+  oldNews,
+} from './everyday.ts'
+import { allAgree, captainTrips, mateAway, overboard, overtaken } from './logs.ts'
+import {
+  answersAfterCrash,
   halfWritten,
   lateAnswers,
   lateCopy,
   missedWrites,
   othersRemember,
+  slowReaders,
   twoAtOneServer,
+  twoHalves,
   twoWriters,
+  writeDuringRead,
 } from './quorums.ts'
 import type { Story } from './story.ts'
 import {
@@ -30,6 +43,7 @@ export const stories: Readonly<Record<StoryId, Story>> = {
   aloneAndForgetful,
   longCut,
   oldNews,
+  lateReceipt,
   everybodyAsked,
   missedWrites,
   halfWritten,
@@ -37,14 +51,19 @@ export const stories: Readonly<Record<StoryId, Story>> = {
   twoWriters,
   twoAtOneServer,
   lateAnswers,
+  answersAfterCrash,
+  twoHalves,
+  slowReaders,
+  writeDuringRead,
   othersRemember,
   rivals,
   together,
-  copiedVotes,
+  lateRequest,
   oldLeader,
   lateVotes,
   lastCaptain,
   mateAway,
+  captainTrips,
   overtaken,
   overboard,
   allAgree,

@@ -6,7 +6,7 @@ import { isSameList } from '../../../engine/lists.ts'
 import type { Rung } from '../../../ladder/rung.ts'
 import type { Clients } from '../clients.ts'
 import type { Director } from '../director.ts'
-import { BEAT_MS, HOP_MS, type Servers } from '../servers.ts'
+import { BEAT_MS, HOP_MS, ROUND_MS, type Servers } from '../servers.ts'
 
 /** What a story is played with. */
 export interface Troupe {
@@ -25,6 +25,10 @@ export interface Troupe {
  */
 export type Story = (troupe: Troupe) => void
 
+/** For a story that only rungs with five servers play. */
+export const castOfFive = ({ servers }: Troupe) =>
+  servers.cast() as readonly [NodeId, NodeId, NodeId, NodeId, NodeId]
+
 /** One of these servers is asked for a change, until that is confirmed. */
 export const write = ({ clients, servers }: Troupe, key: string, among?: readonly NodeId[]): boolean =>
   clients.insist(() => clients.hear(clients.ask(servers.toAsk(among), clients.change(key))))
@@ -37,15 +41,29 @@ export function slow({ director }: Troupe, from: NodeId, others: readonly NodeId
   for (const to of others) director.order({ do: 'slowLink', from, to, oneWay: true, delayMs })
 }
 
+/** The ids of the writes that a server holds. */
+export function logOf({ director, protocol }: Troupe, server: NodeId): readonly string[] {
+  const node = director.states.find(({ id }) => id === server)
+  return node ? opsIn(protocol.replica(node)) : []
+}
+
 /** All have just heard from their leader and hold the same log: any of them could win an election, and none is about to stand. */
-export function level(troupe: Troupe, key = troupe.clients.key()): void {
+export function level(troupe: Troupe): void {
   const { rung, director, servers, clients } = troupe
-  if (rung.clients === 0) {
-    const since = micros(director.nowMs)
-    const followers = servers.but(servers.toAsk())
-    director.until(() => followers.every((id) => (servers.longestTimer(id)?.startedAt ?? 0) > since), BEAT_MS)
-    return
-  }
+  if (rung.knobs.clientRetries) clients.hearAll()
+  director.wait(HOP_MS)
+  const [first = [], ...others] = servers.ids.map((id) => logOf(troupe, id))
+  // A write makes every later election slower to play, so there is one only where the logs differ, or show nothing.
+  if (rung.clients > 0 && (first.length === 0 || !others.every((log) => isSameList(log, first))))
+    return levelByWrite(troupe, clients.key())
+  const since = micros(director.nowMs - ROUND_MS)
+  const followers = servers.but(servers.toAsk())
+  director.until(() => followers.every((id) => (servers.longestTimer(id)?.startedAt ?? 0) > since), BEAT_MS)
+}
+
+/** The same, and the logs end with a write of the present term. */
+export function levelByWrite(troupe: Troupe, key: string): void {
+  const { rung, director, clients } = troupe
   if (rung.knobs.clientRetries) clients.hearAll()
   write(troupe, key)
   director.wait(HOP_MS / 2)

@@ -1,18 +1,28 @@
 import type { NodeId } from '../../../engine/contract.ts'
-import { KEYS, type Receipt } from '../clients.ts'
+import { KEYS, type Receipt, type Request } from '../clients.ts'
 import { BEAT_MS, HOP_MS, ROUND_MS } from '../servers.ts'
-import { level, read, slow, write, type Story, type Troupe } from './story.ts'
+import {
+  castOfFive,
+  level,
+  levelByWrite,
+  logOf,
+  read,
+  slow,
+  write,
+  type Story,
+  type Troupe,
+} from './story.ts'
 
 /** Stories for five servers whose leader changes while their logs differ (Raft, §5.4). */
 
-const castOf = ({ servers }: Troupe) => servers.cast() as readonly [NodeId, NodeId, NodeId, NodeId, NodeId]
-
 /** A server that has missed a write of the present term is asked for it (§8), and asks for votes (§5.4.1). */
 export const laggard: Story = (troupe) => {
-  const { servers, clients } = troupe
+  const { director, servers, clients } = troupe
   const key = clients.key()
-  level(troupe, key)
-  const [, late, a, b] = castOf(troupe)
+  levelByWrite(troupe, key)
+  // With the next heartbeat all know how much is sure: that does not tell the laggard from the others.
+  director.wait(BEAT_MS)
+  const [, late, a, b] = castOfFive(troupe)
   servers.part([late])
   write(troupe, key, servers.but(late))
   clients.hear(clients.ask(late, clients.read(key)), HOP_MS)
@@ -27,8 +37,8 @@ export const deposed: Story = (troupe) => {
   const { rung, director, servers, clients } = troupe
   const key = clients.key()
   clients.hearAll()
-  level(troupe, key)
-  const [old, loyal, next, a, b] = castOf(troupe)
+  levelByWrite(troupe, key)
+  const [old, loyal, next, a, b] = castOfFive(troupe)
   servers.part([old, loyal])
   for (let i = 0; i < 2; i++) {
     const client = clients.free()
@@ -62,14 +72,15 @@ function stranded(
 
 /**
  * A follower holds two writes that an old leader could not finish. They count for nothing with the new one. When its write takes the
- * place of the first, the second must go too, or the follower votes for the old leader again (§5.3).
+ * place of the first, the second must go too, or the follower votes for the old leader again (§5.3). Where clients ask again, they then find
+ * that follower in office: what it has seen and crossed out is not done yet (§8). The reads at the end of the run show it.
  */
 export const staleTail: Story = (troupe) => {
-  const { director, servers, clients } = troupe
+  const { rung, director, servers, clients } = troupe
   const key = clients.key()
   clients.hearAll()
-  level(troupe, key)
-  const [old, loyal, next, a, b] = castOf(troupe)
+  level(troupe)
+  const [old, loyal, next, a, b] = castOfFive(troupe)
   stranded(troupe, [old, loyal], key)
   director.wait(HOP_MS)
   servers.crown(next, [a, b, loyal])
@@ -77,6 +88,9 @@ export const staleTail: Story = (troupe) => {
   servers.part([next, a, loyal])
   write(troupe, key, [next, a, loyal])
   if (servers.stand(old, [loyal, b])) read(troupe, key, [old, loyal, b])
+  if (!rung.knobs.clientRetries) return
+  servers.crown(loyal, [old, next, a, b])
+  clients.hearAll()
 }
 
 /**
@@ -87,8 +101,8 @@ export const secondTerm: Story = (troupe) => {
   const { director, servers, clients } = troupe
   const [key, otherKey] = KEYS
   clients.hearAll()
-  level(troupe, key)
-  const [old, loyal, next, a, b] = castOf(troupe)
+  level(troupe)
+  const [old, loyal, next, a, b] = castOfFive(troupe)
   const first = stranded(troupe, [old, loyal], otherKey)
   const back = { from: loyal, to: old }
   director.wait(8)
@@ -113,15 +127,20 @@ export const secondTerm: Story = (troupe) => {
 
 const SLOW_MS = 50
 
-/** What confirms one write arrives when the leader has taken the next, which reaches nobody (Figure 2: `matchIndex`). */
+/**
+ * What confirms a write and a read arrives, some of it twice, when the leader has taken the next write, which reaches nobody: that one
+ * is not sure (Figure 2: `matchIndex`), and the read must not show it.
+ */
 export const lateConfirmation: Story = (troupe) => {
   const { director, servers, clients } = troupe
   const [key, otherKey] = KEYS
   clients.hearAll()
-  level(troupe, key)
-  const [leader, a, b, c] = castOf(troupe)
+  level(troupe)
+  const [leader, a, b, c] = castOfFive(troupe)
   for (const from of servers.but(leader)) slow(troupe, from, [leader], SLOW_MS)
+  for (const from of [a, b]) director.order({ do: 'duplicate', from, to: leader })
   clients.ask(leader, clients.change(otherKey))
+  clients.ask(leader, clients.read(key))
   director.wait(HOP_MS)
   for (const to of servers.but(leader)) director.order({ do: 'cut', from: leader, to, oneWay: true })
   clients.hear(clients.ask(leader, clients.change(key)), SLOW_MS + ROUND_MS)
@@ -133,8 +152,8 @@ export const figure8: Story = (troupe) => {
   const { director, servers, clients } = troupe
   const [key, otherKey] = KEYS
   clients.hearAll()
-  level(troupe, key)
-  const [s1, s2, s3, s4, s5] = castOf(troupe)
+  level(troupe)
+  const [s1, s2, s3, s4, s5] = castOfFive(troupe)
   // (a) S1 copies a write to S2 only.
   servers.part([s1, s2])
   const early = clients.ask(s1, clients.change(key))
@@ -145,21 +164,37 @@ export const figure8: Story = (troupe) => {
   servers.part([s1, s2], [rival])
   clients.ask(rival, clients.change(otherKey))
   director.wait(10)
-  // (c) S1 leads again, and copies its old write to most.
+  // (c) S1 leads again, and copies its old write to most. It takes one of its new term, which they do not get.
   servers.crown(s1, [a, b, s2])
+  copyOnly(troupe, early, s1, [a, b])
+  clients.ask(s1, clients.change(otherKey))
   clients.hear(early, BEAT_MS + ROUND_MS)
   // (d) S5 is chosen for its later term, and crosses it out.
   servers.crown(rival, [a, b])
   read(troupe, key, [rival, a, b])
 }
 
-/** The answer to an order is lost, and all servers crash before it is asked for again (§8). */
+/** Each of these followers stops hearing the leader as soon as it holds that write. Its answer is still under way. */
+function copyOnly(troupe: Troupe, receipt: Receipt, leader: NodeId, followers: readonly NodeId[]): void {
+  const { director } = troupe
+  const hasIt = (id: NodeId) => logOf(troupe, id).includes(receipt()?.op.id ?? '')
+  for (const from of followers) slow(troupe, from, [leader], 10)
+  let lacking = followers
+  while (lacking.length > 0 && director.until(() => lacking.some(hasIt), 2 * BEAT_MS)) {
+    for (const to of lacking.filter(hasIt)) director.order({ do: 'cut', from: leader, to, oneWay: true })
+    lacking = lacking.filter((id) => !hasIt(id))
+  }
+}
+
+/** The answer to an order is lost, and all servers crash. When it is asked for again, another one leads (§8). */
 export const askedAgain: Story = (troupe) => {
   const { rung, director, servers, clients } = troupe
   const key = clients.key()
-  const first = unheard(troupe, key)
+  const [leader, next, ...others] = servers.cast()
+  const first = unheard(troupe, clients.change(key))
   director.wait(2 * ROUND_MS)
   servers.trip(servers.ids, rung.knobs.clientTimeoutMs - 3 * BEAT_MS)
+  servers.stand(next, [leader, ...others])
   servers.settle()
   // A new write may make the leader answer old ones, too: it must not come before the second asking.
   clients.hear(first, 2 * BEAT_MS + 2 * ROUND_MS)
@@ -171,31 +206,35 @@ const COPY_MS = 250
 
 /**
  * A copy of an order arrives after its client's next one, which is for the same thing, and after its leader has crashed and been chosen
- * again. Then an answer is lost, and nothing else.
+ * again. Then the answers to an order and to a read are lost, and nothing else.
  */
 export const lateOrder: Story = (troupe) => {
   const { director, servers, clients } = troupe
   const key = clients.key()
-  const [leader, a, b] = castOf(troupe)
-  const [client, order] = [clients.free(), clients.change(key)]
+  const [leader, a, b] = castOfFive(troupe)
+  const [client, repeated] = [clients.free(), clients.change(key)]
   const link = { from: client, to: leader }
   const dueMs = director.nextMs + COPY_MS + ROUND_MS
   director.order({ do: 'duplicate', ...link }, { do: 'hold', ...link, forMs: COPY_MS })
-  clients.hear(clients.ask(leader, order, client))
-  clients.insist(() => clients.hear(clients.ask(servers.toAsk(), order, client)))
+  clients.hear(clients.ask(leader, repeated, client))
+  clients.insist(() => clients.hear(clients.ask(servers.toAsk(), repeated, client)))
   servers.trip([leader])
   servers.crown(leader, [a, b])
   director.wait(dueMs - director.nowMs)
   servers.settle()
   write(troupe, key)
   director.wait(10)
-  clients.insist(() => clients.hear(unheard(troupe, key)))
-  read(troupe, key)
+  clients.insist(() => {
+    const order = unheard(troupe, clients.change(key))
+    unheard(troupe, clients.read(key))
+    return clients.hear(order)
+  })
+  clients.hearAll()
 }
 
-/** An order whose first answer is lost. */
-function unheard({ director, servers, clients }: Troupe, key: string): Receipt {
+/** A request whose first answer is lost. */
+function unheard({ director, servers, clients }: Troupe, request: Request): Receipt {
   const [client, leader] = [clients.free(), servers.toAsk()]
   director.order({ do: 'drop', from: leader, to: client })
-  return clients.ask(leader, clients.change(key), client)
+  return clients.ask(leader, request, client)
 }
