@@ -31,6 +31,14 @@ export const mistakes: readonly Mistake[] = [
     changes: [['[most - 1]', '[peers.length]']],
   },
   {
+    name: 'counts-confirmations',
+    flaw: 'Each confirmation counts for one more entry, also one that comes twice.',
+    story: 'overboard',
+    changes: [
+      ['Math.max(state.has[from] ?? 0, length)', 'Math.min(disk.log.length, (state.has[from] ?? 0) + 1)'],
+    ],
+  },
+  {
     name: 'waits-for-one-mate',
     flaw: 'Only the copies of S2 count.',
     story: 'mateAway',

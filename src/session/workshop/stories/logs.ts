@@ -25,11 +25,14 @@ export const mateAway: Story = (troupe) => {
   }
 }
 
-/** The captain takes a write and a read, and stops reaching the mates while their answers are under way. */
+/** The captain takes a write and a read, and stops reaching the mates while their answers are under way, some of them twice. */
 function fallSilent(troupe: Troupe, captain: NodeId, key: string): void {
   const { director, servers, clients } = troupe
   const mates = servers.but(captain)
-  for (const from of mates) slow(troupe, from, [captain], 100)
+  for (const from of mates) {
+    slow(troupe, from, [captain], 100)
+    director.order({ do: 'duplicate', from, to: captain })
+  }
   clients.ask(captain, clients.change(key))
   clients.ask(captain, clients.read(key))
   director.wait(ROUND_MS)

@@ -90,6 +90,7 @@ export const staleTail: Story = (troupe) => {
   if (servers.stand(old, [loyal, b])) read(troupe, key, [old, loyal, b])
   if (!rung.knobs.clientRetries) return
   servers.crown(loyal, [old, next, a, b])
+  write(troupe, key)
   clients.hearAll()
 }
 
