@@ -56,7 +56,12 @@ export function level(troupe: Troupe): void {
   // A write makes every later election slower to play, so there is one only where the logs differ, or show nothing.
   if (rung.clients > 0 && (first.length === 0 || !others.every((log) => isSameList(log, first))))
     return levelByWrite(troupe, clients.key())
-  const since = micros(director.nowMs - ROUND_MS)
+  awaitHeartbeat(troupe, director.nowMs - ROUND_MS)
+}
+
+/** Until every follower has heard its leader since then, or a usual heartbeat has had its time. */
+export function awaitHeartbeat({ director, servers }: Troupe, sinceMs: number): void {
+  const since = micros(sinceMs)
   const followers = servers.but(servers.toAsk())
   director.until(() => followers.every((id) => (servers.longestTimer(id)?.startedAt ?? 0) > since), BEAT_MS)
 }

@@ -2,6 +2,7 @@ import type { NodeId } from '../../../engine/contract.ts'
 import { KEYS, type Receipt, type Request } from '../clients.ts'
 import { BEAT_MS, HOP_MS, ROUND_MS } from '../servers.ts'
 import {
+  awaitHeartbeat,
   castOfFive,
   level,
   levelByWrite,
@@ -21,7 +22,7 @@ export const laggard: Story = (troupe) => {
   const key = clients.key()
   levelByWrite(troupe, key)
   // With the next heartbeat all know how much is sure: that does not tell the laggard from the others.
-  director.wait(BEAT_MS)
+  awaitHeartbeat(troupe, director.nowMs)
   const [, late, a, b] = castOfFive(troupe)
   servers.part([late])
   write(troupe, key, servers.but(late))
