@@ -17,7 +17,7 @@ const serving = (op: string) =>
 
 /** With the full table of the ladder: see `ladder.test.ts`. */
 it.runIf(process.env['LADDER'] === 'all')(
-  'no solution meets the budget of a run in a scenario of the library',
+  'no solution dies in a scenario of the library, of a mistake or of its budget',
   { timeout: 600_000 },
   async () => {
     const scenarios = await Promise.all(scenarioIds.map((id) => loadScenario(id)))
@@ -27,7 +27,7 @@ it.runIf(process.env['LADDER'] === 'all')(
         const { scenario } =
           inPlace(given, protocol, text.includes("'silence'") ? 'silence' : undefined) ?? {}
         const { mistakes = [] } = scenario ? await play(text, scenario) : {}
-        expect(mistakes.join(), given.id).not.toContain('used up')
+        expect(mistakes, given.id).toEqual([])
       }
     }
   },
