@@ -14,7 +14,6 @@ export interface Moment {
 /** What a program is told only if it asks. Where it does not, it would have done the same at any moment, on any server, with any log. */
 export interface Situation extends Memory {
   readonly me: string
-  /** A list of its own for each server. */
   readonly peers: readonly string[]
   readonly moment?: Moment
 }

@@ -16,7 +16,7 @@ async function storyOf(id: string, text: string, story: StoryId): Promise<readon
   return failure?.steps.map(({ what }) => told(what)) ?? []
 }
 
-const overtakenIn = (steps: readonly string[]) => steps.filter((what) => what.includes('gets an old'))
+const overtakenIn = (steps: readonly string[]) => steps.filter((what) => what.includes('out of order'))
 
 /** Each add is told once, and again and again there is small talk, which overtakes itself and does no harm. */
 const counter = (shown: string) => `disk = { of: {} }
@@ -36,7 +36,7 @@ test('a story names the old message that has undone a newer one, and none from a
     counter('Object.values(disk.of).reduce((a, b) => a + b, 0)'),
     'oldNews',
   )
-  expect(overtakenIn(steps)).toEqual(['S2 gets an old “count” from S3 after a newer message'])
+  expect(overtakenIn(steps)).toEqual(['S2 gets S3’s “count” out of order'])
 })
 
 test('it names none where the promise breaks in any order', async () => {
@@ -50,8 +50,13 @@ test('nor where another order would only put the failure off', async () => {
   expect(failureOf(protocol, trial, later)?.steps.map(({ kind }) => kind)).not.toContain('overtaken')
 })
 
-test('a write that is answered with nothing is confirmed, and only a read is told nothing', async () => {
+test('a write that is answered with nothing is confirmed, and a read is told nothing', async () => {
   const text = `serve('write', (request) => reply(request, undefined)); serve('read', (request) => reply(request))`
   const steps = (await storyOf('notebook', text, 'busy')).join('\n')
   expect(steps).toMatch(/ = \d+\n\w+ hears OK\n.*read.*\n\w+ is told nothing/)
+})
+
+test('an echo that is answered with nothing is told nothing, too', async () => {
+  const steps = await storyOf('echo', `serve('echo', (request) => reply(request, undefined))`, 'busy')
+  expect(steps).toContainEqual(expect.stringMatching(/^\w+ is told nothing$/))
 })

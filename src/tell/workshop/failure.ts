@@ -125,7 +125,9 @@ function stepsOf(
   const client = nameOf(plan, id)
   const { to = '', ...request } = op
   const asks = says.asks({ client, server: nameOf(plan, to), request: requestText(request, plan) })
-  const isTold = (value !== undefined && value !== null) || op.op === 'read'
+  const asksForValue =
+    op.op === 'read' || plan.protocol.operations.some((each) => each.op === op.op && each.changes === false)
+  const isTold = asksForValue || (value !== undefined && value !== null)
   const ok = isTold ? says.told({ client, value: quoted(value) }) : says.confirmed({ client })
   const end = outcome === 'ok' ? ok : says[outcome === 'failed' ? 'refused' : 'givesUp']({ client })
   return [

@@ -37,5 +37,5 @@ export const says = catalogue('failure', {
   givesUp: '{client} has no answer, and gives up',
   leads: '{server} leads',
   leadsTerm: '{server} leads term {term}',
-  overtaken: '{server} gets an old “{type}” from {sender} after a newer message',
+  overtaken: '{server} gets {sender}’s “{type}” out of order',
 })
