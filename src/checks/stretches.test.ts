@@ -90,3 +90,7 @@ test.each<readonly Line[]>([
 ])('what is mended is over: %j %j', (...lines) => {
   expect(after(lines).said).toEqual([['n1', 'n2']])
 })
+
+test('a server that a full disk has stopped does not run again because there is room', () => {
+  expect(after(ofDisks)).toEqual({ said: [], seen: [['n2']] })
+})
