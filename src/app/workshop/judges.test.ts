@@ -7,6 +7,8 @@ let hired: FakeWorker[] = []
 
 class FakeWorker extends EventTarget {
   readonly terminate = vi.fn<() => void>()
+  /** Comlink posts a last message whenever the collector takes its proxy, which may be in another test. */
+  readonly postMessage = vi.fn<() => void>()
 
   constructor() {
     super()
