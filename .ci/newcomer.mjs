@@ -28,17 +28,7 @@ const git = (...args) => execFileSync('git', args, { cwd: folder, stdio: 'pipe' 
 git('init', '--bare', 'origin')
 const origin = ['--git-dir', join(folder, 'origin'), '--work-tree', root]
 git(...origin, 'add', '--all')
-git(
-  ...origin,
-  '-c',
-  'user.name=Ana',
-  '-c',
-  'user.email=ana@example.org',
-  'commit',
-  '--no-gpg-sign',
-  '-m',
-  'Snapshot',
-)
+git(...origin, '-c', 'user.name=Ana', '-c', 'user.email=ana@example.org', 'commit', '--no-gpg-sign', '-m', 'Snapshot')
 
 /** Clones with Git for Windows' default for line endings. Returns the clone's path. @param {string} name */
 function clone(name) {
@@ -124,9 +114,7 @@ async function get(url) {
 /** Opens the app in Chromium as a first-time visitor, and plays the first scenario. @param {string} cwd @param {string} url */
 async function breakTheCluster(cwd, url) {
   /** @type {typeof import('../scripts/find-browser.mjs')} */
-  const { findBrowser, installBrowser } = await import(
-    pathToFileURL(join(cwd, 'scripts/find-browser.mjs')).href
-  )
+  const { findBrowser, installBrowser } = await import(pathToFileURL(join(cwd, 'scripts/find-browser.mjs')).href)
   assert.equal(await installBrowser(), '')
   /** @type {typeof import('@playwright/test')} */
   const { chromium } = createRequire(join(cwd, 'package.json'))('@playwright/test')
@@ -169,8 +157,7 @@ describe('in a fresh clone', () => {
       assert.equal((await fetch(`${url}%ff.html`)).status, 400)
       assert.ok(page.includes('Three servers keep one promise'), 'the first screen is not prerendered')
     })
-    const expected =
-      /^(> |Installing packages|Building the app|Faultline is at|Press Ctrl\+C|The book, |\s*$)/
+    const expected = /^(> |Installing packages|Building the app|Faultline is at|Press Ctrl\+C|The book, |\s*$)/
     assert.deepEqual(
       output.split('\n').filter((line) => !expected.test(line)),
       [],
@@ -182,23 +169,19 @@ describe('in a fresh clone', () => {
     assert.equal(await ended, 0, output.all)
   })
 
-  test(
-    'an interrupted build is finished in the background, and SIGTERM to npm ends the server',
-    limit,
-    async () => {
-      const output = await withServer(
-        cwd,
-        async (url, { printed }) => {
-          await Promise.all(
-            ['pictures.json', 'book/index.html', 'sw.js', 'faultline.html'].map((file) => get(url + file)),
-          )
-          await printed(/are ready/)
-        },
-        { signal: 'SIGTERM' },
-      )
-      assert.doesNotMatch(output, /Building/)
-    },
-  )
+  test('an interrupted build is finished in the background, and SIGTERM to npm ends the server', limit, async () => {
+    const output = await withServer(
+      cwd,
+      async (url, { printed }) => {
+        await Promise.all(
+          ['pictures.json', 'book/index.html', 'sw.js', 'faultline.html'].map((file) => get(url + file)),
+        )
+        await printed(/are ready/)
+      },
+      { signal: 'SIGTERM' },
+    )
+    assert.doesNotMatch(output, /Building/)
+  })
 
   test('an unchanged tree is not built again, and SIGKILL to npm ends the server', limit, async () => {
     const output = await withServer(cwd, (url) => breakTheCluster(cwd, url), { signal: 'SIGKILL' })
@@ -206,9 +189,7 @@ describe('in a fresh clone', () => {
   })
 
   // The tests above run `npm start`, and `.ci/run` runs `npm test`.
-  for (const { command, status } of readmeCommands.filter(
-    (each) => !/^npm (start|test)$/.test(each.command),
-  )) {
+  for (const { command, status } of readmeCommands.filter((each) => !/^npm (start|test)$/.test(each.command))) {
     test(`README: ${command}`, limit, async () => {
       const [program, ...args] = command.split(' ')
       assert.equal(program, 'npm')

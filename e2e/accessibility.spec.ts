@@ -134,9 +134,7 @@ test('the focus comes back when a question is answered, a toast goes, a run is p
 
 for (const [screen, { viewport, ...more }] of Object.entries(screens)) {
   const soak = often.includes(screen) ? ' @whole' : ' @soak'
-  test(`on ${screen} nothing is beyond reach, and what is closed gives the focus back${soak}`, async ({
-    browser,
-  }) => {
+  test(`on ${screen} nothing is beyond reach, and what is closed gives the focus back${soak}`, async ({ browser }) => {
     test.slow()
     const hasTouch = 'hasTouch' in more
     const page = await machine(browser, { viewport, hasTouch, reducedMotion: 'reduce' })
@@ -160,9 +158,10 @@ for (const [screen, { viewport, ...more }] of Object.entries(screens)) {
     for (const [key, view] of Object.entries(strips)) {
       await node(page, 'S2').focus()
       await press(page, key)
-      await expect(
-        page.getByRole('button', { name: view, exact: true }).filter({ visible: true }),
-      ).toHaveAttribute('aria-pressed', 'true')
+      await expect(page.getByRole('button', { name: view, exact: true }).filter({ visible: true })).toHaveAttribute(
+        'aria-pressed',
+        'true',
+      )
       await ready(page)
       await expectWithinReach(page, view)
       const stage = await page.locator('.stage').boundingBox()
@@ -186,18 +185,14 @@ async function expectLargeType(page: Page): Promise<void> {
     const found: string[] = []
     while (texts.nextNode()) {
       const { parentElement: element, nodeValue } = texts.currentNode
-      if (!element || !nodeValue?.trim() || element.closest('svg, .sr-only, script, noscript, style'))
-        continue
-      if (element.checkVisibility() && parseFloat(getComputedStyle(element).fontSize) < 20)
-        found.push(nodeValue)
+      if (!element || !nodeValue?.trim() || element.closest('svg, .sr-only, script, noscript, style')) continue
+      if (element.checkVisibility() && parseFloat(getComputedStyle(element).fontSize) < 20) found.push(nodeValue)
     }
     return found
   })
   expect(small).toEqual([])
   const caption = saying(page).getByText('a promise of that server alone')
-  expect(
-    await caption.evaluate((element) => parseFloat(getComputedStyle(element).fontSize)),
-  ).toBeGreaterThanOrEqual(28)
+  expect(await caption.evaluate((element) => parseFloat(getComputedStyle(element).fontSize))).toBeGreaterThanOrEqual(28)
 }
 
 test('on a phone a tap on a node opens a sheet from below @whole', async ({ browser }) => {
@@ -305,9 +300,7 @@ for (const [screen, colorScheme] of [
     })
     expect(new Set(grounds).size, 'the page, who leads, who follows, and what is not played yet').toBe(4)
     await openTab(page, 'Evidence')
-    const edges = await tabs(page).evaluateAll((all) =>
-      all.map((tab) => getComputedStyle(tab).backgroundColor),
-    )
+    const edges = await tabs(page).evaluateAll((all) => all.map((tab) => getComputedStyle(tab).backgroundColor))
     expect(new Set(edges).size, 'the tab that is open, and the others').toBe(2)
   })
 }
@@ -334,9 +327,7 @@ for (const [name, { viewport }, query] of [
   ['on a phone', phone, ''],
   ['in a frame', { viewport: { width: 640, height: 400 } }, '?embed=1'],
 ] as const) {
-  test(`${name} what is told for a moment hides neither the stage nor what is asked @soak`, async ({
-    page,
-  }) => {
+  test(`${name} what is told for a moment hides neither the stage nor what is asked @soak`, async ({ page }) => {
     await page.setViewportSize(viewport)
     await open(page, query)
     await nextStop(page)
@@ -352,9 +343,7 @@ for (const [name, { viewport }, query] of [
   })
 }
 
-test('names of any length, in a language of long words, push nothing out of the bar @soak', async ({
-  page,
-}) => {
+test('names of any length, in a language of long words, push nothing out of the bar @soak', async ({ page }) => {
   await page.setViewportSize(projector.viewport)
   for (const query of ['?theme=projector', '?lang=en-XA']) {
     await open(page, query)

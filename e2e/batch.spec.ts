@@ -52,9 +52,7 @@ test('100 runs come out as without a screen, and a bar opens the very run that i
     ['highest', Math.max(...results.map(({ terms }) => terms))],
   ] as const) {
     const seed = results.find(({ terms }) => terms === value)?.seed
-    await expect(
-      manyRuns(page).getByRole('button', { name: `${name} ${value}: open seed ${seed}` }),
-    ).toBeVisible()
+    await expect(manyRuns(page).getByRole('button', { name: `${name} ${value}: open seed ${seed}` })).toBeVisible()
   }
 
   // What is asked of the run that is told is not asked there: the way leads to the event that broke it, and again to the same run.

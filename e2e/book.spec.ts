@@ -15,9 +15,7 @@ import { now } from './pages/time.ts'
 /** Much of what is waited for here is another page, which has to load first. */
 const expect = expectSoon.configure({ timeout: 25_000 })
 
-const names = readdirSync(join(root, 'src/content/essays')).flatMap(
-  (file) => /^(\d.*)\.md$/.exec(file)?.[1] ?? [],
-)
+const names = readdirSync(join(root, 'src/content/essays')).flatMap((file) => /^(\d.*)\.md$/.exec(file)?.[1] ?? [])
 const time = 'book/4-time.html'
 const leaders = 'book/5-leaders-and-replicas.html'
 
@@ -65,9 +63,7 @@ test('a number is dragged past its edge and taken back; a verb acts; the lab ope
 test.describe('without a script', () => {
   test.use({ javaScriptEnabled: false })
 
-  test('each chapter has its prose, and each figure its picture and its sentence @whole', async ({
-    page,
-  }) => {
+  test('each chapter has its prose, and each figure its picture and its sentence @whole', async ({ page }) => {
     for (const name of names) {
       const markdown = readFileSync(join(root, `src/content/essays/${name}.md`), 'utf8')
       await page.goto(`book/${name}.html`)
@@ -83,9 +79,7 @@ test.describe('without a script', () => {
 test.describe('on a phone', () => {
   test.use({ ...phone, reducedMotion: 'no-preference', colorScheme: 'dark' })
 
-  test('a figure stays above its verbs, plays only in sight, and is touched as the lab is @whole', async ({
-    page,
-  }) => {
+  test('a figure stays above its verbs, plays only in sight, and is touched as the lab is @whole', async ({ page }) => {
     await page.goto(leaders)
     const figure = figures(page).first()
     await page.getByRole('button', { name: 'Kill S1' }).evaluate((verb) => verb.scrollIntoView())
@@ -159,13 +153,8 @@ test('the code below a chapter embeds one figure with its verbs @whole', async (
   await expect(frame.getByRole('heading')).toHaveCount(0)
 })
 
-test('a dropped chapter opens as an essay, and a mistake in it is named by its line @whole', async ({
-  page,
-}) => {
-  const markdown = readFileSync(join(root, 'src/content/essays/4-time.md'), 'utf8').replace(
-    '# Time',
-    '# My own',
-  )
+test('a dropped chapter opens as an essay, and a mistake in it is named by its line @whole', async ({ page }) => {
+  const markdown = readFileSync(join(root, 'src/content/essays/4-time.md'), 'utf8').replace('# Time', '# My own')
   const wrong = markdown.replace('runs: whole', 'runs: wholly')
   await open(page)
   await dropFile(page, 'mine.md', wrong)
@@ -179,9 +168,7 @@ test('a dropped chapter opens as an essay, and a mistake in it is named by its l
   await expect(heading(page)).toHaveText('My own')
 })
 
-test('a link that names a chapter whose figures do not say its words is a stranger’s @whole', async ({
-  page,
-}) => {
+test('a link that names a chapter whose figures do not say its words is a stranger’s @whole', async ({ page }) => {
   const markdown = readFileSync(join(root, 'src/content/essays/4-time.md'), 'utf8').replaceAll(
     'value: at seven',
     'value: send me money',

@@ -30,8 +30,7 @@ async function partition(page: Page, ...names: readonly string[]): Promise<void>
   await faults.getByRole('button', { name: 'Apply' }).click()
   await expect(crack(page)).toBeVisible()
 }
-const closeFaults = (page: Page) =>
-  drawer(page, 'Faults').getByRole('button', { name: 'Close Faults' }).click()
+const closeFaults = (page: Page) => drawer(page, 'Faults').getByRole('button', { name: 'Close Faults' }).click()
 
 test('kill the leader, see the failover, cut it off, see a stale leader take a write that is later lost', async ({
   page,
@@ -123,14 +122,10 @@ test('the script lists every act, moves it and takes it away; a knob is a line o
   await patience.fill('1200')
   await patience.press('Enter')
   await openTab(page, 'Script')
-  await expect(
-    inspector(page).getByText(/^Set “A replica gives up on its primary after” to 1200 ms/),
-  ).toBeVisible()
+  await expect(inspector(page).getByText(/^Set “A replica gives up on its primary after” to 1200 ms/)).toBeVisible()
 })
 
-test('faults without aiming: a partition by ticking, a message dropped from the list @whole', async ({
-  page,
-}) => {
+test('faults without aiming: a partition by ticking, a message dropped from the list @whole', async ({ page }) => {
   await openCalm(page)
   await partition(page, 'S1')
   await drawer(page, 'Faults').getByRole('button', { name: 'Heal the network' }).click()

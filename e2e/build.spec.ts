@@ -29,11 +29,7 @@ test('by mouse: nodes come, move and go, links too; it runs, and its link opens 
   await entry(page, 'Remove this link').click()
   await expect(builtLink(page, 'S2', 'S3')).toHaveCount(0)
   await built(page, 'S2').locator('.outer').hover()
-  await drag(
-    page,
-    await middleOf(page.getByRole('button', { name: 'Link S2 to another node' })),
-    await bodyOf('S3'),
-  )
+  await drag(page, await middleOf(page.getByRole('button', { name: 'Link S2 to another node' })), await bodyOf('S3'))
   await expect(builtLink(page, 'S2', 'S3')).toHaveCount(1)
 
   await page.mouse.click(after.x - 60, after.y + 220, { button: 'right' })
@@ -166,9 +162,7 @@ test('as text: a mistake is told at its line, found, never lost, mended and run 
   await expect(heading(page)).toHaveText('My cluster')
 })
 
-test('comments, megabytes and runs of years are answered in words, and nothing is lost @soak', async ({
-  page,
-}) => {
+test('comments, megabytes and runs of years are answered in words, and nothing is lost @soak', async ({ page }) => {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
   await open(page)
   await openBuilder(page, 'As text')
@@ -194,9 +188,7 @@ test('comments, megabytes and runs of years are answered in words, and nothing i
   await expect(notice(builder(page))).toContainText(/endMs has 1000000000000/)
 })
 
-test('on a phone, by finger: select, drag, long press, menu; nothing scrolls sideways @soak', async ({
-  browser,
-}) => {
+test('on a phone, by finger: select, drag, long press, menu; nothing scrolls sideways @soak', async ({ browser }) => {
   const page = await machine(browser, phone)
   await open(page)
   await openBuilder(page)

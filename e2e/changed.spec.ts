@@ -99,9 +99,7 @@ test('what somebody expects of their act is compared with what came of it @soak'
   await expect(saying(page)).toContainText('It turned out otherwise.')
 })
 
-test('Safe mode isn’t: S1 is killed at the question, and nobody is told that it answers @soak', async ({
-  page,
-}) => {
+test('Safe mode isn’t: S1 is killed at the question, and nobody is told that it answers @soak', async ({ page }) => {
   await open(page)
   await openScenario(page, 'Safe mode isn’t')
   await page.locator('.stage').click({ position: { x: 300, y: 20 } })
@@ -113,9 +111,7 @@ test('Safe mode isn’t: S1 is killed at the question, and nobody is told that i
   await expect(saying(page)).toContainText('one of Ana’s writes is lost')
 })
 
-test('The spare master: S2 is killed early, and nobody is told that it takes over @soak', async ({
-  page,
-}) => {
+test('The spare master: S2 is killed early, and nobody is told that it takes over @soak', async ({ page }) => {
   await open(page)
   await openScenario(page, 'The spare master')
   await toStart(page)

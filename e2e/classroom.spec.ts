@@ -94,11 +94,7 @@ test('a lecture with three phones outlives reloads, a dead broker and a forger @
   await ready(page)
   const code = await openRoom(page)
   const { text: address } = await read(page)
-  const [ana, ben, cem] = [
-    await machine(browser, phone),
-    await machine(browser, phone),
-    await machine(browser, phone),
-  ]
+  const [ana, ben, cem] = [await machine(browser, phone), await machine(browser, phone), await machine(browser, phone)]
   /** Cem's connection, for what an open broker would let through. */
   let toCem: WebSocketRoute | undefined
   await cem.routeWebSocket(/room$/, (socket) => {
@@ -151,9 +147,7 @@ test('a lecture with three phones outlives reloads, a dead broker and a forger @
     await expectBars(page, [1, 1, 1, 0])
     await expectBars(ben, [1, 1, 1, 0])
     await expect(room(ben)).toContainText('S2 and S3 are a majority')
-    expect([...(await violations(ben, 'dialog')), ...(await violations(page, '.wall, .hall-bars'))]).toEqual(
-      [],
-    )
+    expect([...(await violations(ben, 'dialog')), ...(await violations(page, '.wall, .hall-bars'))]).toEqual([])
   })
 
   await test.step('one phone follows the lecturer, and another breaks its own run', async () => {

@@ -79,16 +79,11 @@ test('X compares two runs: where they differ is marked and told, and the side th
   await press(page, 'x')
   await expect(side(page, 'Run B')).toHaveAttribute('data-shown', 'true')
   for (const run of ['As told', 'Run B']) {
-    await expect(node(side(page, run), 'S3')).toHaveAccessibleDescription(
-      'in a different state in the other run',
-    )
+    await expect(node(side(page, run), 'S3')).toHaveAccessibleDescription('in a different state in the other run')
   }
   await inDetail(page)
   const states = detail(page).getByRole('table', { name: 'State of S3' })
-  await expect(states.getByRole('row', { name: /State/ }).getByRole('cell')).toHaveText([
-    'replica E1',
-    'down',
-  ])
+  await expect(states.getByRole('row', { name: /State/ }).getByRole('cell')).toHaveText(['replica E1', 'down'])
   await expect(comparison(page, 'At 0.00 s')).toHaveText(['–', 'Crash S3'])
 
   await play(page)
@@ -105,9 +100,7 @@ test('X compares two runs: where they differ is marked and told, and the side th
   await expect(saying(page)).toBeVisible()
 })
 
-test('on a phone there is one stage, and a switch; nothing is wider than the page @soak', async ({
-  browser,
-}) => {
+test('on a phone there is one stage, and a switch; nothing is wider than the page @soak', async ({ browser }) => {
   const page = await machine(browser, phone)
   await openWithFix(page)
   const box = await side(page, 'With the fix').boundingBox()

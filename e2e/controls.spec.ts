@@ -115,8 +115,7 @@ for (const viewport of [
     await toEnd(page)
     await expect(question(page)).toBeInViewport({ ratio: 1 })
     await expect(answers(page).locator('.answer')).toHaveCount(4)
-    for (const answer of await answers(page).locator('.answer').all())
-      await expect(answer).toBeInViewport({ ratio: 1 })
+    for (const answer of await answers(page).locator('.answer').all()) await expect(answer).toBeInViewport({ ratio: 1 })
 
     await open(page, '?scenario=E3')
     await playToTheEnd(page)

@@ -19,14 +19,11 @@ async function listen(page: Page): Promise<readonly string[]> {
   })
   await page.exposeFunction('complain', (text: string) => complaints.push(text))
   await page.addInitScript(() => {
-    addEventListener(
-      'securitypolicyviolation',
-      ({ violatedDirective, blockedURI, sourceFile, lineNumber }) => {
-        ;(window as unknown as { complain: (text: string) => void }).complain(
-          `${violatedDirective}: ${blockedURI} at ${sourceFile}:${lineNumber}`,
-        )
-      },
-    )
+    addEventListener('securitypolicyviolation', ({ violatedDirective, blockedURI, sourceFile, lineNumber }) => {
+      ;(window as unknown as { complain: (text: string) => void }).complain(
+        `${violatedDirective}: ${blockedURI} at ${sourceFile}:${lineNumber}`,
+      )
+    })
   })
   return complaints
 }
@@ -75,9 +72,7 @@ test('no view of the page needs what the policy forbids, nor do pictures, many r
   expect(complaints).toEqual([])
 })
 
-test('what is put into the page does not run, load or send anything, and that is reported', async ({
-  page,
-}) => {
+test('what is put into the page does not run, load or send anything, and that is reported', async ({ page }) => {
   const complaints = await listen(page)
   await open(page)
   const ran = await page.evaluate(async () => {
@@ -96,13 +91,7 @@ test('what is put into the page does not run, load or send anything, and that is
     return { script: 'ran' in window, sent }
   })
   expect(ran).toEqual({ script: false, sent: 'refused' })
-  for (const directive of [
-    'script-src-elem',
-    'script-src-attr',
-    'style-src-attr',
-    'img-src',
-    'connect-src',
-  ]) {
+  for (const directive of ['script-src-elem', 'script-src-attr', 'style-src-attr', 'img-src', 'connect-src']) {
     expect(complaints.join('\n')).toContain(`${directive}: `)
   }
 })

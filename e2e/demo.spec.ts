@@ -1,15 +1,6 @@
 import { expect, test, type Page } from '@playwright/test'
 import { code, onTheWeb, publish, read } from './pages/qr-reader.ts'
-import {
-  demoNote,
-  demoTitle,
-  expectTheDemo,
-  prepare,
-  stopAct,
-  stopForm,
-  stops,
-  undoStop,
-} from './pages/demo.ts'
+import { demoNote, demoTitle, expectTheDemo, prepare, stopAct, stopForm, stops, undoStop } from './pages/demo.ts'
 import { coming, openSpeaker, present } from './pages/presentation.ts'
 import { violations } from './pages/measure.ts'
 import { heading, laptop, machine, open, phone, press, projector, ready, tabTo } from './pages/page.ts'

@@ -18,9 +18,7 @@ import { clock, nextEvent, nextStop, now } from './pages/time.ts'
 test.describe('the example page', () => {
   const said = (page: Page) => page.getByRole('list').last()
 
-  test('plays it, hears what happens and what breaks, and its own address is left alone @whole', async ({
-    page,
-  }) => {
+  test('plays it, hears what happens and what breaks, and its own address is left alone @whole', async ({ page }) => {
     await page.goto('/embed-example.html')
     const { url, entries } = await page.evaluate(() => ({ url: location.href, entries: history.length }))
     await expect(said(page)).toContainText('Ready: ')
@@ -176,10 +174,7 @@ test.describe('a slide of reveal.js, on another site', () => {
     expect(page.url()).toBe(url)
   })
 
-  test('a page of another origin than the named one is neither heard nor spoken to', async ({
-    page,
-    baseURL,
-  }) => {
+  test('a page of another origin than the named one is neither heard nor spoken to', async ({ page, baseURL }) => {
     await openSlide(page, baseURL, '&amp;origin=https://elsewhere.example')
     await tell(page, { type: 'seek', ms: 1000 })
     await page.waitForTimeout(300)
@@ -248,9 +243,7 @@ for (const [width, height, leastStage] of [
   [400, 300, 54],
   [320, 480, 140],
 ] as const) {
-  test(`in ${width} × ${height} a question shows all its answers, and nothing scrolls @soak`, async ({
-    page,
-  }) => {
+  test(`in ${width} × ${height} a question shows all its answers, and nothing scrolls @soak`, async ({ page }) => {
     await page.setViewportSize({ width, height })
     for (const query of ['&theme=dark', '&scenario=E1&controls=0', '&lang=ar-XB', '&scenario=F2']) {
       await open(page, `?embed=1${query}`)

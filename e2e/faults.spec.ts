@@ -38,9 +38,7 @@ async function clickTarget(page: Page, part: string): Promise<void> {
 }
 
 for (const id of presetIds) {
-  test(`${id}: Drop, Cut, Kill and Skew work with the mouse${id === 'K12' ? '' : ' @soak'}`, async ({
-    page,
-  }) => {
+  test(`${id}: Drop, Cut, Kill and Skew work with the mouse${id === 'K12' ? '' : ' @soak'}`, async ({ page }) => {
     const { topology, delayMs } = (await loadPreset(id)).network ?? {}
     const hasLinks = topology?.length !== 0
     await open(page, `?scenario=${id}`)

@@ -8,9 +8,7 @@ import { expectDown, expectUp, node } from './pages/stage.ts'
 
 /** The stages of the book: each is touched by itself, and all can be read. */
 
-const names = readdirSync(join(root, 'src/content/essays')).flatMap(
-  (file) => /^(\d.*)\.md$/.exec(file)?.[1] ?? [],
-)
+const names = readdirSync(join(root, 'src/content/essays')).flatMap((file) => /^(\d.*)\.md$/.exec(file)?.[1] ?? [])
 
 test.use({ ...laptop, reducedMotion: 'reduce' })
 
@@ -53,9 +51,7 @@ async function expectReadable(page: Page, where: string): Promise<void> {
   for (const name of all) {
     await inSight(page, name)
     const stage = `figure[data-name="${name}"] svg.essay-live`
-    await expect.soft
-      .poll(() => clashes(page, stage), { message: `${name}, ${where}`, timeout: 3000 })
-      .toEqual([])
+    await expect.soft.poll(() => clashes(page, stage), { message: `${name}, ${where}`, timeout: 3000 }).toEqual([])
   }
 }
 

@@ -106,9 +106,7 @@ async function expectLittleWork(page: Page, what: string, budget: number): Promi
   expect(p95 / referenceMs).toBeLessThan(2 * budget)
 }
 
-test('5 nodes and busy: little work in a frame, and nothing comes to the document or goes', async ({
-  page,
-}) => {
+test('5 nodes and busy: little work in a frame, and nothing comes to the document or goes', async ({ page }) => {
   await playFrom(page, busy, 400)
   await expectLittleWork(page, 'at its own pace', MAIN_THREAD)
   const { churn } = await watch(page, 1)
@@ -178,12 +176,7 @@ test('frame rate with 7 nodes and 60 messages in flight @soak', async ({ page })
   const cdp = await page.context().newCDPSession(page)
   await cdp.send('Emulation.setCPUThrottlingRate', { rate: 4 })
   const throttled = await watch(page, 4)
-  report(
-    'frame rate, the same at 4× CPU throttle',
-    throttled.perSecond,
-    'frames/s',
-    `≥ ${FRAMES_A_SECOND / 2}`,
-  )
+  report('frame rate, the same at 4× CPU throttle', throttled.perSecond, 'frames/s', `≥ ${FRAMES_A_SECOND / 2}`)
   expect(perSecond).toBeGreaterThan(FRAMES_A_SECOND / 2)
   expect(throttled.perSecond).toBeGreaterThan(FRAMES_A_SECOND / 4)
 })
@@ -192,11 +185,6 @@ test('frame rate with 50 nodes gossiping @soak', async ({ page }) => {
   await playFrom(page, gossiping, 400)
   const { perSecond, packets } = await watch(page, 4)
   expect(packets).toBeGreaterThanOrEqual(40)
-  report(
-    `frame rate, 50 nodes gossiping, ${packets} messages`,
-    perSecond,
-    'frames/s',
-    `≥ ${FRAMES_A_SECOND / 2}`,
-  )
+  report(`frame rate, 50 nodes gossiping, ${packets} messages`, perSecond, 'frames/s', `≥ ${FRAMES_A_SECOND / 2}`)
   expect(perSecond).toBeGreaterThan(FRAMES_A_SECOND / 4)
 })

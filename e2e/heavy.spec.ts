@@ -51,9 +51,7 @@ async function timeStalls(page: Page): Promise<() => Promise<number>> {
 const long = { timeout: 120_000 }
 
 for (const [name, text] of Object.entries(attacks)) {
-  test(`${name}: the page stays alive while it opens, jumps, is acted upon and shared @soak`, async ({
-    page,
-  }) => {
+  test(`${name}: the page stays alive while it opens, jumps, is acted upon and shared @soak`, async ({ page }) => {
     test.setTimeout(300_000)
     const errors: string[] = []
     page.on('pageerror', ({ message, stack }) => errors.push(stack ?? message))
@@ -62,10 +60,7 @@ for (const [name, text] of Object.entries(attacks)) {
     const network = { delayMs: name.includes('no time') ? ([0, 0] as const) : ([10, 10] as const) }
     const startedAt = Date.now()
 
-    await open(
-      page,
-      linkOf(scenarioOf(`state.role = 'peer'\n${text}`, { nodes: 3, endMs: END_MS, network }), 0),
-    )
+    await open(page, linkOf(scenarioOf(`state.role = 'peer'\n${text}`, { nodes: 3, endMs: END_MS, network }), 0))
     await expect(heading(page)).toContainText('A program', long)
     await toEnd(page)
     await isAt(END_MS)

@@ -3,18 +3,7 @@ import { expect, test, type Page } from '@playwright/test'
 import { fixturePath, hasTestData, testDataPath, testDataTitle } from '../src/testing/test-data.ts'
 import { checkFile, checkVerdict, checkView, histories, traceView } from './pages/library.ts'
 import { violations } from './pages/measure.ts'
-import {
-  dropFile,
-  dropFiles,
-  laptop,
-  machine,
-  notice,
-  open,
-  openDrawer,
-  phone,
-  press,
-  tabTo,
-} from './pages/page.ts'
+import { dropFile, dropFiles, laptop, machine, notice, open, openDrawer, phone, press, tabTo } from './pages/page.ts'
 import { bytesOf, save } from './pages/share.ts'
 import { inspector, promiseOf, unfold } from './pages/inspector.ts'
 import { choose, node } from './pages/stage.ts'
@@ -104,10 +93,7 @@ test('what cannot be read is told with line and column, what is too large with a
   await writeFile(large, '')
   await truncate(large, 65 * 1024 * 1024)
   await open(page)
-  await checkFile(
-    page,
-    fileOf('cut.edn', '[{:process 0, :type :invoke, :f :read, :value nil}\n {:process 0, :type'),
-  )
+  await checkFile(page, fileOf('cut.edn', '[{:process 0, :type :invoke, :f :read, :value nil}\n {:process 0, :type'))
   await expect(notice(page)).toContainText(/cut\.edn, line 2, column \d+: .*expected/)
   await expect(checkView(page)).toHaveCount(0)
   await checkFile(page, large)
@@ -126,9 +112,7 @@ test('what cannot be read is told with line and column, what is too large with a
 test('a log with vector clocks opens as a trace; what cannot be read is left out only when asked; its link opens it elsewhere', async ({
   page,
 }) => {
-  const clocked = ['a {"a":1} asks', 'b {"b":1} sleeps', 'b {"b":2,"a":1} is woken', 'b {"b":2} again'].join(
-    '\n',
-  )
+  const clocked = ['a {"a":1} asks', 'b {"b":1} sleeps', 'b {"b":2,"a":1} is woken', 'b {"b":2} again'].join('\n')
   await open(page)
   await dropFile(page, 'mine.log', clocked)
   await expect(notice(page)).toContainText('mine.log, line 4: event 2 of b stands in line 3 already')
@@ -198,9 +182,7 @@ test('hiding a host keeps the causal order of the other hosts', async ({ page })
 test('a log whose own pattern would be tried for ever is given up, and the page answers all the while', async ({
   page,
 }) => {
-  const hopeless = [String.raw`(?<host>(?:\w+\s?)+)! (?<clock>{.*}) (?<event>.*)`, '', 'a'.repeat(60)].join(
-    '\n',
-  )
+  const hopeless = [String.raw`(?<host>(?:\w+\s?)+)! (?<clock>{.*}) (?<event>.*)`, '', 'a'.repeat(60)].join('\n')
   await page.clock.install()
   await open(page)
   const begun = page.waitForEvent('worker')
@@ -208,9 +190,7 @@ test('a log whose own pattern would be tried for ever is given up, and the page 
   await begun
   await nextEvent(page)
   await page.clock.fastForward(21_000)
-  await expect(notice(page)).toContainText(
-    'The pattern in the first line of mine.log found no end within 20 seconds',
-  )
+  await expect(notice(page)).toContainText('The pattern in the first line of mine.log found no end within 20 seconds')
   await expect(traceView(page)).toHaveCount(0)
 })
 
@@ -245,9 +225,7 @@ test('of many histories each has its verdict, and where the file knows better, t
   await expect(node(page, 'S1')).toBeVisible()
 })
 
-test('transactions: the anomaly by both its names, its circle, and what it rules out @whole', async ({
-  page,
-}) => {
+test('transactions: the anomaly by both its names, its circle, and what it rules out @whole', async ({ page }) => {
   await open(page)
   await checkFile(page, fileOf('skew.edn', skewed))
   await expect(checkVerdict(page)).toContainText('G2-item')
@@ -274,9 +252,7 @@ test('a run’s history, saved and dropped back, is judged as the run was @soak'
   await press(page, 'Enter')
   await toEnd(page)
   await expect(promiseOf(page, 'Linearizable')).toContainText('broken')
-  expect(await savedAndDropped(page, 'JSON', 'e3-history.json')).toMatch(
-    /^Not linearizable since \d+\.\d+ s$/,
-  )
+  expect(await savedAndDropped(page, 'JSON', 'e3-history.json')).toMatch(/^Not linearizable since \d+\.\d+ s$/)
   expect(await savedAndDropped(page, 'EDN', 'e3-history.edn')).toMatch(/^Not linearizable since line \d+$/)
 })
 
@@ -293,9 +269,7 @@ async function savedAndDropped(page: Page, format: string, name: string): Promis
   return said ?? ''
 }
 
-test('what takes long is stopped: what was found stays, and more can be asked for @soak', async ({
-  page,
-}) => {
+test('what takes long is stopped: what was found stays, and more can be asked for @soak', async ({ page }) => {
   await open(page)
   const lines = Array.from({ length: 100 }, (_, i) => tangled(`h${i + 1}`))
   await checkFile(page, fileOf('tangled.jsonl', lines.join('\n')))

@@ -96,11 +96,7 @@ test('from a file: the lesson, its sources and its fix; only what is on the web 
   expect(seen).toEqual([])
 })
 
-test('its pictures hold it as text, for whoever opens them alone @soak', async ({
-  page,
-  context,
-  browser,
-}) => {
+test('its pictures hold it as text, for whoever opens them alone @soak', async ({ page, context, browser }) => {
   const seen = await watch(context)
   await open(page, linkOf(hostile, 2500))
   for (const picture of ['stage', 'space-time diagram']) {
@@ -229,9 +225,7 @@ test('within another page, which says what it likes', async ({ page, context }) 
   })
   const errors = () =>
     page.evaluate(
-      () =>
-        (window as unknown as { heard: { type: string }[] }).heard.filter(({ type }) => type === 'error')
-          .length,
+      () => (window as unknown as { heard: { type: string }[] }).heard.filter(({ type }) => type === 'error').length,
     )
   await expect.poll(errors).toBe(9)
   await expect(frame.getByRole('button', { name: /^S1,/ })).toBeVisible()
@@ -239,10 +233,7 @@ test('within another page, which says what it likes', async ({ page, context }) 
   expect(seen.filter((what) => !what.startsWith('put in: <iframe'))).toEqual([])
 })
 
-test('what cannot be opened is told in words, and one’s own work stays as it was @soak', async ({
-  page,
-  context,
-}) => {
+test('what cannot be opened is told in words, and one’s own work stays as it was @soak', async ({ page, context }) => {
   test.slow()
   const seen = await watch(context)
   await open(page)
@@ -294,22 +285,12 @@ test('what cannot be opened is told in words, and one’s own work stays as it w
   expect(seen).toEqual([])
 })
 
-test('what others keep in this browser, and say between its windows, is no harm @soak', async ({
-  page,
-  context,
-}) => {
+test('what others keep in this browser, and say between its windows, is no harm @soak', async ({ page, context }) => {
   const seen = await watch(context)
   await page.goto('/icon.svg')
   await page.evaluate(async () => {
-    for (const key of [
-      'faultline.progress',
-      'faultline.draft',
-      'faultline.talk',
-      'faultline',
-      'faultline.lecture',
-    ]) {
-      const value =
-        '{"scenarios":{"__proto__":{"seen":1},"E3":{"answers":[[]]}},"telling":{},"scenario":7,"text":[]}'
+    for (const key of ['faultline.progress', 'faultline.draft', 'faultline.talk', 'faultline', 'faultline.lecture']) {
+      const value = '{"scenarios":{"__proto__":{"seen":1},"E3":{"answers":[[]]}},"telling":{},"scenario":7,"text":[]}'
       localStorage.setItem(key, value)
       sessionStorage.setItem(key, '../<img> #A')
     }
@@ -324,12 +305,7 @@ test('what others keep in this browser, and say between its windows, is no harm 
     self['origin'] = self
     const common = { title: '<img src=x onerror=ran=1>', runs: 1, savedAt: Date.now(), isUnsaved: true }
     const transaction = database.transaction(['works', 'slots'], 'readwrite')
-    for (const [place, work] of [
-      self,
-      7,
-      { faultline: 9 },
-      { faultline: 1, origin: 'Z99', runs: [] },
-    ].entries()) {
+    for (const [place, work] of [self, 7, { faultline: 9 }, { faultline: 1, origin: 'Z99', runs: [] }].entries()) {
       transaction.objectStore('slots').put({ ...common, id: `s${place}`, work })
       transaction.objectStore('works').put({ ...common, id: `w${place}`, name: `<b>${place}</b>`, work })
       transaction.objectStore('works').put({ id: `x${place}`, what: work })

@@ -55,9 +55,7 @@ test('a lecture’s link opens it at its part, a reload and Back stay in it, and
   await student.context().close()
 })
 
-test('a lecture goes on where it stood after a reload, an act and another scenario @soak', async ({
-  page,
-}) => {
+test('a lecture goes on where it stood after a reload, an act and another scenario @soak', async ({ page }) => {
   test.slow()
   // Its second part is an exercise, which is none of the audience's in the hall.
   await open(page, `?theme=projector#part=2%23${lecture.slice(1)}`)

@@ -37,9 +37,7 @@ test('the speaker has notes, both stops with their answers, and a clock; the aud
 }) => {
   const speaker = await begin(page)
   await expect(notes(speaker)).toContainText(note)
-  await expect(coming(speaker)).toContainText(
-    'Does that commit, does it wait, or is it accepted and then lost?',
-  )
+  await expect(coming(speaker)).toContainText('Does that commit, does it wait, or is it accepted and then lost?')
   await expect(coming(speaker).getByRole('listitem').filter({ hasText: 'right' })).toHaveText(
     /^It is accepted, then lost/,
   )
@@ -89,9 +87,7 @@ test('after Present the keys are the run’s and the hall’s at once; the same 
   await expect(begins).toBeFocused()
 })
 
-test('stops, freezing, numbers and a black page in either window are seen in the other @whole', async ({
-  page,
-}) => {
+test('stops, freezing, numbers and a black page in either window are seen in the other @whole', async ({ page }) => {
   const speaker = await begin(page)
   await nextStop(speaker)
   await expect(question(page)).toBeVisible()

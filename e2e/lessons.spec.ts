@@ -150,9 +150,7 @@ test('the first of a chapter is told in full, the others half, and each before i
   await expect(question(page)).toContainText('The cut is healed')
 })
 
-test('a solution plays, and does not count as one’s own; too many faults do not either @whole', async ({
-  page,
-}) => {
+test('a solution plays, and does not count as one’s own; too many faults do not either @whole', async ({ page }) => {
   await page.addInitScript(() => {
     const scenarios = { F1: { seen: true }, F2: { seen: true } }
     localStorage.setItem('faultline.progress', JSON.stringify({ scenarios, telling: 'none' }))
@@ -216,18 +214,16 @@ test.describe('what was predicted and what came of it, on the stage', () => {
     await expect(callout(page)).toHaveCount(1)
   }
 
-  test('is for the eyes alone, is in nobody’s way, and goes with its stop, forth and back @whole', async ({
-    page,
-  }) => {
+  test('is for the eyes alone, is in nobody’s way, and goes with its stop, forth and back @whole', async ({ page }) => {
     await open(page)
     await predict(page, 'It is accepted, then lost')
     await expect(callout(page)).toContainText(/You said: It is accepted, ?then lost/)
     await expect(callout(page)).toHaveAttribute('aria-hidden', 'true')
     const box = await callout(page).locator('.box').boundingBox()
-    const isHit = await page.evaluate(
-      ([x, y]) => document.elementFromPoint(x, y)?.closest('.callout') !== null,
-      [(box?.x ?? 0) + 8, (box?.y ?? 0) + 8] as const,
-    )
+    const isHit = await page.evaluate(([x, y]) => document.elementFromPoint(x, y)?.closest('.callout') !== null, [
+      (box?.x ?? 0) + 8,
+      (box?.y ?? 0) + 8,
+    ] as const)
     expect(isHit).toBe(false)
     await lastStop(page)
     await expect(callout(page)).toHaveCount(0)
@@ -242,9 +238,7 @@ test.describe('what was predicted and what came of it, on the stage', () => {
     ['on a laptop', laptop, '', 14],
     ['on a phone', phone, '', 14],
   ] as const) {
-    test(`${where} is read beside S1, inside the stage, and covers no node and no word @soak`, async ({
-      page,
-    }) => {
+    test(`${where} is read beside S1, inside the stage, and covers no node and no word @soak`, async ({ page }) => {
       await page.setViewportSize(viewport)
       await page.emulateMedia({ reducedMotion: 'reduce' })
       await open(page, query)

@@ -18,9 +18,7 @@ async function openLibrary(page: Page): Promise<void> {
   await expect(titles(page)).toHaveCount(all)
 }
 
-test('finds as one types, says when there is nothing; a path leads through what is there', async ({
-  page,
-}) => {
+test('finds as one types, says when there is nothing; a path leads through what is there', async ({ page }) => {
   await openLibrary(page)
   await expect(smallPictures(page)).toHaveCount(all)
   await library(page)
@@ -70,9 +68,7 @@ test('filters by course, and leaves out what is done, until that is forgotten @w
   await expect(scenarioEntry(page, 'Logs that disagree')).not.toContainText('Goal reached')
 })
 
-test('by keyboard alone: search, walk, look closer, open; Escape leaves the run as it was @whole', async ({
-  page,
-}) => {
+test('by keyboard alone: search, walk, look closer, open; Escape leaves the run as it was @whole', async ({ page }) => {
   await open(page)
   await nextEvent(page)
   await expect(voice(page)).not.toBeEmpty()
@@ -98,11 +94,7 @@ test('by keyboard alone: search, walk, look closer, open; Escape leaves the run 
   await press(page, '/')
   await expect(search(page)).toBeFocused()
   await page.keyboard.type('lag')
-  await expect(titles(page)).toHaveText([
-    'The spare master',
-    'Out of date and in charge',
-    'It works with one',
-  ])
+  await expect(titles(page)).toHaveText(['The spare master', 'Out of date and in charge', 'It works with one'])
   await press(page, 'ArrowDown', 'Tab')
   await expect(moreOn(page, 'The spare master')).toBeFocused()
   await press(page, 'Enter')

@@ -3,9 +3,7 @@ import { drawer, heading, laptop, notice, open } from './pages/page.ts'
 
 test.use(laptop)
 
-test('a published result is opened by its address, played, and leads to its run and back', async ({
-  page,
-}) => {
+test('a published result is opened by its address, played, and leads to its run and back', async ({ page }) => {
   await open(page, '?is-it-true=chain-latency')
   const literature = drawer(page, 'Is it true?')
   await expect(

@@ -25,9 +25,7 @@ async function held(page: Page): Promise<Held> {
 
 test.use(laptop)
 
-test('a page that plays on and on holds no more memory than after its first minutes @soak', async ({
-  page,
-}) => {
+test('a page that plays on and on holds no more memory than after its first minutes @soak', async ({ page }) => {
   test.setTimeout((MINUTES + 2) * 60_000)
   await open(page)
   await playToTheEnd(page)

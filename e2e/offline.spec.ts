@@ -80,9 +80,7 @@ test.describe('a second visit, under a path', () => {
     await page.evaluate(() => navigator.serviceWorker.ready)
   }
   const entryOf = (page: Page) =>
-    page.evaluate(
-      () => document.querySelector<HTMLScriptElement>('script[type="module"]:last-of-type')?.src ?? '',
-    )
+    page.evaluate(() => document.querySelector<HTMLScriptElement>('script[type="module"]:last-of-type')?.src ?? '')
   const caches = (page: Page) => page.evaluate(async () => (await window.caches.keys()).length)
 
   const login = '<!doctype html><title>Welcome to our Wi-Fi</title><input type="password">'
@@ -123,9 +121,7 @@ test.describe('a second visit, under a path', () => {
     await expect(page.getByText(/S1 died in line 7 of the program/).first()).toBeVisible()
   })
 
-  test('an update is told, comes with a reload, and leaves the run that is open alone @whole', async ({
-    page,
-  }) => {
+  test('an update is told, comes with a reload, and leaves the run that is open alone @whole', async ({ page }) => {
     test.slow()
     await visit(page)
     const before = await entryOf(page)
@@ -139,9 +135,9 @@ test.describe('a second visit, under a path', () => {
     // All of it is loaded first.
     await expect(page.getByText('A newer version is ready')).toBeVisible({ timeout: 30_000 })
     // It waits; what this page has not loaded yet still comes from its own version.
-    expect(
-      await page.evaluate(async () => Boolean((await navigator.serviceWorker.getRegistration())?.waiting)),
-    ).toBe(true)
+    expect(await page.evaluate(async () => Boolean((await navigator.serviceWorker.getRegistration())?.waiting))).toBe(
+      true,
+    )
     expect(await now(page)).toBe(at)
     await openDrawer(page, 'Many runs')
 
@@ -169,8 +165,7 @@ test.describe('a second visit, under a path', () => {
       'a login': portal,
       'a login at another address here': (response, path) =>
         path.endsWith('/login') ? portal(response) : response.writeHead(302, { location: '/login' }).end(),
-      'a login elsewhere': (response) =>
-        response.writeHead(302, { location: 'http://login.localhost:1/' }).end(),
+      'a login elsewhere': (response) => response.writeHead(302, { location: 'http://login.localhost:1/' }).end(),
     }
     for (const [name, answer] of Object.entries(answers)) {
       await test.step(name, async () => {
@@ -215,9 +210,7 @@ test.describe('a second visit, under a path', () => {
     await expect(page).toHaveTitle('Another course')
   })
 
-  test('a login that answers while the page is being kept is not kept in its place @soak', async ({
-    page,
-  }) => {
+  test('a login that answers while the page is being kept is not kept in its place @soak', async ({ page }) => {
     test.slow()
     await page.goto(there.address)
     await ready(page)
@@ -255,9 +248,7 @@ test.describe('a second visit, under a path', () => {
     expect(errors).toEqual([])
     const { installabilityErrors } = await session.send('Page.getInstallabilityErrors')
     // A window that is not to be remembered can install nothing.
-    expect(installabilityErrors.map(({ errorId }) => errorId).filter((id) => id !== 'in-incognito')).toEqual(
-      [],
-    )
+    expect(installabilityErrors.map(({ errorId }) => errorId).filter((id) => id !== 'in-incognito')).toEqual([])
   })
 
   test('what is embedded keeps nothing @soak', async ({ page }) => {

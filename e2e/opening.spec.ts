@@ -1,17 +1,6 @@
 import { expect, test, type Page } from '@playwright/test'
 import { violations } from './pages/measure.ts'
-import {
-  drawer,
-  drawerButtons,
-  heading,
-  laptop,
-  notice,
-  open,
-  phone,
-  ready,
-  tabTo,
-  visitedAt,
-} from './pages/page.ts'
+import { drawer, drawerButtons, heading, laptop, notice, open, phone, ready, tabTo, visitedAt } from './pages/page.ts'
 import { respond } from './pages/share.ts'
 import { inspector } from './pages/inspector.ts'
 import { crack, disc, drag, expectDown, middleOf, node } from './pages/stage.ts'
@@ -23,8 +12,7 @@ import { clock, pauseButton, playButton } from './pages/time.ts'
 test.use({ storageState: visitedAt() })
 
 const welcome = (page: Page) => page.getByRole('region', { name: 'Welcome' }).filter({ visible: true })
-const button = (page: Page, name: string | RegExp) =>
-  page.getByRole('button', { name }).filter({ visible: true })
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).filter({ visible: true })
 /** The story takes its time. */
 const played = { timeout: 15_000 }
 
@@ -139,9 +127,7 @@ for (const path of ['?scenario=F2', '%23ABpjBM-soWmqN']) {
   })
 }
 
-test('a part that does not load is told, takes nothing with it, and is tried again @whole', async ({
-  page,
-}) => {
+test('a part that does not load is told, takes nothing with it, and is tried again @whole', async ({ page }) => {
   await open(page, '?scenario=E3')
   await page.route(/Share-.*js/, (route) => route.abort())
   await drawerButtons(page).getByText('Share').click()

@@ -15,9 +15,7 @@ async function openAtTheCut(page: Page): Promise<void> {
   await skipQuestion(page)
 }
 
-test('the stage and the diagram are saved as SVG that stands for itself, and as a fine PNG', async ({
-  page,
-}) => {
+test('the stage and the diagram are saved as SVG that stands for itself, and as a fine PNG', async ({ page }) => {
   await openAtTheCut(page)
   const panel = await openDrawer(page, 'Share')
   const svg = await save(page, 'Save the stage as SVG')

@@ -83,9 +83,7 @@ const linkOf = (writes: number): string =>
     checksum: 'AAAA',
   })
 
-test('a run that is too long for it says so, and the scenario as it came has a code @soak', async ({
-  page,
-}) => {
+test('a run that is too long for it says so, and the scenario as it came has a code @soak', async ({ page }) => {
   await open(page, linkOf(80))
   await press(page, 'e')
   await expect(notice(drawer(page, 'QR code'))).toContainText('367 fit')

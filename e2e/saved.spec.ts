@@ -29,9 +29,7 @@ async function killInThePast(page: Page, name: string): Promise<void> {
   await expect(await runs(page)).toBeVisible()
 }
 
-test('a reload keeps all runs, which of them is shown, the moment, and what was answered', async ({
-  page,
-}) => {
+test('a reload keeps all runs, which of them is shown, the moment, and what was answered', async ({ page }) => {
   await open(page)
   await nextStop(page)
   await answer(page, 'It commits')
@@ -59,9 +57,7 @@ test('a reload keeps all runs, which of them is shown, the moment, and what was 
   await expect(saying(page)).toContainText('No. The right answer is “It is accepted, then lost”')
 })
 
-test('a lesson that was only answered asks nothing when something else is opened @whole', async ({
-  page,
-}) => {
+test('a lesson that was only answered asks nothing when something else is opened @whole', async ({ page }) => {
   await open(page)
   await nextStop(page)
   await answer(page, 'It commits')
@@ -103,10 +99,7 @@ test('two tabs each keep their own, and what a closed one had is offered to the 
   await expectDown(last, 'S3')
 })
 
-test('work under a name opens in another tab; a change in both loses neither @soak', async ({
-  page,
-  context,
-}) => {
+test('work under a name opens in another tab; a change in both loses neither @soak', async ({ page, context }) => {
   test.slow()
   await open(page)
   await killInThePast(page, 'S2')

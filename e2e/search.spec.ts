@@ -13,9 +13,7 @@ async function openRules(page: Page, scenario: string): Promise<void> {
   await openTab(page, 'Script')
 }
 
-test('a rule is switched off, the shortest story is found, and it plays to the broken promise', async ({
-  page,
-}) => {
+test('a rule is switched off, the shortest story is found, and it plays to the broken promise', async ({ page }) => {
   test.slow()
   await openRules(page, 'F1')
   await inspector(page)

@@ -16,10 +16,7 @@ async function breakSomething(page: Page): Promise<void> {
   await kill(page, 'S2')
 }
 
-test('a link opens elsewhere with the same four characters, on the command line too', async ({
-  page,
-  browser,
-}) => {
+test('a link opens elsewhere with the same four characters, on the command line too', async ({ page, browser }) => {
   test.slow()
   await open(page)
   await breakSomething(page)
@@ -49,9 +46,7 @@ test('a link opens elsewhere with the same four characters, on the command line 
   expect((JSON.parse(stdout) as { checksum: string }).checksum).toBe(characters)
 })
 
-test('a link that cannot be opened says why, the page works, and the whole link can be pasted', async ({
-  page,
-}) => {
+test('a link that cannot be opened says why, the page works, and the whole link can be pasted', async ({ page }) => {
   test.slow()
   await open(page)
   await nextEvent(page)

@@ -41,9 +41,7 @@ async function openAtWrite(page: Page): Promise<void> {
   await expect(messages(page)).toHaveCount(1)
 }
 
-test('a click on a message drops it, Undo brings it back; its menu has the rest of the grammar', async ({
-  page,
-}) => {
+test('a click on a message drops it, Undo brings it back; its menu has the rest of the grammar', async ({ page }) => {
   await openAtWrite(page)
   const at = await spotOfMessage(page)
   await page.mouse.click(at.x, at.y)
@@ -184,9 +182,7 @@ test('a click selects a node; its ⋯ and the right button open one menu, which 
 test.describe('with a finger', () => {
   test.use(phone)
 
-  test('a long press opens the menu of a message, a tap drops it; a tap on a node opens its menu', async ({
-    page,
-  }) => {
+  test('a long press opens the menu of a message, a tap drops it; a tap on a node opens its menu', async ({ page }) => {
     await openAtWrite(page)
     const { down, lift } = await finger(page)
     await down(await spotOfMessage(page))

@@ -32,9 +32,7 @@ async function openAnswered(page: Page): Promise<void> {
   await letGo(page)
 }
 
-test('run until something breaks, past no question; until somebody leads, or it is quiet', async ({
-  page,
-}) => {
+test('run until something breaks, past no question; until somebody leads, or it is quiet', async ({ page }) => {
   await open(page)
   await press(page, 'v')
   await expect(question(page)).toBeVisible()
@@ -63,9 +61,7 @@ test('run until something breaks, past no question; until somebody leads, or it 
   expect(await now(page)).toBeGreaterThanOrEqual(before)
 })
 
-test('by message, by node, and again and again through a loop that the scrubber shows @soak', async ({
-  page,
-}) => {
+test('by message, by node, and again and again through a loop that the scrubber shows @soak', async ({ page }) => {
   await openAnswered(page)
   // The first tells of what was played before, too.
   await press(page, 'm')
@@ -114,9 +110,7 @@ test('by message, by node, and again and again through a loop that the scrubber 
   await expect(timeButton(page)).toHaveAccessibleName(/^Time tools, speed \S+$/)
 })
 
-test('the tools of time do not cover two runs that were set beside each other in them @whole', async ({
-  page,
-}) => {
+test('the tools of time do not cover two runs that were set beside each other in them @whole', async ({ page }) => {
   await open(page)
   await timeButton(page).click()
   await timeTool(page, 'See the fix')

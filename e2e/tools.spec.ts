@@ -10,9 +10,7 @@ import { targets, tool } from './pages/tools.ts'
 test.describe('on a laptop', () => {
   test.use(laptop)
 
-  test('by mouse: the sentence asks, time stands, what is clicked is broken, and the run goes on', async ({
-    page,
-  }) => {
+  test('by mouse: the sentence asks, time stands, what is clicked is broken, and the run goes on', async ({ page }) => {
     await open(page)
     await play(page)
     await expect.poll(() => now(page)).toBeGreaterThan(200)

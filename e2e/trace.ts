@@ -51,11 +51,7 @@ async function trace(page: Page, seconds: number): Promise<readonly TraceEvent[]
   const cdp: CDPSession = await page.context().newCDPSession(page)
   const events: TraceEvent[] = []
   cdp.on('Tracing.dataCollected', ({ value }) => events.push(...(value as unknown as TraceEvent[])))
-  const includedCategories = [
-    'devtools.timeline',
-    'devtools.timeline.frame',
-    'disabled-by-default-devtools.timeline',
-  ]
+  const includedCategories = ['devtools.timeline', 'devtools.timeline.frame', 'disabled-by-default-devtools.timeline']
   await cdp.send('Tracing.start', { traceConfig: { includedCategories }, transferMode: 'ReportEvents' })
   await page.waitForTimeout(seconds * 1000)
   const complete = new Promise((resolve) => cdp.once('Tracing.tracingComplete', resolve))
@@ -66,5 +62,4 @@ async function trace(page: Page, seconds: number): Promise<readonly TraceEvent[]
 }
 
 export const percentile = (values: readonly number[], share: number): number =>
-  values.toSorted((a, b) => a - b)[Math.min(values.length - 1, Math.floor(values.length * share))] ??
-  Number.NaN
+  values.toSorted((a, b) => a - b)[Math.min(values.length - 1, Math.floor(values.length * share))] ?? Number.NaN

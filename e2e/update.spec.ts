@@ -25,9 +25,7 @@ test.describe('updated under an open page', () => {
   /** A moment after it was opened a page has all that keeps its work. */
   async function expectToKeep(page: Page): Promise<void> {
     const packing = () =>
-      page.evaluate(() =>
-        performance.getEntriesByType('resource').some(({ name }) => /\/pack-[^/]+\.js$/.test(name)),
-      )
+      page.evaluate(() => performance.getEntriesByType('resource').some(({ name }) => /\/pack-[^/]+\.js$/.test(name)))
     await expect.poll(packing).toBe(true)
   }
 

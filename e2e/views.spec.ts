@@ -23,17 +23,7 @@ import {
 } from './pages/inspector.ts'
 import { beside, disc, drag, handle, kill, middleOf, node } from './pages/stage.ts'
 import { question, whatNext } from './pages/story.ts'
-import {
-  clock,
-  lastStop,
-  nextStop,
-  now,
-  playToTheEnd,
-  stepUntil,
-  toEnd,
-  toStart,
-  tryTheFix,
-} from './pages/time.ts'
+import { clock, lastStop, nextStop, now, playToTheEnd, stepUntil, toEnd, toStart, tryTheFix } from './pages/time.ts'
 
 /** The same run, seen in several ways: what is chosen in one of them is chosen in all, and a click goes to that moment. */
 
@@ -63,9 +53,7 @@ async function expectZoom(page: Page, strip: Locator): Promise<void> {
 
 const lostWrite = /^3\.90 s: Ana sends write x = 2 to S1/
 
-test('promises: at stake, then kept so far or broken; each says why and leads to what shows it', async ({
-  page,
-}) => {
+test('promises: at stake, then kept so far or broken; each says why and leads to what shows it', async ({ page }) => {
   await open(page)
   await expect(inspector(page)).toContainText('at stake')
   await nextStop(page)
@@ -108,10 +96,7 @@ test('the history: by mouse a click goes there, by keyboard one stop of Tab and 
   await press(page, 'Tab')
   await expect(page.getByRole('button', { name: 'Zoom in' })).toBeFocused()
 
-  await call(
-    page,
-    /^Ana: write x = 2, 3.90 s to 4.30 s, acknowledged, .*a promise about it is broken/,
-  ).click()
+  await call(page, /^Ana: write x = 2, 3.90 s to 4.30 s, acknowledged, .*a promise about it is broken/).click()
   expect(await now(page)).toBe(4300)
   await expect(writeButton(page, 'x = 2')).toHaveAttribute('aria-pressed', 'true')
   // What was seen once stays on it, though the playhead is before it.
@@ -128,9 +113,7 @@ test('the space-time diagram: what led to the lost write and what it led to, by 
   expect(await now(page)).toBe(3900)
   await expect(happening(page, lostWrite)).toHaveAttribute('aria-pressed', 'true')
   await expect(happening(page, /Ana is told that x = 1 is done.*led to the selected event/)).toBeAttached()
-  await expect(
-    happening(page, /S1 receives write x = 2 from Ana.*follows from the selected event/),
-  ).toBeAttached()
+  await expect(happening(page, /S1 receives write x = 2 from Ana.*follows from the selected event/)).toBeAttached()
   await expect(happening(page, /S2 did not hear .*concurrent with the selected event/)).toBeAttached()
   await expect(page.getByText(/Concurrent with S2’s election, Ben’s x = 7/)).toBeVisible()
   // The stage follows: the same message is selected there.
@@ -204,9 +187,7 @@ test('charts: a drag goes along, a dot selects its operation here and elsewhere,
   await expectZoom(page, charts(page))
 })
 
-test('the statechart: S1 leads, until it hears of the new primary; one that is down is told so', async ({
-  page,
-}) => {
+test('the statechart: S1 leads, until it hears of the new primary; one that is down is told so', async ({ page }) => {
   const picture = inspector(page).getByRole('img', { name: /^Statechart of/ })
   const present = picture.locator('[data-innermost="true"]')
   const told = (words: string | RegExp) => inspector(page).getByText(words)
@@ -214,9 +195,7 @@ test('the statechart: S1 leads, until it hears of the new primary; one that is d
   await disc(page, 'S1').click()
   await expect(told(/^S1 has been in primary since 0\.00 s, by start\.$/)).toBeVisible()
   await expect(present).toContainText('primary')
-  await expect(inspector(page).getByRole('list', { name: 'Running timers' })).toContainText(
-    /heartbeat\s*\d+ ms/,
-  )
+  await expect(inspector(page).getByRole('list', { name: 'Running timers' })).toContainText(/heartbeat\s*\d+ ms/)
   await stepUntil(page, () => present.filter({ hasText: 'backup' }).isVisible())
   await expect(told(/^S1 has been in backup since 8\.90 s, by heartbeat from S2\.$/)).toBeVisible()
   await expect(picture.locator('.statechart-along[data-taken="true"]')).toHaveText(['heartbeat'])
@@ -277,9 +256,7 @@ test('what lies on no node stands beside them and follows the playhead; an outag
   await open(page, linkOf(outages, outages.endMs))
   await whatNext(page).getByRole('button', { name: 'Back to the timeline' }).click()
   await expect(clock(page)).toHaveAttribute('aria-valuetext', /^day /)
-  await expect(
-    beside(page, '16.8 h down, for each service: 5 outages of 336 h, in 100 services'),
-  ).toBeVisible()
+  await expect(beside(page, '16.8 h down, for each service: 5 outages of 336 h, in 100 services')).toBeVisible()
   await expect(beside(page, /^99\.99 %: broken.*of 52.6 min/)).toBeVisible()
 })
 

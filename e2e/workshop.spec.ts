@@ -13,8 +13,7 @@ const verdict = (page: Page) => page.getByRole('region', { name: 'Verdict' })
 const step = (page: Page) => page.getByRole('region', { name: 'What the program did' })
 const mistakes = (page: Page) => page.getByRole('status', { name: 'Mistakes' })
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
-const solution = (rung: string) =>
-  readFileSync(join(root, 'src/content/challenges', rung, 'solution.js'), 'utf8')
+const solution = (rung: string) => readFileSync(join(root, 'src/content/challenges', rung, 'solution.js'), 'utf8')
 const judged = { timeout: 40_000 }
 
 async function write(page: Page, text: string): Promise<void> {
@@ -32,9 +31,7 @@ async function linkOf(page: Page): Promise<string> {
   return link.slice(link.indexOf('#'))
 }
 
-test('the first rung breaks, is mended by typing, holds, and is still there after a reload', async ({
-  page,
-}) => {
+test('the first rung breaks, is mended by typing, holds, and is still there after a reload', async ({ page }) => {
   test.slow()
   const errors: string[] = []
   page.on('console', (message) => void (message.type() === 'error' && errors.push(message.text())))
@@ -56,9 +53,7 @@ test('the first rung breaks, is mended by typing, holds, and is still there afte
   expect(errors).toEqual([])
 })
 
-test('a story leads to its moments and lines, a dot to its run, and Tab out of the editor @soak', async ({
-  page,
-}) => {
+test('a story leads to its moments and lines, a dot to its run, and Tab out of the editor @soak', async ({ page }) => {
   test.slow()
   await open(page)
   await button(page, 'More').click()
@@ -117,10 +112,7 @@ test('nothing typed is lost: by changing rungs, starting over, or a stranger’s
   await expect(editor(page)).toHaveText('mine (')
 })
 
-test('two tabs write on one program, and each shows what the other has typed @soak', async ({
-  page,
-  context,
-}) => {
+test('two tabs write on one program, and each shows what the other has typed @soak', async ({ page, context }) => {
   test.slow()
   const other = await context.newPage()
   await Promise.all([page, other].map((tab) => open(tab, '?workshop=1')))
@@ -130,9 +122,7 @@ test('two tabs write on one program, and each shows what the other has typed @so
   await expect(mistakes(page)).toContainText('a request has no “text”')
 })
 
-test('one’s own solution is carried on, and a misspelt message stands on its line @soak', async ({
-  page,
-}) => {
+test('one’s own solution is carried on, and a misspelt message stands on its line @soak', async ({ page }) => {
   test.slow()
   await open(page, '?workshop=4')
   await write(page, `// mine\n${solution('04-broadcast')}`)
@@ -143,9 +133,7 @@ test('one’s own solution is carried on, and a misspelt message stands on its l
   await expect(mistakes(page)).toContainText(/line \d+ nobody hears 'x/)
 })
 
-test('a message leads to the line that sent it, and a run that is broken by hand is judged @soak', async ({
-  page,
-}) => {
+test('a message leads to the line that sent it, and a run that is broken by hand is judged @soak', async ({ page }) => {
   test.slow()
   await open(page, '?workshop=4')
   await write(page, solution('04-broadcast'))
@@ -161,9 +149,7 @@ test('a message leads to the line that sent it, and a run that is broken by hand
   await expect(verdict(page)).toContainText('The run that you have made', judged)
 })
 
-test('a program plays in Figure 8, and a blank one in a network that is built by hand @soak', async ({
-  page,
-}) => {
+test('a program plays in Figure 8, and a blank one in a network that is built by hand @soak', async ({ page }) => {
   test.slow()
   await open(page, '?workshop=12')
   await button(page, 'Programs and files').click()
@@ -211,9 +197,7 @@ test('a lecture holds a rung, and what is handed in for it is judged @soak', asy
   await expect(list.getByRole('listitem').first()).toContainText(/Ana20 of 20/)
 })
 
-test('on a phone program and run are two tabs, and a story leads from one to the other @soak', async ({
-  browser,
-}) => {
+test('on a phone program and run are two tabs, and a story leads from one to the other @soak', async ({ browser }) => {
   test.slow()
   const page = await machine(browser, phone)
   await open(page, '?workshop=2')
@@ -235,14 +219,9 @@ test('the page in one file has the workshop, too @soak', async ({ page }) => {
   await expect(page.locator('.cm-scroller')).toHaveCSS('display', 'flex')
 })
 
-test('a field called type that only a run shows is told on the line that sends it @soak', async ({
-  page,
-}) => {
+test('a field called type that only a run shows is told on the line that sends it @soak', async ({ page }) => {
   await open(page, '?workshop')
-  await write(
-    page,
-    "const more = { type: 'mine' }\non('a', () => {})\nserve('echo', () => send(me, 'a', more))",
-  )
+  await write(page, "const more = { type: 'mine' }\non('a', () => {})\nserve('echo', () => send(me, 'a', more))")
   await expect(mistakes(page)).toContainText(/line 3 “type” is overwritten/, judged)
 })
 

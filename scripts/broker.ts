@@ -51,11 +51,7 @@ function isOfThisMachine({ socket, headers: { host = '' } }: IncomingMessage, na
 const isOfThisPage = ({ headers: { origin, host } }: IncomingMessage): boolean =>
   origin === undefined || (URL.canParse(origin) && new URL(origin).host === host)
 
-function mayPublish(
-  { id, closed }: Client,
-  visitor: Visitor,
-  { topic, payload, retain, qos }: PublishPacket,
-): boolean {
+function mayPublish({ id, closed }: Client, visitor: Visitor, { topic, payload, retain, qos }: PublishPacket): boolean {
   const { room, phone } = readTopic(topic) ?? {}
   if (room === undefined || qos === 2) return false
   if (phone === undefined) return visitor.lectures === room && payload.length <= limits.said
@@ -75,10 +71,7 @@ const refusal = (returnCode: number) =>
   Object.assign<Error, object>(new Error('refused'), { returnCode }) as AuthenticateError
 
 /** `ownName`: this machine's, if it has one. Gives what closes the broker and all its connections. */
-export async function attachBroker(
-  server: Pick<EventEmitter, 'on'>,
-  ownName?: string,
-): Promise<() => Promise<void>> {
+export async function attachBroker(server: Pick<EventEmitter, 'on'>, ownName?: string): Promise<() => Promise<void>> {
   const visitors = new WeakMap<Client, Visitor>()
   /** By its four letters, the whole code of each room. It outlasts the connection: nobody slips in while the lecturer's page is loaded again. */
   const owners = new Map<string, string>()
@@ -112,8 +105,7 @@ export async function attachBroker(
     authorizeSubscribe(client, subscription, done) {
       const visitor = visitors.get(client)
       // Each subscription is answered with the retained message, so it costs more.
-      if (!visitor || (visitor.lectures === undefined && !visitor.maySend(5)))
-        return done(new Error('too many'))
+      if (!visitor || (visitor.lectures === undefined && !visitor.maySend(5))) return done(new Error('too many'))
       done(null, maySubscribe(visitor, subscription.topic) ? subscription : null)
     },
   })

@@ -19,8 +19,7 @@ const inlineWorkers = {
   transform(code, id) {
     if (!/\/src\/[^?]+$/.test(normalizePath(id)) || !code.includes('new Worker(')) return undefined
     const file = workerPattern.exec(code)?.[1]
-    if (file === undefined)
-      throw new Error(`${id} makes its worker in a way that cannot be put into one file`)
+    if (file === undefined) throw new Error(`${id} makes its worker in a way that cannot be put into one file`)
     return {
       code: `import InlineWorker from '${file}?worker&inline'\n${code.replace(workerPattern, 'new InlineWorker()')}`,
       map: null,

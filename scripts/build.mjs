@@ -47,10 +47,7 @@ function builtStage(input) {
 function recordStage(input, stage) {
   if (currentInput() !== input) return
   const files = listFiles(dist).filter((file) => join(dist, file) !== recordFile)
-  writeFileSync(
-    recordFile,
-    JSON.stringify({ input, stage, sizes: files.map((file) => [file, sizeOf(file)]) }),
-  )
+  writeFileSync(recordFile, JSON.stringify({ input, stage, sizes: files.map((file) => [file, sizeOf(file)]) }))
 }
 
 /**

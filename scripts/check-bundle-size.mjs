@@ -56,9 +56,7 @@ function hold(kiB, what, mostKiB) {
 
 /** The book's script, and the protocol of the first scenario that a chapter's page holds. @param {string} page */
 function neededBy(page) {
-  const protocol = /"origins":.*?"protocol":"([\w-]+)"/.exec(
-    readFileSync(join(root, 'dist/book', page), 'utf8'),
-  )?.[1]
+  const protocol = /"origins":.*?"protocol":"([\w-]+)"/.exec(readFileSync(join(root, 'dist/book', page), 'utf8'))?.[1]
   if (protocol === undefined) throw new Error(`dist/book/${page} names no protocol`)
   return [
     'src/features/book/static/main.ts',

@@ -176,9 +176,9 @@ test.skipIf(isMosquitto)(
     isFromAfar = true
     const refused = stranger({ clientId: 'A', username: 'lecturer', password: proofFor(newSecret(), 'A') })
     await expect(refused.finally(() => (isFromAfar = false))).rejects.toThrow('Not authorized')
-    await expect(
-      once(new WebSocket(broker.url, { origin: 'https://other.example' }), 'open'),
-    ).rejects.toThrow('hang up')
+    await expect(once(new WebSocket(broker.url, { origin: 'https://other.example' }), 'open')).rejects.toThrow(
+      'hang up',
+    )
   },
 )
 
@@ -190,9 +190,7 @@ test(
     const phones = Array.from({ length: PHONES }, () => join(room.code))
     const expectAll = (choiceAt: (at: number) => number) =>
       until(() =>
-        expect(
-          phones.filter(({ now }, at) => room.now.box.votes.get(7)?.get(now.id) !== choiceAt(at)).length,
-        ).toBe(0),
+        expect(phones.filter(({ now }, at) => room.now.box.votes.get(7)?.get(now.id) !== choiceAt(at)).length).toBe(0),
       )
     await until(() => expect(phones.filter(({ now }) => now.status === 'in').length).toBe(PHONES))
     phones.forEach((phone, at) => phone.send({ type: 'choose', choice: at % 4 }))
@@ -205,9 +203,7 @@ test(
     )
     await start()
     await expectAll((at) => (at + 1) % 4)
-    await until(() =>
-      expect(phones.filter(({ now }) => now.said?.receipts?.length === PHONES).length).toBe(PHONES),
-    )
+    await until(() => expect(phones.filter(({ now }) => now.said?.receipts?.length === PHONES).length).toBe(PHONES))
     expect([room.now.box.here.size, room.now.dropped]).toEqual([PHONES, 0])
   },
 )

@@ -88,8 +88,7 @@ describe.each(pages)('%s', (page) => {
   test('has no broken links, images or anchors', () => {
     const broken = linksOf(page).filter(
       ({ path, anchor }) =>
-        !paths.has(path) ||
-        (anchor !== undefined && path.endsWith('.md') && !anchorsOf(path).includes(anchor)),
+        !paths.has(path) || (anchor !== undefined && path.endsWith('.md') && !anchorsOf(path).includes(anchor)),
     )
     expect(broken.map(({ href }) => href)).toEqual([])
   })
@@ -134,11 +133,7 @@ const lazyInputs = [0, [], {}, new Proxy({}, { getOwnPropertyDescriptor: () => (
 function namesIn(schema: unknown): string[] {
   if (typeof schema === 'string') return [schema]
   if (typeof schema !== 'object' || schema === null) return []
-  const {
-    entries = {},
-    getter,
-    ...rest
-  } = schema as { entries?: object; getter?: (input: unknown) => unknown }
+  const { entries = {}, getter, ...rest } = schema as { entries?: object; getter?: (input: unknown) => unknown }
   const nested = Object.entries(rest).flatMap(([key, value]) =>
     ['pipe', 'wrapped', 'item', 'items', 'options', 'literal', 'value'].includes(key) ? value : [],
   )
@@ -172,10 +167,7 @@ test.each(['docs/scenario-format.md', 'docs/program-api.md'])(
     expect(scenarios).not.toEqual([])
     for (const scenario of scenarios) {
       const protocol = await protocolOf(scenario)
-      for (const each of [
-        scenario,
-        ...(scenario.variants ?? []).map(({ id }) => applyVariant(scenario, id)),
-      ]) {
+      for (const each of [scenario, ...(scenario.variants ?? []).map(({ id }) => applyVariant(scenario, id))]) {
         expect(finish(each, protocol).judged.filter(({ met }) => !met)).toEqual([])
       }
     }

@@ -26,9 +26,7 @@ export function exitWithNpm(npmPid) {
   const watch = (text) => Number(text) > 1 && ancestors.push(Number(text))
   if (process.platform === 'win32') {
     const query = `(Get-CimInstance Win32_Process -Filter 'ProcessId=${parentPid}').ParentProcessId`
-    execFile('powershell', ['-NoProfile', '-Command', query], { windowsHide: true }, (_error, output) =>
-      watch(output),
-    )
+    execFile('powershell', ['-NoProfile', '-Command', query], { windowsHide: true }, (_error, output) => watch(output))
   } else watch(npmPid)
   setInterval(() => {
     if (process.ppid !== parentPid || !ancestors.every(isRunning)) process.exit()

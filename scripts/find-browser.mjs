@@ -39,8 +39,7 @@ function usualPlaces() {
  * @param {string} path
  */
 const starts = (path) =>
-  existsSync(path) &&
-  (platform !== 'linux' || spawnSync(path, ['--version'], { timeout: 20_000 }).status === 0)
+  existsSync(path) && (platform !== 'linux' || spawnSync(path, ['--version'], { timeout: 20_000 }).status === 0)
 
 /** @returns {Promise<string | undefined>} the path of a browser that starts */
 export async function findBrowser() {

@@ -139,10 +139,7 @@ export class Visitor {
       void page.goto(`${this.address}${isLink ? first : ''}`).catch(() => undefined)
       const until = Date.now() + 25_000
       await watch(500)
-      while (
-        !(await ask(() => document.documentElement.dataset['ready'] !== undefined)) &&
-        Date.now() < until
-      )
+      while (!(await ask(() => document.documentElement.dataset['ready'] !== undefined)) && Date.now() < until)
         await watch(200)
       if (!isLink) {
         await watch(500)
@@ -196,9 +193,7 @@ async function give({ door, texts }) {
   if (door === 'pasted') {
     const clipboardData = new DataTransfer()
     clipboardData.setData('text', texts[0] ?? '')
-    document.body.dispatchEvent(
-      new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }),
-    )
+    document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }))
   } else if (door === 'kept') {
     const request = indexedDB.open('faultline')
     await new Promise((resolve) => request.addEventListener('success', resolve))

@@ -81,9 +81,7 @@ async function install() {
 }
 
 if (!isNewEnough()) {
-  refuse(
-    `Faultline needs Node 20.19 or newer (of the 22s, 22.12); this is ${process.version}. See https://nodejs.org/`,
-  )
+  refuse(`Faultline needs Node 20.19 or newer (of the 22s, 22.12); this is ${process.version}. See https://nodejs.org/`)
 }
 if (/[#?]/.test(root)) {
   refuse(`Faultline cannot be built where a folder has # or ? in its name: rename it, or move ${root}`)

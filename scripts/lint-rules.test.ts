@@ -39,11 +39,7 @@ const cases: readonly Case[] = [
   ['src/view-model/scene/c.ts', `import 'd3-selection'`, layers],
   ['src/runtime/share-link/a.ts', `import '../../core/engine/a.ts'; import 'fflate'`, 'fine'],
   ['src/runtime/share-link/b.ts', `import '../../content/scenario-registry.ts'`, layers],
-  [
-    'src/content/scenarios/f1-a.ts',
-    `import type { A } from '../../core/engine/a.ts'; export type B = A`,
-    'fine',
-  ],
+  ['src/content/scenarios/f1-a.ts', `import type { A } from '../../core/engine/a.ts'; export type B = A`, 'fine'],
   ['src/content/scenarios/f1-b.ts', `import { a } from '../../core/engine/a.ts'; export const b = a`, layers],
   ['src/content/scenarios/f1-c.ts', `import type { A } from './f1-a.ts'; export type B = A`, layers],
 
@@ -113,11 +109,7 @@ const cases: readonly Case[] = [
   ['src/lib/worker.ts', `import './pool.ts'`, 'fine'],
 
   // Tests may import more, but a test below the UI may not import the UI.
-  [
-    'src/core/engine/a.test.ts',
-    `import '../../runtime/run.ts'; import 'fast-check'; import 'node:fs'`,
-    'fine',
-  ],
+  ['src/core/engine/a.test.ts', `import '../../runtime/run.ts'; import 'fast-check'; import 'node:fs'`, 'fine'],
   ['src/core/engine/b.test.ts', `import '../../ui/state/ui-store.ts'`, layers],
   ['src/ui/components/a.test.ts', `import '../state/ui-store.ts'`, 'fine'],
 
@@ -132,11 +124,7 @@ const cases: readonly Case[] = [
   ['src/content/scenarios/f1-d.ts', `export const a = localStorage.length`, globals],
   ['src/view-model/scene/e.ts', `export const a = Math.random()`, properties],
   ['src/core/checkers/d.ts', `export const a = 'a'.localeCompare('b')`, properties],
-  [
-    'src/ui/components/f.tsx',
-    `export const a = [performance.now(), Math.random(), 2 ** 3, document.title]`,
-    'fine',
-  ],
+  ['src/ui/components/f.tsx', `export const a = [performance.now(), Math.random(), 2 ** 3, document.title]`, 'fine'],
   ['src/core/engine/c.test.ts', `export const a = performance.now()`, 'fine'],
 
   // Code that affects a run uses only exactly specified arithmetic.

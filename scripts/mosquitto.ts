@@ -19,10 +19,7 @@ export async function startMosquitto(): Promise<() => Promise<void>> {
     throw new Error('Mosquitto is only started in a network namespace of its own: `npm run soak` makes one.')
   const folder = mkdtempSync(join(tmpdir(), 'faultline-mosquitto-'))
   chmodSync(folder, 0o755)
-  const configuration = readFileSync(join(shipped, 'faultline.conf'), 'utf8').replaceAll(
-    '/etc/mosquitto',
-    folder,
-  )
+  const configuration = readFileSync(join(shipped, 'faultline.conf'), 'utf8').replaceAll('/etc/mosquitto', folder)
   // Within a namespace there may be no other user to become.
   writeFileSync(join(folder, 'faultline.conf'), `user ${userInfo().username}\n${configuration}`)
   copyFileSync(join(shipped, 'faultline.acl'), join(folder, 'faultline.acl'))

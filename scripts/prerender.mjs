@@ -32,8 +32,7 @@ function early() {
   const isOther = ['embed', 'speaker', 'lang', 'essay', 'room'].some((name) => query.has(name))
   if (isOther) page.dataset['opens'] = 'other'
   // Some programs write the # of a link as %23.
-  else if (isKnown || /(?:#|%23)./.test(location.href) || query.has('scenario'))
-    page.dataset['opens'] = 'elsewhere'
+  else if (isKnown || /(?:#|%23)./.test(location.href) || query.has('scenario')) page.dataset['opens'] = 'elsewhere'
 
   /** @type {Event[]} */
   const events = []
@@ -57,10 +56,7 @@ function early() {
   listen('pointerup', isPictured)
   listen('pointercancel', isPictured)
   listen('click', isPictured)
-  listen(
-    'keydown',
-    ({ key, ctrlKey, metaKey, altKey }) => !(ctrlKey || metaKey || altKey || /^(Tab|F\d+)$/.test(key)),
-  )
+  listen('keydown', ({ key, ctrlKey, metaKey, altKey }) => !(ctrlKey || metaKey || altKey || /^(Tab|F\d+)$/.test(key)))
   Object.assign(window, { early: { events, stop: () => stop.abort() } })
 
   let hasBegun = false

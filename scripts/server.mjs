@@ -48,10 +48,7 @@ export function createSiteServer({ folder = join(root, 'dist'), whenBuilt, route
   app.use(async ({ path }, response, next) => {
     await Promise.allSettled([whenBuilt?.(path)])
     // The name of an asset contains a hash of its content.
-    response.set(
-      'cache-control',
-      path.startsWith('/assets/') ? 'public, max-age=31536000, immutable' : 'no-cache',
-    )
+    response.set('cache-control', path.startsWith('/assets/') ? 'public, max-age=31536000, immutable' : 'no-cache')
     next()
   })
   if (routes) app.use(routes)

@@ -63,25 +63,11 @@ const segment = fc.oneof(
 )
 const header = fc.tuple(
   fc.constantFrom(
-    ...'Host Origin Range If-Range If-Match If-None-Match If-Modified-Since Accept Accept-Encoding Expect'.split(
-      ' ',
-    ),
+    ...'Host Origin Range If-Range If-Match If-None-Match If-Modified-Since Accept Accept-Encoding Expect'.split(' '),
     ...'Content-Length Transfer-Encoding Upgrade Sec-WebSocket-Key Sec-WebSocket-Protocol'.split(' '),
   ),
   fc.oneof(
-    fc.constantFrom(
-      '',
-      '*',
-      '[',
-      '-1',
-      '5',
-      'bytes=9-1',
-      'br',
-      'gzip;q=x',
-      'identity;q=0',
-      'chunked',
-      '100-continue',
-    ),
+    fc.constantFrom('', '*', '[', '-1', '5', 'bytes=9-1', 'br', 'gzip;q=x', 'identity;q=0', 'chunked', '100-continue'),
     bytes,
   ),
 )
@@ -152,15 +138,11 @@ describe.each([
     { timeout: 200 * numRuns },
     async () => {
       await fc.assert(
-        fc.asyncProperty(
-          hostileRequest,
-          fc.constantFrom('wait', 'wait', 'reset'),
-          async (request, ending) => {
-            const response = await exchange(port, request, ending)
-            expect(response).not.toMatch(/^HTTP\/1.1 5/)
-            expect(response).not.toContain(SECRET)
-          },
-        ),
+        fc.asyncProperty(hostileRequest, fc.constantFrom('wait', 'wait', 'reset'), async (request, ending) => {
+          const response = await exchange(port, request, ending)
+          expect(response).not.toMatch(/^HTTP\/1.1 5/)
+          expect(response).not.toContain(SECRET)
+        }),
         { numRuns },
       )
       expect((await get('/')).status).toBe(200)

@@ -31,9 +31,7 @@ function serviceWorker(version, files, mark, bookMark) {
 
   worker.addEventListener('install', (event) => event.waitUntil(fill()))
   // A page that was there before this worker gets the rest of itself from here too: its host may have a newer build by then.
-  worker.addEventListener('activate', (event) =>
-    event.waitUntil(Promise.all([tidy(), worker.clients.claim()])),
-  )
+  worker.addEventListener('activate', (event) => event.waitUntil(Promise.all([tidy(), worker.clients.claim()])))
   worker.addEventListener('fetch', (event) => {
     const { request } = event
     const address = new URL(request.url)
@@ -57,8 +55,7 @@ function serviceWorker(version, files, mark, bookMark) {
         const isForEver = address.startsWith(assets)
         const had = isForEver ? await caches.match(address, { ignoreVary: true }) : undefined
         const response = had ?? (await fetch(address, { cache: isForEver ? 'default' : 'reload' }))
-        if (!(await isOfThisVersion(file, response.clone())))
-          throw new TypeError(`${address} is another page`)
+        if (!(await isOfThisVersion(file, response.clone()))) throw new TypeError(`${address} is another page`)
         // A copy: what came by way of another address would open no page.
         return cache.put(address, new Response(response.body, response))
       }),
@@ -72,8 +69,7 @@ function serviceWorker(version, files, mark, bookMark) {
    */
   async function isOfThisVersion(file, response) {
     if (!response.ok) return false
-    if (file !== './' && !file.endsWith('.html'))
-      return !response.headers.get('content-type')?.startsWith('text/html')
+    if (file !== './' && !file.endsWith('.html')) return !response.headers.get('content-type')?.startsWith('text/html')
     const named = (await response.text()).match(/\.\/assets\/[\w.-]+/g)
     return named !== null && named.every((asset) => known.has(new URL(asset, scope).href))
   }
@@ -101,8 +97,7 @@ function serviceWorker(version, files, mark, bookMark) {
    */
   async function isPage(response, sign) {
     // The browser alone sees where a redirect leads; so it is asked once more, and must stay with this host.
-    if (response.type === 'opaqueredirect')
-      return isPage(await fetch(response.url, { mode: 'same-origin' }), sign)
+    if (response.type === 'opaqueredirect') return isPage(await fetch(response.url, { mode: 'same-origin' }), sign)
     if (!response.ok) return false
     const reader = response.clone().body?.pipeThrough(new TextDecoderStream()).getReader()
     let text = ''

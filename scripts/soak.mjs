@@ -44,8 +44,7 @@ async function unit(files, env) {
   if (!problem || !existsSync(join(root, report))) return problem
   for (const { assertionResults } of JSON.parse(readFileSync(join(root, report), 'utf8')).testResults) {
     for (const { fullName, failureMessages } of assertionResults) {
-      for (const message of failureMessages ?? [])
-        failures.push(`${fullName}\n${message.split('\n    at ')[0]}`)
+      for (const message of failureMessages ?? []) failures.push(`${fullName}\n${message.split('\n    at ')[0]}`)
     }
   }
   return problem
@@ -59,8 +58,7 @@ async function journeys() {
   /** @typedef {{ suites?: Suite[], specs?: { title: string, tests: { status: string }[] }[] }} Suite */
   /** @param {Suite} suite */
   const look = ({ suites = [], specs = [] }) => {
-    for (const { title, tests } of specs)
-      if (tests.some(({ status }) => status === 'skipped')) notRun.add(title)
+    for (const { title, tests } of specs) if (tests.some(({ status }) => status === 'skipped')) notRun.add(title)
     suites.forEach(look)
   }
   look(JSON.parse(readFileSync(join(root, '.cache/browser.json'), 'utf8')))
@@ -70,10 +68,7 @@ async function journeys() {
 /** Without a page there is time for hundreds; in one, for what is drawn. @param {number} firstSeed */
 async function strangers(firstSeed) {
   const share = Math.min(Math.max(minutes / 12, 0.5), 10)
-  const found = [
-    ...(await receive({ minutes: share, firstSeed })),
-    ...(await visit({ minutes: share, firstSeed })),
-  ]
+  const found = [...(await receive({ minutes: share, firstSeed })), ...(await visit({ minutes: share, firstSeed }))]
   failures.push(...found)
   return found.length > 0 ? `${found.length} findings` : ''
 }
@@ -104,18 +99,10 @@ const turns = [
   {
     name: 'storms over all protocols, 500 seeds each',
     go: (firstSeed) =>
-      unit(
-        [
-          'faults.test.ts',
-          'inserting.test.ts',
-          'src/content/protocols.test.ts',
-          'src/content/healthy.test.ts',
-        ],
-        {
-          SEEDS: '500',
-          FIRST_SEED: `${firstSeed}`,
-        },
-      ),
+      unit(['faults.test.ts', 'inserting.test.ts', 'src/content/protocols.test.ts', 'src/content/healthy.test.ts'], {
+        SEEDS: '500',
+        FIRST_SEED: `${firstSeed}`,
+      }),
   },
   {
     name: 'what scenarios say of many runs, over all of these, and 200 seeds of each that is mended',
@@ -171,18 +158,7 @@ const turns = [
 
 const playForLong = () =>
   script(
-    [
-      'e2e',
-      '--',
-      '--no-deps',
-      '--retries',
-      '0',
-      '--reporter',
-      'line',
-      '--output',
-      '.cache/play',
-      'memory.spec.ts',
-    ],
+    ['e2e', '--', '--no-deps', '--retries', '0', '--reporter', 'line', '--output', '.cache/play', 'memory.spec.ts'],
     { E2E: 'all', PLAY_MINUTES: `${playMinutes}` },
   )
 
@@ -210,7 +186,5 @@ for (let turn = 0; turn < chosen.length || Date.now() < endsAt; turn++) {
 }
 if (played) told(`${playMinutes} minutes of play with flat memory`, await played)
 const missing = [...notRun].map((title) => `– not run: ${title}`)
-console.log(
-  `\n${[...failures, ...summary, ...missing].join('\n')}\n${failed} of ${summary.length} turns failed`,
-)
+console.log(`\n${[...failures, ...summary, ...missing].join('\n')}\n${failed} of ${summary.length} turns failed`)
 process.exitCode = failed > 0 ? 1 : 0

@@ -16,9 +16,7 @@ export const listFiles = (folder) =>
 /** Returns a hash of every file that a build can depend on. */
 export function sourceDigest() {
   const hash = createHash('sha256')
-  const inFolders = folders.flatMap((folder) =>
-    listFiles(join(root, folder)).map((file) => `${folder}/${file}`),
-  )
+  const inFolders = folders.flatMap((folder) => listFiles(join(root, folder)).map((file) => `${folder}/${file}`))
   for (const file of [...files, ...inFolders]) {
     hash
       .update(`${file}\0`)

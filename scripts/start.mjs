@@ -52,8 +52,7 @@ function printClassroomHelp(port, address) {
       ? 'This machine is not connected to a network, so no phone can reach it. Connect it, then reload the page.'
       : `Phones in this network reach it at http://${first}:${port}/room`,
   )
-  if (others.length > 0)
-    console.log(`If the phones are in another network, add --address with ${others.join(' or ')}.`)
+  if (others.length > 0) console.log(`If the phones are in another network, add --address with ${others.join(' or ')}.`)
   console.log('To open a room, choose More → Let the hall take part.')
 }
 
@@ -62,16 +61,11 @@ async function start({ port: chosenPort, address, isClassroom }) {
   const { isComplete, whenBuilt, done } = await buildSite({ log: console.log })
   done.then(
     () => isComplete || console.log('The book, the thumbnails and the offline copy are ready.'),
-    (error) =>
-      console.error(`${error.message} The app works, but the book or the offline copy may be missing.`),
+    (error) => console.error(`${error.message} The app works, but the book or the offline copy may be missing.`),
   )
-  const server = isClassroom
-    ? await createClassroomServer({ address, whenBuilt })
-    : createSiteServer({ whenBuilt })
+  const server = isClassroom ? await createClassroomServer({ address, whenBuilt }) : createSiteServer({ whenBuilt })
   const port = await listen(server, {
-    ...(chosenPort === undefined
-      ? { port: DEFAULT_PORT, lastPort: DEFAULT_PORT + 200 }
-      : { port: Number(chosenPort) }),
+    ...(chosenPort === undefined ? { port: DEFAULT_PORT, lastPort: DEFAULT_PORT + 200 } : { port: Number(chosenPort) }),
     host: isClassroom ? undefined : 'localhost',
   })
   // An error in one connection must not end a lecture. The server's tests run without this safety net.

@@ -54,8 +54,7 @@ const unitFiles = () =>
 const durationOf = ({ specs, suites = [] }) =>
   specs
     .flatMap(({ tests }) => tests.flatMap(({ results }) => results))
-    .reduce((sum, { duration }) => sum + duration, 0) +
-  suites.reduce((sum, suite) => sum + durationOf(suite), 0)
+    .reduce((sum, { duration }) => sum + duration, 0) + suites.reduce((sum, suite) => sum + durationOf(suite), 0)
 
 /** @returns {Slow[]} */
 const browserFiles = () =>
@@ -93,14 +92,7 @@ const stages = [
   {
     name: 'unit and property tests',
     go: () =>
-      script(
-        'unit',
-        '--',
-        ...leftOut,
-        '--reporter=default',
-        '--reporter=json',
-        `--outputFile.json=${unitReport}`,
-      ),
+      script('unit', '--', ...leftOut, '--reporter=default', '--reporter=json', `--outputFile.json=${unitReport}`),
     files: unitFiles,
     count: () => {
       const { numPassedTests, numFailedTests } = readReport(unitReport)
@@ -164,7 +156,6 @@ for (const stage of stages) {
 const slowest = files.toSorted((a, b) => b.seconds - a.seconds).slice(0, 10)
 console.log(['\nStages:', ...times, ...(slowest.length > 0 ? ['Slowest test files:'] : [])].join('\n'))
 for (const { file, seconds } of slowest) console.log(`${shown(seconds)}  ${file}`)
-if (!isWhole)
-  console.log('\nThe tests that take longest were left out: `npm test -- --whole` runs them, too.')
+if (!isWhole) console.log('\nThe tests that take longest were left out: `npm test -- --whole` runs them, too.')
 console.log(`\n${total.passed} passed, ${total.failed} failed`)
 process.exitCode = total.failed > 0 ? 1 : 0

@@ -24,8 +24,7 @@ async function openAddress(): Promise<Workspace> {
   mendAddress()
   const { hash } = location
   const isTraced = isTraceLink(hash)
-  if (isTraced)
-    void import('./features/trace-viewer/take.ts').then(({ takeTraceLink }) => takeTraceLink(hash))
+  if (isTraced) void import('./features/trace-viewer/take.ts').then(({ takeTraceLink }) => takeTraceLink(hash))
   const left = await openLeft()
   if (left) return left
   const query = new URLSearchParams(location.search)
@@ -33,8 +32,7 @@ async function openAddress(): Promise<Workspace> {
   const hasLink = hash.length > 1 && !isTraced
   const rung = workshopAddress.read()
   if (!hasLink && scenario === null && rung === null) {
-    const isNew =
-      visited.read() === null && !isTraced && !query.has('room') && useUi.getState().theme !== 'projector'
+    const isNew = visited.read() === null && !isTraced && !query.has('room') && useUi.getState().theme !== 'projector'
     if (!isNew && !query.has('welcome')) return openFirst()
     useUi.setState({ welcome: 'stage' })
     return openWelcome()
@@ -95,8 +93,7 @@ async function page(): Promise<ReactNode> {
   const isEmbedded = query.get('embed') === '1'
   if (isEmbedded) return (await import('./app/embedded-page.tsx')).embeddedPage(location)
   const work = await openAddress()
-  if (before?.going)
-    await (await import('./features/lecture/playback/sync.ts')).standAgain(work, before.going)
+  if (before?.going) await (await import('./features/lecture/playback/sync.ts')).standAgain(work, before.going)
   return <App first={work} />
 }
 

@@ -21,8 +21,7 @@ export const visitIn =
       type: async (characters) => {
         for (const key of characters) await page.keyboard.press(key as KeyInput)
       },
-      ask: (look, ...given) =>
-        page.evaluate(`(${String(look)})(...${JSON.stringify(given)})`) as Promise<never>,
+      ask: (look, ...given) => page.evaluate(`(${String(look)})(...${JSON.stringify(given)})`) as Promise<never>,
       leave: () => window.close(),
     }
   }

@@ -29,10 +29,7 @@ export async function walk(visitor: Visitor, address: string): Promise<void> {
     return line === 'underline' && style === 'dotted'
   })
   await visitor.click(`//*[contains(@class, "said-band")]${button('Play')}`)
-  await until(
-    visitor,
-    () => Number(document.querySelector('[role=slider]')?.getAttribute('aria-valuenow')) > 200,
-  )
+  await until(visitor, () => Number(document.querySelector('[role=slider]')?.getAttribute('aria-valuenow')) > 200)
   await visitor.type('k3')
   await until(visitor, () => document.querySelector('.node[aria-label^="S3,"][data-up=down]') !== null)
   await expectSameRun(visitor)
@@ -123,9 +120,7 @@ async function writeAStop(visitor: Visitor): Promise<void> {
     'Whoever reads this sentence sees all of it, although it has more than two lines in a panel as narrow as this.',
   )
   await until(visitor, () => {
-    const { value, clientHeight, scrollHeight } = document.querySelector(
-      'form textarea',
-    ) as HTMLTextAreaElement
+    const { value, clientHeight, scrollHeight } = document.querySelector('form textarea') as HTMLTextAreaElement
     return value.endsWith('this.') && clientHeight > 60 && scrollHeight <= clientHeight
   })
 }
@@ -160,10 +155,7 @@ async function nameALecture(visitor: Visitor, address: string): Promise<void> {
   await visitor.type('Night before the exam')
   await open(visitor, address)
   await choose(visitor, 'Library')
-  await until(
-    visitor,
-    () => document.querySelector('dialog')?.innerText.includes('Night before the exam') === true,
-  )
+  await until(visitor, () => document.querySelector('dialog')?.innerText.includes('Night before the exam') === true)
 }
 
 function checksumOnTheCommandLine(link: string): string {

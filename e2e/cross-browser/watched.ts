@@ -36,9 +36,7 @@ export async function watched(site: string) {
     const body = Buffer.from(await answer.arrayBuffer())
     response.writeHead(answer.status, { 'content-type': type })
     response.end(
-      type.startsWith('text/html')
-        ? String(body).replace('<head>', '$&<script src="watch.js"></script>')
-        : body,
+      type.startsWith('text/html') ? String(body).replace('<head>', '$&<script src="watch.js"></script>') : body,
     )
   })
   await new Promise<void>((resolve) => {

@@ -42,8 +42,7 @@ export async function visitInWebKit(driver: string, { width, height }: Size): Pr
     const session = `/session/${sessionId}`
     await ask('POST', `${session}/timeouts`, { implicit: 30_000 })
     await ask('POST', `${session}/window/rect`, { width, height: height + BAR })
-    const find = (value: string) =>
-      ask<Record<string, string>>('POST', `${session}/element`, { using: 'xpath', value })
+    const find = (value: string) => ask<Record<string, string>>('POST', `${session}/element`, { using: 'xpath', value })
     return {
       go: (url) => ask('POST', `${session}/url`, { url }),
       click: async (place) => {
@@ -54,9 +53,7 @@ export async function visitInWebKit(driver: string, { width, height }: Size): Pr
         })
       },
       type: async (characters) => {
-        const actions = characters
-          .split('')
-          .flatMap((value) => ['keyDown', 'keyUp'].map((type) => ({ type, value })))
+        const actions = characters.split('').flatMap((value) => ['keyDown', 'keyUp'].map((type) => ({ type, value })))
         await ask('POST', `${session}/actions`, { actions: [{ type: 'key', id: 'keyboard', actions }] })
       },
       ask: (look, ...given) =>

@@ -87,9 +87,7 @@ const ofScenario = (scenario: unknown) => ({
   checksum: 'aaaa',
 })
 
-const protocols = new Map(
-  await Promise.all(protocolIds.map(async (id) => [id, await loadProtocol(id)] as const)),
-)
+const protocols = new Map(await Promise.all(protocolIds.map(async (id) => [id, await loadProtocol(id)] as const)))
 
 function scenarioOf(dice: Dice): unknown {
   const good = dice.of(scenarios)
@@ -193,9 +191,7 @@ const linkDoor: EntryPoint = {
 }
 
 const works = await Promise.all(
-  [['E3', 'opening'], ['F1'], ['A6']].map(async ([id = '', variant]) =>
-    packWork(await openPreset(id, variant)),
-  ),
+  [['E3', 'opening'], ['F1'], ['A6']].map(async ([id = '', variant]) => packWork(await openPreset(id, variant))),
 )
 
 const dropped: Pick<EntryPoint, 'open'> = {
@@ -225,10 +221,7 @@ const dropped: Pick<EntryPoint, 'open'> = {
 const tests = mkdtempSync(join(tmpdir(), 'strangers-'))
 
 /** All that a program writes, and how it ends. */
-async function programme(
-  main: (args: readonly string[]) => Promise<number>,
-  args: readonly string[],
-): Promise<string> {
+async function programme(main: (args: readonly string[]) => Promise<number>, args: readonly string[]): Promise<string> {
   const said: string[] = []
   const { log, error } = console
   console.log = console.error = (...parts: unknown[]) => void said.push(parts.join(' '))
@@ -252,17 +245,7 @@ async function partOf(shard: string): Promise<unknown> {
   let text = ''
   console.log = (line: string) => void (text += line)
   try {
-    await sim([
-      'F1',
-      '--sweep',
-      'electionTimeoutMs.width=0,50',
-      '--sweep',
-      'preVote',
-      '--seeds',
-      '2',
-      '--shard',
-      shard,
-    ])
+    await sim(['F1', '--sweep', 'electionTimeoutMs.width=0,50', '--sweep', 'preVote', '--seeds', '2', '--shard', shard])
     return JSON.parse(text)
   } finally {
     console.log = log
@@ -304,8 +287,7 @@ export const entryPoints: Readonly<Record<string, EntryPoint>> = {
       const one = changedText(good, dice, histories)
       return dice.oneIn(6) ? [one, changedText(good, dice, histories)] : one
     },
-    texts: (made) =>
-      Array.isArray(made) && made.every((each) => typeof each === 'string') ? made : asFile(made),
+    texts: (made) => (Array.isArray(made) && made.every((each) => typeof each === 'string') ? made : asFile(made)),
     ...dropped,
   },
   message: {
@@ -373,8 +355,7 @@ export const entryPoints: Readonly<Record<string, EntryPoint>> = {
     },
   },
   pasted: {
-    make: (dice) =>
-      changedText(`Anna\thttps://example.org/${dice.of(links)}\nBen <${dice.of(links)}>\n`, dice, links),
+    make: (dice) => changedText(`Anna\thttps://example.org/${dice.of(links)}\nBen <${dice.of(links)}>\n`, dice, links),
     texts: asFile,
     open: async ([text = ''], breathe) => {
       const isLink = /(?:#|%23)[A-Z][\w-]{8,}/.test(text)
@@ -394,18 +375,12 @@ export const entryPoints: Readonly<Record<string, EntryPoint>> = {
         ['--history', 'shiviz'],
         ['--seeds', '3'],
         ['--dials'],
-        [
-          '--sweep',
-          dice.of(['network.delays', 'network.lossPct=0,50', 'nodes=1,9', 'script.0']),
-          '--seeds',
-          '1',
-        ],
+        ['--sweep', dice.of(['network.delays', 'network.lossPct=0,50', 'nodes=1,9', 'script.0']), '--seeds', '1'],
       ]),
       scenarioOf(dice),
     ],
     texts: (made) => (made as unknown[]).map(asText),
-    open: ([options = '[]', text = '']) =>
-      programme(sim, [fileWith(text), ...(JSON.parse(options) as string[])]),
+    open: ([options = '[]', text = '']) => programme(sim, [fileWith(text), ...(JSON.parse(options) as string[])]),
   },
   join: {
     make: (dice) => changed(dice.of(parts), dice, parts),

@@ -16,8 +16,7 @@ import { verdictsAt } from '../../src/runtime/verdicts.ts'
 function* textsIn(value: unknown, depth = 0): Generator<string> {
   if (typeof value === 'string') yield value
   else if (typeof value === 'object' && value !== null && depth < 6) {
-    for (const each of value instanceof Map ? value.values() : Object.values(value))
-      yield* textsIn(each, depth + 1)
+    for (const each of value instanceof Map ? value.values() : Object.values(value)) yield* textsIn(each, depth + 1)
   }
 }
 

@@ -88,13 +88,7 @@ function other(value: Json, dice: Dice, place: Place, all: readonly Place[]): Js
   }
   if (typeof value === 'string') {
     const more = longText(dice)
-    return dice.of([
-      more,
-      more,
-      value + more,
-      more + value,
-      value.repeat(often(value, dice.of([2, 50, 2000]))),
-    ])
+    return dice.of([more, more, value + more, more + value, value.repeat(often(value, dice.of([2, 50, 2000])))])
   }
   if (Array.isArray(value)) {
     if (value.length === 0) return Array.from({ length: dice.of(times) / 10 }, () => dice.of(numbers))
@@ -128,12 +122,7 @@ function numbered(value: Json, i: number): Json {
 }
 
 /** Of a few places, what stands there becomes something else. `others`: good ones that it may be crossed with. */
-export function changed(
-  value: Json,
-  dice: Dice,
-  others: readonly Json[] = [],
-  changes = 1 + dice.below(3),
-): Json {
+export function changed(value: Json, dice: Dice, others: readonly Json[] = [], changes = 1 + dice.below(3)): Json {
   const root = { value: copy(value) }
   for (let count = changes; count > 0; count--) {
     const all = placesIn(root)
@@ -151,12 +140,7 @@ export function changed(
 }
 
 /** Mostly what is refused at once finds nothing: here only changes stay that nobody refuses. */
-export function accepted(
-  value: Json,
-  dice: Dice,
-  others: readonly Json[],
-  check: (value: Json) => void,
-): Json {
+export function accepted(value: Json, dice: Dice, others: readonly Json[], check: (value: Json) => void): Json {
   let now = value
   for (let tries = dice.of([6, 20, 40]); tries > 0; tries--) {
     const next = changed(now, dice, others, 1)
@@ -203,9 +187,7 @@ export function changedText(text: string, dice: Dice, others: readonly string[] 
       case 6:
         // Digits are what most patterns are about.
         now = now.replace(/\d+/g, (digits, place: number) =>
-          place >= at
-            ? dice.of(['0', '-1', '1e9', '9'.repeat(dice.of([3, 17, 400, 50_000])), digits])
-            : digits,
+          place >= at ? dice.of(['0', '-1', '1e9', '9'.repeat(dice.of([3, 17, 400, 50_000])), digits]) : digits,
         )
         if (now.length > 4_000_000) now = now.slice(0, 4_000_000)
         break

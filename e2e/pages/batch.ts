@@ -5,8 +5,7 @@ import { drawer, openDrawer } from './page.ts'
 
 export const manyRuns = (page: Page): Locator => drawer(page, 'Many runs')
 export const startButton = (page: Page): Locator => manyRuns(page).getByRole('button', { name: /^Run it/ })
-export const progress = (page: Page): Locator =>
-  manyRuns(page).getByRole('progressbar', { name: 'Runs played' })
+export const progress = (page: Page): Locator => manyRuns(page).getByRole('progressbar', { name: 'Runs played' })
 /** The line of a promise that some of the runs break; a click opens the first of them. */
 export const breaking = (page: Page, promise: string): Locator =>
   manyRuns(page).getByRole('button', { name: new RegExp(`^${promise}.*as it is: broke in`) })

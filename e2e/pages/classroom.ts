@@ -67,8 +67,7 @@ export const wall = (lecturer: Page): Locator => lecturer.getByRole('complementa
 export const bars = (page: Page | Locator): Locator =>
   page.getByRole('list', { name: 'What the hall answered' }).first().getByRole('listitem')
 export const room = (phone: Page): Locator => phone.getByRole('dialog', { name: 'The lecture’s room' })
-export const inRoom = (phone: Page, name: string | RegExp): Locator =>
-  room(phone).getByRole('button', { name })
+export const inRoom = (phone: Page, name: string | RegExp): Locator => room(phone).getByRole('button', { name })
 
 /** In presentation. */
 export async function openRoomPanel(lecturer: Page): Promise<Locator> {

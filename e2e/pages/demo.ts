@@ -14,12 +14,10 @@ export const stops = (page: Page): Locator =>
   inspector(page)
     .getByRole('listitem')
     .filter({ has: page.getByText(/^Stop \d$/) })
-export const stopAct = (page: Page, name: string): Locator =>
-  inspector(page).getByRole('button', { name, exact: true })
+export const stopAct = (page: Page, name: string): Locator => inspector(page).getByRole('button', { name, exact: true })
 export const stopForm = (page: Page): Locator => inspector(page).getByRole('form', { name: /^A new stop at/ })
 /** Beside what was just told of it. */
-export const undoStop = (page: Page): Promise<void> =>
-  toast(page).getByRole('button', { name: 'Undo' }).click()
+export const undoStop = (page: Page): Promise<void> => toast(page).getByRole('button', { name: 'Undo' }).click()
 
 interface Written {
   readonly say: string

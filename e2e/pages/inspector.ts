@@ -2,8 +2,7 @@ import type { Locator, Page } from '@playwright/test'
 
 /** What is beside and below the stage: the panel with its three tabs, and the strips over time. */
 
-export const inspector = (page: Page): Locator =>
-  page.getByRole('complementary', { name: 'Evidence and details' })
+export const inspector = (page: Page): Locator => page.getByRole('complementary', { name: 'Evidence and details' })
 const tab = (page: Page, name: string): Locator => inspector(page).getByRole('tab', { name, exact: true })
 /** On a phone the panel comes when it is asked for. */
 export async function openTab(page: Page, name: string): Promise<void> {
@@ -13,11 +12,7 @@ export async function openTab(page: Page, name: string): Promise<void> {
   await tab(page, name).click()
 }
 /** Opens what few need, in one of the tabs. */
-export async function unfold(
-  page: Page,
-  within: 'Evidence' | 'Inside a node' | 'Script',
-  name: string,
-): Promise<void> {
+export async function unfold(page: Page, within: 'Evidence' | 'Inside a node' | 'Script', name: string): Promise<void> {
   await openTab(page, within)
   const summary = inspector(page).locator('summary', { hasText: name })
   if (!(await summary.locator('xpath=..').evaluate((details: HTMLDetailsElement) => details.open))) {
@@ -30,8 +25,7 @@ export const tabs = (page: Page): Locator => inspector(page).getByRole('tab')
 export const ledger = (page: Page, write: string): Locator =>
   inspector(page).getByRole('list', { name: /told$/ }).getByRole('listitem').filter({ hasText: write })
 /** Pressed while it is selected, here and wherever else it is drawn. */
-export const writeButton = (page: Page, write: string): Locator =>
-  ledger(page, write).getByRole('button').first()
+export const writeButton = (page: Page, write: string): Locator => ledger(page, write).getByRole('button').first()
 
 /** Among the promises. */
 export const promiseOf = (page: Page, name: string): Locator =>
@@ -53,8 +47,7 @@ export const dot = (page: Page, name: RegExp): Locator =>
 export const lane = (strip: Locator): Locator => strip.locator('.chart-lane')
 
 /** What can be done to the node that is seen from inside. */
-export const nodeAct = (page: Page, name: string | RegExp): Locator =>
-  inspector(page).getByRole('button', { name })
+export const nodeAct = (page: Page, name: string | RegExp): Locator => inspector(page).getByRole('button', { name })
 
 /** What every node holds, aligned. */
 export const logs = (page: Page): Locator => inspector(page).getByRole('grid', { name: 'Log' })
@@ -64,8 +57,7 @@ export const store = (page: Page): Locator => inspector(page).getByRole('grid', 
 /** The lines of the script that were added or came with the scenario. */
 export const deleteButtons = (page: Page): Locator => inspector(page).getByRole('button', { name: /^Delete/ })
 /** When a line of the script happens, in ms. */
-export const timeOf = (page: Page, what: string): Locator =>
-  inspector(page).getByLabel(new RegExp(`^Time of: ${what}`))
+export const timeOf = (page: Page, what: string): Locator => inspector(page).getByLabel(new RegExp(`^Time of: ${what}`))
 
 /** What each of several acts has changed by itself. */
 export const eachAct = (page: Page): Locator =>

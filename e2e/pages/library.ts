@@ -4,8 +4,7 @@ import { drawer, heading, openDrawer } from './page.ts'
 export const library = (page: Page): Locator => drawer(page, 'Library')
 export const titles = (page: Page): Locator => library(page).getByRole('heading', { level: 3 })
 /** One on each card. */
-export const smallPictures = (page: Page): Locator =>
-  library(page).locator('li:has(h3) svg.small-picture:has(.node)')
+export const smallPictures = (page: Page): Locator => library(page).locator('li:has(h3) svg.small-picture:has(.node)')
 export const search = (page: Page): Locator => library(page).getByRole('searchbox', { name: 'Search' })
 export const scenarioEntry = (page: Page, title: string): Locator =>
   library(page)
@@ -33,8 +32,6 @@ export async function checkFile(
 export const checkView = (page: Page): Locator => page.getByRole('dialog', { name: /^Check of/ })
 /** A log with vector clocks. */
 export const traceView = (page: Page): Locator => page.getByRole('dialog', { name: /^Trace of/ })
-export const checkVerdict = (page: Page): Locator =>
-  checkView(page).getByRole('heading', { level: 2 }).first()
+export const checkVerdict = (page: Page): Locator => checkView(page).getByRole('heading', { level: 2 }).first()
 /** Where the file has several. */
-export const histories = (page: Page): Locator =>
-  checkView(page).getByRole('region', { name: 'Histories of the file' })
+export const histories = (page: Page): Locator => checkView(page).getByRole('region', { name: 'Histories of the file' })

@@ -103,7 +103,6 @@ export const leastType = (page: Page, selector: string): Promise<number> =>
 /** What is asked or answered in a hall, and longer than its place. */
 export const cutOff = (page: Page): Promise<readonly string[]> =>
   page.locator('.said-band, .said-why, .answers, .answer, .ways').evaluateAll((all) => {
-    const isCut = (one: Element) =>
-      one.scrollHeight > one.clientHeight + 1 || one.scrollWidth > one.clientWidth + 1
+    const isCut = (one: Element) => one.scrollHeight > one.clientHeight + 1 || one.scrollWidth > one.clientWidth + 1
     return all.filter(isCut).map((one) => one.textContent)
   })

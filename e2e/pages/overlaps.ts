@@ -13,14 +13,12 @@ export const clashes = (page: Page, which = 'svg.stage'): Promise<readonly strin
       '.cell .box, .packet[data-dot="false"] .body, .paper, .outer, .badge-box, .callout .box, .end .rim, .octagon'
     const shown = [...stage.querySelectorAll(`text, ${solids}`)].flatMap((part) => {
       const { left, right, top, bottom } = part.getBoundingClientRect()
-      if (right - left <= 1 || !part.checkVisibility({ visibilityProperty: true, opacityProperty: true }))
-        return []
+      if (right - left <= 1 || !part.checkVisibility({ visibilityProperty: true, opacityProperty: true })) return []
       const isText = part.tagName === 'text'
       // A line's box is higher than its letters.
       const air = isText ? (bottom - top) * 0.2 : 1
       const owner = part.closest(owners)
-      const what =
-        `${(owner ?? part).classList.item(owner?.matches('.thing') ? 1 : 0)} ${part.textContent}`.trim()
+      const what = `${(owner ?? part).classList.item(owner?.matches('.thing') ? 1 : 0)} ${part.textContent}`.trim()
       const box = { left: left + 1, right: right - 1, top: top + air, bottom: bottom - air }
       return [{ ...box, part, owner, isText, what }]
     })
@@ -34,11 +32,7 @@ export const clashes = (page: Page, which = 'svg.stage'): Promise<readonly strin
     }
     const edge = stage.getBoundingClientRect()
     const isCut = ({ part, left, right, top, bottom }: Shown): boolean =>
-      /.…$/.test(part.textContent) ||
-      left < edge.left ||
-      right > edge.right ||
-      top < edge.top ||
-      bottom > edge.bottom
+      /.…$/.test(part.textContent) || left < edge.left || right > edge.right || top < edge.top || bottom > edge.bottom
     return shown.flatMap((text, i) => {
       if (!text.isText) return []
       const others = shown.filter((other, j) => (other.isText ? j > i : other.owner !== text.owner))

@@ -70,15 +70,10 @@ type DrawerName = (typeof drawerNames)[number]
 export const drawer = (page: Page, name: string): Locator => page.getByRole('dialog', { name })
 
 /** In the header, with the button that presents. */
-export const drawerButtons = (page: Page): Locator =>
-  page.getByRole('navigation', { name: 'Page' }).getByRole('button')
+export const drawerButtons = (page: Page): Locator => page.getByRole('navigation', { name: 'Page' }).getByRole('button')
 
 /** By its button in the header, or by its line in the header's menu. By `Enter`, the focus comes back when it is closed. */
-export async function openDrawer(
-  page: Page,
-  name: DrawerName,
-  how: 'click' | 'Enter' = 'click',
-): Promise<Locator> {
+export async function openDrawer(page: Page, name: DrawerName, how: 'click' | 'Enter' = 'click'): Promise<Locator> {
   const use = (button: Locator) => (how === 'click' ? button.click() : button.press(how))
   const button = drawerButtons(page).and(page.getByRole('button', { name, exact: true }))
   if (await button.isVisible()) await use(button)
@@ -92,12 +87,8 @@ export async function openDrawer(
 }
 
 /** What a browser sends when a file is let go over the page, or is only dragged there. */
-export const dropFile = (
-  page: Page,
-  name: string,
-  text: string,
-  events: readonly string[] = ['drop'],
-): Promise<void> => dropFiles(page, { [name]: text }, events)
+export const dropFile = (page: Page, name: string, text: string, events: readonly string[] = ['drop']): Promise<void> =>
+  dropFiles(page, { [name]: text }, events)
 
 /** The same of several at once, by their names. */
 export async function dropFiles(

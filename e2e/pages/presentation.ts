@@ -4,10 +4,7 @@ import { ready } from './page.ts'
 /** A lecture: what is over the audience's page, and the speaker's window. */
 
 export async function openSpeaker(audience: Page): Promise<Page> {
-  const [speaker] = await Promise.all([
-    audience.context().waitForEvent('page'),
-    audience.keyboard.press('Shift+S'),
-  ])
+  const [speaker] = await Promise.all([audience.context().waitForEvent('page'), audience.keyboard.press('Shift+S')])
   await expect(present(speaker)).toBeVisible()
   await ready(speaker)
   return speaker
@@ -29,8 +26,7 @@ export const coming = (speaker: Page): Locator => speaker.getByRole('region', { 
 export const notes = (speaker: Page): Locator => speaker.getByRole('region', { name: 'Notes' })
 export const stopButton = (speaker: Page, number: number): Locator =>
   speaker.getByRole('button', { name: `Stop ${number}`, exact: true })
-export const speakerButton = (speaker: Page, name: string | RegExp): Locator =>
-  speaker.getByRole('button', { name })
+export const speakerButton = (speaker: Page, name: string | RegExp): Locator => speaker.getByRole('button', { name })
 
 export const blackPage = (page: Page): Locator => page.getByRole('dialog', { name: /^The page is black/ })
 export const light = (page: Page): Locator => page.locator('mask circle')

@@ -65,8 +65,7 @@ export async function openFile(page: Page, path: string): Promise<void> {
 }
 
 /** What the page asks or says is answered, or put away. */
-export const respond = (page: Page, name: string): Promise<void> =>
-  notice(page).getByRole('button', { name }).click()
+export const respond = (page: Page, name: string): Promise<void> => notice(page).getByRole('button', { name }).click()
 export const dismiss = (page: Page): Promise<void> => respond(page, 'Dismiss this notice')
 
 /** All runs in sight, and which of them is shown. */

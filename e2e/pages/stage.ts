@@ -17,11 +17,9 @@ export const messages = (page: Page): Locator =>
 /** `data-state`: whole, cut, or one way only. */
 export const link = (page: Page, a: string, b: string): Locator =>
   page.locator(`.stage .link[aria-label^="Link ${a} – ${b}"]`)
-export const region = (page: Page, name: string): Locator =>
-  page.getByRole('button', { name: `Region ${name}; menu` })
+export const region = (page: Page, name: string): Locator => page.getByRole('button', { name: `Region ${name}; menu` })
 /** Where a message came to its end, and why. */
-export const mark = (page: Page, why: string): Locator =>
-  page.locator(`.stage .end[data-why="${why}"]:visible`)
+export const mark = (page: Page, why: string): Locator => page.locator(`.stage .end[data-why="${why}"]:visible`)
 export const crack = (page: Page): Locator => page.locator('.stage .crack')
 /** Beside the crack: since when. */
 export const cutAt = (page: Page): Locator => page.locator('.stage .since')
@@ -32,8 +30,7 @@ export const menu = (page: Page): Locator => page.getByRole('menu')
 export const entry = (page: Page, name: string | RegExp): Locator => page.getByRole('menuitem', { name })
 
 /** What lies on no node, by what is said of it. */
-export const beside = (page: Page, name: string | RegExp): Locator =>
-  page.locator('.stage').getByRole('img', { name })
+export const beside = (page: Page, name: string | RegExp): Locator => page.locator('.stage').getByRole('img', { name })
 
 export const expectDown = (within: Page | Locator | FrameLocator, name: string): Promise<void> =>
   expect(node(within, name)).toHaveAccessibleName(/down/i)

@@ -5,14 +5,11 @@ import { continueButton, goOn, question, skipQuestion } from './story.ts'
 
 export const clock = (page: Page): Locator => page.getByRole('slider', { name: /Observer time/ })
 /** Where the playhead stands, in ms. */
-export const now = async (page: Page): Promise<number> =>
-  Number(await clock(page).getAttribute('aria-valuenow'))
+export const now = async (page: Page): Promise<number> => Number(await clock(page).getAttribute('aria-valuenow'))
 
 const transport = (page: Page): Locator => page.getByRole('region', { name: 'Transport' })
-export const playButton = (page: Page): Locator =>
-  transport(page).getByRole('button', { name: 'Play', exact: true })
-export const pauseButton = (page: Page): Locator =>
-  transport(page).getByRole('button', { name: 'Pause', exact: true })
+export const playButton = (page: Page): Locator => transport(page).getByRole('button', { name: 'Play', exact: true })
+export const pauseButton = (page: Page): Locator => transport(page).getByRole('button', { name: 'Pause', exact: true })
 export const play = (page: Page): Promise<void> => playButton(page).click()
 export const pause = (page: Page): Promise<void> => pauseButton(page).click()
 
@@ -42,10 +39,7 @@ export async function seek(page: Page, share: number): Promise<void> {
 /** What was just done can be seen. */
 export const drawn = (page: Page): Promise<void> =>
   page.evaluate(
-    () =>
-      new Promise((resolve) =>
-        requestAnimationFrame(() => requestIdleCallback(() => resolve(), { timeout: 500 })),
-      ),
+    () => new Promise((resolve) => requestAnimationFrame(() => requestIdleCallback(() => resolve(), { timeout: 500 }))),
   )
 
 /** From one event that is worth telling to the next until something is the case; questions are passed by. */

@@ -4,9 +4,7 @@ import { fileURLToPath } from 'node:url'
 
 /** The Markdown file that is served as `book/<name>.md`. @param {string} name */
 export const sourceOf = (name) =>
-  fileURLToPath(
-    new URL(`../../src/content/essays/${name === 'format' ? 'README' : name}.md`, import.meta.url),
-  )
+  fileURLToPath(new URL(`../../src/content/essays/${name === 'format' ? 'README' : name}.md`, import.meta.url))
 
 /** What the address asks for, before anything is painted. It is written out as text, and knows nothing but the document. */
 function asked() {

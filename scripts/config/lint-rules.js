@@ -79,15 +79,7 @@ const exactArithmetic = {
 
 const hasLetters = (/** @type {unknown} */ text) => typeof text === 'string' && /\p{L}{2}/u.test(text)
 /** Attributes that people see or hear. */
-const spoken = new Set([
-  'aria-label',
-  'aria-description',
-  'aria-valuetext',
-  'title',
-  'alt',
-  'placeholder',
-  'label',
-])
+const spoken = new Set(['aria-label', 'aria-description', 'aria-valuetext', 'title', 'alt', 'placeholder', 'label'])
 
 const noRawWords = {
   /** @param {Context} context */

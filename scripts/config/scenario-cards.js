@@ -24,19 +24,7 @@ async function scenarioIn(file) {
  *   lesson?: { textbook: string, principle: string, reached?: object }, script: Line[], expect: Expectation[],
  *   variants?: Variant[] }} scenario
  */
-const cardOf = ({
-  id,
-  title,
-  chapter,
-  question,
-  protocol,
-  card,
-  sources,
-  lesson,
-  script,
-  expect,
-  variants = [],
-}) => ({
+const cardOf = ({ id, title, chapter, question, protocol, card, sources, lesson, script, expect, variants = [] }) => ({
   id,
   title,
   chapter,
@@ -47,9 +35,7 @@ const cardOf = ({
   ...(lesson && { textbook: lesson.textbook, principle: lesson.principle }),
   hasGoal: lesson?.reached !== undefined,
   hasPublished: [expect, ...variants.map((each) => each.expect)].flat().some(({ over }) => over?.published),
-  acts: [
-    ...new Set([script, ...variants.map(({ patch }) => patch.script ?? [])].flat().map((line) => line.do)),
-  ],
+  acts: [...new Set([script, ...variants.map(({ patch }) => patch.script ?? [])].flat().map((line) => line.do))],
   variants: variants.map((variant) => ({ id: variant.id, title: variant.title })),
 })
 

@@ -67,10 +67,7 @@ export function App({ first }: { first: Workspace }) {
   useEffect(() => {
     if (!isWelcoming) visited.write('yes')
   }, [isWelcoming])
-  const isComparing = useSyncExternalStore(
-    work.player.subscribe,
-    () => work.player.getState().beside !== undefined,
-  )
+  const isComparing = useSyncExternalStore(work.player.subscribe, () => work.player.getState().beside !== undefined)
 
   const isTold = useSyncExternalStore(work.player.subscribe, () => isAuthoredRun(work.player.run().plan))
 
@@ -153,7 +150,5 @@ function StageOrLogs() {
   const { player } = useWorkspace()
   const by = useLogs()
   if (by === null) return <Stage player={player} />
-  return (
-    <LogsOnly by={by} onSort={(order) => showLogs(player, order)} onClose={() => showLogs(player, null)} />
-  )
+  return <LogsOnly by={by} onSort={(order) => showLogs(player, order)} onClose={() => showLogs(player, null)} />
 }

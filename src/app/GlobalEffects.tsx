@@ -43,10 +43,7 @@ export function GlobalEffects() {
   useEffect(() => keepStanding(work), [work])
   useEffect(() => keepProgress(work), [work])
   useEffect(() => keepNarration(work), [work])
-  useEffect(
-    () => listenToKeys(work.player, (by) => void turn(work, putInto(work, opener), by)),
-    [work, opener],
-  )
+  useEffect(() => listenToKeys(work.player, (by) => void turn(work, putInto(work, opener), by)), [work, opener])
   useEffect(() => syncUrl(work), [work])
   useEffect(() => {
     if (work.notice) useUi.getState().notify(work.notice)

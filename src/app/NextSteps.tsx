@@ -47,17 +47,10 @@ export function NextSteps({ onBack }: { onBack: () => void }) {
             <Way name={strings.yourTurn()} what={translate(goal)} onClick={() => tryIt(work)} />
           )}
           {next && (
-            <Way
-              name={strings.next()}
-              what={translate(next.title)}
-              onClick={() => void opener?.preset(next.id)}
-            />
+            <Way name={strings.next()} what={translate(next.title)} onClick={() => void opener?.preset(next.id)} />
           )}
           {nextPart && opener && (
-            <NextPart
-              part={nextPart}
-              onClick={() => void goToPart(lecture, place + 1, putInto(work, opener))}
-            />
+            <NextPart part={nextPart} onClick={() => void goToPart(lecture, place + 1, putInto(work, opener))} />
           )}
           {!opener && <GoOnInFull fix={fix?.title} />}
         </div>

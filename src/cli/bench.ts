@@ -37,9 +37,7 @@ function measureApart(place: number): Promise<readonly Row[]> {
   return new Promise((resolve, reject) => {
     const child = fork(process.argv[1] ?? '', [String(place)])
     child.once('message', (rows) => resolve(rows as Row[]))
-    child.once('exit', (code) =>
-      reject(new Error(`Section ${place} ended with ${code} and without its numbers`)),
-    )
+    child.once('exit', (code) => reject(new Error(`Section ${place} ended with ${code} and without its numbers`)))
   })
 }
 

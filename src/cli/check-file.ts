@@ -41,8 +41,7 @@ export function historiesInAll(
   return { histories, skipped: [...skipped, ...unread] }
 }
 
-const isDirectory = (name: string): boolean =>
-  statSync(name, { throwIfNoEntry: false })?.isDirectory() === true
+const isDirectory = (name: string): boolean => statSync(name, { throwIfNoEntry: false })?.isDirectory() === true
 
 function sizeOf(name: string): number {
   const stats = statSync(name, { throwIfNoEntry: false })

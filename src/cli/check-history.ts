@@ -46,8 +46,7 @@ export async function check(args: readonly string[]): Promise<ExitStatus> {
     console.log(usage)
     return 0
   }
-  if (positionals.length === 0)
-    throw new UsageError(`Found no argument; expected a history file.\n\n${usage}`)
+  if (positionals.length === 0) throw new UsageError(`Found no argument; expected a history file.\n\n${usage}`)
   const known = {
     ...(values.model !== undefined && knownOf(values.model)),
     ...(values.initial !== undefined && { initial: parseInitial(values.initial) }),
@@ -63,10 +62,7 @@ export async function check(args: readonly string[]): Promise<ExitStatus> {
   }
   // Only now: where a file goes wrong later on, nothing is said of what comes before.
   if (!only) print(values.json ? rows.flatMap(({ lines }) => lines) : listingOf(rows, values.all))
-  else
-    print(
-      values.json ? [JSON.stringify({ ...reportOf(only), ...evidenceOf(only) })] : storyOf(only, values.all),
-    )
+  else print(values.json ? [JSON.stringify({ ...reportOf(only), ...evidenceOf(only) })] : storyOf(only, values.all))
   const skips = skipped.map(({ why }) => `Skipped: ${why}.`)
   // Standard output has exactly one line of JSON for each history.
   if (values.json) for (const line of skips) complain(line)

@@ -24,11 +24,7 @@ export interface Row {
 }
 
 /** One history among many. */
-export function rowOf({
-  named: { id, history, expected, leftOut, notes },
-  verdict,
-  ms,
-}: Judged): Row['lines'] {
+export function rowOf({ named: { id, history, expected, leftOut, notes }, verdict, ms }: Judged): Row['lines'] {
   const { holds } = verdict
   const facts = `${history.model}, ${plural(history.calls.length, 'operation')}, ${numberText(ms)} ms`
   const surprise = agrees({ holds, expected }) === false ? ` (expected: ${expected})` : ''
@@ -52,9 +48,7 @@ function totalOf(heads: readonly Row[]): string {
 
 /** undefined: nobody knows what is right, or what is so. */
 const agrees = ({ holds, expected }: Omit<Row, 'lines'>): boolean | undefined =>
-  expected === undefined || expected === 'unknown' || holds === null
-    ? undefined
-    : holds === (expected === 'ok')
+  expected === undefined || expected === 'unknown' || holds === null ? undefined : holds === (expected === 'ok')
 
 /** Of more than these only those that are not as they should be. */
 const listedMost = 100
@@ -136,11 +130,7 @@ const countText = (count: number): string =>
 /** Of a long order only the end matters. */
 const rowsMax = 20
 
-function refutation(
-  { culprit, part, order, places }: Refuted,
-  named: NamedHistory,
-  isAll: boolean,
-): readonly string[] {
+function refutation({ culprit, part, order, places }: Refuted, named: NamedHistory, isAll: boolean): readonly string[] {
   const most = isAll ? Infinity : rowsMax
   const calls = new Map(named.history.calls.map((call) => [call.id, call]))
   const rows = (ids: readonly string[]) =>
@@ -169,9 +159,7 @@ function offenders({ operations }: WorkloadResult, named: NamedHistory, isAll: b
   const listed = new Set(isAll ? operations : operations.slice(0, rowsMax))
   const calls = named.history.calls.filter(({ id }) => listed.has(id))
   const part =
-    listed.size < operations.length
-      ? `: ${listed.size} of ${numberText(operations.length)} (--all lists them)`
-      : ''
+    listed.size < operations.length ? `: ${listed.size} of ${numberText(operations.length)} (--all lists them)` : ''
   return section(
     `The operations involved${part}`,
     calls.map((call) => cellsOf(call, named)),
@@ -204,11 +192,7 @@ function anomalies({ anomalies: found }: Isolation, named: NamedHistory, isAll: 
   ]
 }
 
-const cellsOf = (call: Call, named: NamedHistory) => [
-  spanOf(call, named),
-  `process ${call.process}`,
-  textOf(call),
-]
+const cellsOf = (call: Call, named: NamedHistory) => [spanOf(call, named), `process ${call.process}`, textOf(call)]
 
 /** When a call was open: in lines of its file, else in ms, else in events of its history. */
 function spanOf({ id, when, location = when }: Call, { lines }: NamedHistory): string {

@@ -142,9 +142,7 @@ describe('people read', () => {
   test('of many anomalies one of each kind, and their count; all when asked for', async () => {
     const did = (value: string) =>
       `{:process 0, :type :invoke, :value ${value}} {:process 0, :type :ok, :value ${value}}`
-    const garbage = 'abcdefghij'
-      .split('')
-      .map((key) => `${did(`[[:w :${key} 1]]`)} ${did(`[[:r :${key} 9]]`)}`)
+    const garbage = 'abcdefghij'.split('').map((key) => `${did(`[[:w :${key} 1]]`)} ${did(`[[:r :${key} 9]]`)}`)
     const file = fileOf([...garbage, did('[[:w :z 1]]'), did('[[:r :z 1] [:r :z nil]]')].join('\n'))
     await check([file, '--initial', 'nil'])
     expect(out).toContain('✗ mine.edn: 12 anomalies\nGarbage read: ')
@@ -196,9 +194,7 @@ describe('people read', () => {
 
 describe('what nobody says', () => {
   test('--initial: what was there at first', async () => {
-    const file = fileOf(
-      stale.replace(/^.*0.*$/gm, '').replace(':ok, :f :read, :value nil', ':ok, :f :read, :value 7'),
-    )
+    const file = fileOf(stale.replace(/^.*0.*$/gm, '').replace(':ok, :f :read, :value nil', ':ok, :f :read, :value 7'))
     expect(await check([file])).toBe(3)
     expect(out).toContain('It is linearizable if the register started with 7 (--initial 7).\n')
     expect(out).toContain(
@@ -243,9 +239,7 @@ describe('several files', () => {
   test('skips and names a file that is not a history', async () => {
     expect(await check([fileOf(results, 'results.edn'), fileOf(stale)])).toBe(1)
     expect(out).toMatch(/^✗ mine\.edn: not linearizable\n[^]*\nSkipped: .*results\.edn, line 1/)
-    expect(
-      await check([fileOf(fresh), fileOf('{"valid":true}', 'results.json'), fileOf('hi', 'a.txt')]),
-    ).toBe(0)
+    expect(await check([fileOf(fresh), fileOf('{"valid":true}', 'results.json'), fileOf('hi', 'a.txt')])).toBe(0)
   })
 
   test('does not exit with 0 if a damaged history was skipped', async () => {
@@ -313,10 +307,7 @@ describe('sim --history', () => {
 
   test.each([
     [['--history', 'jsn'], "--history: found 'jsn'; expected one of edn, json, shiviz. Did you mean json?"],
-    [
-      ['--history', 'edn', '--json'],
-      '--history: found with --seeds, --trace or --json; expected it without them',
-    ],
+    [['--history', 'edn', '--json'], '--history: found with --seeds, --trace or --json; expected it without them'],
     [['--history', 'edn', '--seeds', '2'], '--history: found with --seeds, --trace or --json'],
   ])('refuses %j', async (args, expected) => {
     expect(await complaint(sim(['E3', ...args]))).toContain(expected)

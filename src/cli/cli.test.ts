@@ -76,9 +76,7 @@ describe('sim --json', () => {
     expect(report).toMatchObject({ scenario: 'tiny', protocol: 'raft', seed: 3, variant: null, endMs: 2000 })
     expect(report.checksum).toMatch(/^[A-Z0-9]{4}$/)
     expect(report.operations).toEqual({ ok: 1, failed: 0, unknown: 0, open: 0 })
-    expect(report.verdicts).toContainEqual(
-      expect.objectContaining({ check: 'one-leader-per-term', holds: true }),
-    )
+    expect(report.verdicts).toContainEqual(expect.objectContaining({ check: 'one-leader-per-term', holds: true }))
     const nodes = Object.entries(report.nodes)
     expect(nodes.map(([id]) => id)).toEqual(['n1', 'n2', 'n3', 'c1'])
     expect(nodes.filter(([, { up }]) => up === 'down')).toHaveLength(1)
@@ -122,8 +120,7 @@ test('without --json people read sentences', async () => {
 })
 
 describe('a check that cannot read the data of a program', () => {
-  const text =
-    "disk = { notes: {} }; holds('notes'); serve('write', (r) => { disk.notes[r.key] = r.value; reply(r) })"
+  const text = "disk = { notes: {} }; holds('notes'); serve('write', (r) => { disk.notes[r.key] = r.value; reply(r) })"
   const unreadable = { ...tiny, protocol: 'program', program: { v: 1, text }, script: [], expect: [] }
   const check = 'acked-writes-survive'
   const okExpected = [{ measure: 'ok', min: 1 }]
@@ -183,10 +180,7 @@ describe('bad input is one error that says what was found and what would be righ
     [['F2', '--seed', '-1'], "Option '--seed' argument is ambiguous."],
     [['F2', '--seed', '1.5'], "--seed: found '1.5'; expected a whole number from 0 to 9007199254740991"],
     [['F2', '--seeds', '0'], "--seeds: found '0'; expected a whole number from 1 to 10000"],
-    [
-      ['F2', '--until', 'soon'],
-      "--until: found 'soon'; expected more than 0 ms, with at most three decimals",
-    ],
+    [['F2', '--until', 'soon'], "--until: found 'soon'; expected more than 0 ms, with at most three decimals"],
     [['F2', '--colour'], "Unknown option '--colour'."],
     [['#Axyz12345'], 'The link'],
   ])('%j', async (args, expected) => {
@@ -210,10 +204,7 @@ describe('bad input is one error that says what was found and what would be righ
   test.each([
     [{ ...tiny, nodes: 0 }, 'nodes: found 0; expected'],
     [{ ...tiny, colour: 'red' }, 'colour: found the unknown field "colour"'],
-    [
-      { ...tiny, script: [{ atMs: 5, do: 'crash', node: 'n9' }] },
-      'script[0].node: found the unknown node "n9"',
-    ],
+    [{ ...tiny, script: [{ atMs: 5, do: 'crash', node: 'n9' }] }, 'script[0].node: found the unknown node "n9"'],
     [{ ...tiny, protocol: 'rafd' }, 'protocol: found "rafd"; expected one of'],
   ])('a scenario that cannot be: %#', async (scenario, expected) => {
     expect(await complaint(sim([fileOf(scenario)]))).toContain(expected)
@@ -224,9 +215,7 @@ test('what may never end is refused; another end that somebody asks for is await
   const rush = { ...tiny, workload: [{ every: 1, op: 'write', key: 'x', client: 'c1' }], expect: [] }
   const endless = fileOf({ ...rush, endMs: 1e12 })
   for (const args of [[endless], [endless, '--seeds', '2']]) {
-    expect(await complaint(sim(args))).toMatch(
-      /^workload\[0\]: found 1000000000000 requests up to here; expected/,
-    )
+    expect(await complaint(sim(args))).toMatch(/^workload\[0\]: found 1000000000000 requests up to here; expected/)
   }
   expect(await sim([endless, '--until', '10001'])).toBe(0)
   expect(await complaint(sim([fileOf({ ...tiny, endMs: 1e12 })]))).toMatch(

@@ -73,9 +73,7 @@ export function typedIn<const Options extends NonNullable<ParseArgsConfig['optio
 export function oneNamed<Name extends string>(option: string, typed: string, names: readonly Name[]): Name {
   const name = names.find((each) => each === typed)
   if (name) return name
-  throw new UsageError(
-    `--${option}: found '${typed}'; expected one of ${names.join(', ')}${nearestText(typed, names)}`,
-  )
+  throw new UsageError(`--${option}: found '${typed}'; expected one of ${names.join(', ')}${nearestText(typed, names)}`)
 }
 
 export function nearestText(typed: string, known: readonly string[]): string {

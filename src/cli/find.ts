@@ -11,8 +11,7 @@ export function withoutRules(subject: Subject, typed: readonly string[]): Subjec
   if (typed.length === 0) return subject
   const { shared: _, protocol, ...rest } = subject
   const known = protocol.rules.map(({ id }) => id)
-  if (known.length === 0)
-    throw new UsageError(`--without: ${protocol.id} has no safety rule that can be switched off`)
+  if (known.length === 0) throw new UsageError(`--without: ${protocol.id} has no safety rule that can be switched off`)
   const off = typed.map((rule) => withoutRule(oneNamed('without', rule, known)).now)
   return { ...rest, protocol, scenario: off.reduce(withSetting, subject.scenario), isEdited: true }
 }
@@ -21,11 +20,7 @@ export function withoutRules(subject: Subject, typed: readonly string[]): Subjec
  * Prints a scenario in which a promise breaks, and beside it, on standard error, its story. The rule that was switched off last is the one
  * that has to be to blame.
  */
-export async function find(
-  { scenario, protocol }: Subject,
-  runsMost: number,
-  json: boolean,
-): Promise<ExitStatus> {
+export async function find({ scenario, protocol }: Subject, runsMost: number, json: boolean): Promise<ExitStatus> {
   const rule = scenario.rulesOff?.at(-1)
   const quest = { scenario, suspect: rule === undefined ? undefined : withoutRule(rule) }
   const library = await Promise.all(scenarioIds.map((id) => loadScenario(id)))
@@ -34,19 +29,12 @@ export async function find(
   const { found, runs } = search(quest, protocol, { library, runsMost, onProgress })
   if (!found) {
     print([
-      json
-        ? JSON.stringify({ found: false, runs, undecided: undecided?.why })
-        : triedText({ runs, undecided }, true),
+      json ? JSON.stringify({ found: false, runs, undecided: undecided?.why }) : triedText({ runs, undecided }, true),
     ])
     return 3
   }
   const { headline, steps, why, remarks, scenario: story } = accountOf(found, quest, protocol)
-  for (const line of [
-    headline,
-    ...steps.map(({ time, what }) => `  ${time.padStart(10)}  ${what}`),
-    why,
-    ...remarks,
-  ])
+  for (const line of [headline, ...steps.map(({ time, what }) => `  ${time.padStart(10)}  ${what}`), why, ...remarks])
     complain(line)
   printWhole(JSON.stringify(story, null, 2))
   return 0

@@ -53,8 +53,6 @@ async function decode(text: string): Promise<void> {
   const { scenario, origin, variant, isEdited, shared } = await openSubject(text)
   printWhole(JSON.stringify(isEdited ? { ...scenario, expect: [] } : scenario, null, 2))
   complain(
-    [origin.id, variant && `variant ${variant}`, shared && `checksum ${shared.checksum}`]
-      .filter(Boolean)
-      .join(', '),
+    [origin.id, variant && `variant ${variant}`, shared && `checksum ${shared.checksum}`].filter(Boolean).join(', '),
   )
 }

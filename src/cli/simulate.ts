@@ -11,16 +11,7 @@ import { tallyOf, type BatchTotals } from '../runtime/batch/totals.ts'
 import { Run } from '../runtime/run.ts'
 import { finish, getExportedHistory, priceOf, type Finished, type Price } from '../runtime/verdicts.ts'
 import { find, withoutRules } from './find.ts'
-import {
-  complain,
-  oneNamed,
-  print,
-  printWhole,
-  typedIn,
-  UsageError,
-  wholeNumber,
-  type ExitStatus,
-} from './command.ts'
+import { complain, oneNamed, print, printWhole, typedIn, UsageError, wholeNumber, type ExitStatus } from './command.ts'
 import { reportOf } from './report.ts'
 import { openSubject, type Subject } from './open-input.ts'
 import { join } from './sweep-parts.ts'
@@ -74,9 +65,7 @@ export async function sim(args: readonly string[]): Promise<ExitStatus> {
   }
   const [name, ...more] = positionals
   if (name === undefined || more.length > 0) {
-    throw new UsageError(
-      `Found ${positionals.length} arguments; expected one scenario id, file or link.\n\n${usage}`,
-    )
+    throw new UsageError(`Found ${positionals.length} arguments; expected one scenario id, file or link.\n\n${usage}`)
   }
   const choices = choose(values)
   const subject = adjust(withoutRules(await openSubject(name, values.variant), values.without ?? []), choices)
@@ -103,8 +92,7 @@ function choose(values: ReturnType<typeof parse>['values']): Choices {
   const { seed, seeds, until, trace, json, history } = values
   if (seed !== undefined && seeds !== undefined)
     throw new UsageError('--seeds: found with --seed; expected one of the two')
-  if (trace && seeds !== undefined)
-    throw new UsageError('--trace: found with --seeds; expected it with one run only')
+  if (trace && seeds !== undefined) throw new UsageError('--trace: found with --seeds; expected it with one run only')
   if (history !== undefined && (trace || json || seeds !== undefined))
     throw new UsageError('--history: found with --seeds, --trace or --json; expected it without them')
   if (values.find !== undefined && (trace || seeds !== undefined || history !== undefined))
@@ -180,11 +168,7 @@ function playMany({ scenario, protocol, isEdited }: Subject, choices: Choices, r
 }
 
 /** Of a variant that nobody edited: the scenario's own run beside it. */
-function price(
-  { origin, variant, protocol, isEdited }: Subject,
-  run: Finished,
-  choices: Choices,
-): Price | undefined {
+function price({ origin, variant, protocol, isEdited }: Subject, run: Finished, choices: Choices): Price | undefined {
   const chosen = origin.variants?.find(({ id }) => id === variant)
   if (chosen?.price === undefined || isEdited) return undefined
   const { measures } = finish(origin, protocol, origin.seed, getBudget(choices))

@@ -30,9 +30,7 @@ export function storyOf(run: Finished, report: Report): readonly string[] {
     ),
     ...section('Measures', measureRows(report.measures)),
     ...section('Operations', [
-      [
-        `${operations.ok} ok, ${operations.failed} failed, ${operations.unknown} unknown, ${operations.open} open`,
-      ],
+      [`${operations.ok} ok, ${operations.failed} failed, ${operations.unknown} unknown, ${operations.open} open`],
     ]),
     ...section(
       'Nodes',
@@ -52,9 +50,7 @@ const measureRows = (measures: Readonly<Record<string, number | null>>) =>
 
 function priceText(price: Price): string {
   if ('words' in price) return price.words
-  const [broken, fixed] = [price.broken, price.fixed].map((value) =>
-    value === null ? '–' : numberText(value),
-  )
+  const [broken, fixed] = [price.broken, price.fixed].map((value) => (value === null ? '–' : numberText(value)))
   return `${price.name}: ${broken} → ${fixed} ${price.unit}`
 }
 

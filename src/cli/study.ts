@@ -37,10 +37,7 @@ async function main(args: readonly string[]): Promise<ExitStatus> {
 const linesOf = ({ title, source, calibration }: Study, compared: readonly Comparison[], seeds: number) => [
   `${title} · ${source.author} ${source.year}, ${source.where}`,
   ...(calibration === undefined ? [] : [`Calibration: ${calibration}`]),
-  ...section(`Runs of each point: ${seeds}`, [
-    ['', '', '', 'ours', 'source', 'tolerated', ''],
-    ...compared.map(rowOf),
-  ]),
+  ...section(`Runs of each point: ${seeds}`, [['', '', '', 'ours', 'source', 'tolerated', ''], ...compared.map(rowOf)]),
   '',
 ]
 

@@ -72,9 +72,7 @@ export function gridOf(
     )
   }
   const curves = second ? settingsOf(second).map((setting) => [setting]) : [[]]
-  const all = curves.flatMap((curve) =>
-    (first ? settingsOf(first) : []).map((setting) => [setting, ...curve]),
-  )
+  const all = curves.flatMap((curve) => (first ? settingsOf(first) : []).map((setting) => [setting, ...curve]))
   return {
     plan,
     points: all.map((settings) => ({ settings, cell: cellAt(plan.scenario, protocol, settings) })),
@@ -90,9 +88,7 @@ export function playPoint({ cell }: GridPoint, job: Job, protocol: Protocol, sha
   if (!('scenario' in cell)) return { outcomes }
   for (const seed of seedsOf(job, shard)) {
     try {
-      outcomes.push(
-        outcomeUnder(seed, cell.scenario, protocol, job.isUnbounded ? unlimitedBudget : headlessBudget),
-      )
+      outcomes.push(outcomeUnder(seed, cell.scenario, protocol, job.isUnbounded ? unlimitedBudget : headlessBudget))
     } catch (error) {
       if (!(error instanceof Error)) throw error
       return { outcomes, failure: { seed, why: error.message } }

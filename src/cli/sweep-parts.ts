@@ -156,9 +156,7 @@ function refuseIncomplete({ name, shard, played }: Part, job: Job, points: reado
     return String(has) === String('scenario' in cell ? share.slice(0, failure ? has.length : undefined) : [])
   }
   if (played.length === points.length && points.every(isWhole)) return
-  throw new UsageError(
-    `'${name}' has other runs than those of part ${shard.nth}/${shard.of}; play that part again.`,
-  )
+  throw new UsageError(`'${name}' has other runs than those of part ${shard.nth}/${shard.of}; play that part again.`)
 }
 
 /** Each part has stopped at its own first failure: the first of those is the one at which the whole would have. */

@@ -74,9 +74,7 @@ function reportOf({ job, plan }: Swept, rows: readonly Row[], asked: readonly Re
   const names = namesOf(plan.protocol, plan.scenario)
   const byId = <T>(all: readonly { readonly id: string }[], of: (id: string) => T) =>
     Object.fromEntries(
-      all
-        .filter(({ id }) => asked.length === 0 || asked.map(idOf).includes(id))
-        .map(({ id }) => [id, of(id)]),
+      all.filter(({ id }) => asked.length === 0 || asked.map(idOf).includes(id)).map(({ id }) => [id, of(id)]),
     )
   return {
     scenario: job.scenario.id,
@@ -157,12 +155,7 @@ function tableOf(
     const summary = measured(outcomes, reading.measure, names)
     if (!summary) return [...figures.map(() => null), 0, outcomes.length]
     const { notYet, silent, seeds } = summary
-    return [
-      ...figures.map((figure) => amountText(summary[figure])),
-      notYet,
-      silent,
-      Object.values(seeds).join(', '),
-    ]
+    return [...figures.map((figure) => amountText(summary[figure])), notYet, silent, Object.values(seeds).join(', ')]
   })
 }
 

@@ -7,9 +7,7 @@ import { sim } from './simulate.ts'
 const folder = mkdtempSync(join(tmpdir(), 'faultline-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-async function printed(
-  ...args: readonly string[]
-): Promise<{ readonly status: number; readonly text: string }> {
+async function printed(...args: readonly string[]): Promise<{ readonly status: number; readonly text: string }> {
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined)
   try {
     return { status: await sim(args), text: log.mock.calls.join('\n') }
@@ -27,11 +25,7 @@ function fileOf(name: string, text: string): string {
 const asked = ['F1', '--until', '1500', '--sweep', 'electionTimeoutMs.width=0,100,999999', '--seeds', '5']
 const part = async (shard: string, name: string, ...more: string[]) =>
   fileOf(name, (await printed(...asked, ...more, '--shard', shard)).text)
-const [one, two, three] = [
-  await part('1/3', '1.json'),
-  await part('2/3', '2.json'),
-  await part('3/3', '3.json'),
-]
+const [one, two, three] = [await part('1/3', '1.json'), await part('2/3', '2.json'), await part('3/3', '3.json')]
 
 test('a sweep is a table in which what is not over is no number, and what cannot be played says why', async () => {
   const { status, text } = await printed(...asked)
@@ -49,22 +43,12 @@ test('a sweep is a table in which what is not over is no number, and what cannot
 })
 
 test('G2: old values are read exactly where R + W is no more than 3', async () => {
-  const { text } = await printed(
-    'G2',
-    '--sweep',
-    'writeQuorum',
-    '--sweep',
-    'readQuorum',
-    '--seeds',
-    '1',
-    '--json',
-  )
+  const { text } = await printed('G2', '--sweep', 'writeQuorum', '--sweep', 'readQuorum', '--seeds', '1', '--json')
   const { points } = JSON.parse(text) as {
     points: { at: { readQuorum: number; writeQuorum: number }; measures: { staleReads: { max: number } } }[]
   }
   expect(points).toHaveLength(9)
-  for (const { at, measures } of points)
-    expect(measures.staleReads.max > 0).toBe(at.readQuorum + at.writeQuorum <= 3)
+  for (const { at, measures } of points) expect(measures.staleReads.max > 0).toBe(at.readQuorum + at.writeQuorum <= 3)
 })
 
 describe('parts', () => {
@@ -80,15 +64,9 @@ describe('parts', () => {
       fileOf(name, readFileSync(two, 'utf8').replace(from, to))
     const foreign = await part('2/3', 'foreign.json', '--vary-delays')
     await expect(sim(['join', two])).rejects.toThrow('Found 1 of 3 parts; expected 1/3, 3/3 as well.')
-    await expect(sim(['join', one, two, two, three])).rejects.toThrow(
-      'are both part 2/3; expected each part once.',
-    )
-    await expect(sim(['join', one, foreign, three])).rejects.toThrow(
-      "foreign.json' is a part of another sweep than",
-    )
-    await expect(sim(['join', one, changed('old.json', '"raft ', '"raft 0'), three])).rejects.toThrow(
-      'another sweep',
-    )
+    await expect(sim(['join', one, two, two, three])).rejects.toThrow('are both part 2/3; expected each part once.')
+    await expect(sim(['join', one, foreign, three])).rejects.toThrow("foreign.json' is a part of another sweep than")
+    await expect(sim(['join', one, changed('old.json', '"raft ', '"raft 0'), three])).rejects.toThrow('another sweep')
     await expect(sim(['join', one, changed('odd.json', '"seed":4', '"seed":5'), three])).rejects.toThrow(
       'has other runs than those of part 2/3',
     )

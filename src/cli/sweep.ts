@@ -48,9 +48,7 @@ const SEEDS = 200
 /** Throws a `UsageError` where options of a sweep stand without one, or beside those of a single run. */
 export function isSweep(typed: Typed & Readonly<Record<string, unknown>>): boolean {
   const isOne = typed.sweep !== undefined || typed.dials === true
-  const misplaced = (isOne ? ['trace', 'history', 'find'] : Object.keys(sweepOptions)).find(
-    (option) => typed[option],
-  )
+  const misplaced = (isOne ? ['trace', 'history', 'find'] : Object.keys(sweepOptions)).find((option) => typed[option])
   if (misplaced === undefined) return isOne
   throw new UsageError(
     isOne
@@ -64,10 +62,7 @@ export function sweep(
   typed: Typed,
   { seeds = SEEDS, untilMs, json }: Choices,
 ): ExitStatus {
-  const plan = makePlan(
-    typed['vary-delays'] && hasFixedDelays(given) ? withVariedDelays(given) : given,
-    protocol,
-  )
+  const plan = makePlan(typed['vary-delays'] && hasFixedDelays(given) ? withVariedDelays(given) : given, protocol)
   const known = dialsIn(plan)
   const { sweep: turned = [], read = [] } = typed
   if (typed.dials) {
@@ -81,9 +76,7 @@ export function sweep(
   const grid = gridOf(job, protocol)
   const shard = typed.shard === undefined ? undefined : shardTyped(typed.shard, seeds, grid.points.length)
   if (shard && read.length > 0)
-    throw new UsageError(
-      '--read: found with --shard; expected it with join, as a part holds all there is to read',
-    )
+    throw new UsageError('--read: found with --shard; expected it with join, as a part holds all there is to read')
   const played = grid.points.map((point) => playPoint(point, job, protocol, shard ?? { nth: 1, of: 1 }))
   if (!shard) return printSweep({ job, ...grid, played }, readings, json)
   printWhole(partText(job, protocol, shard, played))

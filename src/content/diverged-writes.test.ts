@@ -79,10 +79,7 @@ describe('acknowledged writes on diverged replicas', () => {
 
   const minority = ['n4', 'n5']
   test.each<readonly [string, readonly Intervention[]]>([
-    [
-      'paused',
-      [...minority.map((node) => ({ atMs: 5500, do: 'pause', node }) as const), { atMs: 5600, do: 'heal' }],
-    ],
+    ['paused', [...minority.map((node) => ({ atMs: 5500, do: 'pause', node }) as const), { atMs: 5600, do: 'heal' }]],
     ['reconnected just before the end', [{ atMs: 6999, do: 'heal' }]],
   ])('the verdict is open if the other side is %s', async (_name, script) => {
     expect(await survival(splitBrain([partition, ...script]))).toMatchObject({ holds: null, isAtRisk: true })

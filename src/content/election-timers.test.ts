@@ -13,33 +13,30 @@ test.each<readonly [string, string, Partial<Scenario>]>([
   ['raft', 'election', {}],
   ['primary-backup', 'detect', { knobs: { failover: 'automatic' }, script: promotions }],
   ['swarm', 'silence', { knobs: { withoutOrders: 'elect' } }],
-])(
-  '%s: a running server that is not the leader always has its %s timer running',
-  async (id, timer, change) => {
-    const protocol = await loadProtocol(id)
-    for (let seed = 1; seed <= 8; seed++) {
-      const plan = makePlan(
-        storm(protocol, seed, () => ({ nodes: 3, ...change })),
-        protocol,
-      )
-      const simulation = new Simulation(plan)
-      for (let at = 50_000; at < plan.endsAt; at += 50_000) {
-        simulation.runTo(at)
-        const waitingForever = simulation
-          .world()
-          .nodes.filter(
-            ({ now, client, timers, waiting }) =>
-              !client &&
-              now.up === 'up' &&
-              waiting === 0 &&
-              protocol.view(now).kind !== 'leader' &&
-              !timers.some(({ name }) => name === timer),
-          )
-        expect(
-          waitingForever.map(({ now }) => now.id),
-          `seed ${seed} at ${at} µs`,
-        ).toEqual([])
-      }
+])('%s: a running server that is not the leader always has its %s timer running', async (id, timer, change) => {
+  const protocol = await loadProtocol(id)
+  for (let seed = 1; seed <= 8; seed++) {
+    const plan = makePlan(
+      storm(protocol, seed, () => ({ nodes: 3, ...change })),
+      protocol,
+    )
+    const simulation = new Simulation(plan)
+    for (let at = 50_000; at < plan.endsAt; at += 50_000) {
+      simulation.runTo(at)
+      const waitingForever = simulation
+        .world()
+        .nodes.filter(
+          ({ now, client, timers, waiting }) =>
+            !client &&
+            now.up === 'up' &&
+            waiting === 0 &&
+            protocol.view(now).kind !== 'leader' &&
+            !timers.some(({ name }) => name === timer),
+        )
+      expect(
+        waitingForever.map(({ now }) => now.id),
+        `seed ${seed} at ${at} µs`,
+      ).toEqual([])
     }
-  },
-)
+  }
+})

@@ -12,9 +12,7 @@ const cases = scenarios
   .filter(({ nodes }) => Array.isArray(nodes) && nodes.some(({ disk }) => disk))
   .flatMap((scenario) => [
     [scenario.id, scenario] as const,
-    ...(scenario.variants ?? []).map(
-      ({ id }) => [`${scenario.id} ${id}`, applyVariant(scenario, id)] as const,
-    ),
+    ...(scenario.variants ?? []).map(({ id }) => [`${scenario.id} ${id}`, applyVariant(scenario, id)] as const),
   ])
 
 test.each(cases)(
@@ -22,9 +20,7 @@ test.each(cases)(
   async (_name, scenario) => {
     const run = Run.create(scenario, await protocolOf(scenario))
     run.timeline.advanceTo(run.plan.endsAt)
-    const own = verdictsAt(run, run.timeline.frontier).filter(({ check }) =>
-      /linearizable|serializable/.test(check),
-    )
+    const own = verdictsAt(run, run.timeline.frontier).filter(({ check }) => /linearizable|serializable/.test(check))
     const isCorrect = own.length > 0 && own.every(({ holds }) => holds === true)
     const exported = isCorrect ? checkText(writeJson(getExportedHistory(run, []), scenario.id)) : undefined
     expect(exported?.holds, exported?.why).not.toBe(false)

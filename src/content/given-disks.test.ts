@@ -30,11 +30,7 @@ test.each<readonly [string, readonly unknown[], RegExp]>([
     /^nodes\[0\]\.disk: .*expected a "term" that is at least the term of the last log entry/,
   ],
   ['raft', [raftDisk([0, 1])], /log\[0\]\.term: found 0; expected a whole number from 1/],
-  [
-    'raft',
-    [{ term: 1, vote: 'n9', log: [] }],
-    /disk\.vote: found "n9"; expected a server: "n1", "n2" or "n3"/,
-  ],
+  ['raft', [{ term: 1, vote: 'n9', log: [] }], /disk\.vote: found "n9"; expected a server: "n1", "n2" or "n3"/],
   ['raft', [{ term: 1, vote: 'c1', log: [] }], /disk\.vote: found "c1"; expected a server/],
   ['raft', [{ term: 1, log: [{ term: 1, members: ['n1', 'N1'] }] }], /members: .*each once/],
   ['raft', [{ term: 1, log: [{ term: 1, members: [] }] }], /members: .*one or more servers/],

@@ -103,7 +103,5 @@ function told(event: TraceEvent, plan: Plan, clients: ReadonlySet<string>): stri
   }
   if (event.kind !== 'note' || event.tier === 'routine' || clients.has(event.node)) return undefined
   const words = plan.protocol.words[event.note] ?? event.note
-  return words.replaceAll(/\{(\w+)\}/g, (_, name: string) =>
-    String({ node: event.node, ...event.values }[name]),
-  )
+  return words.replaceAll(/\{(\w+)\}/g, (_, name: string) => String({ node: event.node, ...event.values }[name]))
 }

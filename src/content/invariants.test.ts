@@ -12,9 +12,7 @@ import { cut, fire, split } from './protocols/testing/script.ts'
 
 async function verdictOf(id: string, check: string, change: Partial<Scenario>) {
   const protocol = await loadProtocol(id)
-  const { holds, why } = finish(cluster(protocol, change), protocol).verdicts.find(
-    (each) => each.check === check,
-  )!
+  const { holds, why } = finish(cluster(protocol, change), protocol).verdicts.find((each) => each.check === check)!
   return holds === true ? 'holds' : `${holds === null ? 'open' : 'violated'}: ${why}`
 }
 
@@ -78,17 +76,15 @@ test('Byzantine generals: a commander that lost its disk is not called a liar', 
     { atMs: 100, op: 'attack' },
     { atMs: 500, op: 'retreat' },
   ]
-  expect(
-    await verdictOf('generals', 'order-obeyed', { nodes: 4, workload, script: [on(300, 'wipe', 'n1')] }),
-  ).toMatch(/^violated: n1 ordered: retreat\. n\d chose to attack/)
+  expect(await verdictOf('generals', 'order-obeyed', { nodes: 4, workload, script: [on(300, 'wipe', 'n1')] })).toMatch(
+    /^violated: n1 ordered: retreat\. n\d chose to attack/,
+  )
 })
 
 describe('chain replication', () => {
   test('a wiped server has no update, not another one', async () => {
     const change = { workload: [write(100, 1, { to: 'n2' })], script: [on(300, 'wipe', 'n2')] }
-    expect(await verdictOf('chain-replication', 'update-propagation', change)).toMatch(
-      /in the chain, had none\.$/,
-    )
+    expect(await verdictOf('chain-replication', 'update-propagation', change)).toMatch(/in the chain, had none\.$/)
   })
 
   test('a value that was changed to a string is another update', async () => {
@@ -107,11 +103,7 @@ describe('chain replication', () => {
   })
 
   test('a query misses an acknowledged update whose index was reused', async () => {
-    const workload = [
-      write(100, 1, { to: 'n2' }),
-      write(1000, 2, { key: 'y', to: 'n2' }),
-      read(2000, { to: 'n3' }),
-    ]
+    const workload = [write(100, 1, { to: 'n2' }), write(1000, 2, { key: 'y', to: 'n2' }), read(2000, { to: 'n3' })]
     const script = [on(300, 'wipe', 'n2'), on(300, 'wipe', 'n3')]
     expect(await verdictOf('chain-replication', 'queries-see-acknowledged', { workload, script })).toBe(
       'violated: n3 answered a query without the update x = 1, which had been acknowledged.',
@@ -134,9 +126,7 @@ describe('CRDTs', () => {
   test('expiring tombstones does not excuse other losses', async () => {
     const script = [noFsync('n1'), on(300, 'crash', 'n1')]
     const change = { knobs: { tombstoneMs: 1000 }, workload: [add(100, 'a')], script }
-    expect(await verdictOf('crdt', 'nothing-is-forgotten', change)).toMatch(
-      /^violated: n1 has forgotten a change/,
-    )
+    expect(await verdictOf('crdt', 'nothing-is-forgotten', change)).toMatch(/^violated: n1 has forgotten a change/)
   })
 
   test('two adds with the same dot are not the same change', async () => {
@@ -148,20 +138,15 @@ describe('CRDTs', () => {
 
 test('leases: a monitor that lost its disk can hand a task over safely under a lower term', async () => {
   const knobs = { watch: 'first', tasks: 1, beatMs: 100, timeoutMs: 350, leaseMs: 1060, workMs: 50 }
-  const script = [
-    on(300, 'crash', 'n2'),
-    on(3000, 'crash', 'n3'),
-    on(3100, 'wipe', 'n1'),
-    on(3200, 'restart', 'n2'),
-  ]
+  const script = [on(300, 'crash', 'n2'), on(3000, 'crash', 'n3'), on(3100, 'wipe', 'n1'), on(3200, 'restart', 'n2')]
   expect(await verdictOf('heartbeat', 'one-owner-per-task', { knobs, script })).toBe('holds')
 })
 
 test('streams: a gap is found after the sender has reused a sequence number', async () => {
   const workload = ['a', 'b', 'c'].map((value, i) => ({ atMs: 100 + 400 * i, op: 'send', value }))
-  expect(
-    await verdictOf('channel', 'no-silent-gaps', { nodes: 1, workload, script: [on(300, 'wipe', 'c1')] }),
-  ).toBe('violated: n1 showed c of c1 and did not know that it lacked number 2.')
+  expect(await verdictOf('channel', 'no-silent-gaps', { nodes: 1, workload, script: [on(300, 'wipe', 'c1')] })).toBe(
+    'violated: n1 showed c of c1 and did not know that it lacked number 2.',
+  )
 })
 
 test('Lamport clocks: timestamps go back after a server has lost its disk', async () => {
@@ -172,9 +157,7 @@ test('Lamport clocks: timestamps go back after a server has lost its disk', asyn
     workload,
     script: [on(300, 'wipe', 'n1')],
   }
-  expect(await verdictOf('register', 'stamps-rise', change)).toMatch(
-    /^violated: n1 stamped a write #1, .* #2/,
-  )
+  expect(await verdictOf('register', 'stamps-rise', change)).toMatch(/^violated: n1 stamped a write #1, .* #2/)
 })
 
 test('sharding: a newer row that arrives may replace an older one', async () => {
@@ -202,17 +185,13 @@ describe('two-phase commit', () => {
     expect(await verdictOf('two-phase-commit', 'acked-transfers-survive', change)).toBe(
       'violated: n1 has answered OK to T1, and n3 has lost its part.',
     )
-    expect(await verdictOf('two-phase-commit', 'all-or-nothing', change)).toMatch(
-      /^violated: n2 has committed T1/,
-    )
+    expect(await verdictOf('two-phase-commit', 'all-or-nothing', change)).toMatch(/^violated: n2 has committed T1/)
   })
 
   test('two transfers with the same number are checked separately', async () => {
     const workload = [transfer(500, 'n2>n3', 5000), transfer(1500, 'n4>n5', 100)]
     const script = [on(100, 'wipe', 'n1'), on(1000, 'wipe', 'n1')]
-    expect(await verdictOf('two-phase-commit', 'all-or-nothing', { nodes: 5, workload, script })).toBe(
-      'holds',
-    )
+    expect(await verdictOf('two-phase-commit', 'all-or-nothing', { nodes: 5, workload, script })).toBe('holds')
   })
 })
 
@@ -226,9 +205,7 @@ test.each(protocolIds)(
         rulesOff: protocol.rules.flatMap((rule) => dice.one(rule.id, [[rule.id], [], []])),
       }))
       for (const { why } of judged(scenario, protocol, []).verdicts) {
-        expect(why, `seed ${seed}`).not.toMatch(
-          /\b(n\d+)(?: and|,) \1\b|\b(n\d+) .*, although \2\b|undefined|NaN/,
-        )
+        expect(why, `seed ${seed}`).not.toMatch(/\b(n\d+)(?: and|,) \1\b|\b(n\d+) .*, although \2\b|undefined|NaN/)
       }
     }
   },

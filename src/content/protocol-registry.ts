@@ -31,17 +31,13 @@ export async function loadProtocol(id: string): Promise<Protocol> {
  * The protocol of any scenario: one that is built in, or the one that its program is. The interpreter is loaded for a program only, and
  * the same text gives the same object. Throws a `ProgramError` for a program that cannot be read, else a `ScenarioError`.
  */
-export async function protocolOf({
-  protocol,
-  program,
-}: Pick<Scenario, 'protocol' | 'program'>): Promise<Protocol> {
+export async function protocolOf({ protocol, program }: Pick<Scenario, 'protocol' | 'program'>): Promise<Protocol> {
   const isNamed = protocol.toLowerCase() === PROGRAM
   if (program === undefined) {
     if (isNamed) throw new ScenarioError('program', 'nothing', 'an object { v, text }')
     return loadProtocol(protocol)
   }
-  if (!isNamed)
-    throw new ScenarioError('protocol', formatValue(protocol), `"${PROGRAM}", as the scenario holds one`)
+  if (!isNamed) throw new ScenarioError('protocol', formatValue(protocol), `"${PROGRAM}", as the scenario holds one`)
   const { openProgram } = await import('../core/sandbox/load.ts')
   return openProgram(program.text)
 }
@@ -59,9 +55,7 @@ export const unknown = (what: string, id: string, known: readonly string[]): Sce
   new ScenarioError(what, formatValue(id), `one of ${known.join(', ')}`)
 
 /** Two files with one id: which of them a link means would be anybody's guess. */
-export function filesById(
-  pairs: readonly (readonly [file: string, id: string])[],
-): ReadonlyMap<string, string> {
+export function filesById(pairs: readonly (readonly [file: string, id: string])[]): ReadonlyMap<string, string> {
   const files = new Map<string, string>()
   for (const [file, id] of pairs) {
     const name = id.toLowerCase()

@@ -62,9 +62,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
       straight.runTo(at)
       const moment = timeline.momentAt(at)
       expect(timeline.worldAt(moment)).toEqual(straight.world())
-      expect(folds.map((fold) => timeline.foldAt(fold, moment))).toEqual(
-        folds.map((fold) => straight.memoryOf(fold)),
-      )
+      expect(folds.map((fold) => timeline.foldAt(fold, moment))).toEqual(folds.map((fold) => straight.memoryOf(fold)))
     }
     const forked = timeline.fork(Math.round(plan.endsAt / 2), plan.script)
     forked.advanceTo(plan.endsAt)

@@ -132,8 +132,7 @@ function ofSome(expectation: Expectation, results: readonly Ended[]): Expectatio
   const around = ([least, most]: readonly [number, number], deviationAt: (end: number) => number) =>
     [least - 3 * deviationAt(least), most + 3 * deviationAt(most)] as const
   const ofShare = (share: number) => Math.sqrt((share * (1 - share)) / results.length)
-  const values =
-    'measure' in expectation ? results.map((each) => each.measures[expectation.measure] ?? 0) : []
+  const values = 'measure' in expectation ? results.map((each) => each.measures[expectation.measure] ?? 0) : []
   const mean = values.reduce((sum, value) => sum + value, 0) / values.length
   const ofMean = () => Math.sqrt(values.reduce((sum, value) => sum + (value - mean) ** 2, 0)) / values.length
   return {
@@ -194,13 +193,9 @@ describe.each(cases)('%s', (_id, { scenario, protocol }) => {
       const fixed = applyVariant(scenario, 'fixed')
       const safe = fixed.expect.flatMap((each) => ('check' in each && each.holds ? [each.check] : []))
       const violatedBy = (which: Scenario, seed: number) =>
-        finish(which, protocol, seed).verdicts.filter(
-          ({ check, holds }) => safe.includes(check) && holds === false,
-        )
+        finish(which, protocol, seed).verdicts.filter(({ check, holds }) => safe.includes(check) && holds === false)
       expect(seeds.flatMap((seed) => violatedBy(fixed, seed))).toEqual([])
-      const isAbout = scenario.expect.some(
-        (each) => 'check' in each && !each.holds && safe.includes(each.check),
-      )
+      const isAbout = scenario.expect.some((each) => 'check' in each && !each.holds && safe.includes(each.check))
       // One that breaks is enough: most do at the first.
       expect(seeds.some((seed) => violatedBy(scenario, seed).length > 0)).toBe(isAbout)
     },

@@ -25,13 +25,10 @@ const file = new URL('../../docs/safety-rules.md', import.meta.url)
 const catalog = { ids: scenarioIds, loadScenario, protocolOf }
 const library = await Promise.all(scenarioIds.map((id) => loadScenario(id)))
 const protocols = await Promise.all(protocolIds.map((id) => loadProtocol(id)))
-const rules = protocols.flatMap((protocol) =>
-  protocol.rules.map(({ id }) => [protocol.id, id, protocol] as const),
-)
+const rules = protocols.flatMap((protocol) => protocol.rules.map(({ id }) => [protocol.id, id, protocol] as const))
 
 const rowsIn = (text: string) => text.split('\n').filter((line) => line.includes('[open]'))
-const isRowOf = (id: string, rule: string) => (row: string) =>
-  new RegExp(`^\\| ${id} +\\| ${rule} +\\|`).test(row)
+const isRowOf = (id: string, rule: string) => (row: string) => new RegExp(`^\\| ${id} +\\| ${rule} +\\|`).test(row)
 
 /** As the page judges it. */
 function brokenAtEnd(scenario: Scenario, protocol: Protocol): readonly string[] {
@@ -129,10 +126,7 @@ describe.runIf(isAll)('searched anew', { timeout: 3_600_000 }, () => {
       const calm = { ...scenario, script: scenario.script.filter((line) => !isFault(line)) }
       const quest = { scenario: calm, suspect: withoutRule(scenario.rulesOff?.[0] ?? '') }
       const timed = race(quest, await loadProtocol(scenario.protocol), [], 5)
-      console.log(
-        scenario.id,
-        timed ? `${timed.found.check} after ${timed.seconds.toFixed(1)} s` : 'not within 5 s',
-      )
+      console.log(scenario.id, timed ? `${timed.found.check} after ${timed.seconds.toFixed(1)} s` : 'not within 5 s')
       if (!timed) missed.push(scenario.id)
     }
     expect(missed.length, missed.join()).toBeLessThanOrEqual(2)
@@ -156,11 +150,8 @@ describe.runIf(isAll)('searched anew', { timeout: 3_600_000 }, () => {
 })
 
 test.each(rules)('%s: the story on record breaks without %s, and not with it', async (id, rule, protocol) => {
-  const [, link = ''] =
-    /(#[\w-]+)\)/.exec(rowsIn(readFileSync(file, 'utf8')).find(isRowOf(id, rule)) ?? '') ?? []
-  expect(link, `SEARCH=all UPDATE_GOLDEN=1 npx vitest run src/content/search.test.ts -t '${id}:'`).not.toBe(
-    '',
-  )
+  const [, link = ''] = /(#[\w-]+)\)/.exec(rowsIn(readFileSync(file, 'utf8')).find(isRowOf(id, rule)) ?? '') ?? []
+  expect(link, `SEARCH=all UPDATE_GOLDEN=1 npx vitest run src/content/search.test.ts -t '${id}:'`).not.toBe('')
   const { origin } = await openLink(link, catalog)
   const [check] = origin.expect.flatMap((each) => ('check' in each ? [each.check] : []))
   const fixed = applyVariant(origin, 'fixed')

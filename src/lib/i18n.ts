@@ -8,9 +8,7 @@ export type Template = string | Forms
 type Forms = { readonly one: string; readonly other: string }
 export type Templates = Readonly<Record<string, Template>>
 
-type Names<Text extends string> = Text extends `${string}{${infer Name}}${infer Rest}`
-  ? Name | Names<Rest>
-  : never
+type Names<Text extends string> = Text extends `${string}{${infer Name}}${infer Rest}` ? Name | Names<Rest> : never
 type NamesIn<T extends Template> = T extends string
   ? Names<T>
   : T extends Forms

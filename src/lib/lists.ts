@@ -21,8 +21,5 @@ export function countInFront<T>(list: readonly T[], passes: (each: T) => boolean
   return low
 }
 
-export const isSameList = <T>(
-  a: readonly T[],
-  b: readonly T[],
-  isSame: (x: T, y: T) => boolean = Object.is,
-): boolean => a.length === b.length && a.every((item, place) => isSame(item, b[place] as T))
+export const isSameList = <T>(a: readonly T[], b: readonly T[], isSame: (x: T, y: T) => boolean = Object.is): boolean =>
+  a.length === b.length && a.every((item, place) => isSame(item, b[place] as T))

@@ -24,8 +24,7 @@ export function getWriteStatus(
 }
 
 /** `x = 2 is lost`, `ten writes are lost`. */
-const isSo = <Word extends string>(word: Word) =>
-  ({ one: `{what} is ${word}`, other: `{what} are ${word}` }) as const
+const isSo = <Word extends string>(word: Word) => ({ one: `{what} is ${word}`, other: `{what} are ${word}` }) as const
 
 /** A template for each fate, by its name. */
 export const fateTemplates = {

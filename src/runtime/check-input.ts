@@ -47,13 +47,8 @@ export function factsOf(plan: Plan, world: World, recall: <H>(fold: Reducer<H>) 
 }
 
 /** Since when some servers cannot reach each other. */
-function dividedAt(
-  { nodes, links, sides, partitionedAt }: World,
-  counts: (id: NodeId) => boolean,
-): Micros | undefined {
-  const servers = new Set(
-    nodes.filter(({ client, now }) => !client && counts(now.id)).map(({ now }) => now.id),
-  )
+function dividedAt({ nodes, links, sides, partitionedAt }: World, counts: (id: NodeId) => boolean): Micros | undefined {
+  const servers = new Set(nodes.filter(({ client, now }) => !client && counts(now.id)).map(({ now }) => now.id))
   const isSplit = sides.filter((side) => side.some((id) => servers.has(id))).length > 1
   const cuts = links.filter(({ cut, from, to }) => cut && servers.has(from) && servers.has(to))
   const since = [...cuts.map((link) => link.since), ...(isSplit ? [partitionedAt ?? 0] : [])]
@@ -78,9 +73,7 @@ const ROUNDS = 3
 function slowestIn({ timers }: CheckInput, { flights }: World): Micros {
   const durations = [
     ...timers.map(({ startedAt, dueAt }) => dueAt - startedAt),
-    ...flights.flatMap(({ birth, arrivesAt, heldAt }) =>
-      heldAt === undefined ? arrivesAt - birth.sentAt : [],
-    ),
+    ...flights.flatMap(({ birth, arrivesAt, heldAt }) => (heldAt === undefined ? arrivesAt - birth.sentAt : [])),
   ]
   return durations.reduce((a, b) => Math.max(a, b), 0)
 }
@@ -116,8 +109,7 @@ export function checkInputAfterRecovery(
     const changes = facts.recall(discards)
     const settlesAt = Math.max(endsAt, changes.changedAt) + ROUNDS * slowestIn(facts, world)
     const isWaiting =
-      settlesAt > next &&
-      [...writeFates(facts, discards).values()].some(({ copies, of }) => copies > 0 && copies < of)
+      settlesAt > next && [...writeFates(facts, discards).values()].some(({ copies, of }) => copies > 0 && copies < of)
     if (isWaiting) return playOn(next, turns - 1, settlesAt)
     return whyNotQuiescent(facts, changes) === undefined ? facts : playOn(next, turns - 1)
   }

@@ -18,8 +18,7 @@ function endOf({ plan, timeline }: Run): World {
 
 const crash: Intervention = { atMs: 300, do: 'crash', node: 'n1' }
 const restart: Intervention = { atMs: 600, do: 'restart', node: 'n1' }
-const linesOf = (run: Run): readonly string[] =>
-  run.plan.script.map(({ atMs, do: name }) => `${atMs} ${name}`)
+const linesOf = (run: Run): readonly string[] => run.plan.script.map(({ atMs, do: name }) => `${atMs} ${name}`)
 
 describe('an act', () => {
   it('at the frontier goes on with the same run', () => {
@@ -43,10 +42,7 @@ describe('an act', () => {
   it('comes after the other lines of its instant', () => {
     const run = create({ script: [crash] })
     run.timeline.advanceTo(micros(300))
-    expect(linesOf(run.act(run.timeline.frontier, { ...restart, atMs: 300 }))).toEqual([
-      '300 crash',
-      '300 restart',
-    ])
+    expect(linesOf(run.act(run.timeline.frontier, { ...restart, atMs: 300 }))).toEqual(['300 crash', '300 restart'])
   })
 
   it('that is malformed is refused and changes nothing', () => {

@@ -318,15 +318,11 @@ test('a scenario may expect what it asks for, and many runs count it', () => {
 
 test('asking changes nothing that happens', () => {
   const scenario = cluster(raft, { workload: [write(500, 1)], endMs: 1000 })
-  expect(finish({ ...scenario, ...asking('copies-catch-up') }, raft).checksum).toBe(
-    finish(scenario, raft).checksum,
-  )
+  expect(finish({ ...scenario, ...asking('copies-catch-up') }, raft).checksum).toBe(finish(scenario, raft).checksum)
 })
 
 test('a check that the protocol cannot be asked for is refused, with those that it can', () => {
-  expect(() => finish(cluster(raft, asking('counts-add-up')), raft)).toThrow(
-    /checks\.also\[0\].*"somebody-leads"/,
-  )
+  expect(() => finish(cluster(raft, asking('counts-add-up')), raft)).toThrow(/checks\.also\[0\].*"somebody-leads"/)
 })
 
 describe('a program in a scenario', () => {

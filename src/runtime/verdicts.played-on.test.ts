@@ -31,10 +31,7 @@ test('what was lost when the run ended stays lost while it is played on', async 
 })
 
 test('it is lost no longer once a server serves it again: the old master returns where the new one has died', async () => {
-  const said = await playedOn(
-    { atMs: 5900, do: 'crash', node: 'n2' },
-    { atMs: 6000, do: 'restart', node: 'n1' },
-  )
+  const said = await playedOn({ atMs: 5900, do: 'crash', node: 'n2' }, { atMs: 6000, do: 'restart', node: 'n1' })
   expect(said(5899)[3]).toBe(5)
   expect(said(6100)[3]).toBe(0)
   expect(said(7000)[0]).not.toBe(false)

@@ -47,8 +47,7 @@ describe('what is said of a run', () => {
         ...counter.roles,
         server: {
           ...counter.roles['server'],
-          start: (boot: never) =>
-            counter.roles['server']?.start({ ...(boot as object), disk: undefined } as never),
+          start: (boot: never) => counter.roles['server']?.start({ ...(boot as object), disk: undefined } as never),
         } as never,
       },
     }
@@ -158,9 +157,7 @@ describe('what is said of a run', () => {
       /^expect\[0\]\.check: found "linearisable"; expected .*"no-duplicate-effects"/,
     )
     const variant = { id: 'fixed', title: 'Fixed', patch: {}, expect: [{ measure: 'lost' }] }
-    expect(() => refuse({ variants: [variant] })).toThrow(
-      /^variants\[0\]\.expect\[0\]\.measure: found "lost"/,
-    )
+    expect(() => refuse({ variants: [variant] })).toThrow(/^variants\[0\]\.expect\[0\]\.measure: found "lost"/)
     expect(() => refuse({ variants: [{ ...variant, expect: [], price: { measure: 'cost' } }] })).toThrow(
       /^variants\[0\]\.price\.measure: found "cost"/,
     )

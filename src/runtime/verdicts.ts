@@ -1,10 +1,4 @@
-import {
-  judgeSafely,
-  whyNotJudged,
-  type Checker,
-  type CheckInput,
-  type Finding,
-} from '../core/checkers/checker.ts'
+import { judgeSafely, whyNotJudged, type Checker, type CheckInput, type Finding } from '../core/checkers/checker.ts'
 import { judgeRun } from '../core/checkers/expectations.ts'
 import type { Judged, Result } from '../core/checkers/expectations.ts'
 import { historyOf } from '../core/checkers/run-to-history.ts'
@@ -70,8 +64,7 @@ const isIdleSince = (ended: CheckInput, facts: CheckInput, { discards }: Suite):
   facts.operations.length === ended.operations.length &&
   openIn(facts) === openIn(ended)
 
-const openIn = ({ operations }: CheckInput): number =>
-  operations.filter(({ outcome }) => outcome === 'open').length
+const openIn = ({ operations }: CheckInput): number => operations.filter(({ outcome }) => outcome === 'open').length
 
 export function measuresAt(run: Run, moment: Moment): Result['measures'] {
   const facts = run.factsAt(moment)

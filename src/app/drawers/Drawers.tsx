@@ -59,6 +59,4 @@ const drawers = {
 const close = () => useUi.getState().openDrawer(null)
 
 /** What opens beside the page; each loads when it is first asked for. */
-export const Drawers = ({ open }: { open: Drawer }) => (
-  <CloseContext value={close}>{drawers[open]}</CloseContext>
-)
+export const Drawers = ({ open }: { open: Drawer }) => <CloseContext value={close}>{drawers[open]}</CloseContext>

@@ -14,10 +14,7 @@ const ahead = {
   share: () => import('../../features/share/Share.tsx'),
 }
 const PlaceHere = lazily(() => import('../../features/lecture/playback/LecturePosition.tsx'), 'PlaceHere')
-const StoryOrYours = lazily(
-  () => import('../../features/lesson/counterfactual/StoryOrYours.tsx'),
-  'StoryOrYours',
-)
+const StoryOrYours = lazily(() => import('../../features/lesson/counterfactual/StoryOrYours.tsx'), 'StoryOrYours')
 
 export function Header({ title, chapter }: { title: string; chapter: string }) {
   const isInLecture = useLecturePosition(({ lecture }) => lecture !== null)

@@ -30,9 +30,7 @@ export function* checkRows(): Generator<Row> {
       console.log(`  ${testDataTitle(what)}`)
       continue
     }
-    const histories = readHistories(readTestData(`linearizability/${name}.jsonl`), name).map(
-      ({ history }) => history,
-    )
+    const histories = readHistories(readTestData(`linearizability/${name}.jsonl`), name).map(({ history }) => history)
     yield { what, value: 1000 * timeOf(histories), unit: 'ms', atMost }
   }
   const register = synthetic(uniqueRegister, { count: 100_000, clients: 50, seed: 1 })

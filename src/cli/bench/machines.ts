@@ -7,13 +7,7 @@ import { compile } from '../../core/engine/statechart.ts'
 import { seconds } from './clock.ts'
 import { cluster, raft } from './raft.ts'
 import type { Row } from './table.ts'
-import {
-  reduce,
-  toggle,
-  toggleContext,
-  toggleEvents,
-  type ToggleState,
-} from '../../core/engine/testing/toggle.ts'
+import { reduce, toggle, toggleContext, toggleEvents, type ToggleState } from '../../core/engine/testing/toggle.ts'
 
 /** Which of the servers got what, in order. */
 interface Step {

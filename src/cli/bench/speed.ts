@@ -25,12 +25,7 @@ export function* speedRows(): Generator<Row> {
   }
 }
 
-function row(
-  what: string,
-  writesPerSecond: number,
-  folds: readonly Reducer<unknown>[],
-  goals: Partial<Row> = {},
-): Row {
+function row(what: string, writesPerSecond: number, folds: readonly Reducer<unknown>[], goals: Partial<Row> = {}): Row {
   const plan = makePlan(cluster(5, 600_000, writesPerSecond), raft, undefined, unlimitedBudget)
   let events = 0
   const took = seconds(rounds, () => {

@@ -26,8 +26,6 @@ export function applyMutant(original: string, { name, changes = [] }: Mutant): s
     const parts = program.split(text)
     const places = parts.length - 1
     if (places === 1 || (places > 1 && 'by' in change)) return parts.join(by)
-    throw new Error(
-      `The mistake “${name}” finds “${text}” in ${places} places: make it fit the program again.`,
-    )
+    throw new Error(`The mistake “${name}” finds “${text}” in ${places} places: make it fit the program again.`)
   }, original)
 }

@@ -89,11 +89,7 @@ export const scenario: Scenario = {
   ],
   stakes: {
     measure: 'idleHealthyDrones',
-    now: [
-      'no healthy drone stands still',
-      'one healthy drone stands still',
-      '{count} healthy drones stand still',
-    ],
+    now: ['no healthy drone stands still', 'one healthy drone stands still', '{count} healthy drones stand still'],
   },
   lesson: {
     textbook: 'Single point of failure',

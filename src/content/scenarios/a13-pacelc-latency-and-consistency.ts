@@ -18,8 +18,7 @@ export const scenario: Scenario = {
     'Ben lives in Sydney, and a server stands in his street. Can he read instantly and never miss a completed write?',
   sources: [
     {
-      title:
-        'Consistency Tradeoffs in Modern Distributed Database System Design (PACELC), IEEE Computer 45(2)',
+      title: 'Consistency Tradeoffs in Modern Distributed Database System Design (PACELC), IEEE Computer 45(2)',
       author: 'Daniel Abadi',
       year: 2012,
       url: 'https://www.cs.umd.edu/~abadi/papers/abadi-pacelc.pdf',

@@ -10,8 +10,7 @@ export const scenario: Scenario = {
   id: 'A3',
   title: 'The shared folder',
   chapter: '1 · Why distribute?',
-  question:
-    'Two sites keep a copy of one folder. The line between them is cut, and both people save. What is left?',
+  question: 'Two sites keep a copy of one folder. The line between them is cut, and both people save. What is left?',
   sources: [
     {
       title: '[MS-FRS2]: Distributed File System Replication Protocol, §3.3.4.6.2',

@@ -91,11 +91,7 @@ export const scenario: Scenario = {
   ],
   stakes: {
     measure: 'paidTwice',
-    now: [
-      'nobody has paid twice',
-      'one payment has been taken twice',
-      '{count} payments have been taken twice',
-    ],
+    now: ['nobody has paid twice', 'one payment has been taken twice', '{count} payments have been taken twice'],
   },
   lesson: {
     textbook: 'Partial failure',

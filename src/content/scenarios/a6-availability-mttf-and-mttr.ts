@@ -7,8 +7,7 @@ export const scenario: Scenario = {
   id: 'A6',
   title: 'How often times how long',
   chapter: '1 · Why distribute?',
-  question:
-    'Servers break at a rate of 5 % a year, and take two weeks to rebuild. How long is one down in a year?',
+  question: 'Servers break at a rate of 5 % a year, and take two weeks to rebuild. How long is one down in a year?',
   sources: [
     {
       title: 'Why do we need distributed systems?',

@@ -25,8 +25,7 @@ export const scenario: Scenario = {
       url: 'https://about.gitlab.com/blog/postmortem-of-database-outage-of-january-31/',
     },
   ],
-  model:
-    'A second stands for a few hours of writing. A snapshot is a copy of all data as it was at one moment.',
+  model: 'A second stands for a few hours of writing. A snapshot is a copy of all data as it was at one moment.',
   card: {
     minutes: 6,
     needs: ['A6'],
@@ -87,9 +86,7 @@ export const scenario: Scenario = {
     principle: 'A replica stands in for a broken machine, and repeats every mistake.',
     goal: 'Lose pages for which Ana was told OK, with three more faults, before Ben comes.',
     reached: {
-      expect: [
-        { measure: 'ackedLost', by: 'c1', min: 1, missed: 'Nothing that Ana was told OK for is lost.' },
-      ],
+      expect: [{ measure: 'ackedLost', by: 'c1', min: 1, missed: 'Nothing that Ana was told OK for is lost.' }],
       faultsMax: 3,
       may: { break: ['acked-writes-survive'] },
     },

@@ -107,9 +107,7 @@ export const scenario: Scenario = {
     principle: 'Silence is not a no. Make repeating harmless before you repeat.',
     goal: 'Switch the keys on. Then, without another fault, change one more setting so that Ana pays twice all the same.',
     reached: {
-      expect: [
-        { measure: 'chargesOfOne', min: 2, max: 2, missed: 'Times that Ana paid for one purchase: {came}.' },
-      ],
+      expect: [{ measure: 'chargesOfOne', min: 2, max: 2, missed: 'Times that Ana paid for one purchase: {came}.' }],
       faultsMax: 0,
       settingsMax: 2,
       settings: { keys: true, keepKeyMs: null, clientTimeoutMs: null, 'key-with-charge': null },

@@ -69,8 +69,7 @@ export const scenario: Scenario = {
         { say: 'A, B and C, and all agree' },
         { say: 'Nobody can say anything' },
       ],
-      because:
-        'B hears A and C as well as ever. A hears B only, and C hears B only. Each believes what it can hear.',
+      because: 'B hears A and C as well as ever. A hears B only, and C hears B only. Each believes what it can hear.',
     },
     {
       when: 1630,

@@ -89,9 +89,7 @@ export const scenario: Scenario = {
     principle: 'Let the accused speak before you bury him.',
     goal: 'Make it worse with one fault that kills nobody: have living servers taken for dead 45 times.',
     reached: {
-      expect: [
-        { measure: 'buriedAlive', min: 45, missed: 'Times that a living server was taken for dead: {came}.' },
-      ],
+      expect: [{ measure: 'buriedAlive', min: 45, missed: 'Times that a living server was taken for dead: {came}.' }],
       faultsMax: 1,
       faultKinds: ['pause', 'slow', 'drift', 'cut', 'partition', 'lossy', 'slowLink', 'bandwidth'],
       may: {},

@@ -34,8 +34,7 @@ export const scenario: Scenario = {
   id: 'C9',
   title: 'Pets and livestock',
   chapter: '3 · Failure',
-  question:
-    '100 servers keep one operator busy for 33 hours a week. You buy 25 more. How long does a broken one wait?',
+  question: '100 servers keep one operator busy for 33 hours a week. You buy 25 more. How long does a broken one wait?',
   sources: [
     {
       title: 'Site Reliability Engineering, chapter 5: Eliminating Toil',

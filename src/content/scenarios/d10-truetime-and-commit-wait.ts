@@ -17,8 +17,7 @@ export const scenario: Scenario = {
   id: 'D10',
   title: 'Waiting out the doubt',
   chapter: '4 · Time',
-  question:
-    'Every clock is wrong, but by no more than 250 ms. Can such clocks tell which of two writes was later?',
+  question: 'Every clock is wrong, but by no more than 250 ms. Can such clocks tell which of two writes was later?',
   sources: [
     {
       title: 'Spanner: Google’s Globally-Distributed Database, §3 and §4.1.2, OSDI 2012',

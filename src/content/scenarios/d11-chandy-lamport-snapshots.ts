@@ -5,8 +5,7 @@ export const scenario: Scenario = {
   id: 'D11',
   title: 'Counting moving money',
   chapter: '4 · Time',
-  question:
-    'Three banks have 300 euros, and pay each other all day. Can you count the money without closing them?',
+  question: 'Three banks have 300 euros, and pay each other all day. Can you count the money without closing them?',
   sources: [
     {
       title: 'Distributed Snapshots: Determining Global States of Distributed Systems, ACM TOCS 3(1)',

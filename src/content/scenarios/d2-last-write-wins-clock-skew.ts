@@ -80,8 +80,7 @@ export const scenario: Scenario = {
   ],
   lesson: {
     textbook: 'Last write wins under clock skew',
-    principle:
-      '“Last write wins” means that the highest stamp wins, and stamps come from clocks that may be wrong.',
+    principle: '“Last write wins” means that the highest stamp wins, and stamps come from clocks that may be wrong.',
     goal: 'Lose the second write by a hair: set the clocks so that the stamp that wins is at most 100 ms higher.',
     reached: {
       expect: [

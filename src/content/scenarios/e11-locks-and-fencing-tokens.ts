@@ -6,9 +6,7 @@ const slept = (from: number, to: number): Scenario['script'] => [
 ]
 
 /** One packet on its way for 15 s: nobody sleeps. */
-const held: Scenario['script'] = [
-  { atMs: 1011, do: 'hold', from: 'c1', to: 'n2', type: 'store', forMs: 15_000 },
-]
+const held: Scenario['script'] = [{ atMs: 1011, do: 'hold', from: 'c1', to: 'n2', type: 'store', forMs: 15_000 }]
 
 /**
  * Ana is lent the lock at 45 ms, looks at her lease at 1,005 and would write at 1,025. It runs out at 10,045; Ben writes at 11,145;
@@ -19,8 +17,7 @@ export const scenario: Scenario = {
   id: 'E11',
   title: 'Token 33',
   chapter: '5 · Leaders and replicas',
-  question:
-    'Ana holds the lock, looks at her lease and sees nine seconds left. Then she writes. What can go wrong?',
+  question: 'Ana holds the lock, looks at her lease and sees nine seconds left. Then she writes. What can go wrong?',
   sources: [
     {
       title: 'How to do distributed locking',

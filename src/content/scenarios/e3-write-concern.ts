@@ -97,9 +97,7 @@ export const scenario: Scenario = {
     principle: 'An OK from one server is a promise of that server alone.',
     goal: 'Leave the settings as they are, and lose exactly one acknowledged write with one more fault.',
     reached: {
-      expect: [
-        { measure: 'ackedLost', min: 1, max: 1, missed: 'Acknowledged writes that are lost: {came}.' },
-      ],
+      expect: [{ measure: 'ackedLost', min: 1, max: 1, missed: 'Acknowledged writes that are lost: {came}.' }],
       faultsMax: 1,
       may: {},
     },

@@ -23,8 +23,7 @@ export const scenario: Scenario = {
   id: 'E5',
   title: 'Out of date and in charge',
   chapter: '5 · Leaders and replicas',
-  question:
-    'A replica that has missed the last three rows becomes the primary. Which id does the next row get?',
+  question: 'A replica that has missed the last three rows becomes the primary. Which id does the next row get?',
   sources: [
     {
       title: 'GitHub availability this week, The GitHub Blog',
@@ -38,15 +37,7 @@ export const scenario: Scenario = {
   card: {
     minutes: 10,
     needs: ['E1'],
-    terms: [
-      'primary',
-      'replica',
-      'replication lag',
-      'failover',
-      'stale leader',
-      'majority',
-      'auto-increment id',
-    ],
+    terms: ['primary', 'replica', 'replication lag', 'failover', 'stale leader', 'majority', 'auto-increment id'],
     topics: ['primary-backup', 'recovery'],
   },
   protocol: 'primary-backup',

@@ -7,8 +7,7 @@ export const scenario: Scenario = {
   id: 'E9',
   title: 'The bucket chain',
   chapter: '5 · Leaders and replicas',
-  question:
-    'Five servers hand your write down a line, and the third dies before it can pass it on. Who saves it?',
+  question: 'Five servers hand your write down a line, and the third dies before it can pass it on. Who saves it?',
   sources: [
     {
       title: 'Chain Replication for Supporting High Throughput and Availability, OSDI 2004',
@@ -58,8 +57,7 @@ export const scenario: Scenario = {
         { say: 'S5, which answers Ana' },
         { say: 'Only Ana, by asking again' },
       ],
-      because:
-        'The tail had not confirmed x = 4, so S2 still remembered it when S3 died, and could send it again.',
+      because: 'The tail had not confirmed x = 4, so S2 still remembered it when S3 died, and could send it again.',
     },
     {
       when: { note: 'sendsNothing' },

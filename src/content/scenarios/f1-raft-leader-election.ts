@@ -72,8 +72,7 @@ export const scenario: Scenario = {
   ],
   lesson: {
     textbook: 'Split vote (randomized election timeout)',
-    principle:
-      'If all wait equally long, they clash every time. If each waits a random time, one soon gets ahead.',
+    principle: 'If all wait equally long, they clash every time. If each waits a random time, one soon gets ahead.',
     goal: 'Change one setting from the start, so that the four have a leader again within a quarter of a second. Then play it many times, and find the width with the shortest time without a leader.',
     reached: {
       expect: [{ measure: 'leaderlessMs', max: 250, missed: 'Nobody led for {came} ms.' }],

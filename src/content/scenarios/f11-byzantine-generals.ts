@@ -34,20 +34,13 @@ export const scenario: Scenario = {
   endMs: 4000,
   pace: 500,
   workload: [{ atMs: 500, client: 'c1', op: 'attack', to: 'n1' }],
-  script: [
-    { atMs: 5, do: 'tamper', from: 'n3', to: 'n2', type: 'report', nth: 1, patch: { plan: 'retreat' } },
-  ],
+  script: [{ atMs: 5, do: 'tamper', from: 'n3', to: 'n2', type: 'report', nth: 1, patch: { plan: 'retreat' } }],
   stops: [
     {
       when: 2505,
       say: 'Eli has told Ana “attack”. Now Ben’s message is about to reach her. It says that Eli told him “retreat”.',
       ask: 'Ana knows only these two messages. Can she tell who lies?',
-      options: [
-        { say: 'Yes: Ben' },
-        { say: 'Yes: Eli' },
-        { say: 'No', right: true },
-        { say: 'Yes: both of them' },
-      ],
+      options: [{ say: 'Yes: Ben' }, { say: 'Yes: Eli' }, { say: 'No', right: true }, { say: 'Yes: both of them' }],
       because:
         'If Ben lies, Ana gets these two messages. If Eli told Ben something different, she gets the very same two. Nothing that she has can tell one case from the other.',
     },
@@ -63,11 +56,7 @@ export const scenario: Scenario = {
   ],
   stakes: {
     measure: 'astray',
-    now: [
-      'every officer acts with Eli',
-      'one officer does not act with Eli',
-      '{count} officers do not act with Eli',
-    ],
+    now: ['every officer acts with Eli', 'one officer does not act with Eli', '{count} officers do not act with Eli'],
   },
   lesson: {
     textbook: 'The Byzantine generals problem',
@@ -82,9 +71,7 @@ export const scenario: Scenario = {
       may: { change: ['tamper'] },
     },
     hint: 'Each officer passes on what he was told. Whose lie is then repeated by an honest man?',
-    solution: [
-      { atMs: 5, do: 'tamper', from: 'n1', to: 'n2', type: 'order', nth: 1, patch: { plan: 'retreat' } },
-    ],
+    solution: [{ atMs: 5, do: 'tamper', from: 'n1', to: 'n2', type: 'order', nth: 1, patch: { plan: 'retreat' } }],
     notes:
       'Play Ana’s part with three people and two slips of paper, then let the room accuse somebody. Then reach the goal: now Eli lies, and Ben, who is honest, holds the same two slips as Ana did before. That is the idea of the proof; the paper itself warns against trusting such an informal argument. A better rule for a tie does not help: if officers then believe their general, a general with two tongues splits them (variant). One more officer does help: with four, no lie of one can part the honest. In general it takes 3f + 1 to tolerate f liars, or signatures that nobody can forge.',
   },
@@ -124,9 +111,7 @@ export const scenario: Scenario = {
       title: 'In a tie they believe Eli, and Eli is the liar',
       patch: {
         knobs: { tie: 'obey' },
-        script: [
-          { atMs: 5, do: 'tamper', from: 'n1', to: 'n2', type: 'order', nth: 1, patch: { plan: 'retreat' } },
-        ],
+        script: [{ atMs: 5, do: 'tamper', from: 'n1', to: 'n2', type: 'order', nth: 1, patch: { plan: 'retreat' } }],
         stops: [
           {
             when: { note: 'believes', nth: 2 },

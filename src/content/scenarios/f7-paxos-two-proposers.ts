@@ -94,11 +94,7 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'Red counts as soon as S2 has accepted it. Before that it is only Ana’s wish.',
-    solution: [
-      { atMs: 10, do: 'set', rule: 'adopt-accepted', on: true },
-      cut,
-      { atMs: 115, do: 'crash', node: 'n1' },
-    ],
+    solution: [{ atMs: 10, do: 'set', rule: 'adopt-accepted', on: true }, cut, { atMs: 115, do: 'crash', node: 'n1' }],
     notes:
       'Two people at a door: “After you.” Ask what the higher number is good for, if it does not decide the value: it decides who may speak. Then show “Two that never stop”: both try again too soon, each takes the promises from the other, and nobody is ever served. It takes impatience to keep that up. If each waits for a random time, one of them can finish.',
   },

@@ -49,10 +49,7 @@ describe('C1', () => {
     run.timeline.advanceTo(run.plan.endsAt)
     const heardFrom = (worker: string, untilMs: number): readonly number[] =>
       run.timeline.trace.flatMap((event) =>
-        event.kind === 'deliver' &&
-        event.node === 'monitor' &&
-        event.birth.from === worker &&
-        event.at < untilMs * 1000
+        event.kind === 'deliver' && event.node === 'monitor' && event.birth.from === worker && event.at < untilMs * 1000
           ? [event.at / 1000]
           : [],
       )

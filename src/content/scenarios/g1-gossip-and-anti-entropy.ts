@@ -72,9 +72,7 @@ export const scenario: Scenario = {
     principle: 'Where nobody leads, everybody must keep passing the news on.',
     goal: 'With one more fault, let the news be lost for good, although Ana was told OK.',
     reached: {
-      expect: [
-        { measure: 'ackedLost', min: 1, missed: 'The news is not lost: somebody has it, or a disk does.' },
-      ],
+      expect: [{ measure: 'ackedLost', min: 1, missed: 'The news is not lost: somebody has it, or a disk does.' }],
       faultsMax: 1,
       may: { break: ['acked-writes-survive'] },
     },

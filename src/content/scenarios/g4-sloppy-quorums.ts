@@ -1,7 +1,6 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-const cut = (here: string[], there: string[]) =>
-  ({ atMs: 1005, do: 'partition', sides: [here, there] }) as const
+const cut = (here: string[], there: string[]) => ({ atMs: 1005, do: 'partition', sides: [here, there] }) as const
 const heal = { atMs: 3005, do: 'heal' } as const
 
 export const scenario: Scenario = {

@@ -60,11 +60,7 @@ export const scenario: Scenario = {
       when: 139,
       say: 'All five have asked for the list, and each was shown the same empty one. Now each writes a first guest under it, and sends the list back. A server keeps only the newest list that it gets.',
       ask: 'In the end all hundred will have been confirmed. How many are on the list?',
-      options: [
-        { say: '100: nothing has failed' },
-        { say: 'About 95' },
-        { say: 'Fewer than 35', right: true },
-      ],
+      options: [{ say: '100: nothing has failed' }, { say: 'About 95' }, { say: 'Fewer than 35', right: true }],
       because:
         'Five lists come back, with one guest each, and the last one takes the place of the others. Nobody meant to delete anything. But each has sent back the list as it was a moment ago, without the others’ guests.',
     },

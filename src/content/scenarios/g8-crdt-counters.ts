@@ -42,8 +42,7 @@ export const scenario: Scenario = {
   id: 'G8',
   title: 'Available without losing',
   chapter: '7 · Copies without a leader',
-  question:
-    'Three replicas cannot hear each other, and each counts five likes. What is the count once they can?',
+  question: 'Three replicas cannot hear each other, and each counts five likes. What is the count once they can?',
   sources: [
     {
       title: 'A comprehensive study of Convergent and Commutative Replicated Data Types, INRIA RR-7506',
@@ -219,8 +218,7 @@ export const scenario: Scenario = {
       id: 'overdraft',
       title: 'The price: nobody can keep a limit',
       patch: {
-        question:
-          'An account holds 100. Two replicas that cannot hear each other are asked for 80 each. What is left?',
+        question: 'An account holds 100. Two replicas that cannot hear each other are asked for 80 each. What is left?',
         rulesOff: [],
         workload: withdrawals,
         stops: [
@@ -246,8 +244,7 @@ export const scenario: Scenario = {
       id: 'share',
       title: 'The limit kept: the budget is split in advance',
       patch: {
-        question:
-          'An account holds 100. Two replicas that cannot hear each other are asked for 80 each. What is left?',
+        question: 'An account holds 100. Two replicas that cannot hear each other are asked for 80 each. What is left?',
         rulesOff: [],
         knobs: { limit: 'share' },
         workload: withdrawals,
@@ -273,8 +270,7 @@ export const scenario: Scenario = {
       id: 'cart',
       title: 'A set instead: Ana removes the milk, Ben adds it',
       patch: {
-        question:
-          'Ana takes the milk out of the cart while Ben, who cannot hear her, puts milk in. Is there milk?',
+        question: 'Ana takes the milk out of the cart while Ben, who cannot hear her, puts milk in. Is there milk?',
         rulesOff: [],
         workload: [
           { atMs: 105, client: 'c1', to: 'n1', op: 'add', key: 'cart', value: 'milk' },

@@ -67,11 +67,7 @@ export const scenario: Scenario = {
     { atMs: 1305, client: 'c2', op: 'read', key: 'x' },
     { atMs: 2905, client: 'c2', op: 'read', key: 'x' },
   ],
-  script: [
-    cutOff(1050, ['n1', 'n2', 'c1', 'c2'], ['n3', 'c3']),
-    ...chiReads('n3'),
-    { atMs: 2550, do: 'heal' },
-  ],
+  script: [cutOff(1050, ['n1', 'n2', 'c1', 'c2'], ['n3', 'c3']), ...chiReads('n3'), { atMs: 2550, do: 'heal' }],
   stops: [
     {
       when: 1502,
@@ -131,11 +127,7 @@ export const scenario: Scenario = {
       may: { alter: ['partition', 'read'] },
     },
     hint: 'C cannot reach A and B. Could Chi? She stands in the script twice: in the sides of the cut, and in whom she asks.',
-    solution: [
-      cutOff(1050, ['n1', 'n2', 'c1', 'c2', 'c3'], ['n3']),
-      ...chiReads('n2'),
-      { atMs: 2550, do: 'heal' },
-    ],
+    solution: [cutOff(1050, ['n1', 'n2', 'c1', 'c2', 'c3'], ['n3']), ...chiReads('n2'), { atMs: 2550, do: 'heal' }],
     notes:
       'It is not “pick two of three”: without a cut both settings give both properties, and within a cut the choice is made for each request. The majority side loses nothing by refusing; only C’s side does. The theorem’s availability is strict: every server that runs must answer. A service whose users can reach the majority may be up all the time (see the task), and one whose users are cut off from everything is down whatever the switch says.',
   },

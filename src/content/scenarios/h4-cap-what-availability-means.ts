@@ -3,8 +3,7 @@ import type { OpSpec, Scenario } from '../../core/engine/scenario.ts'
 const servers = ['n1', 'n2', 'n3']
 const people = ['c1', 'c2', 'c3', 'c4', 'c5']
 
-const cutOff = (here: string[], there: string[]) =>
-  ({ atMs: 1005, do: 'partition', sides: [here, there] }) as const
+const cutOff = (here: string[], there: string[]) => ({ atMs: 1005, do: 'partition', sides: [here, there] }) as const
 
 /** Four of the five read at S1, twelve times each. */
 const onTheBigSide = people.slice(0, 4).map((client, i): OpSpec => ({

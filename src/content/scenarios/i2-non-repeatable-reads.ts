@@ -35,8 +35,7 @@ export const scenario: Scenario = {
   id: 'I2',
   title: 'The audit that missed two',
   chapter: '9 · Transactions',
-  question:
-    'There are always 30 coins. Somebody counts them while two are being moved. How many does she find?',
+  question: 'There are always 30 coins. Somebody counts them while two are being moved. How many does she find?',
   sources: [
     {
       title: 'A Critique of ANSI SQL Isolation Levels, SIGMOD 1995 (P2 and A5A, read skew)',

@@ -90,11 +90,7 @@ export const scenario: Scenario = {
   stakes: {
     measure: 'total',
     atMost: 1,
-    now: [
-      'nobody has booked the room',
-      'one person has booked the room',
-      '{count} people have booked one room',
-    ],
+    now: ['nobody has booked the room', 'one person has booked the room', '{count} people have booked one room'],
   },
   lesson: {
     textbook: 'Phantom (causing write skew)',

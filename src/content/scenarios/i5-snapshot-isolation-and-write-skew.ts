@@ -48,9 +48,7 @@ const bothLock: Workload = [
 const lockRota: Steps = [...begin, { do: 'read', key: 'rota', value: 'for update' }]
 const changeRota = (by: string): Steps => [...begin, { do: 'write', key: 'rota', value: by }]
 
-const guarded: Scenario['nodes'] = [
-  { id: 'n1', at: [0.5, 0.52], disk: { rows: { ana: 1, ben: 1, rota: 'rota' } } },
-]
+const guarded: Scenario['nodes'] = [{ id: 'n1', at: [0.5, 0.52], disk: { rows: { ana: 1, ben: 1, rota: 'rota' } } }]
 
 export const scenario: Scenario = {
   v: 1,

@@ -11,8 +11,7 @@ export const scenario: Scenario = {
   id: 'I6',
   title: 'The coordinator died',
   chapter: '9 · Transactions',
-  question:
-    'A bank has voted yes to a transfer, and then hears nothing for five seconds. May it change its mind?',
+  question: 'A bank has voted yes to a transfer, and then hears nothing for five seconds. May it change its mind?',
   sources: [
     {
       title: 'Notes on Data Base Operating Systems, §5.8.3',
@@ -31,16 +30,7 @@ export const scenario: Scenario = {
   card: {
     minutes: 10,
     needs: [],
-    terms: [
-      'two-phase commit',
-      'atomic commit',
-      'coordinator',
-      'prepare',
-      'vote',
-      'in doubt',
-      'blocking',
-      'lock',
-    ],
+    terms: ['two-phase commit', 'atomic commit', 'coordinator', 'prepare', 'vote', 'in doubt', 'blocking', 'lock'],
     topics: ['commit', 'recovery'],
   },
   protocol: 'two-phase-commit',

@@ -112,11 +112,7 @@ export const scenario: Scenario = {
         knobs: { kSafety: 1 },
         endMs: 14_000,
         workload: [{ atMs: 100, every: 200, untilMs: 13_000, client: 'c1', op: 'order', key: 'seat' }],
-        script: [
-          crash('n3'),
-          { atMs: 5005, do: 'restart', node: 'n3' },
-          { atMs: 9005, do: 'crash', node: 'n2' },
-        ],
+        script: [crash('n3'), { atMs: 5005, do: 'restart', node: 'n3' }, { atMs: 9005, do: 'crash', node: 'n2' }],
         stops: [
           {
             when: 10_000,

@@ -107,10 +107,7 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'Ana gets the lock when she changes the row, not when she begins.',
-    solution: [
-      { atMs: 1105, do: 'hold', from: 'n1', to: 'c1', type: 'result', nth: 1, forMs: 1000 },
-      ...lunch,
-    ],
+    solution: [{ atMs: 1105, do: 'hold', from: 'n1', to: 'c1', type: 'result', nth: 1, forMs: 1000 }, ...lunch],
     notes:
       'Ask what else can hold one up in the middle: a program that asks “Are you sure?”, one that calls another company’s server, one that has crashed. Then ask for cures. A time limit for idle transactions is the first idea: it shortens the wait, and throws Ana’s work away (variant). PostgreSQL has such a limit, and leaves it off unless it is set. Sending the whole transaction at once leaves no middle to sleep in. Its price is in the program: nobody can look, think or ask between two steps, unless the thinking is done inside the database.',
   },

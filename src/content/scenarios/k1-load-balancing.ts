@@ -92,9 +92,7 @@ export const scenario: Scenario = {
     principle: 'Equal turns for unequal servers are not fair to people.',
     goal: 'Keep the turns, and have half of Ana’s pages come too late: one fault.',
     reached: {
-      expect: [
-        { measure: 'unknown', by: 'c1', min: 12, missed: 'Pages that came too late for Ana: {came}.' },
-      ],
+      expect: [{ measure: 'unknown', by: 'c1', min: 12, missed: 'Pages that came too late for Ana: {came}.' }],
       faultsMax: 1,
       faultKinds: ['slow', 'pause', 'slowLink', 'bandwidth'],
       may: {},

@@ -97,11 +97,7 @@ export const scenario: Scenario = {
   ],
   stakes: {
     measure: 'foundEmpty',
-    now: [
-      'nobody finds an empty basket',
-      'one look finds an empty basket',
-      '{count} looks find an empty basket',
-    ],
+    now: ['nobody finds an empty basket', 'one look finds an empty basket', '{count} looks find an empty basket'],
   },
   lesson: {
     textbook: 'Stateless servers (session state)',

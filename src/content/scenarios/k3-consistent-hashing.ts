@@ -10,8 +10,7 @@ export const scenario: Scenario = {
   id: 'K3',
   title: 'Three shards become four',
   chapter: '11 · Scale',
-  question:
-    'A key lies on the shard that hash mod 3 names. Now it is hash mod 4. How many keys have to move?',
+  question: 'A key lies on the shard that hash mod 3 names. Now it is hash mod 4. How many keys have to move?',
   sources: [
     {
       title: 'Consistent Hashing and Random Trees, STOC 1997',
@@ -186,11 +185,7 @@ export const scenario: Scenario = {
       id: 'slots',
       title: 'A directory of 64 slots, dealt out by hand',
       patch: { knobs: { placement: 'directory' }, stops: null },
-      expect: [
-        exactly('betweenOldShare', 0),
-        exactly('mapEntries', 64),
-        { measure: 'movedShare', min: 20, max: 30 },
-      ],
+      expect: [exactly('betweenOldShare', 0), exactly('mapEntries', 64), { measure: 'movedShare', min: 20, max: 30 }],
       price: { measure: 'mapEntries' },
     },
     {
@@ -223,11 +218,7 @@ export const scenario: Scenario = {
           },
         ],
       },
-      expect: [
-        exactly('movedShare', 26.4),
-        { check: 'no-key-lost', holds: true },
-        { check: 'one-home', holds: true },
-      ],
+      expect: [exactly('movedShare', 26.4), { check: 'no-key-lost', holds: true }, { check: 'one-home', holds: true }],
     },
   ],
 }

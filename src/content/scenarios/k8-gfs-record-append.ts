@@ -97,11 +97,7 @@ export const scenario: Scenario = {
   ],
   stakes: {
     measure: 'countedWrong',
-    now: [
-      'the latest count is right',
-      'the latest count has one mistake',
-      'the latest count has {count} mistakes',
-    ],
+    now: ['the latest count is right', 'the latest count has one mistake', 'the latest count has {count} mistakes'],
   },
   lesson: {
     textbook: 'At-least-once semantics (record append in GFS)',

@@ -129,8 +129,7 @@ export const scenario: Scenario = {
         { measure: 'ackLatencyP99Ms', max: 250 },
       ],
       price: {
-        words:
-          'The report takes a quarter longer, and shows the rows as they were at twenty moments, not at one.',
+        words: 'The report takes a quarter longer, and shows the rows as they were at twenty moments, not at one.',
       },
     },
   ],

@@ -14,8 +14,7 @@ export const scenario: Scenario = {
   id: 'L1',
   title: 'It works with one',
   chapter: '12 · Living with it',
-  question:
-    'A test writes a value and reads it back: green. Now three servers run instead of one. Still green?',
+  question: 'A test writes a value and reads it back: green. Now three servers run instead of one. Still green?',
   sources: [
     {
       title: 'Simple Testing Can Prevent Most Critical Failures, OSDI 2014',

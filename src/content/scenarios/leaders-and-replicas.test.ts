@@ -30,21 +30,14 @@ function price(scenario: Scenario): unknown {
 }
 
 describe.each([e1, e2, e3])('$id, $title', (scenario) => {
-  test(
-    'with delays that vary: broken on every seed, mended on the same seeds (1 to 10)',
-    { timeout: 60_000 },
-    () => {
-      for (const seed of seeds) {
-        expect(finished(jittery(scenario), seed).measures['ackedLost'], `seed ${seed}`).toBeGreaterThan(0)
-        const fixed = finished(jittery(applyVariant(scenario, 'fixed')), seed)
-        expect(fixed.measures['ackedLost'], `seed ${seed}`).toBe(0)
-        expect(
-          fixed.verdicts.find(({ check }) => check === 'acked-writes-survive')?.holds,
-          `seed ${seed}`,
-        ).toBe(true)
-      }
-    },
-  )
+  test('with delays that vary: broken on every seed, mended on the same seeds (1 to 10)', { timeout: 60_000 }, () => {
+    for (const seed of seeds) {
+      expect(finished(jittery(scenario), seed).measures['ackedLost'], `seed ${seed}`).toBeGreaterThan(0)
+      const fixed = finished(jittery(applyVariant(scenario, 'fixed')), seed)
+      expect(fixed.measures['ackedLost'], `seed ${seed}`).toBe(0)
+      expect(fixed.verdicts.find(({ check }) => check === 'acked-writes-survive')?.holds, `seed ${seed}`).toBe(true)
+    }
+  })
 })
 
 describe.each([e1, e3])('$id, $title', (scenario) => {
@@ -71,9 +64,7 @@ describe('E1', () => {
 
   test('moving the crash loses from 0 to 10 writes: what was acknowledged since the last batch', () => {
     const lost = (atMs: number) =>
-      finished({ ...e1, script: [{ atMs, do: 'crash', node: 'n1' }, ...e1.script.slice(1)] }).measures[
-        'ackedLost'
-      ]
+      finished({ ...e1, script: [{ atMs, do: 'crash', node: 'n1' }, ...e1.script.slice(1)] }).measures['ackedLost']
     expect([2301, 2303, 2345, 2391, 2399].map(lost)).toEqual([0, 1, 5, 9, 10])
   })
 })
@@ -84,9 +75,7 @@ describe('E2', () => {
     const run = Run.create(scenario, protocol)
     run.timeline.advanceTo(run.plan.endsAt)
     const { nodes } = run.timeline.worldAt(run.timeline.momentAt(ms * 1000))
-    return nodes.flatMap(({ now }) =>
-      protocol.view(now).kind === 'leader' && now.up === 'up' ? [now.id] : [],
-    )
+    return nodes.flatMap(({ now }) => (protocol.view(now).kind === 'leader' && now.up === 'up' ? [now.id] : []))
   }
 
   test('whoever misses the master takes over: two at once, and all of Ana’s writes since the cut go', () => {
@@ -116,9 +105,7 @@ describe('E3', () => {
   test('lost are those acknowledged from the cut to the stepping down, at ten a second', () => {
     const run = Run.create(e3, protocol)
     run.timeline.advanceTo(run.plan.endsAt)
-    const steppedDown = run.timeline.trace.find(
-      (event) => event.kind === 'note' && event.note === 'steppedDown',
-    )
+    const steppedDown = run.timeline.trace.find((event) => event.kind === 'note' && event.note === 'steppedDown')
     const seconds = ((steppedDown?.at ?? 0) / 1000 - 5050) / 1000
     expect(measuresAt(run, run.timeline.frontier)['ackedLost']).toBe(Math.round(10 * seconds))
   })
@@ -133,9 +120,7 @@ describe('E3, opening: what the page opens on', () => {
   const run = Run.create(applyVariant(e3, 'opening'), protocol)
   run.timeline.advanceTo(run.plan.endsAt)
   const serversAt = (ms: number) =>
-    run.timeline
-      .worldAt(run.timeline.momentAt(ms * 1000))
-      .nodes.flatMap(({ now, client }) => (client ? [] : [now]))
+    run.timeline.worldAt(run.timeline.momentAt(ms * 1000)).nodes.flatMap(({ now, client }) => (client ? [] : [now]))
   const facesAt = (ms: number) => serversAt(ms).map((now) => protocol.view(now))
   const logsAt = (ms: number) => serversAt(ms).map((now) => liesIn(protocol, now, 'log'))
 
@@ -163,9 +148,7 @@ describe('E3, opening: what the page opens on', () => {
     const theirs = ['x = 1 · epoch 1, sure', '· epoch 2, sure', 'x = 7 · epoch 2, sure']
     expect(logsAt(8000)).toEqual([['x = 1 · epoch 1, sure', 'x = 2 · epoch 1, open'], theirs, theirs])
     expect(logsAt(12_000)[0]).toEqual(theirs)
-    expect(serversAt(12_000).map((now) => liesIn(protocol, now, 'rollback'))[0]).toEqual([
-      'x = 2 · epoch 1, out',
-    ])
+    expect(serversAt(12_000).map((now) => liesIn(protocol, now, 'rollback'))[0]).toEqual(['x = 2 · epoch 1, out'])
     expect(run.fatesAt(run.timeline.frontier).get('c1@3900')?.fate).toBe('lost')
   })
 })
@@ -221,10 +204,7 @@ describe('E5', () => {
       for (let creates = 0; creates <= 5; creates++) {
         const { measures } = finished(rows(lacks, creates))
         const fewer = Math.min(lacks, creates)
-        expect([measures['idsOwnedTwice'], measures['crossUserViews']], `${lacks}, ${creates}`).toEqual([
-          fewer,
-          fewer,
-        ])
+        expect([measures['idsOwnedTwice'], measures['crossUserViews']], `${lacks}, ${creates}`).toEqual([fewer, fewer])
       }
     }
   })

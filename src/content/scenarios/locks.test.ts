@@ -12,8 +12,7 @@ import { scenario as e11 } from './e11-locks-and-fencing-tokens.ts'
 const seeds = Array.from({ length: 20 }, (_, i) => i + 1)
 const fixed = applyVariant(e11, 'fixed')
 
-const lost = (scenario: Scenario, seed = scenario.seed) =>
-  finish(scenario, protocol, seed).measures['ackedLost']
+const lost = (scenario: Scenario, seed = scenario.seed) => finish(scenario, protocol, seed).measures['ackedLost']
 
 /** What stands in the file in the end. */
 const fileOf = (scenario: Scenario): readonly string[] =>
@@ -51,9 +50,7 @@ describe('E11', () => {
 
   test('one may sleep for as long as the lease lasts; whoever wakes later costs a write, its own or Ben’s', () => {
     expect([5000, 9000, 9900, 10_500, 15_000].map((ms) => lost(asleepFor(e11, ms)))).toEqual([0, 0, 1, 1, 1])
-    expect([5000, 9000, 9900, 10_500, 15_000].map((ms) => lost(asleepFor(fixed, ms)))).toEqual([
-      0, 0, 0, 0, 0,
-    ])
+    expect([5000, 9000, 9900, 10_500, 15_000].map((ms) => lost(asleepFor(fixed, ms)))).toEqual([0, 0, 0, 0, 0])
   })
 
   test('with delays that vary: broken on every seed, mended on the same seeds (1 to 20)', () => {

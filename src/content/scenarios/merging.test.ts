@@ -42,9 +42,7 @@ describe('G8', () => {
 
   test('what everybody reads in the end: 5 with one number, 15 with an entry each', () => {
     const readBy = (scenario: Scenario) =>
-      finish(scenario, protocol).world.operations.flatMap(({ op, value }) =>
-        op.op === 'count' ? [value] : [],
-      )
+      finish(scenario, protocol).world.operations.flatMap(({ op, value }) => (op.op === 'count' ? [value] : []))
     expect([readBy(g8), readBy(fixed)]).toEqual([
       [5, 5, 5],
       [15, 15, 15],
@@ -95,9 +93,7 @@ describe('G8', () => {
   test('once the first has been heard of, the second of them is refused', () => {
     const script = g8.lesson?.solution ?? []
     const later = script.map((line) => (line === script.at(-1) ? { ...line, atMs: 4605 } : line))
-    expect(
-      finish({ ...g8, script: later.toSorted((a, b) => a.atMs - b.atMs) }, protocol).measures,
-    ).toMatchObject({
+    expect(finish({ ...g8, script: later.toSorted((a, b) => a.atMs - b.atMs) }, protocol).measures).toMatchObject({
       failed: 1,
       leastCount: 0,
     })

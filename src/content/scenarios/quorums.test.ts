@@ -50,9 +50,7 @@ describe('G2', () => {
     [3, 0],
   ])('with R = W = %i reads and writes go on with %i dead, and no more', (quorum, tolerated) => {
     const share = (dead: number) => {
-      const script = ['n1', 'n2', 'n3']
-        .slice(0, dead)
-        .map((node) => ({ atMs: 505, do: 'crash', node }) as const)
+      const script = ['n1', 'n2', 'n3'].slice(0, dead).map((node) => ({ atMs: 505, do: 'crash', node }) as const)
       return finished(dial(quorum, quorum, { script })).measures['availability']
     }
     expect(share(tolerated)).toBe(1)

@@ -20,9 +20,7 @@ const finished = (scenario: Scenario, seed = scenario.seed) => finish(scenario, 
 
 /** What each server holds of x in the end. */
 const held = ({ world }: Finished) =>
-  world.nodes
-    .filter(({ client }) => !client)
-    .map(({ now }) => protocol.replica(now).map(({ value }) => value))
+  world.nodes.filter(({ client }) => !client).map(({ now }) => protocol.replica(now).map(({ value }) => value))
 
 const valuesOf = (scenario: Scenario, ...values: readonly string[]): Scenario => ({
   ...scenario,
@@ -112,9 +110,7 @@ describe('D1', () => {
     const scenario = applyVariant(d1, 'sequencer')
     const run = finished(scenario)
     expect(held(run)).toEqual([['blue'], ['blue']])
-    expect(
-      run.world.operations.map(({ calledAt, returnedAt = 0 }) => (returnedAt - calledAt) / 1000),
-    ).toEqual([8, 68])
+    expect(run.world.operations.map(({ calledAt, returnedAt = 0 }) => (returnedAt - calledAt) / 1000)).toEqual([8, 68])
     const variant = d1.variants?.find(({ id }) => id === 'sequencer')
     expect(variant && priceOf(variant, protocol, finished(d1).measures, run.measures)).toEqual({
       name: 'ackLatencyMs',
@@ -165,10 +161,7 @@ describe('D2', () => {
   test('with delays of 5 to 15 ms, near equality chance decides: about 1/8, 1/2 and 7/8 (of seeds 1 to 400)', () => {
     const seeds = someOf(400)
     const lostAt = (aheadOfGapMs: number): number => {
-      const near = skewed(
-        { ...d2, network: { delayMs: [10, 10], clientDelayMs: [5, 15] } },
-        2000 + aheadOfGapMs,
-      )
+      const near = skewed({ ...d2, network: { delayMs: [10, 10], clientDelayMs: [5, 15] } }, 2000 + aheadOfGapMs)
       return seeds.filter((seed) => finished(near, seed).measures['ackedLost'] === 1).length / seeds.length
     }
     const isNear = (share: number, expected: number): boolean =>
@@ -179,15 +172,12 @@ describe('D2', () => {
     expect(isNear(lostAt(5), 0.875)).toBe(true)
   })
 
-  test.each(['fixed', 'carried', 'hybrid', 'client-clock'])(
-    '%s: there for every skew from 0 to 10 s',
-    (id) => {
-      for (const offsetMs of everyHalfSecond) {
-        const run = finished(skewed(applyVariant(d2, id), offsetMs))
-        expect(held(run), `${offsetMs} ms`).toEqual([['new'], ['new']])
-      }
-    },
-  )
+  test.each(['fixed', 'carried', 'hybrid', 'client-clock'])('%s: there for every skew from 0 to 10 s', (id) => {
+    for (const offsetMs of everyHalfSecond) {
+      const run = finished(skewed(applyVariant(d2, id), offsetMs))
+      expect(held(run), `${offsetMs} ms`).toEqual([['new'], ['new']])
+    }
+  })
 
   test('fixed, and carried: there too when the first write has not arrived; Lamport’s and hybrid clocks alone lose it', () => {
     const unread = applyVariant(d2, 'unread')
@@ -240,9 +230,7 @@ describe('D7', () => {
       .filter(({ client }) => !client)
       .map(({ now }) => {
         const [store, sideBySide] = placesIn(protocol, now)
-        return sideBySide
-          ? sideBySide.things.map(({ at, text }) => `${at}·${text}`)
-          : store?.things.map(contentOf)
+        return sideBySide ? sideBySide.things.map(({ at, text }) => `${at}·${text}`) : store?.things.map(contentOf)
       })
   const answers = ({ world }: Finished) =>
     world.operations.filter(({ op }) => op.op === 'read').map(({ value }) => value)
@@ -291,8 +279,7 @@ describe('D7', () => {
   test('the price: a read gets two versions instead of one, and a version two numbers instead of one', () => {
     const [fixed, merged] = d7.variants ?? []
     const priceIn = (variant: typeof fixed) =>
-      variant &&
-      priceOf(variant, protocol, finished(d7).measures, finished(applyVariant(d7, variant.id)).measures)
+      variant && priceOf(variant, protocol, finished(d7).measures, finished(applyVariant(d7, variant.id)).measures)
     expect(priceIn(fixed)).toMatchObject({ name: 'siblingsPerRead', broken: 1, fixed: 2 })
     expect(priceIn(merged)).toMatchObject({ name: 'entriesPerValue', broken: 1, fixed: 2 })
   })

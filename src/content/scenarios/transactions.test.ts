@@ -13,8 +13,7 @@ describe('I5', () => {
   /** The orders in which two can do three steps each: true is Ana's. */
   const interleavings = (ana: number, ben: number): readonly (readonly boolean[])[] => {
     if (ana + ben === 0) return [[]]
-    const next = (isAna: boolean, rest: readonly (readonly boolean[])[]) =>
-      rest.map((each) => [isAna, ...each])
+    const next = (isAna: boolean, rest: readonly (readonly boolean[])[]) => rest.map((each) => [isAna, ...each])
     return [
       ...(ana > 0 ? next(true, interleavings(ana - 1, ben)) : []),
       ...(ben > 0 ? next(false, interleavings(ana, ben - 1)) : []),
@@ -22,12 +21,7 @@ describe('I5', () => {
   }
 
   /** Both begin at once; each of their steps belongs to one of the three that the order gives a place. */
-  const played = (
-    order: readonly boolean[],
-    level: string,
-    scenario: typeof i5,
-    thirds: readonly number[],
-  ) => {
+  const played = (order: readonly boolean[], level: string, scenario: typeof i5, thirds: readonly number[]) => {
     const workload = scenario.workload?.map((spec, who): OpSpec => {
       const times = order.flatMap((isAna, place) => (isAna === (who === 0) ? [2000 + 1000 * place] : []))
       const txn = spec.txn?.map((step, i) => ({ ...step, atMs: times[thirds[i] ?? 0] ?? 0 }))

@@ -32,28 +32,23 @@ describe('A1', () => {
     const ending = (endMs: number) => finish({ ...a1, endMs, expect: [] }, swarm).measures
     for (const ms of [11, 2000, 5100, 7009.9])
       expect(ending(ms)).toMatchObject({ activeDrones: 6, idleHealthyDrones: 0 })
-    for (const ms of [7010, 9000, a1.endMs])
-      expect(ending(ms)).toMatchObject({ activeDrones: 0, idleHealthyDrones: 6 })
+    for (const ms of [7010, 9000, a1.endMs]) expect(ending(ms)).toMatchObject({ activeDrones: 0, idleHealthyDrones: 6 })
   })
 
-  test(
-    'elected: the longest gap between orders is the shortest of six timeouts and three times one way',
-    LONG,
-    () => {
-      const gaps = someOf(1000)
-        .map((seed) => gapOf(fixed, seed))
-        .toSorted((a, b) => a - b)
-      // The shortest of six between 600 and 1,200 is at most x in 1 − (1 − (x − 600) / 600)⁶ of all runs.
-      const quantile = (share: number) => 600 + 600 * (1 - Math.exp(Math.log(1 - share) / 6)) + 30
-      for (const share of [0.1, 0.5, 0.9]) {
-        expect(Math.abs((gaps[share * gaps.length] ?? NaN) - quantile(share))).toBeLessThan(
-          15 * Math.sqrt(1000 / gaps.length),
-        )
-      }
-      expect(gaps[0]).toBeGreaterThanOrEqual(630)
-      expect(gaps.at(-1)).toBeLessThan(1160)
-    },
-  )
+  test('elected: the longest gap between orders is the shortest of six timeouts and three times one way', LONG, () => {
+    const gaps = someOf(1000)
+      .map((seed) => gapOf(fixed, seed))
+      .toSorted((a, b) => a - b)
+    // The shortest of six between 600 and 1,200 is at most x in 1 − (1 − (x − 600) / 600)⁶ of all runs.
+    const quantile = (share: number) => 600 + 600 * (1 - Math.exp(Math.log(1 - share) / 6)) + 30
+    for (const share of [0.1, 0.5, 0.9]) {
+      expect(Math.abs((gaps[share * gaps.length] ?? NaN) - quantile(share))).toBeLessThan(
+        15 * Math.sqrt(1000 / gaps.length),
+      )
+    }
+    expect(gaps[0]).toBeGreaterThanOrEqual(630)
+    expect(gaps.at(-1)).toBeLessThan(1160)
+  })
 
   test(
     'where messages take 5 to 15 ms the vote splits twice in a row once in a thousand, and drones stop',

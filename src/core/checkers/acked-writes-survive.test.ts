@@ -326,8 +326,6 @@ describe('the ledger', () => {
     expect(nothingAcknowledged(story.facts(5000))).toBeUndefined()
     const belated = new Story(['n1'])
     belated.asks({ id: 'w1', value: 1, from: 0, to: 0, outcome: 'unknown', late: 70 })
-    expect(nothingAcknowledged(belated.facts(5000))).toBe(
-      'No write was acknowledged before its client had gone on.',
-    )
+    expect(nothingAcknowledged(belated.facts(5000))).toBe('No write was acknowledged before its client had gone on.')
   })
 })

@@ -13,10 +13,7 @@ import { atMs, counted, eventsText, operationText } from './strings.ts'
  * Broken as soon as a write is lost. Kept only at the end of a run, and when it has come to rest: until then a copy may still come back
  * or go.
  */
-export function ackedWritesSurvive(
-  discards: Reducer<Discards>,
-  fatesOf: (facts: CheckInput) => WriteFates,
-): Checker {
+export function ackedWritesSurvive(discards: Reducer<Discards>, fatesOf: (facts: CheckInput) => WriteFates): Checker {
   return {
     id: 'acked-writes-survive',
     title: 'Acknowledged writes survive',
@@ -37,12 +34,9 @@ export function ackedWritesSurvive(
         const why = `Some replicas lack ${counted(undecided.length, 'acknowledged write')}, and the recovery is too long to simulate. Heal the network and restart all servers to find out whether a write is ${words.lost}.`
         return { holds: null, why, evidence: { operations: undecided } }
       }
-      const thatAre = (fate: WriteStatus) =>
-        [...fates].flatMap(([op, of]) => (getWriteStatus(of) === fate ? [op] : []))
+      const thatAre = (fate: WriteStatus) => [...fates].flatMap(([op, of]) => (getWriteStatus(of) === fate ? [op] : []))
       const [alone, away] = [thatAre('atRisk'), thatAre('outOfReach')]
-      const replaced = [...fates.values()].filter(
-        ({ fate, copies }) => fate === 'overwritten' && copies === 0,
-      )
+      const replaced = [...fates.values()].filter(({ fate, copies }) => fate === 'overwritten' && copies === 0)
       const why = [
         `Of ${counted(acked, 'acknowledged write')} none is ${words.lost}${replaced.length > 0 ? `; later ones replaced ${replaced.length}` : ''}.`,
         away.length > 0 &&
@@ -75,11 +69,7 @@ function atRisk(writes: readonly string[], acked: number, fates: WriteFates): Fi
 }
 
 /** The crashes in which servers lost their copy of `op` at the same time as `event`, in order. Just `event` if it is no crash. */
-function simultaneousWith(
-  event: Change['event'],
-  op: string,
-  discards: Discards,
-): readonly Change['event'][] {
+function simultaneousWith(event: Change['event'], op: string, discards: Discards): readonly Change['event'][] {
   if (event.type !== 'crash') return [event]
   const changes = changesIn(discards).filter((change) => change.event.at === event.at)
   // The engine crashes a running server before it wipes or removes it.
@@ -93,12 +83,7 @@ function simultaneousWith(
   return [...nodes].map((node) => ({ ...event, node, type: causeOf(node) }))
 }
 
-function violated(
-  facts: CheckInput,
-  lost: readonly OperationRecord[],
-  fates: WriteFates,
-  discards: Discards,
-): Finding {
+function violated(facts: CheckInput, lost: readonly OperationRecord[], fates: WriteFates, discards: Discards): Finding {
   const dateOf = ({ op }: OperationRecord, date: 'lostAt' | 'wentAt'): number =>
     fates.get(op.id)?.[date] ?? facts.endsAt
   const first = lost.reduce((a, b) => (dateOf(b, 'wentAt') < dateOf(a, 'wentAt') ? b : a))
@@ -111,9 +96,7 @@ function violated(
       : `its last live ${nodes.length > 1 ? 'copies' : 'copy'} went when ${eventsText(events)}`
   const name = operationText(first)
   const who =
-    lost.length === 1
-      ? name
-      : `${lost.length} acknowledged writes are ${words.lost}; the first of them, ${name},`
+    lost.length === 1 ? name : `${lost.length} acknowledged writes are ${words.lost}; the first of them, ${name},`
   const returned = first.returnedAt ?? first.calledAt
   return {
     holds: false,

@@ -62,9 +62,7 @@ function healed(line: InterventionOf<'heal'>, weather: ActiveFaults): ActiveFaul
   if (line.partitionOnly) return { ...weather, sides: [] }
   const isEverywhere = line.from === undefined && line.to === undefined
   const ends = (each: Intervention) =>
-    getTraits(each.do).to === 'link'
-      ? isEverywhere || isSamePlace(line, each)
-      : line.all === true && hasRoomAgain(each)
+    getTraits(each.do).to === 'link' ? isEverywhere || isSamePlace(line, each) : line.all === true && hasRoomAgain(each)
   return {
     ...(line.all ? NO_FAULTS : weather),
     sides: isEverywhere ? [] : weather.sides,

@@ -10,10 +10,8 @@ import { atMs, counted, operationText } from './strings.ts'
 /** Promises about single answers. They look at nothing but what clients asked and heard. */
 
 /** The requests of one kind that were answered OK. */
-export const answered = (
-  { operations }: Pick<CheckInput, 'operations'>,
-  op: string,
-): readonly OperationRecord[] => operations.filter((record) => record.op.op === op && record.outcome === 'ok')
+export const answered = ({ operations }: Pick<CheckInput, 'operations'>, op: string): readonly OperationRecord[] =>
+  operations.filter((record) => record.op.op === op && record.outcome === 'ok')
 
 /** Why a promise about the answers to these requests has not been put to the test. */
 export const unlessAnswered =
@@ -22,11 +20,7 @@ export const unlessAnswered =
     answered(facts, op).length > 0 ? undefined : `No “${op}” has been answered.`
 
 /** Broken by the answer to `culprit`, or by the lack of one. */
-export const brokenWith = (
-  why: string,
-  culprit: OperationRecord,
-  ...others: readonly OperationRecord[]
-): Finding => ({
+export const brokenWith = (why: string, culprit: OperationRecord, ...others: readonly OperationRecord[]): Finding => ({
   holds: false,
   at: culprit.returnedAt ?? culprit.calledAt,
   why,
@@ -47,10 +41,7 @@ export const answersSayWhatWasAsked: Checker = {
     const all = answered(facts, 'echo')
     const wrong = all.find(({ op, value }) => textOf(value) !== textOf(op.value))
     if (!wrong) return { holds: true, why: `Of ${counted(all.length, 'answer')} none said anything else.` }
-    return brokenWith(
-      `${wrong.client} said ${quoted(wrong.op.value)} and heard ${quoted(wrong.value)}.`,
-      wrong,
-    )
+    return brokenWith(`${wrong.client} said ${quoted(wrong.op.value)} and heard ${quoted(wrong.value)}.`, wrong)
   },
 }
 

@@ -3,13 +3,7 @@ import type { Value } from '../engine/protocol.ts'
 import type { Call, History, ModelName } from './history.ts'
 import { checkHistory } from './check-history.ts'
 
-type Did = readonly [
-  does: Call['does'],
-  input: Value,
-  output?: Value,
-  key?: string,
-  outcome?: Call['outcome'],
-]
+type Did = readonly [does: Call['does'], input: Value, output?: Value, key?: string, outcome?: Call['outcome']]
 
 /** One after the other. */
 const history = (model: ModelName, ...all: readonly Did[]): History => ({
@@ -25,13 +19,7 @@ const history = (model: ModelName, ...all: readonly Did[]): History => ({
 const judged = (each: History) => checkHistory(each, { isInitialAssumed: true })
 
 describe('that a queue keeps the order', () => {
-  const late = history(
-    'fifo-queue',
-    ['enqueue', 1],
-    ['enqueue', 2],
-    ['dequeue', null, 2],
-    ['dequeue', null, 1],
-  )
+  const late = history('fifo-queue', ['enqueue', 1], ['enqueue', 2], ['dequeue', null, 2], ['dequeue', null, 1])
 
   test('is a condition where nobody says so', () => {
     expect(checkHistory(late).holds).toBe(false)
@@ -43,13 +31,7 @@ describe('that a queue keeps the order', () => {
   })
 
   test('excuses nothing else', () => {
-    const garbage = history(
-      'fifo-queue',
-      ['enqueue', 1],
-      ['enqueue', 2],
-      ['dequeue', null, 2],
-      ['dequeue', null, 9],
-    )
+    const garbage = history('fifo-queue', ['enqueue', 1], ['enqueue', 2], ['dequeue', null, 2], ['dequeue', null, 9])
     expect(checkHistory(garbage, { isModelAssumed: true })).toMatchObject({ holds: false, culprit: '3' })
   })
 })

@@ -47,8 +47,7 @@ export function checkHistory(history: History, options: Options = {}): Judgement
 /** In the kv model a missing key holds the empty string, so a read of null must not match other strings. */
 function withEmptyStrings(history: History): History {
   if (history.model !== 'kv' || history.initial === 'any') return history
-  const isMissing = ({ does, outcome, output }: Call) =>
-    does === 'read' && outcome === 'ok' && output === null
+  const isMissing = ({ does, outcome, output }: Call) => does === 'read' && outcome === 'ok' && output === null
   return {
     ...history,
     calls: history.calls.map((call) => (isMissing(call) ? { ...call, output: '' } : call)),
@@ -136,5 +135,4 @@ const tellsState = ({ does, outcome, output }: Call): boolean =>
 
 const changesBlindly: readonly Call['does'][] = ['write', 'append', 'add', 'enqueue']
 
-const isReadStep = (step: Value): boolean =>
-  Array.isArray(step) && step[0] !== 'write' && step[0] !== 'append'
+const isReadStep = (step: Value): boolean => Array.isArray(step) && step[0] !== 'write' && step[0] !== 'append'

@@ -88,8 +88,7 @@ function gaugeOf(measure: Suite['measures'][number]): Gauge {
     ...concernedWith(measure.of),
     read: (facts) => measure.value(facts.recall(measure), facts.at),
   }
-  if (measure.soFar)
-    return { ...gauge, soFar: ({ recall, at }) => measure.soFar?.(recall(measure), at) ?? null }
+  if (measure.soFar) return { ...gauge, soFar: ({ recall, at }) => measure.soFar?.(recall(measure), at) ?? null }
   return measure.unit === 'ms' ? running(gauge) : gauge
 }
 
@@ -128,8 +127,7 @@ const sessions = [
 ] as const
 
 export function judgesOf(suite: Suite): CheckerSet {
-  const { protocol, discards, duplicates, writers, given, installed, roles, invariants, measures, fates } =
-    suite
+  const { protocol, discards, duplicates, writers, given, installed, roles, invariants, measures, fates } = suite
   const latencies = memoizeWeak((facts: CheckInput) => ackLatenciesMs(facts.operations, protocol))
   const countLost = (facts: CheckInput): number =>
     [...fates(facts).values()].filter(({ fate }) => fate === 'lost').length
@@ -163,16 +161,10 @@ export function judgesOf(suite: Suite): CheckerSet {
       ...(givesIds(protocol) ? [idsNameOneRow] : []),
       ...invariants.map(invariantHolds),
       ...where(keepsPlainly, ...unless(nothingAcknowledged, ackedWritesSurvive(discards, fates))),
-      ...where(
-        keeps && protocol.replicates !== false,
-        ...unless(nobodyToDifferFrom, replicasConverge(discards)),
-      ),
+      ...where(keeps && protocol.replicates !== false, ...unless(nobodyToDifferFrom, replicasConverge(discards))),
       ...where(keepsPlainly, ...unless(nothingShown, unlessCounter(noGarbageReads(historyAt, given)))),
       ...where(keeps, ...unless(nothingApplied, noDuplicateEffects(duplicates))),
-      ...where(
-        keeps && protocol.takesWrites !== undefined,
-        ...unless(nobodyWrites(writers), oneWriterAtOnce(writers)),
-      ),
+      ...where(keeps && protocol.takesWrites !== undefined, ...unless(nobodyWrites(writers), oneWriterAtOnce(writers))),
       ...where(
         isRead,
         ...unless(nothingRead, linearizable(linearized), sequential(historyAt, linearized)),

@@ -47,16 +47,14 @@ describe('one run', () => {
 
 describe('many runs', () => {
   const results = [result(true, 4), result(true, 6), result(false, 8), result(null, 10)]
-  const met = (...expected: Parameters<typeof judgeRuns>[0]) =>
-    judgeRuns(expected, results).map((each) => each.met)
+  const met = (...expected: Parameters<typeof judgeRuns>[0]) => judgeRuns(expected, results).map((each) => each.met)
 
   it('without a share every run must do as expected', () => {
     expect(met(survives, { measure: 'ackedLost', min: 4 })).toEqual([false, true])
   })
 
   it('a share is a range, both ends included', () => {
-    const share = (least: number, most: number) =>
-      met({ ...survives, over: { seeds: 4, share: [least, most] } })[0]
+    const share = (least: number, most: number) => met({ ...survives, over: { seeds: 4, share: [least, most] } })[0]
     expect([share(0.5, 1), share(0, 0.5), share(0.51, 1), share(0, 0.49)]).toEqual([true, true, false, false])
   })
 
@@ -71,8 +69,7 @@ describe('many runs', () => {
   })
 
   it('a mean is of all runs', () => {
-    const mean = (from: number, to: number) =>
-      met({ measure: 'ackedLost', over: { seeds: 4, mean: [from, to] } })[0]
+    const mean = (from: number, to: number) => met({ measure: 'ackedLost', over: { seeds: 4, mean: [from, to] } })[0]
     expect([mean(7, 7), mean(0, 6.9), mean(7.1, 9)]).toEqual([true, false, false])
   })
 

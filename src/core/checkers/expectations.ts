@@ -48,8 +48,7 @@ function judgeOne(expectation: Expectation, { verdicts, measures }: Result): Jud
   }
   const value = measures[expectation.measure]
   const { min, max } = expectation
-  const came =
-    value === undefined ? 'there is no such measure' : value === null ? 'nothing to measure' : `${value}`
+  const came = value === undefined ? 'there is no such measure' : value === null ? 'nothing to measure' : `${value}`
   const why = `${expectation.measure}: expected ${rangeText(min, max)}, came ${came}`
   return { expectation, met: typeof value === 'number' && isWithin(value, min, max), why }
 }

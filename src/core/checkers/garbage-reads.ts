@@ -52,10 +52,7 @@ function firstGhost(object: ObjectHistory, given?: ReadonlySet<Value>): Shown | 
   return undefined
 }
 
-function atFirst(
-  { kind, initial }: ObjectHistory,
-  given: ReadonlySet<Value> | undefined,
-): (value: Value) => boolean {
+function atFirst({ kind, initial }: ObjectHistory, given: ReadonlySet<Value> | undefined): (value: Value) => boolean {
   if (given) return (value) => value === null || given.has(nameOf(value))
   if (initial !== 'any') {
     const values = kind === 'register' ? [initial.value] : [initial.value, ...[initial.value].flat()]

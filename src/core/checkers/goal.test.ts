@@ -21,10 +21,8 @@ interface Way {
   readonly isOver?: boolean
 }
 
-const attempt = (
-  goal: GoalSpec,
-  { script = told.script, result: came = result(false), isOver = true }: Way = {},
-) => attemptOf(goal, { run: { ...told, script }, result: came, measureBy: () => 7, isOver }, told, () => [])
+const attempt = (goal: GoalSpec, { script = told.script, result: came = result(false), isOver = true }: Way = {}) =>
+  attemptOf(goal, { run: { ...told, script }, result: came, measureBy: () => 7, isOver }, told, () => [])
 
 describe('an attempt', () => {
   test('is open until the end, where what was measured counts', () => {
@@ -101,9 +99,7 @@ describe('an attempt', () => {
     for (const may of [{ change: ['crash'] }, { move: ['crash'] }] as const)
       expect(attempt({ ...breaks, may }, { script: moved }).state).toBe('reached')
     const alter = { ...breaks, may: { alter: ['crash'] } } as const
-    expect(attempt(alter, { script: moved }).excess).toEqual([
-      { is: 'meddling', kind: 'crash', only: 'altered' },
-    ])
+    expect(attempt(alter, { script: moved }).excess).toEqual([{ is: 'meddling', kind: 'crash', only: 'altered' }])
     expect(attempt(alter, { script: [{ ...crash, node: 'n2' }] }).state).toBe('reached')
     expect(attempt(strict, { script: [read, crash] })).toMatchObject({
       state: 'tooMuch',
@@ -146,8 +142,6 @@ describe('an attempt', () => {
       unmet: [{ is: 'broken', check: 'one-leader' }],
     })
     expect(attemptOf(strict, run, told, () => ['one-leader']).state).toBe('reached')
-    expect(attemptOf({ ...strict, may: { break: ['one-leader'] } }, run, told, () => []).state).toBe(
-      'reached',
-    )
+    expect(attemptOf({ ...strict, may: { break: ['one-leader'] } }, run, told, () => []).state).toBe('reached')
   })
 })

@@ -33,10 +33,8 @@ export type Excess =
   | { readonly is: 'set'; readonly name: string }
 
 /** How many knobs and rules may be set otherwise. */
-export const settingsMaxOf = ({
-  settings = {},
-  settingsMax = Object.keys(settings).length,
-}: GoalSpec): number => settingsMax
+export const settingsMaxOf = ({ settings = {}, settingsMax = Object.keys(settings).length }: GoalSpec): number =>
+  settingsMax
 
 /** The run in which a goal was set. */
 type Told = Parameters<typeof meddlingOf>[1] & Parameters<typeof isKeptApart>[1]
@@ -61,9 +59,7 @@ export function excessOf(run: Changed, told: Told, goal: GoalSpec): readonly Exc
   const { faultsMax = Infinity, faultKinds, keepsFaults = false, keepsApart, settings, may } = goal
   const settingsMax = settingsMaxOf(goal)
   const effort = effortOf(run, told)
-  const names = settings
-    ? [...settingsChanged(run, told)].filter((name) => !Object.hasOwn(settings, name))
-    : []
+  const names = settings ? [...settingsChanged(run, told)].filter((name) => !Object.hasOwn(settings, name)) : []
   const excess: (Excess | false)[] = [
     effort.faults > faultsMax && { is: 'faults', count: effort.faults, max: faultsMax },
     ...effort.kinds.map((kind) => faultKinds?.includes(kind) === false && ({ is: 'kind', kind } as const)),
@@ -109,9 +105,7 @@ export interface Played {
 
 /** An upper limit on lost writes that is met so far can still be exceeded by the writes at risk. */
 const dependsOnRisk = (wanted: GoalCondition, isMet: boolean, check: string): boolean =>
-  'check' in wanted
-    ? wanted.check === check
-    : wanted.measure === 'ackedLost' && wanted.max !== undefined && isMet
+  'check' in wanted ? wanted.check === check : wanted.measure === 'ackedLost' && wanted.max !== undefined && isMet
 
 /** `told`: the run in which the goal was set; `brokenThere`: the checks that found a promise broken at its end, asked only where it matters. */
 export function attemptOf(
@@ -129,10 +123,7 @@ export function attemptOf(
     return { ...result, measures: { [measure]: isOver ? measureBy(measure, by) : null } }
   }
   const isBroken = (each: GoalCondition) => 'check' in each && broken.includes(each.check)
-  const allowed = [
-    ...(goal.may?.break ?? []),
-    ...goal.expect.flatMap((each) => ('check' in each ? [each.check] : [])),
-  ]
+  const allowed = [...(goal.may?.break ?? []), ...goal.expect.flatMap((each) => ('check' in each ? [each.check] : []))]
   const suspect = goal.may ? broken.filter((check) => !allowed.includes(check)) : []
   const spoilt = suspect.length > 0 ? suspect.filter((check) => !brokenThere().includes(check)) : []
   const unset = Object.entries(goal.settings ?? {}).filter(

@@ -72,10 +72,7 @@ export function answeredHistory(given: Reducer<readonly Copy[]>): (facts: CheckI
   })
 }
 
-function keysAskedFor(
-  ended: readonly OperationRecord[],
-  protocol: Protocol,
-): ReadonlySet<string | undefined> {
+function keysAskedFor(ended: readonly OperationRecord[], protocol: Protocol): ReadonlySet<string | undefined> {
   const doesOf = readerOf(protocol)
   const tellsNothing = new Set<Does | undefined>(['write', 'append', 'add', undefined])
   return new Set(ended.filter((record) => !tellsNothing.has(doesOf(record))).map(({ op }) => op.key))

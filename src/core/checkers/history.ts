@@ -91,5 +91,4 @@ export interface FaultBand {
 }
 
 /** The calls on each object, in their order. */
-export const byKey = (calls: readonly Call[]): ReadonlyMap<string, readonly Call[]> =>
-  groupBy(calls, ({ key }) => key)
+export const byKey = (calls: readonly Call[]): ReadonlyMap<string, readonly Call[]> => groupBy(calls, ({ key }) => key)

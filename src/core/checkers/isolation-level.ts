@@ -20,10 +20,7 @@ const offered = {
 } as const satisfies Partial<Record<Level, string>>
 
 /** What the transactions of a run allow to be said of their isolation. Which version followed which is no guess: the nodes show it. */
-export function isolator(
-  protocol: Protocol,
-  installed: Reducer<Installed>,
-): (facts: CheckInput) => Isolation {
+export function isolator(protocol: Protocol, installed: Reducer<Installed>): (facts: CheckInput) => Isolation {
   return ({ operations, recall }) => {
     const { given: first, versions: later } = recall(installed)
     const given = new Map([...first].map(([key, { value }]) => [key, value]))

@@ -62,8 +62,7 @@ function mapCall(call: Call, mapKey: MapKey, mapValue: MapValue): Call {
     return [does, typeof key === 'string' ? mapKey(key) : key, mapValue(value)]
   }
   const mapPart = call.does === 'txn' ? mapStep : call.does === 'cas' ? mapValue : undefined
-  const mapContent = (value: Value): Value =>
-    mapPart && Array.isArray(value) ? value.map(mapPart) : mapValue(value)
+  const mapContent = (value: Value): Value => (mapPart && Array.isArray(value) ? value.map(mapPart) : mapValue(value))
   return {
     ...call,
     key: call.key === '' ? '' : mapKey(call.key),

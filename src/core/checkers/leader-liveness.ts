@@ -39,9 +39,7 @@ export const somebodyLeads = (roles: Roles, calm: StableIntervals): Checker => (
         ? `none of them led alone for ${atMs(STEADY)} on end`
         : 'none of them led'
       const what =
-        group.length > 1
-          ? `ran and reached each other, and ${how}`
-          : `ran, and did not lead for ${atMs(STEADY)} on end`
+        group.length > 1 ? `ran and reached each other, and ${how}` : `ran, and did not lead for ${atMs(STEADY)} on end`
       const why = `From ${atMs(stretch.from)} to ${atMs(end)} ${listed(group.toSorted())} ${what}.`
       return { holds: false, at: end, why, evidence: { nodes: group } }
     }
@@ -54,15 +52,13 @@ export const nobodyLeadsAlone = (roles: Roles, { stretches, servers }: StableInt
   id: 'nobody-leads-alone',
   title: 'Nobody makes itself leader',
   whyUntested: ({ at }) =>
-    servers.length > 1 &&
-    stretches.some(({ from, groups }) => from <= at && groups.some(({ length }) => length === 1))
+    servers.length > 1 && stretches.some(({ from, groups }) => from <= at && groups.some(({ length }) => length === 1))
       ? undefined
       : 'No server has been cut off from all others.',
   judge({ recall }) {
     const changes = servers.length > 1 ? slice(recall(roles)) : []
     const aloneSince = (node: NodeId, at: Micros): Micros =>
-      stretches.findLast(({ from, groups }) => from <= at && !groups.some((group) => group.join() === node))
-        ?.to ?? 0
+      stretches.findLast(({ from, groups }) => from <= at && !groups.some((group) => group.join() === node))?.to ?? 0
     for (const { node, at, kind, epoch = 0, event } of changes) {
       const since = aloneSince(node, at)
       // Whoever leads from the first moment was set up to.

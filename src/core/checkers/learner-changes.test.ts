@@ -5,13 +5,9 @@ import { effortOf, meddlingOf, nameOf, settingAtStart } from './learner-changes.
 const crash = { atMs: 200, do: 'crash', node: 'n1' } as const
 const ask = { atMs: 300, do: 'op', client: 'c1', op: 'read' } as const
 const told = { script: [crash, ask], knobs: { ack: 'async' }, rulesOff: ['no-op'], endMs: 2000 }
-const effort = (script: readonly Intervention[], more: object = {}) =>
-  effortOf({ ...told, ...more, script }, told)
+const effort = (script: readonly Intervention[], more: object = {}) => effortOf({ ...told, ...more, script }, told)
 const meddling = (...script: readonly Intervention[]) =>
-  meddlingOf({ ...told, script }, told).map(({ how, isFar, line }) => [
-    isFar ? `${how} far` : how,
-    nameOf(line),
-  ])
+  meddlingOf({ ...told, script }, told).map(({ how, isFar, line }) => [isFar ? `${how} far` : how, nameOf(line)])
 
 describe('what a run has beyond the scenario', () => {
   test('as it is told: nothing', () => {
@@ -78,9 +74,7 @@ test('a setting is from the start where it is turned before anything happens', (
   const on = { atMs: 5, do: 'set', rule: 'no-op', on: true } as const
   expect(settingAtStart(told, told, 'no-op')).toBe(false)
   expect(settingAtStart({ ...told, script: [on, ...told.script] }, told, 'no-op')).toBe(true)
-  expect(settingAtStart({ ...told, script: [...told.script, { ...on, atMs: 900 }] }, told, 'no-op')).toBe(
-    false,
-  )
+  expect(settingAtStart({ ...told, script: [...told.script, { ...on, atMs: 900 }] }, told, 'no-op')).toBe(false)
   expect(settingAtStart(told, told, 'ack')).toBe('async')
   expect(settingAtStart({ ...told, rulesOff: [] }, told, 'no-op')).toBe(true)
   expect(settingAtStart({ ...told, knobs: {} }, told, 'ack')).toBeUndefined()

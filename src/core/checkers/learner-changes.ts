@@ -1,10 +1,5 @@
 import { beyond, isSame } from '../engine/user-edits.ts'
-import {
-  interventionKinds,
-  getTraits,
-  type Intervention,
-  type InterventionKind,
-} from '../engine/interventions.ts'
+import { interventionKinds, getTraits, type Intervention, type InterventionKind } from '../engine/interventions.ts'
 import type { Scenario } from '../engine/scenario.ts'
 
 /** What a learner's run has beyond the scenario as it is told. */
@@ -137,15 +132,11 @@ export function isKeptApart(
 ): boolean {
   const partitionsIn = (lines: Changed['script']) => lines.filter((line) => line.do === 'partition')
   const parting = (sides: readonly (readonly string[])[]) =>
-    nodes.map((node) =>
-      nodes.filter((other) => sides.some((side) => side.includes(node) && side.includes(other))),
-    )
+    nodes.map((node) => nodes.filter((other) => sides.some((side) => side.includes(node) && side.includes(other))))
   const askedMs = [...workload, ...script.filter((line) => line.do === 'op')].map(({ atMs = 0 }) => atMs)
   return partitionsIn(script).every(({ atMs, sides }) => {
     const latestMs = Math.min(...askedMs.filter((ms) => ms >= atMs))
-    return partitionsIn(run.script).some(
-      (line) => line.atMs <= latestMs && isSame(parting(line.sides), parting(sides)),
-    )
+    return partitionsIn(run.script).some((line) => line.atMs <= latestMs && isSame(parting(line.sides), parting(sides)))
   })
 }
 

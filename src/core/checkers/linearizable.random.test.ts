@@ -80,9 +80,7 @@ function apply(state: Value, { does, input, output }: Asked): Value | undefined 
   const list = Array.isArray(state) ? (state as readonly Value[]) : []
   switch (does) {
     case 'read':
-      return same(state, output) || (list.length > 0 && same(list.at(-1) as Value, output))
-        ? state
-        : undefined
+      return same(state, output) || (list.length > 0 && same(list.at(-1) as Value, output)) ? state : undefined
     case 'write':
       return input
     case 'append':

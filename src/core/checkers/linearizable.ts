@@ -56,18 +56,10 @@ function stillHolds({ answers, result }: Judged, now: readonly Call[]): boolean 
 }
 
 const isSameCall = (a: Call, b: Call): boolean =>
-  a.id === b.id &&
-  a.start === b.start &&
-  a.end === b.end &&
-  JSON.stringify(a.output) === JSON.stringify(b.output)
+  a.id === b.id && a.start === b.start && a.end === b.end && JSON.stringify(a.output) === JSON.stringify(b.output)
 
 /** A broken register stays broken, whatever it is asked and answers later. */
-function judgeApart(
-  key: string,
-  calls: readonly Call[],
-  model: ModelName,
-  isOnDisk: boolean,
-): Linearizability {
+function judgeApart(key: string, calls: readonly Call[], model: ModelName, isOnDisk: boolean): Linearizability {
   const { others, why } = apartFromSiblings(calls)
   const result = judgeKey(key, others, model, isOnDisk)
   return why === undefined || result.holds === false ? result : { holds: null, why }

@@ -16,11 +16,9 @@ export const literalText = (value: unknown): string | undefined =>
   typeof value === 'string' && value.startsWith(MARKER) ? value.slice(1) : undefined
 
 /** A string from a file, escaped if it could be mistaken for a literal. */
-export const stringValue = (text: string): string =>
-  text.startsWith(MARKER) ? literal(JSON.stringify(text)) : text
+export const stringValue = (text: string): string => (text.startsWith(MARKER) ? literal(JSON.stringify(text)) : text)
 
-export const isPlainString = (value: unknown): boolean =>
-  typeof value === 'string' && !value.startsWith(MARKER)
+export const isPlainString = (value: unknown): boolean => typeof value === 'string' && !value.startsWith(MARKER)
 
 /** Like `JSON.stringify`, but with literals as EDN. */
 export function jsonText(value: Value, separator = ','): string {

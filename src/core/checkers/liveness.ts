@@ -14,11 +14,7 @@ import { atMs, counted, operationText } from './strings.ts'
 const keyOf = ({ op }: OperationRecord): string => op.key ?? 'x'
 
 /** The requests of one kind, to the key of a read, that may have been done before it was answered. */
-const possibleAt = (
-  read: OperationRecord,
-  { operations }: CheckInput,
-  op?: string,
-): readonly OperationRecord[] =>
+const possibleAt = (read: OperationRecord, { operations }: CheckInput, op?: string): readonly OperationRecord[] =>
   operations.filter(
     (each) =>
       each.op.op === op &&
@@ -31,9 +27,7 @@ const possibleAt = (
 function dueAt(read: OperationRecord, possible: readonly OperationRecord[], calm: StableIntervals) {
   const since = read.calledAt - calm.patience
   const isCalm = wholeIn(calm).some((stretch) => isWithin(stretch, since, read.returnedAt ?? Infinity))
-  return possible.filter(
-    ({ outcome, returnedAt = Infinity }) => isCalm && outcome === 'ok' && returnedAt <= since,
-  )
+  return possible.filter(({ outcome, returnedAt = Infinity }) => isCalm && outcome === 'ok' && returnedAt <= since)
 }
 
 const valuesOf = (records: readonly OperationRecord[]): ReadonlySet<string> =>
@@ -55,10 +49,7 @@ export const allKnowInTheEnd = (requests: Requests, calm: StableIntervals): Chec
       const [said, undone] = [valuesOf(added), valuesOf(possibleAt(read, facts, requests.undo))]
       const invented = listIn(read).find((value) => !said.has(textOf(value)))
       if (invented !== undefined)
-        return brokenWith(
-          `${askedIn(read)} told ${read.client} ${quoted(invented)}, which nobody had said.`,
-          read,
-        )
+        return brokenWith(`${askedIn(read)} told ${read.client} ${quoted(invented)}, which nobody had said.`, read)
       const excused = new Set([...listIn(read).map(textOf), ...undone])
       const missing = dueAt(read, added, calm).find(({ op }) => !excused.has(textOf(op.value)))
       if (!missing) continue
@@ -91,20 +82,14 @@ export const countsAddUp = (requests: Requests, calm: StableIntervals): Checker 
     for (const read of answered(facts, requests.read)) {
       const told = `${askedIn(read)} told ${read.client} ${quoted(read.value)}`
       if (typeof read.value !== 'number') return brokenWith(`${told}, which is no number.`, read)
-      const [added, taken] = [
-        possibleAt(read, facts, requests.change),
-        possibleAt(read, facts, requests.undo),
-      ]
+      const [added, taken] = [possibleAt(read, facts, requests.change), possibleAt(read, facts, requests.undo)]
       const other = [...added, ...taken].find((change) => Number.isNaN(sumOf([change])))
-      if (other)
-        return lackingData(`The amount in ${operationText(other)} is not a number. This check needs numbers.`)
+      if (other) return lackingData(`The amount in ${operationText(other)} is not a number. This check needs numbers.`)
       const most = sumOf(added) - sumOf(dueAt(read, taken, calm))
       const least = sumOf(dueAt(read, added, calm)) - sumOf(taken)
       const net = taken.length > 0 ? ', less what was taken away' : ''
-      if (read.value > most)
-        return brokenWith(`${told}, though no more than ${most} had been added${net}.`, read)
-      if (read.value < least)
-        return brokenWith(`${told}, though ${least} had been added${net}, and ${long}.`, read)
+      if (read.value > most) return brokenWith(`${told}, though no more than ${most} had been added${net}.`, read)
+      if (read.value < least) return brokenWith(`${told}, though ${least} had been added${net}, and ${long}.`, read)
     }
     return {
       holds: true,

@@ -63,8 +63,7 @@ export const copiesCatchUp = (logs: Reducer<Logs>, calm: StableIntervals): Check
       const due = facts.operations.filter(
         ({ outcome, returnedAt = at }) => outcome === 'ok' && returnedAt <= at - calm.patience,
       )
-      const heldBy = (node: NodeId) =>
-        changes.findLast((each) => each.node === node && each.at <= at)?.all ?? []
+      const heldBy = (node: NodeId) => changes.findLast((each) => each.node === node && each.at <= at)?.all ?? []
       const held = confirmedIn(keepers.map(heldBy), due)
       const why = differenceIn(held, keepers, facts)
       if (why !== undefined)
@@ -103,9 +102,7 @@ export const seenWritesSurvive: Checker = {
     const held = new Set(facts.nodes.flatMap((node) => opsIn(facts.protocol.replica(node))))
     const writes = facts.operations.filter(({ op }) => op.op === 'write')
     for (const read of answered(facts, 'read')) {
-      const shown = writes.filter(
-        ({ op }) => op.key === read.op.key && textOf(op.value) === textOf(read.value),
-      )
+      const shown = writes.filter(({ op }) => op.key === read.op.key && textOf(op.value) === textOf(read.value))
       const [write] = shown
       if (!write || shown.some(({ op }) => held.has(op.id))) continue
       const why = `${read.client} has read ${operationText(write)}, and in the end no server’s log holds that request.`

@@ -45,10 +45,8 @@ function judgeProgram(facts: CheckInput, found: Duplicates['found']): Finding {
   }
   const record = facts.operations.find(({ op }) => op.id === found?.op)
   const isReadBack =
-    record?.op.op === 'append' &&
-    reads.some((read) => read.calledAt > (found?.at ?? 0) && timesIn(read, record) > 0)
-  if (!found || !record || isReadBack)
-    return { holds: true, why: 'No read shows a request that took effect twice.' }
+    record?.op.op === 'append' && reads.some((read) => read.calledAt > (found?.at ?? 0) && timesIn(read, record) > 0)
+  if (!found || !record || isReadBack) return { holds: true, why: 'No read shows a request that took effect twice.' }
   return lackingData(
     `${found.node} has committed ${operationText(record)} twice, but it may have applied it only once. This check needs “append” requests and a later read of the list.`,
   )

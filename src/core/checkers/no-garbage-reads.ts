@@ -13,10 +13,7 @@ const id = 'no-ghosts'
 const title = 'Nothing comes from nowhere'
 
 /** What was read must have been written, and what is held at the end of a run must not be what failed. */
-export function noGarbageReads(
-  historyAt: (facts: CheckInput) => History,
-  given: Reducer<readonly Copy[]>,
-): Checker {
+export function noGarbageReads(historyAt: (facts: CheckInput) => History, given: Reducer<readonly Copy[]>): Checker {
   const namesOf = memoizeWeak((copies: readonly Copy[]) => new Set(copies.map(({ value }) => nameOf(value))))
   const reads = historyCheck(id, title, historyAt, (history, facts) =>
     checkNoGarbageReads(history, namesOf(facts.recall(given))),

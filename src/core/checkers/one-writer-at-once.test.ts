@@ -8,9 +8,7 @@ describe('one-writer-at-once', () => {
     const story = new Story(['n1', 'n2'])
     story.happens(10, 'n1', 'elected', { leaf: leader })
     const second = story.happens(20, 'n2', 'elected', { leaf: leader })
-    expect(story.verdict(CHECK, story.facts(25)).why).toBe(
-      'n1 and n2 have both been free to write since 20 ms.',
-    )
+    expect(story.verdict(CHECK, story.facts(25)).why).toBe('n1 and n2 have both been free to write since 20 ms.')
     story.happens(30, 'n1', 'stepDown', { leaf: follower })
     story.happens(40, 'n2', 'stepDown', { leaf: follower })
     expect(story.verdict(CHECK, story.facts(50))).toEqual({
@@ -26,8 +24,7 @@ describe('one-writer-at-once', () => {
 
   it('a second time is told beside the first, and so is who is left of three', () => {
     const story = new Story(['n1', 'n2', 'n3'])
-    for (const [i, node] of ['n1', 'n2', 'n3'].entries())
-      story.happens(10 * i, node, 'elected', { leaf: leader })
+    for (const [i, node] of ['n1', 'n2', 'n3'].entries()) story.happens(10 * i, node, 'elected', { leaf: leader })
     story.happens(30, 'n1', 'stepDown', { leaf: follower })
     const two = story.verdict(CHECK, story.facts(35))
     expect(two).toMatchObject({ at: 10_000, again: { at: 20_000, nodes: ['n2', 'n3'] } })

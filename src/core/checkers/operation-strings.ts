@@ -58,17 +58,14 @@ export function contrast(a: Value, b: Value, shorten = valueText): readonly [str
 }
 
 /** What somebody did who put it there: `wrote 2`. */
-export const wroteText = (value: Value): string =>
-  value === null ? 'emptied it' : `wrote ${valueText(value)}`
+export const wroteText = (value: Value): string => (value === null ? 'emptied it' : `wrote ${valueText(value)}`)
 
 /** `c1 read x = 1 at 300 ms`. */
 export const readText = (call: Call): string =>
   `${clientText(call)} read ${call.key === '' ? '' : `${call.key} = `}${valueText(call.output)} ${whenAnswered(call)}`
 
 /** How a call is named, where it is not by its own name; what stands before its key; and whether what it was given is said. */
-const manners: Partial<
-  Record<OpKind, { readonly noun?: string; readonly at?: string; readonly takes?: true }>
-> = {
+const manners: Partial<Record<OpKind, { readonly noun?: string; readonly at?: string; readonly takes?: true }>> = {
   write: { at: 'to', takes: true },
   append: { at: 'to', takes: true },
   add: { at: 'to', takes: true },

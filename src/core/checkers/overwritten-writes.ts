@@ -25,9 +25,7 @@ export function replacedAmong(
     for (let next = waiting.at(-1); next && next.by < trace; next = waiting.at(-1)) {
       waiting.pop()
       const { record } = next
-      const isReplaced = [...held.values()].some((ops) =>
-        [...ops].some((op) => supersedes(registers.get(op), record)),
-      )
+      const isReplaced = [...held.values()].some((ops) => [...ops].some((op) => supersedes(registers.get(op), record)))
       if (isReplaced) found.add(record.op.id)
     }
   }

@@ -126,9 +126,7 @@ function gapsIn(replicas: readonly Replica[], protocol: Protocol): readonly Gap[
     const isWhole = (place: number): boolean => (counts[place]?.get(name) ?? 0) === most
     const holders = replicas.filter((_, place) => isWhole(place)).map(({ node }) => node.id)
     const lacking = replicas
-      .filter(
-        ({ node }, place) => !isWhole(place) && (protocol.keepsCopies?.(node, copy.key, servers) ?? true),
-      )
+      .filter(({ node }, place) => !isWhole(place) && (protocol.keepsCopies?.(node, copy.key, servers) ?? true))
       .map(({ node }) => node.id)
     return lacking.length === 0 ? [] : [{ copy, holders, lacking }]
   })

@@ -80,9 +80,7 @@ describe('a view of somebody else’s row', () => {
   })
 
   test('counts also where the other never heard that the row is there', () => {
-    expect(
-      new Table().inserts('ana', '1').inserts('ben', undefined).reads('ana', '1', 'ben').said.views,
-    ).toBe(1)
+    expect(new Table().inserts('ana', '1').inserts('ben', undefined).reads('ana', '1', 'ben').said.views).toBe(1)
   })
 
   test('is none where the row is gone, where it was written anew, and for whoever has no row of that id', () => {
@@ -100,9 +98,7 @@ test('nothing is said of rows where nobody was told an id', () => {
 
 test('a row whose client had no answer is known by the id under which somebody was shown it', () => {
   const keysOf = (table: Table) =>
-    historyOf(table.facts(100).operations, protocol).calls.flatMap(({ does, key }) =>
-      does === 'write' ? [key] : [],
-    )
+    historyOf(table.facts(100).operations, protocol).calls.flatMap(({ does, key }) => (does === 'write' ? [key] : []))
   const twoAlike = new Table().inserts('ana', '1').inserts('ana', undefined)
   expect(keysOf(twoAlike.reads('ben', '1', 'ana'))).toEqual(['1', ''])
   expect(keysOf(twoAlike.reads('ben', '2', 'ana'))).toEqual(['1', '2'])

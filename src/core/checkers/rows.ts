@@ -44,9 +44,7 @@ export const rowsIn = memoizeWeak((facts: CheckInput): Rows => {
   const inserts = insertsIn(facts)
   const answered = inserts.filter(({ outcome }) => outcome === 'ok').toSorted(byAnswer)
   const owners = groupBy(answered, ({ op }) => op.key ?? '')
-  const reused = [...owners].flatMap(([id, [first, second]]) =>
-    first && second ? [{ id, first, second }] : [],
-  )
+  const reused = [...owners].flatMap(([id, [first, second]]) => (first && second ? [{ id, first, second }] : []))
   const doesOf = readerOf(facts.protocol)
   const reads = facts.operations.filter((record) => record.outcome === 'ok' && doesOf(record) === 'read')
   return {

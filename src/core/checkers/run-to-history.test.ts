@@ -42,21 +42,18 @@ test('a call stands where it was asked and answered, in the order of the trace',
   ])
 })
 
-test.each(['unknown', undefined] as const)(
-  'what was never answered (%s) may happen at any time',
-  (outcome) => {
-    const { calls } = told((story) =>
-      story.asks({ id: 'w', op: 'write', value: 1, from: 1, ...(outcome && { to: 5, outcome }) }),
-    )
-    expect(calls[0]).toMatchObject({
-      outcome: 'unknown',
-      output: null,
-      end: Infinity,
-      when: { unit: 'us', start: 1000 },
-    })
-    expect(calls[0]?.when).not.toHaveProperty('end')
-  },
-)
+test.each(['unknown', undefined] as const)('what was never answered (%s) may happen at any time', (outcome) => {
+  const { calls } = told((story) =>
+    story.asks({ id: 'w', op: 'write', value: 1, from: 1, ...(outcome && { to: 5, outcome }) }),
+  )
+  expect(calls[0]).toMatchObject({
+    outcome: 'unknown',
+    output: null,
+    end: Infinity,
+    when: { unit: 'us', start: 1000 },
+  })
+  expect(calls[0]?.when).not.toHaveProperty('end')
+})
 
 test('a failed call tells when that was known, and no answer', () => {
   const { calls } = told((story) =>
@@ -78,9 +75,7 @@ test('after an unknown outcome a client goes on as another process', () => {
 test('an operation that is none of the clients’ history is left out of it, and is there to look at', () => {
   const story = new Story(['n1'])
   story.asks({ id: 'w', op: 'write', value: 1, from: 1, to: 2 })
-  const operations = story
-    .facts(9)
-    .operations.map((each) => ({ ...each, op: { ...each.op, op: 'reconfigure' } }))
+  const operations = story.facts(9).operations.map((each) => ({ ...each, op: { ...each.op, op: 'reconfigure' } }))
   expect(historyOf(operations, story.protocol).calls).toEqual([])
   expect(callsOf(operations, story.protocol)).toMatchObject([{ id: 'w', outcome: 'ok', when: { end: 2000 } }])
 })
@@ -93,8 +88,7 @@ describe('the model is told by what is done', () => {
     [['read', 'add'], 'set', []],
   ] as const)('%j', (done, model, initial) => {
     const history = told((story) => {
-      for (const [i, op] of done.entries())
-        story.asks({ id: `${i}`, op, value: [1, 2], from: i * 2, to: i * 2 + 1 })
+      for (const [i, op] of done.entries()) story.asks({ id: `${i}`, op, value: [1, 2], from: i * 2, to: i * 2 + 1 })
     })
     expect(history).toMatchObject({ model, initial: { value: initial } })
   })

@@ -33,10 +33,7 @@ export function callsOf(operations: readonly OperationRecord[], protocol: Protoc
  * Where the service chooses the key of a write, a client without an answer does not know it. If somebody was shown that write, it
  * is known after all.
  */
-export function withKeys(
-  operations: readonly OperationRecord[],
-  protocol: Protocol,
-): readonly OperationRecord[] {
+export function withKeys(operations: readonly OperationRecord[], protocol: Protocol): readonly OperationRecord[] {
   const doesOf = readerOf(protocol)
   const isWrite = (record: OperationRecord): boolean => doesOf(record) === 'write'
   if (!operations.some((record) => record.op.key === undefined && isWrite(record))) return operations

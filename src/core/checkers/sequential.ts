@@ -17,11 +17,7 @@ export function sequential(
     // Transactions have no part in what is linearizable.
     const known = history.calls.some(({ does }) => does === 'txn') ? { holds: null } : linearized(facts)
     const { others, why } = apartFromSiblings(history.calls)
-    const judgement = judgeSequential(
-      why === undefined ? history : { ...history, calls: others },
-      LIMIT,
-      known,
-    )
+    const judgement = judgeSequential(why === undefined ? history : { ...history, calls: others }, LIMIT, known)
     return why === undefined || judgement.holds === false ? judgement : { holds: null, why }
   })
 }

@@ -82,10 +82,7 @@ describe('always', () => {
       fc.property(outcomes, (ends) => {
         const story = asked(...ends)
         const facts = story.facts(5000)
-        const [share, restoreMs] = [
-          story.measure('availability', facts),
-          story.measure('timeToRestoreMs', facts),
-        ]
+        const [share, restoreMs] = [story.measure('availability', facts), story.measure('timeToRestoreMs', facts)]
         fc.pre(ends.length > 0)
         expect(share).toBeGreaterThanOrEqual(0)
         expect(share).toBeLessThanOrEqual(1)

@@ -47,10 +47,7 @@ export function timeToRestoreMs(facts: CheckInput): number | null {
 }
 
 /** How long the acknowledged writes took from call to answer, in ms, ascending. */
-export function ackLatenciesMs(
-  operations: readonly OperationRecord[],
-  protocol: Protocol,
-): readonly number[] {
+export function ackLatenciesMs(operations: readonly OperationRecord[], protocol: Protocol): readonly number[] {
   const doesOf = readerOf(protocol)
   return operations
     .filter((record) => isAcknowledgedWrite(record, doesOf(record)))

@@ -18,8 +18,7 @@ const judge = (check: string, answer: readonly string[]) =>
 describe('a read that is answered with versions side by side', () => {
   test('shows no ghost, as long as each of them was written', () => {
     const reads = (...values: string[]) =>
-      checkNoGarbageReads(telling([ana.writes('x', 'tea'), ben.writes('x', 'milk'), ana.reads('x', values)]))
-        .holds
+      checkNoGarbageReads(telling([ana.writes('x', 'tea'), ben.writes('x', 'milk'), ana.reads('x', values)])).holds
     expect(reads('tea', 'milk')).toBe(true)
     expect(reads('tea', 'beer')).toBe(false)
     expect(reads('tea')).toBe(false)

@@ -9,10 +9,7 @@ import { nameOf } from './session-guarantees/whole-reads.ts'
  * What a key answers that keeps concurrent writes side by side (Dynamo, §4.4): a list that nobody wrote, of values that somebody
  * did. `written` are the names of all values that were written to it.
  */
-export function siblingsIn(
-  output: Value,
-  written: Pick<ReadonlySet<Value>, 'has'>,
-): readonly Value[] | undefined {
+export function siblingsIn(output: Value, written: Pick<ReadonlySet<Value>, 'has'>): readonly Value[] | undefined {
   if (!Array.isArray(output) || output.length < 2 || written.has(nameOf(output))) return undefined
   const values = output as readonly Value[]
   return values.every((value) => written.has(nameOf(value))) ? values : undefined

@@ -43,16 +43,15 @@ const ofNodes: readonly Line[] = [
 const ofDisks: readonly Line[] = [true, false].map((on) => ({ do: 'diskFull', ...n1, on }))
 const ofLinks: readonly Line[] = [
   { do: 'heal', ...back },
-  ...[there, { ...there, oneWay: true }, { ...back, oneWay: true }, { ...there, type: 'ship' }].flatMap(
-    (link) => [0, 50].map((pct) => ({ do: 'lossy', ...link, pct }) as const),
+  ...[there, { ...there, oneWay: true }, { ...back, oneWay: true }, { ...there, type: 'ship' }].flatMap((link) =>
+    [0, 50].map((pct) => ({ do: 'lossy', ...link, pct }) as const),
   ),
 ]
 const ofOthers: readonly Line[] = [
   { do: 'remove', ...n1 },
   { do: 'crash', node: '@leader' },
 ]
-const scriptsOf = (lines: readonly Line[]) =>
-  fc.array(fc.constantFrom(...lines), { maxLength: 6, size: 'max' })
+const scriptsOf = (lines: readonly Line[]) => fc.array(fc.constantFrom(...lines), { maxLength: 6, size: 'max' })
 
 test('of crashes and pauses in any order the script tells who runs', () => {
   fc.assert(

@@ -51,20 +51,13 @@ const endsStretch = (line: Intervention): boolean =>
 export const wholeIn = ({ stretches, servers }: StableIntervals): readonly StableInterval[] =>
   stretches.filter(({ groups }) => groups.some(({ length }) => length === servers.length))
 
-export const majorityIn = (
-  { groups }: StableInterval,
-  { servers }: StableIntervals,
-): readonly NodeId[] | undefined => groups.find(({ length }) => length > servers.length / 2)
+export const majorityIn = ({ groups }: StableInterval, { servers }: StableIntervals): readonly NodeId[] | undefined =>
+  groups.find(({ length }) => length > servers.length / 2)
 
-export const isWithin = ({ from, to }: StableInterval, start: Micros, end: Micros): boolean =>
-  from <= start && end < to
+export const isWithin = ({ from, to }: StableInterval, start: Micros, end: Micros): boolean => from <= start && end < to
 
 /** Why nothing was owed up to `at`; undefined if one of these stretches had lasted for `length` by then. */
-export const unlessCalm = (
-  stretches: readonly StableInterval[],
-  length: Micros,
-  at: Micros,
-): string | undefined =>
+export const unlessCalm = (stretches: readonly StableInterval[], length: Micros, at: Micros): string | undefined =>
   stretches.some(({ from, to }) => Math.min(to, at) - from >= length)
     ? undefined
     : `The servers have not been left alone for ${atMs(length)} on end.`

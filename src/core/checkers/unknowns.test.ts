@@ -52,8 +52,7 @@ describe('a guessed initial value never creates an anomaly', () => {
         const history = drawnHistory(drawn, kinds, { model, initial: { value: values[0] ?? null } })
         const { holds, why } = guessed(history)
         if (holds !== false || why.includes('This assumes')) return
-        for (const value of values)
-          expect(judgeLinearizable({ ...history, initial: { value } }).holds).toBe(false)
+        for (const value of values) expect(judgeLinearizable({ ...history, initial: { value } }).holds).toBe(false)
       }),
     )
   })
@@ -100,12 +99,7 @@ describe('a transaction with an unknown outcome', () => {
   })
 
   test('does not hide a write cycle among the committed transactions', () => {
-    const history = historyOf('list-append', [
-      'ax1ay1',
-      { ops: 'ax2', outcome: 'unknown' },
-      'ax3ay3',
-      'rx123ry31',
-    ])
+    const history = historyOf('list-append', ['ax1ay1', { ops: 'ax2', outcome: 'unknown' }, 'ax3ay3', 'rx123ry31'])
     expect(checkIsolation(history).rulesOut).toEqual(['read-uncommitted'])
   })
 

@@ -29,9 +29,7 @@ export function nothingAcknowledged(facts: CheckInput): string | undefined {
 }
 
 export const nothingAsked: WhyUntested = (facts) =>
-  isAny(facts, (_, does) => does !== undefined && does !== 'read')
-    ? undefined
-    : 'Nobody has asked for an effect.'
+  isAny(facts, (_, does) => does !== undefined && does !== 'read') ? undefined : 'Nobody has asked for an effect.'
 
 export const nothingCommitted: WhyUntested = (facts) =>
   isAny(facts, ({ outcome }, does) => outcome === 'ok' && does === 'txn')

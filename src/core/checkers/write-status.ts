@@ -107,8 +107,7 @@ export function writeFates(facts: CheckInput, fold: Reducer<Discards>): WriteFat
       ...(recovery && isUnfinished(record.op, recovery) && { isUndecided: true }),
     })
   }
-  for (const [op, lostBy] of lastDiscards(discards, lost))
-    fates.set(op, { ...(fates.get(op) as WriteFate), lostBy })
+  for (const [op, lostBy] of lastDiscards(discards, lost)) fates.set(op, { ...(fates.get(op) as WriteFate), lostBy })
   return fates
 }
 
@@ -120,10 +119,7 @@ interface Recovery {
 }
 
 /** Simulates the recovery on the first call. Undefined before the end of the run, or if the run cannot be continued. */
-function recoveryOf(
-  { at, endsAt, mended }: CheckInput,
-  fold: Reducer<Discards>,
-): (() => Recovery) | undefined {
+function recoveryOf({ at, endsAt, mended }: CheckInput, fold: Reducer<Discards>): (() => Recovery) | undefined {
   if (at < endsAt || !mended) return undefined
   let recovery: Recovery | undefined
   return () => {
@@ -136,15 +132,10 @@ function recoveryOf(
 }
 
 /** The writes that read repair would overwrite although no server holds a later or concurrent write to their key. */
-function lostByRepairIn(
-  { protocol, nodes, config, operations }: CheckInput,
-  fates: WriteFates,
-): ReadonlySet<string> {
+function lostByRepairIn({ protocol, nodes, config, operations }: CheckInput, fates: WriteFates): ReadonlySet<string> {
   const outdated = new Set(config && protocol.repairOverwrites?.(nodes, config))
   const held = operations.filter(({ op }) => fates.get(op.id)?.copies)
-  const lost = held.filter(
-    (record) => outdated.has(record.op.id) && !held.some((other) => supersedes(other, record)),
-  )
+  const lost = held.filter((record) => outdated.has(record.op.id) && !held.some((other) => supersedes(other, record)))
   return new Set(lost.map(({ op }) => op.id))
 }
 
@@ -153,10 +144,7 @@ function isUnfinished({ id }: Op, { facts, fates }: Recovery): boolean {
   return facts.at < facts.endsAt && fate !== 'overwritten' && copies < of
 }
 
-function threatTo(
-  { id, key }: Op,
-  { facts: { nodes, protocol }, fates, lostByRepair }: Recovery,
-): WriteFate['threat'] {
+function threatTo({ id, key }: Op, { facts: { nodes, protocol }, fates, lostByRepair }: Recovery): WriteFate['threat'] {
   const { fate, on = [] } = fates.get(id) ?? {}
   if (fate === 'lost') return 'recovery'
   if (lostByRepair.has(id)) return 'readRepair'

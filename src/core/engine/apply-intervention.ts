@@ -32,8 +32,7 @@ type Doing<K extends InterventionKind> = (
 ) => string | null
 
 /** A selector that waits for its message: armed when its instant began, carried out when the message is sent. */
-export const waitsForMessage = (line: Intervention): line is Waiting =>
-  isSelector(line) && line.do !== 'release'
+export const waitsForMessage = (line: Intervention): line is Waiting => isSelector(line) && line.do !== 'release'
 
 type Waiting = Exclude<OneMessage, { do: 'release' }>
 
@@ -83,9 +82,7 @@ function resolve(core: SimulationState, ref: string): NodeRuntime | string {
     const shell = index === undefined ? undefined : core.nodes[index]
     return shell && !shell.removed ? shell : `there is no ${ref} now`
   }
-  const servers = core.nodes.filter(
-    (shell) => !shell.planned.client && !shell.removed && shell.now.up === 'up',
-  )
+  const servers = core.nodes.filter((shell) => !shell.planned.client && !shell.removed && shell.now.up === 'up')
   const leader = leaderOf(core.plan.protocol, servers)
   if (ref === '@leader') return leader ?? 'nobody leads'
   const nth = Number(ref.slice('@follower'.length))
@@ -198,8 +195,7 @@ const doings: { readonly [K in InterventionKind]: Doing<K> } = {
     return done
   }),
   pause: node((core, shell, _line, trace) => {
-    if (shell.now.up !== 'up')
-      return `${shell.planned.id} is ${shell.now.up === 'down' ? 'down' : 'paused already'}`
+    if (shell.now.up !== 'up') return `${shell.planned.id} is ${shell.now.up === 'down' ? 'down' : 'paused already'}`
     life.pause(core, shell, trace)
     return done
   }),
@@ -296,8 +292,7 @@ const doings: { readonly [K in InterventionKind]: Doing<K> } = {
     if (typeof missing === 'string') return missing
     const indexes = ends.map((end) => (end as NodeRuntime).index)
     met.push(...ends.map((end) => (end as NodeRuntime).planned.id))
-    if (!line.partitionOnly)
-      core.links.heal((from, to) => indexes.every((index) => index === from || index === to))
+    if (!line.partitionOnly) core.links.heal((from, to) => indexes.every((index) => index === from || index === to))
     if (indexes.length === 0) core.partition = null
     if (line.all === true) {
       for (const shell of core.nodes) {

@@ -83,9 +83,5 @@ function assertNodeCount({ nodes, script }: RunSize, maxNodes: number): void {
   const { size } = new Set([...nodes.map(({ id }) => id), ...added])
   if (size <= maxNodes) return
   const where = nodes.length > maxNodes ? 'nodes' : 'script'
-  throw new LimitExceededError(
-    where,
-    `${size} nodes with those that are added`,
-    `at most ${maxNodes} on a page`,
-  )
+  throw new LimitExceededError(where, `${size} nodes with those that are added`, `at most ${maxNodes} on a page`)
 }

@@ -30,11 +30,7 @@ const edits = fc.array(
 )
 
 /** One edit, on the list and on a plain array. */
-function apply(
-  list: Chunks<number>,
-  plain: readonly number[],
-  edit: Edit,
-): [Chunks<number>, readonly number[]] {
+function apply(list: Chunks<number>, plain: readonly number[], edit: Edit): [Chunks<number>, readonly number[]] {
   if (edit.do === 'push') return [push(list, edit.item), [...plain, edit.item]]
   if (edit.do === 'truncate') return [truncate(list, edit.length), plain.slice(0, edit.length)]
   if (edit.index >= plain.length) return [list, plain]

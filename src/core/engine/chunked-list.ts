@@ -49,21 +49,16 @@ function longerBy<T>(list: Chunks<T>, item: T): Chunks<T> {
   // Copies once, where a spread or `concat` takes twice as long.
   const tail = list.tail.toSpliced(list.tail.length, 0, item)
   const length = list.length + 1
-  return tail.length < CHUNK
-    ? { length, full: list.full, tail }
-    : { length, full: [...list.full, tail], tail: [] }
+  return tail.length < CHUNK ? { length, full: list.full, tail } : { length, full: [...list.full, tail], tail: [] }
 }
 
 /** The same list with another item at `index`, which must be inside it. */
 export function replace<T>(list: Chunks<T>, index: number, item: T): Chunks<T> {
   const chunk = Math.floor(index / CHUNK)
   const old = chunk < list.full.length ? list.full[chunk] : list.tail
-  if (old === undefined || index >= list.length)
-    throw new RangeError(`No item ${index} in a list of ${list.length}`)
+  if (old === undefined || index >= list.length) throw new RangeError(`No item ${index} in a list of ${list.length}`)
   const changed = old.with(index - chunk * CHUNK, item)
-  return chunk < list.full.length
-    ? { ...list, full: list.full.with(chunk, changed) }
-    : { ...list, tail: changed }
+  return chunk < list.full.length ? { ...list, full: list.full.with(chunk, changed) } : { ...list, tail: changed }
 }
 
 /** The first `length` items; the list itself if it has no more. */

@@ -21,8 +21,7 @@ export function withDeletedServers(input: Scenario, protocol: Protocol): Scenari
     v.check((id) => idOf(id, names) !== undefined, UNKNOWN),
   )
   const deleted = nodes.flatMap(({ id, role, disk }) => {
-    const schema =
-      disk === undefined ? undefined : protocol.roles[role]?.disk?.(serverId, { self: id, members })
+    const schema = disk === undefined ? undefined : protocol.roles[role]?.disk?.(serverId, { self: id, members })
     const issues = (schema && v.safeParse(schema, disk).issues) ?? []
     return issues.flatMap((issue) => (issue.message === UNKNOWN ? String(issue.input) : []))
   })

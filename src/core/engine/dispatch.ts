@@ -69,12 +69,7 @@ const handled = (
 })
 
 /** Effects happen in order. */
-function carryOut(
-  core: SimulationState,
-  shell: NodeRuntime,
-  effects: readonly Effect[],
-  trace: number,
-): void {
+function carryOut(core: SimulationState, shell: NodeRuntime, effects: readonly Effect[], trace: number): void {
   for (const each of effects) {
     const effect = each as EngineEffect
     switch (effect.type) {
@@ -110,9 +105,7 @@ function carryOut(
         break
       }
       default:
-        throw new TypeError(
-          `${core.plan.protocol.id}: the engine has no effect "${(each as { type: string }).type}"`,
-        )
+        throw new TypeError(`${core.plan.protocol.id}: the engine has no effect "${(each as { type: string }).type}"`)
     }
   }
 }
@@ -137,12 +130,7 @@ function persist(core: SimulationState, shell: NodeRuntime, disk: unknown, trace
 }
 
 /** A message reaches its node, or the place where it ends. */
-export function deliver(
-  core: SimulationState,
-  shell: NodeRuntime,
-  due: ScheduledEvent,
-  parcel: Envelope,
-): void {
+export function deliver(core: SimulationState, shell: NodeRuntime, due: ScheduledEvent, parcel: Envelope): void {
   if (parcel.doom) return gone(core, parcel, parcel.doom, 0.5, due.cause)
   if (shell.now.up === 'down') return gone(core, parcel, 'refused', 1, due.cause)
   const { message } = parcel

@@ -34,26 +34,14 @@ export function calledIn(nodes: readonly Named[], ids: Iterable<NodeId>): Readon
 }
 
 /** Fields that name nodes. */
-const naming: ReadonlySet<string> = new Set([
-  'node',
-  'client',
-  'from',
-  'to',
-  'sides',
-  'topology',
-  'hides',
-  'nodes',
-])
+const naming: ReadonlySet<string> = new Set(['node', 'client', 'from', 'to', 'sides', 'topology', 'hides', 'nodes'])
 
 /** The same scenario with ids wherever it names nodes as they are shown. What requests say is for their protocol to read. */
 export function byIds(scenario: Scenario): Scenario {
   const { workload, script, network, beats } = scenario
   const named = (specs: readonly NodeSpec[], isClient: boolean): readonly Named[] =>
     specs.map((spec) => ({ id: spec.id, name: shownName(spec, isClient) }))
-  const nodes = [
-    ...named(numbered('n', scenario.nodes), false),
-    ...named(numbered('c', scenario.clients ?? 1), true),
-  ]
+  const nodes = [...named(numbered('n', scenario.nodes), false), ...named(numbered('c', scenario.clients ?? 1), true)]
   const added = script.flatMap((line) => (line.do === 'add' ? [line.node] : []))
   const called = calledIn(nodes, [...nodes.map(({ id }) => id), ...added])
 

@@ -71,8 +71,7 @@ test.each([
 
 describe('extra delays of a link', () => {
   const exactly = (ms: number) => table([0, ms], [100, ms])
-  const link = (network: NetworkSpec) =>
-    linkParams(network, { id: 'n1', client: false }, { id: 'n2', client: false })
+  const link = (network: NetworkSpec) => linkParams(network, { id: 'n1', client: false }, { id: 'n2', client: false })
   const takesMs = (network: NetworkSpec, type: string, at = 0): number =>
     travelTime(link(network), new Flow(type, 1, 2, 3).next(at), 0) / 1000
   const extraDelays = [{ mix: exactly(1) }, { type: 'put', mix: exactly(5) }]

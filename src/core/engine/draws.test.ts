@@ -10,18 +10,7 @@ vi.setConfig({ testTimeout: 60_000 })
 
 /** Acts that leave links as they are: what is sent all the same must fare the same. */
 const kinds: readonly InterventionKind[] = [
-  ...([
-    'crash',
-    'restart',
-    'wipe',
-    'pause',
-    'resume',
-    'slow',
-    'timeout',
-    'skew',
-    'diskFull',
-    'noFsync',
-  ] as const),
+  ...(['crash', 'restart', 'wipe', 'pause', 'resume', 'slow', 'timeout', 'skew', 'diskFull', 'noFsync'] as const),
   ...(['drop', 'duplicate', 'hold', 'release', 'tamper', 'op', 'add', 'remove', 'set'] as const),
 ]
 const act = fc.array(fc.nat(), { minLength: 12, maxLength: 12 }).map((numbers) => anyLine(numbers, kinds))

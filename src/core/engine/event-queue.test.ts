@@ -26,14 +26,7 @@ describe('what is due when', () => {
   test('comes out by time, and within one instant in the order in which it was put there', () => {
     const agenda = new EventQueue<Scheduled>()
     for (const [seq, at] of [30, 10, 20, 10, 30, 10].entries()) agenda.push({ at, seq })
-    expect(drain(agenda).map(({ at, seq }) => `${at}/${seq}`)).toEqual([
-      '10/1',
-      '10/3',
-      '10/5',
-      '20/2',
-      '30/0',
-      '30/4',
-    ])
+    expect(drain(agenda).map(({ at, seq }) => `${at}/${seq}`)).toEqual(['10/1', '10/3', '10/5', '20/2', '30/0', '30/4'])
   })
 
   test('an empty agenda has nothing next', () => {

@@ -60,29 +60,22 @@ interface Place {
   readonly key: string | number
   readonly outer: Place | undefined
 }
-const keysTo = (place: Place | undefined): readonly unknown[] =>
-  place ? [...keysTo(place.outer), place.key] : []
-const isProgram = (place: Place | undefined): boolean =>
-  place?.key === 'text' && place.outer?.key === 'program'
+const keysTo = (place: Place | undefined): readonly unknown[] => (place ? [...keysTo(place.outer), place.key] : [])
+const isProgram = (place: Place | undefined): boolean => place?.key === 'text' && place.outer?.key === 'program'
 
 /**
  * Refuses what nobody can look through: brackets within brackets fill the stack, what comes from another page or a browser's storage may
  * hold itself, or one thing in a million places, and a text that is longer than any line is measured and searched again and again.
  * `longest`: characters of each text, the names of fields included. Throws a `ScenarioError`.
  */
-export function assertValueWithinLimits(
-  input: unknown,
-  path: string,
-  longest: number = inputLimits.paragraph,
-): void {
+export function assertValueWithinLimits(input: unknown, path: string, longest: number = inputLimits.paragraph): void {
   let count = 0
   const look = (value: unknown, place: Place | undefined, depth: number): void => {
     count += 1
     if (depth > inputLimits.depth) {
       throw new ScenarioError(path, `more than ${inputLimits.depth} brackets inside each other`, 'fewer')
     }
-    if (count > inputLimits.values)
-      throw new ScenarioError(path, `more than ${inputLimits.values} values`, 'fewer')
+    if (count > inputLimits.values) throw new ScenarioError(path, `more than ${inputLimits.values} values`, 'fewer')
     const most = isProgram(place) ? Math.max(longest, inputLimits.program) : longest
     if (typeof value === 'string' && value.length > most) {
       throw new ScenarioError(placeIn(path, keysTo(place)), formatValue(value), `at most ${most} characters`)

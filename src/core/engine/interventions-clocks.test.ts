@@ -20,14 +20,10 @@ describe('clocks', () => {
       play(counting({ nodes: 1, workload: [], endMs: 400, script: [line] }), counter)
         .of('timer')
         .map((event) => event.at / 1000)
-    expect(beats({ atMs: 20, do: 'skew', node: 'n1', offsetMs: 5000 })).toEqual([
-      50, 100, 150, 200, 250, 300, 350, 400,
-    ])
+    expect(beats({ atMs: 20, do: 'skew', node: 'n1', offsetMs: 5000 })).toEqual([50, 100, 150, 200, 250, 300, 350, 400])
     // 30 ms are left: at half the rate they take 60, and every beat after them 100.
     expect(beats({ atMs: 20, do: 'drift', node: 'n1', driftPpm: -500_000 })).toEqual([80, 180, 280, 380])
-    expect(beats({ atMs: 20, do: 'drift', node: 'n1', driftPpm: 1_000_000 }).slice(0, 4)).toEqual([
-      35, 60, 85, 110,
-    ])
+    expect(beats({ atMs: 20, do: 'drift', node: 'n1', driftPpm: 1_000_000 }).slice(0, 4)).toEqual([35, 60, 85, 110])
   })
 
   test('a drift that ends leaves `mono` where it has come to', () => {
@@ -52,8 +48,7 @@ describe('clocks', () => {
       drift,
     ]
     const beats = (drift: Intervention): number | undefined =>
-      play(counting({ nodes: 1, workload: [], endMs: 400, script: script(drift) }), counter).of('timer')[0]
-        ?.at
+      play(counting({ nodes: 1, workload: [], endMs: 400, script: script(drift) }), counter).of('timer')[0]?.at
     // Due at 50 ms, handled 40 ms later.
     expect(beats({ atMs: 70, do: 'skew', node: 'n1', offsetMs: 1 })).toBe(90_000)
     expect(beats({ atMs: 70, do: 'drift', node: 'n1', driftPpm: -500_000 })).toBe(90_000)

@@ -5,18 +5,7 @@ import { Simulation } from './simulation.ts'
 import { counter } from './testing/counter.ts'
 import { lively } from './testing/lively.ts'
 import { play, pull } from './testing/play.ts'
-import {
-  ask,
-  contextOf,
-  persist,
-  puppet,
-  puppets,
-  reply,
-  send,
-  startTimer,
-  tell,
-  when,
-} from './testing/puppet.ts'
+import { ask, contextOf, persist, puppet, puppets, reply, send, startTimer, tell, when } from './testing/puppet.ts'
 
 const startingFrom = (kept: string): object => ({ nodes: [{ id: 'n1' }, { id: 'n2', disk: { kept } }] })
 
@@ -43,9 +32,7 @@ describe('`diskFull`: a step that writes never happened', () => {
       id: 'changes',
       start: () => [],
       step: (h, { type, node }, before, after) =>
-        node === 'n2'
-          ? [...h, `${type} ${contextOf(before).seen.length} ${contextOf(after).seen.length}`]
-          : h,
+        node === 'n2' ? [...h, `${type} ${contextOf(before).seen.length} ${contextOf(after).seen.length}`] : h,
     }
     const played = pull([full, tell(10, 'n2', ...write)])
     expect(played.watchedBy(changes)).toEqual(['start 0 1', 'crash 1 0'])
@@ -62,20 +49,12 @@ describe('`diskFull`: a step that writes never happened', () => {
   })
 
   test('a client that could not store what it was asked does not know what became of it', () => {
-    const played = pull([
-      { ...full, node: 'c1' },
-      ask(10, 'c1', persist({ kept: 'new' }), reply('c1@10', 'ok')),
-    ])
+    const played = pull([{ ...full, node: 'c1' }, ask(10, 'c1', persist({ kept: 'new' }), reply('c1@10', 'ok'))])
     expect([played.node('c1').now.up, played.outcomes()]).toEqual(['down', ['unknown@0']])
   })
 
   test('who writes nothing notices nothing, and `on: false` ends it', () => {
-    const played = pull([
-      full,
-      tell(8, 'n2', send('n1', 'x')),
-      free(9),
-      tell(10, 'n2', persist({ kept: 'new' })),
-    ])
+    const played = pull([full, tell(8, 'n2', send('n1', 'x')), free(9), tell(10, 'n2', persist({ kept: 'new' }))])
     expect([played.arrivals(), played.node('n2').disk]).toEqual([['x@18'], { kept: 'new' }])
   })
 
@@ -101,8 +80,7 @@ describe('`diskFull` where a role refuses', () => {
     ...puppet,
     roles: { ...puppet.roles, server: { ...server, whenDiskIsFull: 'refuse' } },
   } as Protocol
-  const refuse = (script: readonly Intervention[]) =>
-    play(puppets({ script, ...startingFrom('old') }), refusing)
+  const refuse = (script: readonly Intervention[]) => play(puppets({ script, ...startingFrom('old') }), refusing)
 
   test('what came is dropped, and the node goes on as it was', () => {
     const played = refuse([full, tell(10, 'n2', ...write), tell(20, 'n2', send('n1', 'x'))])
@@ -140,11 +118,7 @@ describe('`noFsync`: a crash goes back to the last synced disk', () => {
       { atMs: 40, do: 'restart', node: 'n2' } as const,
     ]
     expect(contextOf(pull(script).node('n2').now).disk).toEqual({ kept: 'synced' })
-    const again = pull([
-      ...script.slice(0, 3),
-      { atMs: 25, do: 'noFsync', node: 'n2', on: false },
-      ...script.slice(3),
-    ])
+    const again = pull([...script.slice(0, 3), { atMs: 25, do: 'noFsync', node: 'n2', on: false }, ...script.slice(3)])
     expect(contextOf(again.node('n2').now).disk).toEqual({ kept: 'synced' })
   })
 

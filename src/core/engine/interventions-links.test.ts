@@ -69,17 +69,12 @@ describe('partition', () => {
     ])
     expect(played.arrivals()).toEqual(['beside@20'])
     expect(played.losses()).toEqual(['blocked:across@14'])
-    expect(played.of('gone')).toMatchObject([
-      { progress: 0.4, node: 'n2', cause: played.of('script').at(-1)?.id },
-    ])
+    expect(played.of('gone')).toMatchObject([{ progress: 0.4, node: 'n2', cause: played.of('script').at(-1)?.id }])
     expect(played.seen('n1').map((event) => event.type)).toEqual(['start', 'op'])
   })
 
   test('what is sent across it ends half way', () => {
-    const played = pull([
-      { atMs: 5, do: 'partition', sides: [['n1'], ['n2']] },
-      tell(10, 'n1', send('n2', 'across')),
-    ])
+    const played = pull([{ atMs: 5, do: 'partition', sides: [['n1'], ['n2']] }, tell(10, 'n1', send('n2', 'across'))])
     expect(played.losses()).toEqual(['blocked:across@15'])
     expect(played.of('gone')).toMatchObject([{ progress: 0.5 }])
     expect(played.at(12).flights).toMatchObject([{ birth: { type: 'across' }, arrivesAt: 20_000 }])
@@ -169,16 +164,7 @@ describe('heal ends cuts, loss and slowness', () => {
   ]
 
   test('all of them, the partition too', () => {
-    expect(unheard(troubles)).toEqual([
-      'n1→n2',
-      'n1→n3',
-      'n1→c1',
-      'n2→n1',
-      'n2→n3',
-      'n3→n1',
-      'n3→n2',
-      'c1→n1',
-    ])
+    expect(unheard(troubles)).toEqual(['n1→n2', 'n1→n3', 'n1→c1', 'n2→n1', 'n2→n3', 'n3→n1', 'n3→n2', 'c1→n1'])
     expect(unheard([...troubles, { atMs: 20, do: 'heal' }])).toEqual([])
     expect(pull([...troubles, { atMs: 20, do: 'heal' }]).at(20)).toMatchObject({ links: [], sides: [] })
   })
@@ -190,12 +176,7 @@ describe('heal ends cuts, loss and slowness', () => {
   })
 
   test('of one node’s links, with `from` alone', () => {
-    expect(unheard([...troubles, { atMs: 20, do: 'heal', from: 'n2' }])).toEqual([
-      'n1→n3',
-      'n1→c1',
-      'n3→n1',
-      'c1→n1',
-    ])
+    expect(unheard([...troubles, { atMs: 20, do: 'heal', from: 'n2' }])).toEqual(['n1→n3', 'n1→c1', 'n3→n1', 'c1→n1'])
   })
 
   test('of one link, both ways, with `from` and `to`', () => {
@@ -305,8 +286,6 @@ describe('the picture of a link', () => {
       { from: 'n1', to: 'n2', cut: true, lossPct: 30, slowUs: 0, since: 20_000 },
       { from: 'n2', to: 'n1', cut: false, lossPct: 0, slowUs: 7000, kbps: 9, since: 40_000 },
     ])
-    expect(played.at(10).links).toEqual([
-      { from: 'n1', to: 'n2', cut: true, lossPct: 0, slowUs: 0, since: 10_000 },
-    ])
+    expect(played.at(10).links).toEqual([{ from: 'n1', to: 'n2', cut: true, lossPct: 0, slowUs: 0, since: 10_000 }])
   })
 })

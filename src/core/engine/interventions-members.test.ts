@@ -3,8 +3,7 @@ import type { Reducer } from './protocol.ts'
 import { pull } from './testing/play.ts'
 import { ask, contextOf, look, reply, send, tell } from './testing/puppet.ts'
 
-const types = (seen: readonly { readonly type: string }[]): readonly string[] =>
-  seen.map((event) => event.type)
+const types = (seen: readonly { readonly type: string }[]): readonly string[] => seen.map((event) => event.type)
 
 describe('`add` and `remove` change machines only; membership is the protocol’s own operation', () => {
   test('an added node boots from nothing and can be talked to', () => {
@@ -38,10 +37,7 @@ describe('`add` and `remove` change machines only; membership is the protocol’
   })
 
   test('an added client asks like any other', () => {
-    const played = pull([
-      { atMs: 10, do: 'add', node: 'c2', role: 'client' },
-      ask(20, 'c2', reply('c2@20', 'ok')),
-    ])
+    const played = pull([{ atMs: 10, do: 'add', node: 'c2', role: 'client' }, ask(20, 'c2', reply('c2@20', 'ok'))])
     expect(played.at(100).operations).toMatchObject([{ client: 'c2', outcome: 'ok' }])
   })
 
@@ -111,12 +107,7 @@ describe('`add` and `remove` change machines only; membership is the protocol’
       { atMs: 3, do: 'remove', node: 'n3' },
       { atMs: 4, do: 'crash', node: 'n3' },
     ])
-    expect(played.lines()).toEqual([
-      'n1 is there already',
-      'applied',
-      'there is no n3 now',
-      'there is no n3 now',
-    ])
+    expect(played.lines()).toEqual(['n1 is there already', 'applied', 'there is no n3 now', 'there is no n3 now'])
   })
 })
 
@@ -141,15 +132,11 @@ describe('`@leader`: running, face `leader`, highest epoch, none counting as 0, 
   })
 
   test('running: neither down nor paused, and no client', () => {
-    const three = [
-      tell(1, 'n1', look('leader', 3)),
-      tell(1, 'n2', look('leader', 2)),
-      tell(1, 'n3', look('leader', 1)),
-    ]
+    const three = [tell(1, 'n1', look('leader', 3)), tell(1, 'n2', look('leader', 2)), tell(1, 'n3', look('leader', 1))]
     expect(crashOf(...three, { atMs: 50, do: 'pause', node: 'n1' })).toEqual(['n2'])
-    expect(
-      crashOf(...three, { atMs: 50, do: 'pause', node: 'n1' }, { atMs: 51, do: 'crash', node: 'n2' }),
-    ).toEqual(['n3'])
+    expect(crashOf(...three, { atMs: 50, do: 'pause', node: 'n1' }, { atMs: 51, do: 'crash', node: 'n2' })).toEqual([
+      'n3',
+    ])
     expect(crashOf(ask(1, 'c1', look('leader', 9)), tell(1, 'n3', look('leader', 1)))).toEqual(['n3'])
   })
 

@@ -34,11 +34,7 @@ describe('a message is named by its birth, which is what a click records', () =>
   })
 
   test('`copy` names a duplicate', () => {
-    const played = pull([
-      ...three,
-      { atMs: 12, do: 'duplicate', ...x10 },
-      { atMs: 13, do: 'drop', ...x10, copy: 1 },
-    ])
+    const played = pull([...three, { atMs: 12, do: 'duplicate', ...x10 }, { atMs: 13, do: 'drop', ...x10, copy: 1 }])
     expect(played.of('gone')).toMatchObject([{ birth: { type: 'x', sentAt: 10_000, copy: 1 } }])
     expect(played.arrivals()).toEqual(['x@20', 'y@20', 'x@30', 'x@40'])
   })
@@ -194,14 +190,10 @@ describe('duplicate', () => {
   test('one more of the same, with a journey of its own', () => {
     const network = { delayMs: [10, 30] as [number, number] }
     const played = pull([...three, { atMs: 12, do: 'duplicate', ...x10 }], { network })
-    const journeys = played
-      .of('deliver')
-      .filter((event) => event.message.type === 'x' && event.birth.sentAt === 10_000)
+    const journeys = played.of('deliver').filter((event) => event.message.type === 'x' && event.birth.sentAt === 10_000)
     expect(journeys.map((event) => event.birth.copy).toSorted((a, b) => a - b)).toEqual([0, 1])
     expect(new Set(journeys.map((event) => event.at)).size).toBe(2)
-    expect(played.of('send').find((event) => event.birth.copy === 1)?.cause).toBe(
-      played.of('script').at(1)?.id,
-    )
+    expect(played.of('send').find((event) => event.birth.copy === 1)?.cause).toBe(played.of('script').at(1)?.id)
   })
 
   test('a birth names one message for ever: copies are numbered on, whatever became of the earlier ones', () => {
@@ -273,13 +265,7 @@ describe('hold and release', () => {
       sentAtMs,
     })
     const released = (selector: object): readonly number[] =>
-      pull([
-        ...three,
-        hold(20, 22),
-        hold(10, 12),
-        hold(30, 31),
-        { atMs: 50, do: 'release', ...toN2, ...selector },
-      ])
+      pull([...three, hold(20, 22), hold(10, 12), hold(30, 31), { atMs: 50, do: 'release', ...toN2, ...selector }])
         .of('deliver')
         .filter((event) => event.message.type === 'x')
         .map((event) => event.birth.sentAt)
@@ -309,10 +295,7 @@ describe('hold and release', () => {
     const held = [tell(10, 'n1', send('n2', 'x')), { atMs: 11, do: 'hold', ...x10 }] as const
     expect(pull([...held, { atMs: 50, do: 'drop', ...x10 }]).losses()).toEqual(['dropped:x@50'])
     expect(pull([...held, { atMs: 50, do: 'duplicate', ...x10 }]).arrivals()).toEqual(['x@50'])
-    expect(lines(pull([...held, { atMs: 50, do: 'hold', ...x10 }]))).toEqual([
-      'applied',
-      'it is held already',
-    ])
+    expect(lines(pull([...held, { atMs: 50, do: 'hold', ...x10 }]))).toEqual(['applied', 'it is held already'])
     const tampered = pull([
       ...held,
       { atMs: 50, do: 'tamper', ...x10, patch: { mark: 1 } },
@@ -368,10 +351,7 @@ describe('`tamper { patch }`', () => {
   })
 
   test('leaves its type and its time alone', () => {
-    const played = pull([
-      tell(10, 'n1', send('n2', 'x')),
-      { atMs: 12, do: 'tamper', ...x10, patch: { type: 'y' } },
-    ])
+    const played = pull([tell(10, 'n1', send('n2', 'x')), { atMs: 12, do: 'tamper', ...x10, patch: { type: 'y' } }])
     expect(played.arrivals()).toEqual(['x@20'])
   })
 

@@ -3,8 +3,7 @@ import { play, pull } from './testing/play.ts'
 import { counter, counting } from './testing/counter.ts'
 import { contextOf, persist, send, startTimer, stopTimer, tell, when, type Disk } from './testing/puppet.ts'
 
-const types = (seen: readonly { readonly type: string }[]): readonly string[] =>
-  seen.map((event) => event.type)
+const types = (seen: readonly { readonly type: string }[]): readonly string[] => seen.map((event) => event.type)
 const booting = (disk: Disk): object => ({ nodes: [{ id: 'n1' }, { id: 'n2', disk }, { id: 'n3' }] })
 
 describe('crash: the node starts again from its disk alone', () => {
@@ -66,10 +65,7 @@ describe('crash: the node starts again from its disk alone', () => {
   })
 
   test('while it is down it does nothing and is shown as it would boot', () => {
-    const played = pull(
-      [{ atMs: 5, do: 'crash', node: 'n2' }],
-      booting({ kept: 'x', told: [startTimer('a', 10)] }),
-    )
+    const played = pull([{ atMs: 5, do: 'crash', node: 'n2' }], booting({ kept: 'x', told: [startTimer('a', 10)] }))
     expect(played.node('n2', 6).now).toMatchObject({ up: 'down', context: { disk: { kept: 'x' }, seen: [] } })
     expect(played.of('timer')).toEqual([])
   })
@@ -128,15 +124,7 @@ describe('pause: messages and due timers wait, and are handled in a burst at res
       tell(50, 'n1', send('n2', 'third')),
       { atMs: 100, do: 'resume', node: 'n2' },
     ])
-    expect(types(played.seen('n2'))).toEqual([
-      'start',
-      'op',
-      'first',
-      'bTimeout',
-      'second',
-      'aTimeout',
-      'third',
-    ])
+    expect(types(played.seen('n2'))).toEqual(['start', 'op', 'first', 'bTimeout', 'second', 'aTimeout', 'third'])
     expect(
       played
         .seen('n2')

@@ -6,9 +6,7 @@ import { counter, counting } from './testing/counter.ts'
 import { ask, look, reply, send, startTimer, tell, when } from './testing/puppet.ts'
 
 const asked = (played: Played): readonly string[] =>
-  played
-    .at(1000)
-    .operations.map(({ op, outcome, calledAt }) => `${op.id} ${outcome} called@${calledAt / 1000}`)
+  played.at(1000).operations.map(({ op, outcome, calledAt }) => `${op.id} ${outcome} called@${calledAt / 1000}`)
 const answerIn = (ms: number, id: string): readonly Parameters<typeof ask>[2][] => [
   startTimer('a', ms),
   when('aTimeout', reply(id, 'ok')),
@@ -353,11 +351,7 @@ describe('the workload', () => {
 
 describe('`set` changes a knob or a rule mid-run, seen as `config`', () => {
   test('by every machine, from its next event on', () => {
-    const played = pull([
-      tell(10, 'n1'),
-      { atMs: 20, do: 'set', knob: 'tone', value: 'loud' },
-      tell(30, 'n1'),
-    ])
+    const played = pull([tell(10, 'n1'), { atMs: 20, do: 'set', knob: 'tone', value: 'loud' }, tell(30, 'n1')])
     expect(played.seen('n1').map((event) => event.tone)).toEqual(['calm', 'calm', 'loud'])
     expect(played.at(19).config).toMatchObject({ tone: 'calm' })
     expect(played.at(20).config).toMatchObject({ tone: 'loud' })

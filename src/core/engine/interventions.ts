@@ -203,8 +203,7 @@ export const switchKinds = lines
 
 export const allOff = Object.fromEntries(switchKinds.map((kind) => [kind, false])) as Switches
 
-export const isToggleFaultKind = (kind: InterventionKind): kind is ToggleFaultKind =>
-  Object.hasOwn(allOff, kind)
+export const isToggleFaultKind = (kind: InterventionKind): kind is ToggleFaultKind => Object.hasOwn(allOff, kind)
 export const isSwitch = (one: Intervention): one is ToggleFault => isToggleFaultKind(one.do)
 
 export const isFaultKind = (kind: string): kind is FaultKind =>

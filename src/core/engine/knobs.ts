@@ -10,11 +10,7 @@ export function checkKnob(
 ): unknown {
   const knob = Object.hasOwn(protocol.knobs, name) ? protocol.knobs[name] : undefined
   if (!knob)
-    throw new ScenarioError(
-      path.name,
-      `the unknown knob ${formatValue(name)}`,
-      oneOf(Object.keys(protocol.knobs)),
-    )
+    throw new ScenarioError(path.name, `the unknown knob ${formatValue(name)}`, oneOf(Object.keys(protocol.knobs)))
   if (!fits(knob, value)) throw new ScenarioError(path.value, formatValue(value), takes(knob))
   return value
 }
@@ -25,10 +21,7 @@ function fits(knob: Knob, value: unknown): boolean {
       return isWithin(value, knob)
     case 'range':
       return (
-        Array.isArray(value) &&
-        value.length === 2 &&
-        value.every((end) => isWithin(end, knob)) &&
-        value[0] <= value[1]
+        Array.isArray(value) && value.length === 2 && value.every((end) => isWithin(end, knob)) && value[0] <= value[1]
       )
     case 'choice':
       return typeof value === 'string' && knob.choices.includes(value)

@@ -67,8 +67,7 @@ export class Links {
     const changed: LinkChange[] = []
     this.rows.forEach((row, from) =>
       row.forEach(({ fault, lastArrival, wireFreeAt }, to) => {
-        if (fault || lastArrival > 0 || wireFreeAt > 0)
-          changed.push({ from, to, fault, lastArrival, wireFreeAt })
+        if (fault || lastArrival > 0 || wireFreeAt > 0) changed.push({ from, to, fault, lastArrival, wireFreeAt })
       }),
     )
     return changed
@@ -96,11 +95,7 @@ export class Links {
     return healed
   }
 
-  private paramsOf(
-    from: number,
-    to: number,
-    nodes: readonly { readonly planned: PlannedNode }[],
-  ): LinkParams {
+  private paramsOf(from: number, to: number, nodes: readonly { readonly planned: PlannedNode }[]): LinkParams {
     const a = nodes[from]?.planned
     const b = nodes[to]?.planned
     if (!a || !b) throw new RangeError(`no link ${from} → ${to}`)

@@ -1,11 +1,5 @@
 import { micros } from './protocol.ts'
-import {
-  ScheduledEvent,
-  type Armed,
-  type SimulationState,
-  type Held,
-  type Envelope,
-} from './simulation-state.ts'
+import { ScheduledEvent, type Armed, type SimulationState, type Held, type Envelope } from './simulation-state.ts'
 import type { InterventionOf } from './interventions.ts'
 import { beginLine, endLine } from './intervention-trace.ts'
 import { isDuplicated } from './network.ts'
@@ -19,9 +13,7 @@ export type OneMessage = InterventionOf<'drop' | 'duplicate' | 'hold' | 'release
 /** A new original passes the selectors that wait for one. */
 export function meetArmed(core: SimulationState, parcel: Envelope): void {
   const meets = (armed: Armed): boolean =>
-    armed.from === parcel.from &&
-    armed.to === parcel.to &&
-    (armed.type === null || armed.type === parcel.message.type)
+    armed.from === parcel.from && armed.to === parcel.to && (armed.type === null || armed.type === parcel.message.type)
   const met = core.armed.filter(meets)
   if (met.length === 0) return
   core.armed = core.armed.flatMap((armed) => {
@@ -37,12 +29,7 @@ export function meetArmed(core: SimulationState, parcel: Envelope): void {
 }
 
 /** An earlier selector may have stopped it. */
-function treatSent(
-  core: SimulationState,
-  line: OneMessage,
-  { send }: Envelope,
-  cause: number,
-): string | null {
+function treatSent(core: SimulationState, line: OneMessage, { send }: Envelope, cause: number): string | null {
   const held = core.held.find((each) => each.due.cause === send)
   if (held) return treatHeld(core, line, held, cause)
   const due = core.agenda.items.find((each) => each.kind === 'message' && each.cause === send)
@@ -58,8 +45,7 @@ export function applyMessageFault(
 ): string | null {
   const { parcel } = due
   if (!parcel) return 'it is no message'
-  if (parcel.doom && line.do !== 'drop')
-    return parcel.doom === 'blocked' ? 'its link is cut' : 'it will be lost'
+  if (parcel.doom && line.do !== 'drop') return parcel.doom === 'blocked' ? 'its link is cut' : 'it will be lost'
   switch (line.do) {
     case 'drop':
       core.agenda.remove((each) => each === due)
@@ -133,17 +119,7 @@ const tampered = (parcel: Envelope, patch: Readonly<Record<string, unknown>>): E
 })
 
 const withParcel = (due: ScheduledEvent, parcel: Envelope): ScheduledEvent =>
-  new ScheduledEvent(
-    due.at,
-    due.seq,
-    due.kind,
-    due.node,
-    due.cause,
-    parcel,
-    due.timer,
-    due.request,
-    due.slowed,
-  )
+  new ScheduledEvent(due.at, due.seq, due.kind, due.node, due.cause, parcel, due.timer, due.request, due.slowed)
 
 function replace(core: SimulationState, due: ScheduledEvent, by: ScheduledEvent): void {
   core.agenda.remove((each) => each === due)

@@ -160,9 +160,7 @@ describe('loss and duplication by chance', () => {
     expect(lost.length).toBeGreaterThan(18)
     expect(lost.length).toBeLessThan(42)
     expect(
-      lost.every(
-        ({ why, progress, at, birth }) => why === 'lost' && progress === 0.5 && at === birth.sentAt + 5000,
-      ),
+      lost.every(({ why, progress, at, birth }) => why === 'lost' && progress === 0.5 && at === birth.sentAt + 5000),
     ).toBe(true)
     expect(played.of('deliver').length).toBe(100 - lost.length)
     expect(played.seen('n1').every((event) => ['start', 'op'].includes(event.type))).toBe(true)
@@ -296,9 +294,7 @@ describe('faults compose, and end', () => {
 test('a server that asks 999 others hears from each, and the pair of them has links of its own', () => {
   // No line may say it all at once.
   const some = (line: number) => Array.from({ length: 27 }, (_, i) => `n${line * 27 + i + 2}`)
-  const lines = Array.from({ length: 37 }, (_, line) =>
-    tell(0, 'n1', ...some(line).map((id) => send(id, 'hello'))),
-  )
+  const lines = Array.from({ length: 37 }, (_, line) => tell(0, 'n1', ...some(line).map((id) => send(id, 'hello'))))
   const run = pull(lines, {
     nodes: 1000,
     network: { delayMs: [10, 10], links: [{ from: 'n1', to: 'n1000', delayMs: [50, 50] }] },

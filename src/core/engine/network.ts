@@ -143,14 +143,12 @@ export interface BirthKey {
 
 const drawFor = (what: number, key: BirthKey, copy: number): number => key.flow.draw(what, key, copy)
 
-export const randomOfMessage = (key: BirthKey, copy: number): number =>
-  drawFor(purpose.randomOfMessage, key, copy)
+export const randomOfMessage = (key: BirthKey, copy: number): number => drawFor(purpose.randomOfMessage, key, copy)
 
 /** How long this copy travels, queueing and slowness left aside. */
 export function travelTime(link: LinkParams, key: BirthKey, copy: number): Micros {
   const extra =
-    link.extraDelays?.find(({ type }) => type === key.flow.type) ??
-    link.extraDelays?.find(({ type }) => !type)
+    link.extraDelays?.find(({ type }) => type === key.flow.type) ?? link.extraDelays?.find(({ type }) => !type)
   const extraMs = extra ? drawnMs(extra.mix, drawFor(purpose.extraDelay, key, copy)) : 0
   return plainTime(link, key, copy) + micros(extraMs)
 }
@@ -173,13 +171,7 @@ export function slownessOf(fault: LinkFault | null, type: string): Micros {
 }
 
 /** Lost by chance: the link's own loss and each loss laid upon it are independent, and one draw decides them together. */
-export function isLost(
-  link: LinkParams,
-  fault: LinkFault | null,
-  key: BirthKey,
-  copy: number,
-  type: string,
-): boolean {
+export function isLost(link: LinkParams, fault: LinkFault | null, key: BirthKey, copy: number, type: string): boolean {
   if (link.lossPct === 0 && (fault === null || fault.loss.length === 0)) return false
   let survives = 1 - link.lossPct / 100
   for (const loss of fault?.loss ?? []) if (concerns(loss.type, type)) survives *= 1 - loss.pct / 100

@@ -91,8 +91,7 @@ export function wipe(core: SimulationState, shell: NodeRuntime, trace: number): 
 export function restart(core: SimulationState, shell: NodeRuntime, trace: number): void {
   change(core, shell, booted(core, shell, 'up'), 'restart', trace)
   start(core, shell, trace)
-  if (shell.queue.length > 0)
-    core.agenda.push(new ScheduledEvent(core.at, core.seq++, 'nextOp', shell.index, trace))
+  if (shell.queue.length > 0) core.agenda.push(new ScheduledEvent(core.at, core.seq++, 'nextOp', shell.index, trace))
 }
 
 /** A new machine of that name: nothing of an earlier one is left. */

@@ -220,9 +220,10 @@ describe('random', () => {
     )
       .at(1000)
       .nodes.flatMap(({ now }) =>
-        (now.context as { seen: { type: string; random: number }[] }).seen.map(
-          ({ type, random }): [string, number] => [`${now.id} ${type}`, random],
-        ),
+        (now.context as { seen: { type: string; random: number }[] }).seen.map(({ type, random }): [string, number] => [
+          `${now.id} ${type}`,
+          random,
+        ]),
       )
 
   test('every event carries its own, in [0, 1), the same in every run of a seed', () => {
@@ -272,9 +273,7 @@ describe('random', () => {
 
 test('an instant that never comes to rest is reported, with its time', () => {
   const forever = tell(10, 'n1', when('aTimeout', startTimer('a', 0)), startTimer('a', 0))
-  const simulation = new Simulation(
-    makePlan(puppets({ script: [forever] }), puppet, undefined, unlimitedBudget),
-  )
+  const simulation = new Simulation(makePlan(puppets({ script: [forever] }), puppet, undefined, unlimitedBudget))
   expect(() => simulation.runTo(20_000)).toThrow(
     'found more than 100000 steps at 10 ms; expected a run in which time passes',
   )

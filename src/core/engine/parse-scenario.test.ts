@@ -82,10 +82,7 @@ describe('a malformed scenario is refused with the path of the field, what was f
     [{ at: [1, 2, 3] }, 'at[2]: found 3; expected a pair of numbers'],
     [{ at: [1, -Infinity] }, 'at[1]: found -Infinity; expected a finite number'],
     [{ clock: [] }, 'clock: found []; expected an object { offsetMs, driftPpm }'],
-    [
-      { clock: { driftPpm: -2e6 } },
-      'clock.driftPpm: found -2000000; expected a number from -500000 to 1000000',
-    ],
+    [{ clock: { driftPpm: -2e6 } }, 'clock.driftPpm: found -2000000; expected a number from -500000 to 1000000'],
   ])('a node: %j', (fields, message) => {
     expect(complaint(() => readScenario({ ...scenario, ...node(fields) }))).toBe(`nodes[0].${message}`)
   })
@@ -139,10 +136,7 @@ describe('a malformed scenario is refused with the path of the field, what was f
       { do: 'crash', node: 'n1', atMs: 1.0001 },
       '.atMs: found 1.0001; expected milliseconds with at most three decimals',
     ],
-    [
-      { do: 'partition', sides: [['n1']] },
-      '.sides: found [["n1"]]; expected two sides or more, each a list of nodes',
-    ],
+    [{ do: 'partition', sides: [['n1']] }, '.sides: found [["n1"]]; expected two sides or more, each a list of nodes'],
     [{ do: 'partition', sides: ['n1', 'n2'] }, '.sides[0]: found "n1"; expected a list of nodes'],
     [{ do: 'lossy', from: 'n1', to: 'n2', pct: 300 }, '.pct: found 300; expected a number from 0 to 100'],
     [{ do: 'bandwidth', from: 'n1', to: 'n2', kbps: 0 }, '.kbps: found 0; expected a number above 0'],
@@ -150,14 +144,8 @@ describe('a malformed scenario is refused with the path of the field, what was f
       { do: 'drift', node: 'n1', driftPpm: -9e5 },
       '.driftPpm: found -900000; expected a number from -500000 to 1000000',
     ],
-    [
-      { do: 'drop', from: 'n1', to: 'n2', nth: 0 },
-      '.nth: found 0; expected a whole number from 1 to 9007199254740991',
-    ],
-    [
-      { do: 'tamper', from: 'n1', to: 'n2', patch: [] },
-      '.patch: found []; expected an object { name: value, … }',
-    ],
+    [{ do: 'drop', from: 'n1', to: 'n2', nth: 0 }, '.nth: found 0; expected a whole number from 1 to 9007199254740991'],
+    [{ do: 'tamper', from: 'n1', to: 'n2', patch: [] }, '.patch: found []; expected an object { name: value, … }'],
     [{ do: 'diskFull', node: 'n1' }, '.on: found nothing; expected true or false'],
   ])('a line: %j', (fields, message) => {
     expect(complaint(() => readScenario({ ...scenario, ...line(fields) }))).toBe(`script[0]${message}`)
@@ -166,10 +154,7 @@ describe('a malformed scenario is refused with the path of the field, what was f
 
   test.each<[object, string]>([
     [{ script: [null] }, 'script[0]: found null; expected a line { atMs, do, … }'],
-    [
-      { stops: [{ when: 'now', say: '' }] },
-      'stops[0].when: found "now"; expected a time in ms, or { note, nth }',
-    ],
+    [{ stops: [{ when: 'now', say: '' }] }, 'stops[0].when: found "now"; expected a time in ms, or { note, nth }'],
     [{ stops: [{ when: { note: 5 }, say: '' }] }, 'stops[0].when.note: found 5; expected text'],
     [{ stops: [{ when: -1, say: '' }] }, 'stops[0].when: found -1; expected 0 ms or more'],
     [{ lesson: {} }, 'lesson.principle: found nothing; expected text'],
@@ -186,14 +171,8 @@ describe('a malformed scenario is refused with the path of the field, what was f
     [variant({ price: 'much' }), 'variants[0].price: found "much"; expected { measure } or { words }'],
     [variant({ price: { measure: 5 } }), 'variants[0].price.measure: found 5; expected text'],
     [variant({ patch: null }), 'variants[0].patch: found null; expected an object { name: value, … }'],
-    [
-      variant({ patch: { seed: 2 } }),
-      'variants[0].patch.seed: found 2; expected a fix that leaves seed alone',
-    ],
-    [
-      variant({ patch: { script: [] } }),
-      'variants[0].patch.script: found []; expected a fix that leaves script alone',
-    ],
+    [variant({ patch: { seed: 2 } }), 'variants[0].patch.seed: found 2; expected a fix that leaves seed alone'],
+    [variant({ patch: { script: [] } }), 'variants[0].patch.script: found []; expected a fix that leaves script alone'],
     [
       { variants: ['one', 'ONE'].map((id) => ({ id, title: '', patch: {}, expect: [] })) },
       'variants[1].id: found "ONE"; expected an id that no earlier variant has',
@@ -203,9 +182,7 @@ describe('a malformed scenario is refused with the path of the field, what was f
   })
 
   test.each([null, 'a scenario', 5, [], [scenario]])('something else altogether: %j', (input) => {
-    expect(complaint(() => readScenario(input))).toMatch(
-      /^scenario: found .*; expected an object \{ v, id, title, /,
-    )
+    expect(complaint(() => readScenario(input))).toMatch(/^scenario: found .*; expected an object \{ v, id, title, /)
   })
 
   test.each(['colour', '__proto__', 'constructor', 'toString', 'hasOwnProperty', 'prototype'])(

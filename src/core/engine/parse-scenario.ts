@@ -23,12 +23,7 @@ export function readIntervention(input: unknown, path: string): Intervention {
  * The value as a schema has it, or a `ScenarioError` for the first thing in it that is wrong. `longest`: characters of any text in it,
  * where that may hold more than a scenario.
  */
-export function read<T>(
-  schema: v.GenericSchema<unknown, T>,
-  input: unknown,
-  path: string,
-  longest?: number,
-): T {
+export function read<T>(schema: v.GenericSchema<unknown, T>, input: unknown, path: string, longest?: number): T {
   assertValueWithinLimits(input, path, longest)
   const result = v.safeParse(schema, input, { abortEarly: true })
   if (result.success) return result.output

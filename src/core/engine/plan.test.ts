@@ -38,32 +38,20 @@ describe('a scenario is checked against its protocol, and refused in words', () 
     ],
     [{ nodes: [{ id: '@leader' }] }, 'nodes[0].id: found "@leader"; expected an id without @'],
     [{ nodes: [{ id: 'n1', role: 'boss' }] }, 'nodes[0].role: found "boss"; expected "server" or "client"'],
-    [
-      { nodes: [{ id: 'n1', role: 'toString' }] },
-      'nodes[0].role: found "toString"; expected "server" or "client"',
-    ],
+    [{ nodes: [{ id: 'n1', role: 'toString' }] }, 'nodes[0].role: found "toString"; expected "server" or "client"'],
     [{ nodes: [{ id: 'n1', disk: { count: 'x' } }] }, 'nodes[0].disk.count: found "x"; expected number'],
     [{ nodes: [{ id: 'n1', disk: {} }] }, 'nodes[0].disk.count: found nothing; expected "count"'],
     [
       { nodes: [{ id: 'n1', disk: { count: 1, term: 2 } }] },
       'nodes[0].disk.term: found the unknown field "term"; expected only fields that it has',
     ],
-    [
-      { clients: [{ id: 'c1', disk: 1 }] },
-      'clients[0].disk: found 1; expected no disk: this role starts from nothing',
-    ],
-    [
-      { knobs: { pulseMs: 5 } },
-      'knobs.pulseMs: found the unknown knob "pulseMs"; expected "beatMs" or "loud"',
-    ],
+    [{ clients: [{ id: 'c1', disk: 1 }] }, 'clients[0].disk: found 1; expected no disk: this role starts from nothing'],
+    [{ knobs: { pulseMs: 5 } }, 'knobs.pulseMs: found the unknown knob "pulseMs"; expected "beatMs" or "loud"'],
     [
       { knobs: JSON.parse('{"__proto__":5}') as object },
       'knobs.__proto__: found the unknown knob "__proto__"; expected "beatMs" or "loud"',
     ],
-    [
-      { knobs: { beatMs: [5, 1] } },
-      'knobs.beatMs: found [5,1]; expected [min, max] with 1 ≤ min ≤ max ≤ 10000 ms',
-    ],
+    [{ knobs: { beatMs: [5, 1] } }, 'knobs.beatMs: found [5,1]; expected [min, max] with 1 ≤ min ≤ max ≤ 10000 ms'],
     [
       { knobs: { beatMs: [NaN, 5] } },
       'knobs.beatMs: found [null,5]; expected [min, max] with 1 ≤ min ≤ max ≤ 10000 ms',
@@ -108,9 +96,7 @@ describe('a scenario is checked against its protocol, and refused in words', () 
   })
 
   test('a workload without anybody who could ask', () => {
-    expect(about({ clients: 0 })).toBe(
-      'workload[0].client: found "c1"; expected a client: the scenario has none',
-    )
+    expect(about({ clients: 0 })).toBe('workload[0].client: found "c1"; expected a client: the scenario has none')
   })
 
   test.each<[object, string]>([
@@ -122,10 +108,7 @@ describe('a scenario is checked against its protocol, and refused in words', () 
       { do: 'crash', node: '@follower0' },
       '.node: found the unknown node "@follower0"; expected "n1", "n2", "n3", "c1", "@leader" or "@follower1"',
     ],
-    [
-      { do: 'timeout', node: 'n1', timer: 'election' },
-      '.timer: found "election"; expected "beat" or "patience"',
-    ],
+    [{ do: 'timeout', node: 'n1', timer: 'election' }, '.timer: found "election"; expected "beat" or "patience"'],
     [{ do: 'add', node: 'n4', role: 'boss' }, '.role: found "boss"; expected "server" or "client"'],
     [{ do: 'add', node: '@leader' }, '.node: found "@leader"; expected an id without @'],
     [
@@ -137,14 +120,8 @@ describe('a scenario is checked against its protocol, and refused in words', () 
       { do: 'set', knob: 'loud', value: true, rule: 'count-on-disk', on: true },
       ': found knob and rule; expected { knob, value } or { rule, on }',
     ],
-    [
-      { do: 'set', knob: 'loud', on: true, value: true },
-      '.on: found true; expected { knob, value } or { rule, on }',
-    ],
-    [
-      { do: 'set', knob: 'pulse', value: 1 },
-      '.knob: found the unknown knob "pulse"; expected "beatMs" or "loud"',
-    ],
+    [{ do: 'set', knob: 'loud', on: true, value: true }, '.on: found true; expected { knob, value } or { rule, on }'],
+    [{ do: 'set', knob: 'pulse', value: 1 }, '.knob: found the unknown knob "pulse"; expected "beatMs" or "loud"'],
     [{ do: 'set', knob: 'loud' }, '.value: found nothing; expected true or false'],
     [{ do: 'set', rule: 'vote-once', on: false }, '.rule: found "vote-once"; expected "count-on-disk"'],
     [{ do: 'set', rule: 'count-on-disk' }, '.on: found nothing; expected true or false'],
@@ -188,13 +165,9 @@ describe('whatever it is given, it makes a plan that plays or says in words what
       return true
     } catch (thrown) {
       if (!(thrown instanceof ScenarioError)) throw thrown
-      expect(thrown.message).toBe(
-        `${thrown.path || 'scenario'}: found ${thrown.found}; expected ${thrown.expected}`,
-      )
+      expect(thrown.message).toBe(`${thrown.path || 'scenario'}: found ${thrown.found}; expected ${thrown.expected}`)
       // No word of the library's, none of the language's.
-      expect(thrown.message.replaceAll(/"(?:[^"\\]|\\.)*"/g, '')).not.toMatch(
-        /Invalid|received|undefined|\[object/,
-      )
+      expect(thrown.message.replaceAll(/"(?:[^"\\]|\\.)*"/g, '')).not.toMatch(/Invalid|received|undefined|\[object/)
       return false
     }
   }
@@ -215,21 +188,7 @@ describe('whatever it is given, it makes a plan that plays or says in words what
   }
   const other = fc.oneof(
     { weight: 3, arbitrary: fc.jsonValue({ maxDepth: 2 }) },
-    fc.constantFrom<unknown>(
-      undefined,
-      NaN,
-      Infinity,
-      -0,
-      0.5,
-      1e13,
-      '@leader',
-      'n1',
-      'C2',
-      '__proto__',
-      [],
-      {},
-      [[]],
-    ),
+    fc.constantFrom<unknown>(undefined, NaN, Infinity, -0, 0.5, 1e13, '@leader', 'n1', 'C2', '__proto__', [], {}, [[]]),
     fc.integer({ min: -3, max: 200 }),
   )
 
@@ -321,9 +280,7 @@ describe('a plan', () => {
       loud: false,
       rules: { 'count-on-disk': true },
     })
-    expect(
-      makePlan(counting({ knobs: { loud: true }, rulesOff: ['count-on-disk'] }), counter).config,
-    ).toEqual({
+    expect(makePlan(counting({ knobs: { loud: true }, rulesOff: ['count-on-disk'] }), counter).config).toEqual({
       beatMs: [50, 50],
       loud: true,
       rules: { 'count-on-disk': false },

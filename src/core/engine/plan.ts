@@ -9,15 +9,7 @@ import { linkParams, usualTime, type LinkParams } from './network.ts'
 import { hashId } from './random.ts'
 import { among, readIntervention, readScenario, withoutBeats, wordsElsewhere } from './parse-scenario.ts'
 import type { LinkSpec, NetworkSpec, NodeSpec, OpSpec, Scenario } from './scenario.ts'
-import {
-  checkDisk,
-  checkRole,
-  checkWorkload,
-  idOf,
-  resolveLine,
-  unknownNode,
-  type Names,
-} from './references.ts'
+import { checkDisk, checkRole, checkWorkload, idOf, resolveLine, unknownNode, type Names } from './references.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import { defaultBudget, type Budget } from './budget.ts'
 
@@ -107,9 +99,7 @@ export function makePlan(input: Scenario, protocol: Protocol, told?: Scenario, b
 export function withScript(plan: Plan, script: readonly Intervention[], endsAt = plan.endsAt): Plan {
   const names = namesOf(plan.nodes, [...plan.script, ...script], plan.protocol)
   const known = new Set(plan.script)
-  const checked = byTime(
-    script.map((line, i) => (known.has(line) ? line : checkedLine(line, `script[${i}]`, names))),
-  )
+  const checked = byTime(script.map((line, i) => (known.has(line) ? line : checkedLine(line, `script[${i}]`, names))))
   return {
     ...plan,
     script: checked,
@@ -199,13 +189,8 @@ export function listNodes(scenario: Scenario, protocol: Protocol): readonly Plan
   const planned = (spec: NodeSpec, path: string, client: boolean): PlannedNode => {
     const earlier = seen.get(spec.id.toLowerCase())
     if (earlier)
-      throw new ScenarioError(
-        `${path}.id`,
-        formatValue(spec.id),
-        `an id that ${earlier} does not have already`,
-      )
-    if (spec.id.startsWith('@'))
-      throw new ScenarioError(`${path}.id`, formatValue(spec.id), 'an id without @')
+      throw new ScenarioError(`${path}.id`, formatValue(spec.id), `an id that ${earlier} does not have already`)
+    if (spec.id.startsWith('@')) throw new ScenarioError(`${path}.id`, formatValue(spec.id), 'an id without @')
     seen.set(spec.id.toLowerCase(), path)
     const role = spec.role ?? (client ? 'client' : firstRole(protocol))
     checkRole(role, `${path}.role`, protocol)
@@ -243,14 +228,8 @@ function planNodes(scenario: Scenario, protocol: Protocol): readonly PlannedNode
   })
 }
 
-export function namesOf(
-  nodes: readonly PlannedNode[],
-  script: readonly Intervention[],
-  protocol: Protocol,
-): Names {
-  const added = script.flatMap((line) =>
-    line.do === 'add' ? [{ id: line.node, client: line.role === 'client' }] : [],
-  )
+export function namesOf(nodes: readonly PlannedNode[], script: readonly Intervention[], protocol: Protocol): Names {
+  const added = script.flatMap((line) => (line.do === 'add' ? [{ id: line.node, client: line.role === 'client' }] : []))
   const ids = new Map<string, NodeId>()
   const clients: NodeId[] = []
   for (const { id, client } of [...nodes, ...added]) {
@@ -275,11 +254,7 @@ function planConfig(scenario: Scenario, protocol: Protocol): Config {
   const off = scenario.rulesOff ?? []
   for (const [i, rule] of off.entries()) {
     if (!protocol.rules.some((each) => each.id === rule)) {
-      throw new ScenarioError(
-        `rulesOff[${i}]`,
-        formatValue(rule),
-        oneOf(protocol.rules.map((each) => each.id)),
-      )
+      throw new ScenarioError(`rulesOff[${i}]`, formatValue(rule), oneOf(protocol.rules.map((each) => each.id)))
     }
   }
   const rules = Object.fromEntries(protocol.rules.map((rule) => [rule.id, !off.includes(rule.id)]))

@@ -1,11 +1,7 @@
 import type { Value } from './protocol.ts'
 
 /** Which rows a transaction asks for, as plain data: all, or those whose value is so. The simplest that the schedules of Hermitage need. */
-export type Predicate =
-  | true
-  | readonly ['=', Value]
-  | readonly ['mod', number, number]
-  | readonly ['>', number]
+export type Predicate = true | readonly ['=', Value] | readonly ['mod', number, number] | readonly ['>', number]
 
 /** undefined: it is none. */
 export function predicateOf(value: Value): Predicate | undefined {

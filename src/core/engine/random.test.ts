@@ -7,8 +7,7 @@ const seed = fc.integer({ min: 0, max: Number.MAX_SAFE_INTEGER })
 const randomOf = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true })
 const labels = Array.from({ length: 20_000 }, (_, i) => i / 20_000)
 
-const meanOf = (values: readonly number[]): number =>
-  values.reduce((sum, value) => sum + value, 0) / values.length
+const meanOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length
 
 /**
  * Draws are a file format: links, lessons and pinned runs rely on every bit. If one of these values differs, the code is wrong.
@@ -30,9 +29,9 @@ describe('golden values, never to be changed', () => {
     expect(draw(7, purpose.delay, n1, n2, append, 150_000, 0, 0)).toBe(0.33609233445054953)
     expect(draw(7, purpose.loss, n1, n2, append, 150_000, 0, 0)).toBe(0.6451389688899236)
     expect(draw(7, purpose.delay, n1, n2, append, 150_000, 3, 2)).toBe(0.24031203498847298)
-    expect(
-      draw(Number.MAX_SAFE_INTEGER, purpose.timer, n1, 0, hashId('election'), 5_000_000_000_123, 0, 0),
-    ).toBe(0.04973152176983964)
+    expect(draw(Number.MAX_SAFE_INTEGER, purpose.timer, n1, 0, hashId('election'), 5_000_000_000_123, 0, 0)).toBe(
+      0.04973152176983964,
+    )
   })
 
   test('what a machine derives from its draw', () => {

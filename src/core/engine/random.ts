@@ -108,10 +108,7 @@ export function uniform(random: number, label: string): number {
   const low = scrambled(whole | 0)
   const high = scrambled((whole / TWO_32) | 0)
   const name = scrambled(hashId(label))
-  return join(
-    finish(stir(stir(stir(LANE_A, low), high), name)),
-    finish(stir(stir(stir(LANE_B, low), high), name)),
-  )
+  return join(finish(stir(stir(stir(LANE_A, low), high), name)), finish(stir(stir(stir(LANE_B, low), high), name)))
 }
 
 /** An integer from `min` to `max`, both included, from a draw in [0, 1). */

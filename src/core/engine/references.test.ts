@@ -55,9 +55,7 @@ test('an id is meant before a name, and a name that several nodes have is nobody
     ).script
   expect(crash('n2')).toMatchObject([{ node: 'n2' }])
   expect(crash('shop')).toMatchObject([{ node: 'n3' }])
-  expect(() => crash('shop', 'Shop')).toThrow(
-    'found the name "shop", which several nodes have; expected "n1", ',
-  )
+  expect(() => crash('shop', 'Shop')).toThrow('found the name "shop", which several nodes have; expected "n1", ')
 })
 
 test('a request names servers as they are shown, too; where anything may stand, a client is a word like any other', () => {
@@ -117,10 +115,6 @@ test('ids that a request names in its key or value, and those on a disk, come ou
     }),
     protocol,
   )
-  expect(plan.workload).toMatchObject([
-    { key: 'new>Old' },
-    { value: ['Old', 'nobody'] },
-    { value: 'Old, new' },
-  ])
+  expect(plan.workload).toMatchObject([{ key: 'new>Old' }, { value: ['Old', 'nobody'] }, { value: 'Old, new' }])
   expect(plan.nodes[0]?.disk).toEqual(['new', 'Old'])
 })

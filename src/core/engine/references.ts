@@ -36,12 +36,7 @@ function nodeRef(
   return known
 }
 
-export function unknownNode(
-  id: string,
-  path: string,
-  { called }: Names,
-  offered: readonly string[],
-): ScenarioError {
+export function unknownNode(id: string, path: string, { called }: Names, offered: readonly string[]): ScenarioError {
   const isShared = called.has(id.toLowerCase())
   const found = isShared
     ? `the name ${formatValue(id)}, which several nodes have`
@@ -85,8 +80,7 @@ function checkOp<O extends Asked>(op: O, path: string, names: Names, roles: read
   const offered = [...serversOf(names), ...roles]
   const { operations } = names.protocol
   const known = operations.find((each) => each.op === op.op)
-  if (!known)
-    throw new ScenarioError(`${path}.op`, formatValue(op.op), oneOf(operations.map((each) => each.op)))
+  if (!known) throw new ScenarioError(`${path}.op`, formatValue(op.op), oneOf(operations.map((each) => each.op)))
   const spelt = {
     ...(op.to !== undefined && { to: nodeRef(op.to, `${path}.to`, names, offered) }),
     ...respelt(op, known, names),
@@ -201,11 +195,7 @@ function checkMessage<L extends MessageRef>(line: L, path: string): L {
   if (line.sentAtMs === undefined) {
     const field = (['k', 'copy'] as const).find((each) => line[each] !== undefined)
     if (!field) return line
-    throw new ScenarioError(
-      `${path}.sentAtMs`,
-      'nothing',
-      `when it was sent: ${field} is part of a message's birth`,
-    )
+    throw new ScenarioError(`${path}.sentAtMs`, 'nothing', `when it was sent: ${field} is part of a message's birth`)
   }
   if (line.nth !== undefined) {
     throw new ScenarioError(
@@ -215,11 +205,7 @@ function checkMessage<L extends MessageRef>(line: L, path: string): L {
     )
   }
   if (line.type === undefined) {
-    throw new ScenarioError(
-      `${path}.type`,
-      'nothing',
-      "the message's type: a birth names from, to, type and sentAtMs",
-    )
+    throw new ScenarioError(`${path}.type`, 'nothing', "the message's type: a birth names from, to, type and sentAtMs")
   }
   return line
 }
@@ -241,11 +227,7 @@ function checkSet(line: Extract<Intervention, { do: 'set' }>, path: string, name
     return line
   }
   if (!names.protocol.rules.some((rule) => rule.id === line.rule)) {
-    throw new ScenarioError(
-      `${path}.rule`,
-      formatValue(line.rule),
-      oneOf(names.protocol.rules.map((rule) => rule.id)),
-    )
+    throw new ScenarioError(`${path}.rule`, formatValue(line.rule), oneOf(names.protocol.rules.map((rule) => rule.id)))
   }
   if (line.on === undefined) throw new ScenarioError(`${path}.on`, 'nothing', 'true or false')
   return line

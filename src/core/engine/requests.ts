@@ -82,13 +82,7 @@ export function operate(core: SimulationState, shell: NodeRuntime, op: Op, cause
   handleOp(core, shell, op, core.traced++)
 }
 
-function recordCall(
-  core: SimulationState,
-  shell: NodeRuntime,
-  op: Op,
-  cause: number,
-  operator: boolean,
-): void {
+function recordCall(core: SimulationState, shell: NodeRuntime, op: Op, cause: number, operator: boolean): void {
   core.trace?.push({
     id: core.traced,
     at: core.at,
@@ -103,8 +97,7 @@ function recordCall(
 
 function handleOp(core: SimulationState, shell: NodeRuntime, op: Op, trace: number): void {
   const { at } = core
-  const random = () =>
-    draw(core.plan.seed, purpose.randomOfOperation, hashId(op.id), shell.planned.hash, 0, at, 0, 0)
+  const random = () => draw(core.plan.seed, purpose.randomOfOperation, hashId(op.id), shell.planned.hash, 0, at, 0, 0)
   const event = Object.assign(plainEvent(core, shell, random, 'op'), { op })
   handle(core, shell, event, hashType('op'), trace)
 }
@@ -136,9 +129,7 @@ export function ask(core: SimulationState, { line, round }: Round): void {
   const index = core.index.get(spec.client ?? spec.node ?? '')
   const shell = index === undefined ? undefined : core.nodeAt(index)
   if (!shell || shell.removed) return
-  const takesValue = core.plan.protocol.operations.some(
-    (each) => each.op === spec.op && each.takes.includes('value'),
-  )
+  const takesValue = core.plan.protocol.operations.some((each) => each.op === spec.op && each.takes.includes('value'))
   const op = newOp(
     core,
     shell,

@@ -42,8 +42,7 @@ export function endRequest(
   core.operations[place] = Object.assign({}, record, given, { ret, returnedAt: core.at })
   shell.open = -1
   if (outcome === 'unknown') shell.life++
-  if (shell.queue.length > 0)
-    core.agenda.push(new ScheduledEvent(core.at, core.seq++, 'nextOp', shell.index, ret))
+  if (shell.queue.length > 0) core.agenda.push(new ScheduledEvent(core.at, core.seq++, 'nextOp', shell.index, ret))
 }
 
 /** From now on it is known which key it is about. */
@@ -53,8 +52,7 @@ const placed = (record: OperationRecord, key: string | undefined): OperationReco
 /** The place of this client's operation that ended as unknown and has had no answer since; -1 if there is none. */
 const lateFor = (core: SimulationState, shell: NodeRuntime, id: string): number =>
   core.operations.findLastIndex(
-    (each) =>
-      each.op.id === id && each.client === shell.planned.id && each.outcome === 'unknown' && !each.late,
+    (each) => each.op.id === id && each.client === shell.planned.id && each.outcome === 'unknown' && !each.late,
   )
 
 /** A client that crashes never learns what became of its operation. */

@@ -151,7 +151,5 @@ export function termsOf(changes: readonly RoleChange[]): readonly Term[] {
       name: /\w*\d+$/.exec(latest?.label ?? '')?.[0] ?? `${latest?.epoch}`,
     }
   })
-  return stretchesOf(turns, (a, b) => a.epoch === b.epoch).filter(
-    (term): term is Term => term.epoch !== undefined,
-  )
+  return stretchesOf(turns, (a, b) => a.epoch === b.epoch).filter((term): term is Term => term.epoch !== undefined)
 }

@@ -1,11 +1,5 @@
 import type { SendParams } from './protocol.ts'
-import {
-  ScheduledEvent,
-  type SimulationState,
-  type Held,
-  type Envelope,
-  type NodeRuntime,
-} from './simulation-state.ts'
+import { ScheduledEvent, type SimulationState, type Held, type Envelope, type NodeRuntime } from './simulation-state.ts'
 import { flowOf } from './links.ts'
 import type { Link } from './links.ts'
 import { isCut, isDuplicated, isLost, slownessOf, travelTime, wireTime, type BirthKey } from './network.ts'
@@ -16,12 +10,7 @@ const BYTES = 200
 /** Messages: sent, under way, delivered or gone. */
 
 /** Puts a message on its way, and says what became of it; null if nobody has that name, which the sender never learns. */
-export function send(
-  core: SimulationState,
-  shell: NodeRuntime,
-  params: SendParams,
-  cause: number,
-): Envelope | null {
+export function send(core: SimulationState, shell: NodeRuntime, params: SendParams, cause: number): Envelope | null {
   const { message, bytes = BYTES } = params
   const to = core.index.get(params.to)
   if (to === undefined) return null
@@ -53,13 +42,7 @@ export function postCopy(
   post(core, parcel, arrivesAt, arrivesAt, cause)
 }
 
-function post(
-  core: SimulationState,
-  parcel: Envelope,
-  endsAt: number,
-  arrivesAt: number,
-  cause: number,
-): void {
+function post(core: SimulationState, parcel: Envelope, endsAt: number, arrivesAt: number, cause: number): void {
   core.trace?.push({
     id: core.traced,
     at: core.at,
@@ -76,14 +59,7 @@ function post(
 }
 
 /** A cut is met half way, at the crack; chance strikes there too. The sender learns of neither. */
-function doomOf(
-  core: SimulationState,
-  link: Link,
-  from: number,
-  to: number,
-  key: BirthKey,
-  type: string,
-): Loss | null {
+function doomOf(core: SimulationState, link: Link, from: number, to: number, key: BirthKey, type: string): Loss | null {
   if (!link.params.exists || isParted(core, from, to) || isCut(link.fault, type)) return 'blocked'
   return isLost(link.params, link.fault, key, 0, type) ? 'lost' : null
 }
@@ -118,10 +94,7 @@ export function birthOf(core: SimulationState, parcel: Envelope): MessageId {
   return sent?.kind === 'send' ? sent.birth : newBirth(core, parcel)
 }
 
-const newBirth = (
-  core: SimulationState,
-  { from, to, message, key: { sentAt, k }, copy }: Envelope,
-): MessageId => ({
+const newBirth = (core: SimulationState, { from, to, message, key: { sentAt, k }, copy }: Envelope): MessageId => ({
   from: core.nodeAt(from).planned.id,
   to: core.nodeAt(to).planned.id,
   type: message.type,
@@ -130,13 +103,7 @@ const newBirth = (
   copy,
 })
 
-export function gone(
-  core: SimulationState,
-  parcel: Envelope,
-  why: Loss,
-  progress: number,
-  cause: number,
-): void {
+export function gone(core: SimulationState, parcel: Envelope, why: Loss, progress: number, cause: number): void {
   core.trace?.push({
     id: core.traced,
     at: core.at,
@@ -173,8 +140,7 @@ export function stopBlocked(core: SimulationState, cause: number): void {
   const blocked = core.held.filter((held) => stopped(held.due))
   if (blocked.length === 0) return
   core.held = core.held.filter((held) => !stopped(held.due))
-  for (const held of blocked)
-    if (held.due.parcel) gone(core, held.due.parcel, 'blocked', heldProgress(held), cause)
+  for (const held of blocked) if (held.due.parcel) gone(core, held.due.parcel, 'blocked', heldProgress(held), cause)
 }
 
 export const heldProgress = ({ due, at, left }: Held): number => {

@@ -159,17 +159,7 @@ export class ScheduledEvent {
 
   /** The same thing at another time. */
   moved(at: Micros, seq: number, slowed = this.slowed): ScheduledEvent {
-    return new ScheduledEvent(
-      at,
-      seq,
-      this.kind,
-      this.node,
-      this.cause,
-      this.parcel,
-      this.timer,
-      this.request,
-      slowed,
-    )
+    return new ScheduledEvent(at, seq, this.kind, this.node, this.cause, this.parcel, this.timer, this.request, slowed)
   }
 }
 

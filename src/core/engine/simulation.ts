@@ -1,13 +1,5 @@
 import { apply, arm, refuse, waitsForMessage } from './apply-intervention.ts'
-import {
-  micros,
-  millis,
-  type Config,
-  type Reducer,
-  type Micros,
-  type NodeState,
-  type Op,
-} from './protocol.ts'
+import { micros, millis, type Config, type Reducer, type Micros, type NodeState, type Op } from './protocol.ts'
 import {
   cloneNodeRuntime,
   SimulationState,
@@ -48,11 +40,7 @@ export interface Options {
 /** No model needs so many. */
 const STEPS_AT_ONCE = 100_000
 const endless = (at: Micros): Error =>
-  new LimitExceededError(
-    '',
-    `more than ${STEPS_AT_ONCE} steps at ${millis(at)} ms`,
-    'a run in which time passes',
-  )
+  new LimitExceededError('', `more than ${STEPS_AT_ONCE} steps at ${millis(at)} ms`, 'a run in which time passes')
 
 /** Everything of a simulation between two instants. What it holds is immutable or copied. */
 export interface Snapshot {

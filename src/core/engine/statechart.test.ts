@@ -37,9 +37,7 @@ function told({ config, implementations }: Machine): Machine {
 }
 
 /** What one event leads to: state, context and effects; or that the machine never comes to rest. */
-function outcome(
-  step: () => readonly [unknown, unknown, readonly { type: string; params?: unknown }[]],
-): unknown {
+function outcome(step: () => readonly [unknown, unknown, readonly { type: string; params?: unknown }[]]): unknown {
   try {
     const [value, context, effects] = step()
     return { value, context, effects: effects.map(({ type, params }) => ({ type, params })) }

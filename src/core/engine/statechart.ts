@@ -114,10 +114,7 @@ const MICROSTEPS = 1000
  * context and actions. It knows what protocols are written in: states in states, and transitions whose guards and actions are named
  * rules, as `machineOf` joins them. `watch` is told of each transition that is tried, and whether it is taken.
  */
-export function compile<C>(
-  machine: AnyStateMachine,
-  watch?: (edge: Edge, isTaken: boolean) => void,
-): Stepper<C> {
+export function compile<C>(machine: AnyStateMachine, watch?: (edge: Edge, isTaken: boolean) => void): Stepper<C> {
   const { root } = machine
   const states = [root, ...statesBelow(root)].filter(({ type }) => type !== 'compound')
   const rows = states.map(
@@ -126,11 +123,7 @@ export function compile<C>(
 
   function seenFrom(leaf: State, edge: Edge): Transition {
     const { left, entered, to } = journey(leaf, edge)
-    const names = [
-      ...left.flatMap(({ exit }) => exit),
-      ...edge.actions,
-      ...entered.flatMap(({ entry }) => entry),
-    ]
+    const names = [...left.flatMap(({ exit }) => exit), ...edge.actions, ...entered.flatMap(({ entry }) => entry)]
     const test = edge.guard === undefined ? undefined : guardOf(machine, edge.guard)
     const watched = (shown: Shown) => {
       const isTaken = test?.(shown) ?? true

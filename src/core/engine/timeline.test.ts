@@ -26,14 +26,7 @@ const past: Reducer<{ readonly count: number; readonly sum: number }> = {
   step: (h, event, before, after) => ({
     count: h.count + 1,
     sum:
-      (h.sum * 31 +
-        event.at +
-        event.step +
-        event.trace +
-        event.type.length +
-        before.up.length -
-        after.up.length) %
-      1e9,
+      (h.sum * 31 + event.at + event.step + event.trace + event.type.length + before.up.length - after.up.length) % 1e9,
   }),
 }
 
@@ -190,32 +183,22 @@ describe('a checkpoint falls wherever it falls', () => {
     ['', {}],
     [', on narrow links', { kbps: 400 }],
     [', on links that keep order', { fifo: true, delayMs: [1, 9] }],
-  ])(
-    'in the midst of an instant’s neighbours%s: forks before, at and after it run as from the start',
-    (_, network) => {
-      const whole = finished(crowd(network))
-      expect(whole.frontier.step).toBeGreaterThan(1024)
-      const around = new Set(
-        [505, 511, 512, 513, 520, 1023, 1024, 1025].map((step) => whole.momentOfStep(step).at),
-      )
-      for (const at of [...around].flatMap((us) => [us - 1000, us, us + 1000])) {
-        const same = finished(whole.fork(at, whole.plan.script))
-        expect(difference(same.trace, whole.trace)).toBeUndefined()
-        const drop: Intervention = { atMs: at / 1000, do: 'drop', from: 'n1', to: 'n2' }
-        const acted = finished(whole.fork(at, [...whole.plan.script, drop]))
-        expect(
-          difference(acted.trace, finished(crowd(network, [...crowdedScript, drop])).trace),
-        ).toBeUndefined()
-      }
-    },
-  )
+  ])('in the midst of an instant’s neighbours%s: forks before, at and after it run as from the start', (_, network) => {
+    const whole = finished(crowd(network))
+    expect(whole.frontier.step).toBeGreaterThan(1024)
+    const around = new Set([505, 511, 512, 513, 520, 1023, 1024, 1025].map((step) => whole.momentOfStep(step).at))
+    for (const at of [...around].flatMap((us) => [us - 1000, us, us + 1000])) {
+      const same = finished(whole.fork(at, whole.plan.script))
+      expect(difference(same.trace, whole.trace)).toBeUndefined()
+      const drop: Intervention = { atMs: at / 1000, do: 'drop', from: 'n1', to: 'n2' }
+      const acted = finished(whole.fork(at, [...whole.plan.script, drop]))
+      expect(difference(acted.trace, finished(crowd(network, [...crowdedScript, drop])).trace)).toBeUndefined()
+    }
+  })
 
   test('what is held stays held across it', () => {
     const whole = played([{ atMs: 0, do: 'hold', from: 'c1', to: 'n1' }], 1)
-    const fork = whole.fork(590_000, [
-      ...whole.plan.script,
-      { atMs: 590, do: 'release', from: 'c1', to: 'n1' },
-    ])
+    const fork = whole.fork(590_000, [...whole.plan.script, { atMs: 590, do: 'release', from: 'c1', to: 'n1' }])
     expect(fork.trace.at(-1)).toMatchObject({ kind: 'script', at: 590_000, applied: true })
   })
 
@@ -270,9 +253,7 @@ describe('forks', () => {
         const a = played(lines, random)
         const trace = structuredClone(a.trace)
         const end = a.worldAt(a.frontier)
-        const kept = a.plan.script.filter(
-          (each, i) => each.atMs * 1000 < at || i % every > 0 || each.do === 'add',
-        )
+        const kept = a.plan.script.filter((each, i) => each.atMs * 1000 < at || i % every > 0 || each.do === 'add')
         const later = fresh.map((each) => ({ ...each, atMs: Math.max(each.atMs, Math.ceil(at) / 1000) }))
         const b = a.fork(at, [...kept, ...later])
         expect(b.frontier.at).toBe(at)
@@ -338,23 +319,17 @@ describe('moments, steps and the trace agree', () => {
 
   test('`momentAt` is the last moment at or before a time, within what has been played', () => {
     fc.assert(
-      fc.property(
-        script,
-        seed,
-        fc.nat({ max: 700_000 }),
-        fc.nat({ max: 600_000 }),
-        (lines, random, at, frontier) => {
-          const timeline = timelineOf(lines, random)
-          timeline.advanceTo(frontier)
-          const moment = timeline.momentAt(at)
-          const { at: last } = timeline.momentOfStep(moment.step)
-          expect(moment.at).toBe(Math.min(at, frontier))
-          expect(last).toBeLessThanOrEqual(moment.at)
-          const isLast = moment.step === timeline.frontier.step
-          expect(isLast || timeline.momentOfStep(moment.step + 1).at > at).toBe(true)
-          expect(timeline.momentAt(-5)).toMatchObject({ at: 0 })
-        },
-      ),
+      fc.property(script, seed, fc.nat({ max: 700_000 }), fc.nat({ max: 600_000 }), (lines, random, at, frontier) => {
+        const timeline = timelineOf(lines, random)
+        timeline.advanceTo(frontier)
+        const moment = timeline.momentAt(at)
+        const { at: last } = timeline.momentOfStep(moment.step)
+        expect(moment.at).toBe(Math.min(at, frontier))
+        expect(last).toBeLessThanOrEqual(moment.at)
+        const isLast = moment.step === timeline.frontier.step
+        expect(isLast || timeline.momentOfStep(moment.step + 1).at > at).toBe(true)
+        expect(timeline.momentAt(-5)).toMatchObject({ at: 0 })
+      }),
       few,
     )
   })

@@ -26,8 +26,7 @@ export function startTimer(
   timer.lastMono = mono + max
   timer.due = UNDRAWN
   // Most timers of a quiet cluster are started anew many times before they fire once: how long they run need not be known till then.
-  if (timer.queued === null || timer.queued.at > whenMono(shell.clock, timer.firstMono))
-    queue(core, shell, timer)
+  if (timer.queued === null || timer.queued.at > whenMono(shell.clock, timer.firstMono)) queue(core, shell, timer)
 }
 
 /** When a timer that runs fires. Its length is drawn when somebody first asks. */
@@ -71,12 +70,7 @@ export function ripe(core: SimulationState, shell: NodeRuntime, due: ScheduledEv
 }
 
 /** Puts a timer's entry off, for a node that is slow or has just been resumed. */
-export function postpone(
-  core: SimulationState,
-  shell: NodeRuntime,
-  due: ScheduledEvent,
-  moved: ScheduledEvent,
-): void {
+export function postpone(core: SimulationState, shell: NodeRuntime, due: ScheduledEvent, moved: ScheduledEvent): void {
   const timer = queuedFor(shell, due)
   if (timer) timer.queued = moved
   core.agenda.push(moved)

@@ -72,9 +72,7 @@ test('a message ends once at the most, under its own birth, and no further along
       const ends = trace.filter(isEnd)
       expect(new Set(ends.map((event) => event.send)).size).toBe(ends.length)
       const sent = ends.map(({ send }) => trace[send])
-      expect(sent.map((event) => event?.kind === 'send' && event.birth)).toEqual(
-        ends.map((event) => event.birth),
-      )
+      expect(sent.map((event) => event?.kind === 'send' && event.birth)).toEqual(ends.map((event) => event.birth))
       const progress = ends.flatMap((event) => (event.kind === 'gone' ? [event.progress] : [0]))
       expect(Math.min(0, ...progress)).toBe(0)
       expect(Math.max(1, ...progress)).toBe(1)

@@ -25,10 +25,7 @@ export const linesOf = ({ line, also = [] }: Pick<UserEdit, 'line' | 'also'>): r
 export const isSame = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)
 
 /** The lines of `script` that `other` has not, equal ones counted. */
-export function beyond(
-  script: readonly Intervention[],
-  other: readonly Intervention[],
-): readonly Intervention[] {
+export function beyond(script: readonly Intervention[], other: readonly Intervention[]): readonly Intervention[] {
   const left = [...other]
   return script.filter((line) => {
     const place = left.findIndex((each) => isSame(each, line))
@@ -60,9 +57,7 @@ export function strokesIn(script: readonly Intervention[]): readonly UserEdit[] 
 const LIFECYCLE_KINDS = ['crash', 'restart', 'wipe', 'pause', 'resume'] as const
 
 /** Whether the line stops or starts a node. Simultaneous lines of one such kind are described together. */
-export const isLifecycleLine = (
-  line: Intervention,
-): line is InterventionOf<(typeof LIFECYCLE_KINDS)[number]> =>
+export const isLifecycleLine = (line: Intervention): line is InterventionOf<(typeof LIFECYCLE_KINDS)[number]> =>
   LIFECYCLE_KINDS.some((kind) => kind === line.do)
 
 /** Joins edits that stop or start several nodes in the same way at the same time. A line that was moved stays an edit of its own. */
@@ -92,8 +87,7 @@ const isOfSame = (one: Intervention, other: Intervention): boolean =>
 function inPlaceOf(act: UserEdit, gone: readonly Intervention[]): UserEdit {
   const { line } = act
   const was =
-    gone.find((old) => isSameLater(old, line)) ??
-    gone.find((old) => old.atMs >= line.atMs && isOfSame(old, line))
+    gone.find((old) => isSameLater(old, line)) ?? gone.find((old) => old.atMs >= line.atMs && isOfSame(old, line))
   return was ? { ...act, was } : act
 }
 
@@ -105,9 +99,7 @@ export const getUserEdits = memoizeWeak((plan: Plan): readonly UserEdit[] => {
   const done = strokesIn(beyond(plan.script, told)).map((act) => inPlaceOf(act, gone))
   return joinSimultaneous([
     // What was put off is told as what was done last: as the new line, not as the old one that is gone.
-    ...gone
-      .filter((line) => done.every(({ was }) => was !== line))
-      .map((line) => ({ line, isTakenAway: true })),
+    ...gone.filter((line) => done.every(({ was }) => was !== line)).map((line) => ({ line, isTakenAway: true })),
     ...done,
   ]).toSorted((a, b) => a.line.atMs - b.line.atMs)
 })
@@ -132,9 +124,7 @@ const settingsOf = ({ protocol, knobs, rulesOff, nodes, clients, network, worklo
 export const isSameRun = (one: Scenario, other: Scenario): boolean =>
   isSame([settingsOf(one), one.script], [settingsOf(other), other.script])
 
-const isSetAsTold = memoizeWeak(({ scenario, authored: told }: Plan) =>
-  isSame(settingsOf(scenario), settingsOf(told)),
-)
+const isSetAsTold = memoizeWeak(({ scenario, authored: told }: Plan) => isSame(settingsOf(scenario), settingsOf(told)))
 
 /** Whether it is the very run that its words were written for: only then they are true of it. */
 export const isAuthoredRun = (plan: Plan): boolean => getUserEdits(plan).length === 0 && isSetAsTold(plan)

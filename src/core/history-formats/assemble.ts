@@ -69,9 +69,7 @@ export function assemble(
 
 /** Whether most different times stay different in whole microseconds. Times in seconds that were read as nanoseconds do not. */
 function survivesRounding(drafts: readonly Draft[]): boolean {
-  const times = new Set(
-    drafts.flatMap(({ told: { time } }) => (time ? [time.start, time.end ?? time.start] : [])),
-  )
+  const times = new Set(drafts.flatMap(({ told: { time } }) => (time ? [time.start, time.end ?? time.start] : [])))
   return new Set([...times].map(Math.round)).size >= 0.9 * times.size
 }
 
@@ -113,9 +111,7 @@ function callOf(draft: Draft, process: string, context: Context): Call {
     start,
     end,
     when: isTimed && time ? rounded(time) : place,
-    ...(isTimed &&
-      typeof at === 'number' &&
-      (origin !== undefined || place.unit === 'line') && { location: place }),
+    ...(isTimed && typeof at === 'number' && (origin !== undefined || place.unit === 'line') && { location: place }),
     ...(isFinal && { isFinal }),
   }
 }
@@ -123,12 +119,7 @@ function callOf(draft: Draft, process: string, context: Context): Call {
 function contentOf(draft: Draft, { model, nameKey }: Context): Pick<Call, 'input' | 'output'> {
   const { told, does, input, output } = draft
   if (does === 'cas' && !(Array.isArray(input) && input.length === 2)) {
-    throw wrong(
-      told,
-      'v',
-      `found ${ednText(input)} for a cas`,
-      'a pair of the value expected and the next one',
-    )
+    throw wrong(told, 'v', `found ${ednText(input)} for a cas`, 'a pair of the value expected and the next one')
   }
   const misfit = misfitOf(draft, model)
   if (misfit) throw wrong(told, does === 'read' ? 'out' : 'v', ...misfit)
@@ -161,13 +152,10 @@ function initialOf(initial: Initial, model: ModelName, calls: readonly Call[]): 
   if (isSetModel(model)) return { value: membersOf(initial.value) ?? initial.value }
   if (model !== 'multi-register') return initial
   const isPairs =
-    Array.isArray(initial.value) &&
-    initial.value.every((pair: Value) => Array.isArray(pair) && pair.length === 2)
+    Array.isArray(initial.value) && initial.value.every((pair: Value) => Array.isArray(pair) && pair.length === 2)
   const pairs = isPairs ? (initial.value as readonly (readonly [Value, Value])[]) : entriesOf(initial.value)
   if (pairs) return { value: pairs.map(([key, value]) => [nameOf(key) ?? ednText(key), value]) }
-  const keys = calls.flatMap(({ input }) =>
-    (input as readonly (readonly Value[])[]).map(([, key = null]) => key),
-  )
+  const keys = calls.flatMap(({ input }) => (input as readonly (readonly Value[])[]).map(([, key = null]) => key))
   return { value: [...new Set(keys)].map((key) => [key, initial.value]) }
 }
 

@@ -47,8 +47,7 @@ export function withResults(all: readonly Draft[]): {
       adopted.push(draft)
       return { ...done, input: output }
     }
-    if (!isLock && !isCount(told.f) && told.f !== 'delete')
-      throw mismatch(told, ednText(output), ednText(input))
+    if (!isLock && !isCount(told.f) && told.f !== 'delete') throw mismatch(told, ednText(output), ednText(input))
     ignoredResults.push(draft)
     return done
   })
@@ -66,10 +65,7 @@ export function withResults(all: readonly Draft[]): {
         'A completion with a value such as true or "ok" only acknowledges the value of its invocation',
       ),
       ...noteOn(ignoredArguments, 'The value in the invocation of a read or a lock operation is ignored'),
-      ...noteOn(
-        ignoredResults,
-        'The value in the completion of a counter, lock or delete operation is ignored',
-      ),
+      ...noteOn(ignoredResults, 'The value in the completion of a counter, lock or delete operation is ignored'),
     ],
   }
 }

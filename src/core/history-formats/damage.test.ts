@@ -23,10 +23,7 @@ const damaged = (text: string) =>
     .tuple(
       fc.nat(text.length),
       fc.nat(9),
-      fc.oneof(
-        fc.constantFrom('', '[', '}', '"', ':', ' ', '\n', '7', '{"', ':ok', 'null', '#_'),
-        fc.string(),
-      ),
+      fc.oneof(fc.constantFrom('', '[', '}', '"', ':', ' ', '\n', '7', '{"', ':ok', 'null', '#_'), fc.string()),
     )
     .map(([at, length, more]) => text.slice(0, at) + more + text.slice(at + length))
 

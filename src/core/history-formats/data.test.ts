@@ -25,15 +25,7 @@ const readOne = (path: string) => {
 const said = (calls: readonly Call[]) =>
   calls
     .filter(({ outcome, output }) => outcome !== 'failed' && output !== false)
-    .map(({ process, does, input, output, outcome, start, end }) => [
-      process,
-      does,
-      input,
-      output,
-      outcome,
-      start,
-      end,
-    ])
+    .map(({ process, does, input, output, outcome, start, end }) => [process, does, input, output, outcome, start, end])
 
 testCases(
   'a Jepsen log has the same calls as its line in a .jsonl file',

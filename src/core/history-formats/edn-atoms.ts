@@ -58,9 +58,7 @@ function integerOf(digits: string): number | string {
 function ratioOf(above: bigint, below: bigint): number | string {
   let [divisor, rest] = [below, (above < 0n ? -above : above) % below]
   while (rest > 0n) [divisor, rest] = [rest, divisor % rest]
-  return divisor === below
-    ? integerOf(String(above / below))
-    : literal(`${above / divisor}/${below / divisor}`)
+  return divisor === below ? integerOf(String(above / below)) : literal(`${above / divisor}/${below / divisor}`)
 }
 
 function withoutTrailingZeros(digits: string): string {

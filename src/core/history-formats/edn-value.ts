@@ -38,9 +38,7 @@ export function valueOf(form: Form | undefined, source: Source): Value {
     }
     case 'tagged': {
       const text = textOf(form.form)
-      return literal(
-        `#${form.tag}${form.tag === '' ? '' : ' '}${form.tag === 'uuid' ? text.toLowerCase() : text}`,
-      )
+      return literal(`#${form.tag}${form.tag === '' ? '' : ' '}${form.tag === 'uuid' ? text.toLowerCase() : text}`)
     }
     case 'strange':
       throw errorAt(source, form.at, `found ${foundAt(source.text, form.at)}`, form.expected)
@@ -48,8 +46,7 @@ export function valueOf(form: Form | undefined, source: Source): Value {
 }
 
 /** A map from entries such as `:a 1`, in any order. */
-export const mapLiteral = (entries: readonly string[]): string =>
-  literal(`{${entries.toSorted().join(', ')}}`)
+export const mapLiteral = (entries: readonly string[]): string => literal(`{${entries.toSorted().join(', ')}}`)
 
 /** Of a keyword, a symbol or a text; undefined: it is none of these. */
 export function nameIn(form: Form | undefined): string | undefined {

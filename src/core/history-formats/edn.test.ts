@@ -65,10 +65,7 @@ test('a vector of forms, or forms one after the other', () => {
 
 describe('what cannot go on is told with its place', () => {
   test.each([
-    [
-      '[{:process 0}\n {:process',
-      "line 2, column 11: found the end; expected '}' for the '{' of line 2, column 2",
-    ],
+    ['[{:process 0}\n {:process', "line 2, column 11: found the end; expected '}' for the '{' of line 2, column 2"],
     ['[{:process 0}\n', "line 2, column 1: found the end; expected ']' for the '[' of line 1, column 1"],
     ['{:a 1}}', "line 1, column 7: found '}', which closes nothing; expected a form"],
     ['[1 2}', "line 1, column 5: found '}', which closes nothing; expected a form"],
@@ -111,9 +108,7 @@ describe('what is no EDN, but stands in files of Clojure, is refused only where 
 
 test('JSON is read by the same reader', () => {
   const [form] = formsIn(sourceOf('[{"a":1,"b": [null,true, "\\u0041:"],"c":-1.5e2}]'), 'json')
-  expect(
-    form?.kind === 'map' && form.entries.map((pair) => pair.map((each) => valueOf(each, sourceOf('')))),
-  ).toEqual([
+  expect(form?.kind === 'map' && form.entries.map((pair) => pair.map((each) => valueOf(each, sourceOf(''))))).toEqual([
     ['a', 1],
     ['b', [null, true, 'A:']],
     ['c', -150],
@@ -121,11 +116,7 @@ test('JSON is read by the same reader', () => {
 })
 
 test('whatever the text, it is read or refused in words', () => {
-  const pieces = fc.constantFrom(
-    ...'[ ] { } ( ) " \\ ; : , a 1 / ^ - \uD83D #{ #_ # ##'.split(' '),
-    ' ',
-    '\n',
-  )
+  const pieces = fc.constantFrom(...'[ ] { } ( ) " \\ ; : , a 1 / ^ - \uD83D #{ #_ # ##'.split(' '), ' ', '\n')
   const texts = fc.oneof(
     fc.string({ unit: 'binary' }),
     fc.array(pieces).map((each) => each.join('')),

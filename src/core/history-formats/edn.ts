@@ -128,8 +128,7 @@ export class EdnReader {
   private entries(opened: Opened, depth: number): readonly (readonly [Form, Form])[] {
     const items = this.items(opened, depth)
     const odd = items.length % 2 === 1 ? items.at(-1) : undefined
-    if (odd)
-      throw errorAt(this.source, odd.at, `found ${foundAt(this.source.text, odd.at)}`, 'a value for this key')
+    if (odd) throw errorAt(this.source, odd.at, `found ${foundAt(this.source.text, odd.at)}`, 'a value for this key')
     return items.flatMap((key, i) => {
       const value = i % 2 === 0 ? items[i + 1] : undefined
       return value ? [[key, value] as const] : []

@@ -26,18 +26,12 @@ export interface Entry {
   readonly isFinal?: true
 }
 
-export const isEntryType = (name: string): name is Entry['type'] =>
-  (types as readonly string[]).includes(name)
+export const isEntryType = (name: string): name is Entry['type'] => (types as readonly string[]).includes(name)
 export const entryTypes = types.map((type) => `:${type}`).join(', ')
 
 /** Clients have numbers as a rule; whatever else acts upon the system has a name, and says no more than `:info`. */
-export const isOfNemesis = ({
-  process,
-  type,
-}: {
-  process?: string | undefined
-  type: Entry['type']
-}): boolean => process === 'nemesis' || (type === 'info' && process !== undefined && !/^\d+$/.test(process))
+export const isOfNemesis = ({ process, type }: { process?: string | undefined; type: Entry['type'] }): boolean =>
+  process === 'nemesis' || (type === 'info' && process !== undefined && !/^\d+$/.test(process))
 
 /** Lines of a file that tell of no operation: how many, and the first of them. */
 export interface LeftOut {

@@ -34,8 +34,7 @@ export function dealsOf(operations: readonly Operation[]): readonly (readonly De
 
 const listIn = (json: unknown): readonly Fields[] => (Array.isArray(json) ? json.map(fieldsOf) : [])
 const textIn = (json: unknown): string => (typeof json === 'string' ? json : '')
-const numberIn = (json: unknown): number =>
-  json === undefined || json === null ? 0 : Number(nameOf(json) ?? json)
+const numberIn = (json: unknown): number => (json === undefined || json === null ? 0 : Number(nameOf(json) ?? json))
 /** Of a long one only its hash is kept. */
 const valueIn = (json: unknown): Value => {
   const { value, hash } = fieldsOf(json)
@@ -131,8 +130,7 @@ class Store {
       const change = changeIn(step)
       const result = results[place] ?? {}
       if (!change) return this.#reads(operation, fieldsOf(step['range']), result)
-      const isMissing =
-        change.value === null && results[place] !== undefined && numberIn(result['deleted']) === 0
+      const isMissing = change.value === null && results[place] !== undefined && numberIn(result['deleted']) === 0
       return [[isMissing ? 'read' : 'write', change.key, change.value]]
     })
     const conditions = listIn(fieldsOf(asked['txn'])['conditions']).flatMap((condition) => {
@@ -158,9 +156,7 @@ class Store {
     const [from, to] = [textIn(start), textIn(end)]
     const last = numberIn(limit) > 0 && rows.size >= numberIn(limit) ? [...rows.keys()].at(-1) : undefined
     const isAsked = (key: string): boolean =>
-      to === ''
-        ? key === from
-        : key >= from && (key < to || to === '\\0') && (last === undefined || key <= last)
+      to === '' ? key === from : key >= from && (key < to || to === '\\0') && (last === undefined || key <= last)
     return [...this.#keys, from]
       .filter((key, i, all) => isAsked(key) && all.indexOf(key) === i)
       .flatMap((key): readonly Step[] => {
@@ -188,14 +184,11 @@ const rangesIn = (output: Fields): readonly Fields[] => [
   ...listIn(fieldsOf(output['txn'])['results']),
 ]
 
-const dealOf = (steps: readonly Step[]): readonly Deal[] =>
-  steps.length === 0 ? [] : [{ steps, outcome: 'ok' }]
+const dealOf = (steps: readonly Step[]): readonly Deal[] => (steps.length === 0 ? [] : [{ steps, outcome: 'ok' }])
 
 /** Either branch may have been taken, or the request was lost. */
 const lostIn = (asked: Fields): readonly Deal[] =>
   branchesOf(asked).flatMap((branch): readonly Deal[] => {
-    const steps = branch
-      .flatMap((step) => changeIn(step) ?? [])
-      .map(({ key, value }): Step => ['write', key, value])
+    const steps = branch.flatMap((step) => changeIn(step) ?? []).map(({ key, value }): Step => ['write', key, value])
     return steps.length === 0 ? [] : [{ steps, outcome: 'unknown' }]
   })

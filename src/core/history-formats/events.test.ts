@@ -175,10 +175,7 @@ describe('EDN', () => {
       '{:process 0 :type :invoke :f :txn :value [[:inc :x 1]]}',
       'line 1, column 1: found a transaction that cannot be read; expected a list of steps [read or write or select, key, value] for a rw-register',
     ],
-    [
-      '{:process 0 :type :invoke',
-      "line 1, column 26: found the end; expected '}' for the '{' of line 1, column 1",
-    ],
+    ['{:process 0 :type :invoke', "line 1, column 26: found the end; expected '}' for the '{' of line 1, column 1"],
   ])('%s', (text, expected) => {
     expect(complaint(text)).toBe(`mine, ${expected}`)
   })

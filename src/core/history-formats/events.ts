@@ -32,21 +32,16 @@ export function readEvents(source: Source, notation: 'edn' | 'json'): ReturnType
   }
   const countsEvents = sharesLines(entries)
   const pairing = new Pairing('maps')
-  for (const entry of entries)
-    pairing.take(countsEvents ? { ...entry, line: entry.place, unit: 'event' } : entry)
+  for (const entry of entries) pairing.take(countsEvents ? { ...entry, line: entry.place, unit: 'event' } : entry)
   const { notes, ...paired } = pairing.finish()
   const times = entries.flatMap(({ time, line }) => (time === undefined ? [] : [{ time, line }]))
   const early = times.find(({ time }, i) => time < (times[i - 1]?.time ?? time))
   return {
     ...paired,
     notes: [
-      ...(countsEvents
-        ? ['Several operations share a line, so events are numbered instead, starting at 1.']
-        : []),
+      ...(countsEvents ? ['Several operations share a line, so events are numbered instead, starting at 1.'] : []),
       ...(early
-        ? [
-            `The timestamps are not in order (first on line ${early.line}). The check uses the order of the file.`,
-          ]
+        ? [`The timestamps are not in order (first on line ${early.line}). The check uses the order of the file.`]
         : []),
       ...noteOnFields(ignored),
       ...notes,
@@ -76,8 +71,7 @@ function fieldsIn(form: Form, source: Source): ReadonlyMap<string, Form> {
   const fields = new Map<string, Form>()
   for (const [key, value] of map.entries) {
     const name = nameIn(key) ?? ednText(valueOf(key, source))
-    if (fields.has(name))
-      throw errorAt(source, key.at, `found the field ${name} a second time`, 'each field once')
+    if (fields.has(name)) throw errorAt(source, key.at, `found the field ${name} a second time`, 'each field once')
     fields.set(name, value)
   }
   return fields
@@ -91,10 +85,7 @@ export function startsWithOperation(source: Source): boolean {
   return first !== undefined && fieldsIn(first, source).has('type')
 }
 
-function entryOf(
-  fields: ReadonlyMap<string, Form>,
-  where: Pick<Entry, 'source' | 'at' | 'place' | 'line'>,
-): Entry {
+function entryOf(fields: ReadonlyMap<string, Form>, where: Pick<Entry, 'source' | 'at' | 'place' | 'line'>): Entry {
   const { source, at } = where
   const typeForm = fields.get('type')
   if (!typeForm) throw errorAt(source, at, 'found an operation without :type', example)
@@ -103,11 +94,9 @@ function entryOf(
   const process = processOf(fields.get('process') ?? fields.get('client'), source)
   const f = functionOf(fields.get('f'), source, process)
   const time = timeOf(fields.get('time'))
-  const field = (part: keyof typeof fieldNames) =>
-    fieldNames[part].map((name) => fields.get(name)).find(Boolean)
+  const field = (part: keyof typeof fieldNames) => fieldNames[part].map((name) => fields.get(name)).find(Boolean)
   const [from, to = field('value'), named] = [field('from'), field('to'), field('key')]
-  const told: Form | undefined =
-    f === 'cas' && from && to ? { at, kind: 'list', items: [from, to] } : field('value')
+  const told: Form | undefined = f === 'cas' && from && to ? { at, kind: 'list', items: [from, to] } : field('value')
   const { key, value } = contentOf(told, { source, process, type })
   const final = fields.get('final?') ?? fields.get('final')
   return {
@@ -141,28 +130,21 @@ export function contentOf(
   }
 }
 
-const isNothing = (form: Form | undefined) =>
-  form === undefined || (form.kind === 'atom' && form.value === null)
+const isNothing = (form: Form | undefined) => form === undefined || (form.kind === 'atom' && form.value === null)
 
 /** undefined: nobody says. Throws a `HistoryError` for what is no name. */
 export function processOf(form: Form | undefined, source: Source): string | undefined {
   if (!form || isNothing(form)) return undefined
   const process = form.kind === 'atom' && typeof form.value === 'number' ? String(form.value) : nameIn(form)
-  if (process === undefined)
-    throw errorAt(source, form.at, 'found a :process that is none', 'a number or :nemesis')
+  if (process === undefined) throw errorAt(source, form.at, 'found a :process that is none', 'a number or :nemesis')
   return process
 }
 
 /** Reads a function name. A client's function gets its standard name. Throws a `HistoryError` if the form is not a name. */
-export function functionOf(
-  form: Form | undefined,
-  source: Source,
-  process: string | undefined,
-): string | undefined {
+export function functionOf(form: Form | undefined, source: Source, process: string | undefined): string | undefined {
   if (!form || isNothing(form)) return undefined
   const f = nameIn(form)
-  if (f === undefined)
-    throw errorAt(source, form.at, 'found an :f that is no name', 'a keyword such as :read')
+  if (f === undefined) throw errorAt(source, form.at, 'found an :f that is no name', 'a keyword such as :read')
   return process === 'nemesis' ? f : (standardName(f) ?? f)
 }
 

@@ -54,12 +54,7 @@ const did = (f: string, asked: Value, told = asked, process = 0): readonly Event
   [process, 'ok', f, told],
 ]
 
-const histories: readonly (readonly [
-  what: string,
-  ModelName,
-  holds: boolean | null,
-  events: readonly Event[],
-])[] = [
+const histories: readonly (readonly [what: string, ModelName, holds: boolean | null, events: readonly Event[]])[] = [
   ['what was written is read', 'register', true, [...did('write', 7), ...did('read', null, 7)]],
   ['what was written is lost', 'register', false, [...did('write', 7), ...did('read', null)]],
   ['something was there before', 'register', null, [...did('read', null, 3), ...did('write', 7)]],
@@ -67,19 +62,9 @@ const histories: readonly (readonly [
     'a refusal is no answer, whatever its reason',
     'cas-register',
     true,
-    [
-      ...did('write', 7),
-      [1, 'invoke', 'cas', [7, 9]],
-      [1, 'fail', 'cas', [7, 9], 'reset'],
-      ...did('read', null, 7),
-    ],
+    [...did('write', 7), [1, 'invoke', 'cas', [7, 9]], [1, 'fail', 'cas', [7, 9], 'reset'], ...did('read', null, 7)],
   ],
-  [
-    'a compare-and-set that cannot have matched',
-    'cas-register',
-    false,
-    [...did('write', 7), ...did('cas', [8, 9])],
-  ],
+  ['a compare-and-set that cannot have matched', 'cas-register', false, [...did('write', 7), ...did('cas', [8, 9])]],
   [
     'nobody knows what became of any of it',
     'register',
@@ -106,12 +91,7 @@ const histories: readonly (readonly [
   ],
   ['two hold a lock', 'mutex', false, [...did('acquire', null), ...did('acquire', null, null, 1)]],
   ['a list grows', 'list', true, [...did('append', 1), ...did('append', 2), ...did('read', null, [1, 2])]],
-  [
-    'a list is turned round',
-    'list',
-    false,
-    [...did('append', 1), ...did('append', 2), ...did('read', null, [2, 1])],
-  ],
+  ['a list is turned round', 'list', false, [...did('append', 1), ...did('append', 2), ...did('read', null, [2, 1])]],
   [
     'a queue keeps the order',
     'fifo-queue',
@@ -177,12 +157,7 @@ const histories: readonly (readonly [
       ...did('read', [1, null], [1, 8]),
     ],
   ],
-  [
-    'many locks, likewise',
-    'mutex',
-    true,
-    [...did('acquire', [1, null]), ...did('acquire', [2, null], [2, null], 1)],
-  ],
+  ['many locks, likewise', 'mutex', true, [...did('acquire', [1, null]), ...did('acquire', [2, null], [2, null], 1)]],
 ]
 
 describe.each(histories)('%s', (_, model, holds, events) => {

@@ -25,12 +25,7 @@ export function understood(told: readonly Told[]): readonly Draft[] {
   return told.flatMap(drained).map((each) => {
     const does = areTransactions ? 'txn' : doesOf(each)
     if (each.f === 'delete' && each.input !== null && !areTransactions)
-      throw wrong(
-        each,
-        'v',
-        `found the removal of ${ednText(each.input)}`,
-        'no value: a delete writes nil to its key',
-      )
+      throw wrong(each, 'v', `found the removal of ${ednText(each.input)}`, 'no value: a delete writes nil to its key')
     return {
       told: each,
       // Transactions are T27, as they are in papers.

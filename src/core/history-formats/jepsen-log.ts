@@ -92,8 +92,7 @@ function entryOf(line: Source, at: number): Entry {
   const process = processOf(reader.next(), line)
   const told = reader.next()
   const name = told?.kind === 'keyword' ? told.name : ''
-  if (!isEntryType(name))
-    throw errorAt(line, told?.at ?? at, `found the unknown type :${name}`, `one of ${entryTypes}`)
+  if (!isEntryType(name)) throw errorAt(line, told?.at ?? at, `found the unknown type :${name}`, `one of ${entryTypes}`)
   const form = reader.next()
   if (!form) throw errorAt(line, line.text.length, 'found no function', 'one such as :read')
   const f = functionOf(form, line, process)

@@ -82,11 +82,7 @@ test('the beginning that is asked for goes before the file’s', () => {
 })
 
 test('in the order of their starts; without a return, or with info, the outcome is unknown', () => {
-  const text = line(
-    { p: 1, call: 5, ret: null },
-    { p: 2, call: 3, ret: 4, status: 'info' },
-    { p: 3, call: 1, ret: 2 },
-  )
+  const text = line({ p: 1, call: 5, ret: null }, { p: 2, call: 3, ret: 4, status: 'info' }, { p: 3, call: 1, ret: 2 })
   expect(calls(text).map(({ process, outcome, end }) => [process, outcome, end])).toEqual([
     ['3', 'ok', 2],
     ['2', 'unknown', Infinity],
@@ -123,14 +119,8 @@ describe('what cannot be is told with its place', () => {
   test.each([
     [line({}, { p: 1, call: 1, ret: 2 }), 'column 120: found place 1 a second time; expected one of its own'],
     [line({}, { p: 1, ret: 2 }), 'found place 0 a second time; expected one of its own'],
-    [
-      line({}, { p: 1, call: 0.5, ret: 1 }),
-      'column 130: found place 1 a second time; expected one of its own',
-    ],
-    [
-      line({ id: 'a' }, { id: 'a', call: 2, ret: 3 }),
-      'found the id a a second time; expected one of its own',
-    ],
+    [line({}, { p: 1, call: 0.5, ret: 1 }), 'column 130: found place 1 a second time; expected one of its own'],
+    [line({ id: 'a' }, { id: 'a', call: 2, ret: 3 }), 'found the id a a second time; expected one of its own'],
     ['{"ops":[7]}', 'line 1, column 9: found 7; expected an operation'],
     ['{"ops":{}}', 'line 1, column 8: found {} for ops; expected a list'],
     ['{"id":"a"}', 'line 1, column 1: found no ops; expected a list of operations'],
@@ -138,10 +128,7 @@ describe('what cannot be is told with its place', () => {
       '{"model":"queue","ops":[]}',
       'line 1, column 10: found "queue" for model; expected one of register, cas-register',
     ],
-    [
-      '{"ops":[],"expected":true}',
-      'line 1, column 22: found true for expected; expected one of ok, illegal, unknown',
-    ],
+    ['{"ops":[],"expected":true}', 'line 1, column 22: found true for expected; expected one of ok, illegal, unknown'],
     ['{"ops":[]}\n{"ops":[}', "line 2, column 9: this is not JSON: found '}'; expected a value or ']'"],
     ['{"ops":[{"p":0,"f":"re', "line 1, column 20: this is not JSON: found '\"re'; expected a value"],
     [`{"ops":${'['.repeat(20_000)}`, 'column 10008: this is not JSON: found'],

@@ -40,9 +40,7 @@ function parse(source: Source): unknown {
 
 function objectsIn(source: Source): readonly JsonFields[] {
   if (isJsonLines(source.text))
-    return [...linesOf(source)]
-      .filter((line) => line.text.trim() !== '')
-      .map((line) => fieldsIn(line, [], parse(line)))
+    return [...linesOf(source)].filter((line) => line.text.trim() !== '').map((line) => fieldsIn(line, [], parse(line)))
   const json = parse(source)
   return Array.isArray(json)
     ? json.map((each: unknown, i) => fieldsIn(source, [i], each))
@@ -87,14 +85,10 @@ function historyIn(fields: JsonFields): Recorded {
   }
 }
 
-const knownFields = new Set(
-  'id p f k key v value out call ret status callMs retMs callLine retLine'.split(' '),
-)
+const knownFields = new Set('id p f k key v value out call ret status callMs retMs callLine retLine'.split(' '))
 
 function notesOn(operations: readonly JsonFields[]): readonly string[] {
-  const ignored = new Set(
-    operations.flatMap((fields) => fields.names().filter((name) => !knownFields.has(name))),
-  )
+  const ignored = new Set(operations.flatMap((fields) => fields.names().filter((name) => !knownFields.has(name))))
   return noteOnFields(ignored)
 }
 
@@ -146,8 +140,7 @@ const valueIn = (json: unknown) => ({ value: valueOfJson(json) })
 function toldIn(fields: JsonFields): Told {
   const number = (name: string) => fields.optional(name, numberIn, 'a number')
   const start = fields.required('call', numberIn, 'the place of its invocation, a number')
-  const ret =
-    fields.optional('ret', (json) => (json === null ? Infinity : numberIn(json)), 'a number') ?? Infinity
+  const ret = fields.optional('ret', (json) => (json === null ? Infinity : numberIn(json)), 'a number') ?? Infinity
   if (ret <= start) throw fields.wrong('ret', `found a return at ${ret}`, `one after its call at ${start}`)
   const value = (name: string) => fields.optional(name, valueIn, 'a value')?.value ?? null
   const name = fields.optional('f', textIn, 'a function')
@@ -223,11 +216,7 @@ class JsonFields {
 
   /** A field that is a list of objects; none where it is left out. */
   objects(name: string, what: string): readonly JsonFields[] | undefined {
-    const list = this.optional(
-      name,
-      (json) => (Array.isArray(json) ? (json as unknown[]) : undefined),
-      `a list`,
-    )
+    const list = this.optional(name, (json) => (Array.isArray(json) ? (json as unknown[]) : undefined), `a list`)
     return list?.map((each, i) => new JsonFields(this.source, [...this.path, name, i], each, what))
   }
 

@@ -17,9 +17,7 @@ export function jsonOf(form: Form, source: Source): unknown {
 export function valueOfJson(json: unknown): Value {
   if (Array.isArray(json)) return json.map(valueOfJson)
   if (!isObject(json)) return (json ?? null) as Value
-  return mapLiteral(
-    Object.entries(json).map(([key, value]) => `${JSON.stringify(key)} ${ednText(valueOfJson(value))}`),
-  )
+  return mapLiteral(Object.entries(json).map(([key, value]) => `${JSON.stringify(key)} ${ednText(valueOfJson(value))}`))
 }
 
 export const isObject = (json: unknown): json is Readonly<Record<string, unknown>> =>
@@ -29,11 +27,7 @@ export const isObject = (json: unknown): json is Readonly<Record<string, unknown
 export function parseInitial(text: string): Initial {
   if (text === 'any') return 'any'
   const source = { name: '', text, firstLine: 1 }
-  const reader = new EdnReader(
-    source,
-    0,
-    /"\s*:[\s\d"[{-]|"\s*:(?:true|false|null)/.test(text) ? 'json' : 'edn',
-  )
+  const reader = new EdnReader(source, 0, /"\s*:[\s\d"[{-]|"\s*:(?:true|false|null)/.test(text) ? 'json' : 'edn')
   try {
     const form = reader.next()
     if (form && form.kind !== 'symbol' && !reader.next()) return { value: valueOf(form, source) }

@@ -28,9 +28,7 @@ test('where JSON is cut short, or has a character too many, there is a place to 
   fc.assert(
     fc.property(fc.json(), fc.nat(), fc.constantFrom('', ',', '}', '"', ':', 'x'), (text, at, extra) => {
       const place = at % text.length
-      expect(complaint(text.slice(0, place) + extra)).toMatch(
-        /^none|^mine\.json, line \d+, column \d+: found /,
-      )
+      expect(complaint(text.slice(0, place) + extra)).toMatch(/^none|^mine\.json, line \d+, column \d+: found /)
     }),
   )
 })

@@ -32,10 +32,7 @@ type Part = keyof typeof fieldNames
 function partsIn(value: Value): Partial<Record<Part, Value>> | undefined {
   const entries = entriesOf(value)?.map(([field, held]) => {
     const name = nameOf(field)?.toLowerCase()
-    return [
-      Object.entries(fieldNames).find(([, names]) => names.some((each) => each === name))?.[0],
-      held,
-    ] as const
+    return [Object.entries(fieldNames).find(([, names]) => names.some((each) => each === name))?.[0], held] as const
   })
   if (!entries?.every(([part]) => part !== undefined)) return undefined
   const parts = Object.fromEntries(entries) as Partial<Record<Part, Value>>
@@ -119,9 +116,7 @@ export function withKeys(all: readonly Told[]): {
   readonly notes: readonly string[]
 } {
   // An operation with a key field may repeat that key in its value.
-  const open = all.filter(
-    (each) => each.key === null || ednText(splitInput(each)?.key ?? null) === ednText(each.key),
-  )
+  const open = all.filter((each) => each.key === null || ednText(splitInput(each)?.key ?? null) === ednText(each.key))
   const writes = open.flatMap((each) => (takesNoValue(each) ? [] : (splitInput(each) ?? [])))
   const writtenKeys = new Set(writes.map(({ key }) => ednText(key)))
   const clues = open.map((each) => showsKey(each, writtenKeys))
@@ -129,9 +124,7 @@ export function withKeys(all: readonly Told[]): {
   const keyed = new Set(isKeyed ? open : [])
   const bare = readsWithoutKeyInResult([...keyed])
   const told = all.map((each) => withCasPairs(keyed.has(each) ? withKey(each, bare.has(each)) : each))
-  const pairs = open.filter(
-    (each) => !takesNoValue(each) && kindOf(each) !== 'cas' && kindOf(each) !== 'echo',
-  )
+  const pairs = open.filter((each) => !takesNoValue(each) && kindOf(each) !== 'cas' && kindOf(each) !== 'echo')
   const isAmbiguous =
     !isKeyed && pairs.every(({ input }) => split(input, false) && (Array.isArray(input) || partsIn(input)))
   return {

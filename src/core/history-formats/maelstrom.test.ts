@@ -2,8 +2,7 @@ import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { checkText, complaint, sequentialEdn } from './testing/reading.ts'
 
-const final = (process: number, value: string) =>
-  `${process} read nil, :final? true -> ${value}, :final? true`
+const final = (process: number, value: string) => `${process} read nil, :final? true -> ${value}, :final? true`
 const echo = (payload: string) => `{:echo ${payload}, :type "echo_ok", :in_reply_to 1}`
 
 describe.each<readonly [model: string, holds: boolean | null, operations: readonly string[]]>([
@@ -58,9 +57,7 @@ test('a final counter read is valid exactly if it is a sum of the acknowledged a
         ...acknowledged.map((delta) => `add ${delta}`),
         ...unknown.map((delta, i) => `${i + 1} add ${delta} -> :info`),
       ]
-      expect(checkText(sequentialEdn('add 0', ...adds, final(0, `${value}`))).holds).toBe(
-        sums.includes(value),
-      )
+      expect(checkText(sequentialEdn('add 0', ...adds, final(0, `${value}`))).holds).toBe(sums.includes(value))
     }),
   )
 })
@@ -68,9 +65,7 @@ test('a final counter read is valid exactly if it is a sum of the acknowledged a
 test('a broadcast that is concurrent with the last read is not lost', () => {
   const [invoke, ok] = sequentialEdn('1 broadcast 6').split('\n')
   const [invokeRead, okRead] = sequentialEdn('read nil -> [5]').split('\n')
-  expect(checkText([sequentialEdn('broadcast 5'), invoke, invokeRead, ok, okRead].join('\n')).holds).toBe(
-    true,
-  )
+  expect(checkText([sequentialEdn('broadcast 5'), invoke, invokeRead, ok, okRead].join('\n')).holds).toBe(true)
 })
 
 test('a counter without final reads is checked for linearizability, and the weaker rule is offered', () => {

@@ -57,15 +57,13 @@ export const models: Readonly<Record<ModelName, ModelFacts>> = {
 export function modelOf(drafts: readonly Draft[]): ModelName {
   const done = new Set(drafts.map(({ does }) => does))
   const shown = drafts.flatMap(({ does, output }) => (does === 'read' && output !== null ? [output] : []))
-  if (done.has('txn'))
-    return modelOfSteps(drafts.flatMap(({ input, output }) => [...listOf(input), ...listOf(output)]))
+  if (done.has('txn')) return modelOfSteps(drafts.flatMap(({ input, output }) => [...listOf(input), ...listOf(output)]))
   if (done.has('echo')) return 'echo'
   if (done.has('generate')) return 'unique-ids'
   if (done.has('broadcast')) return 'broadcast'
   if (done.has('acquire') || done.has('release')) return 'mutex'
   if (done.has('enqueue') || done.has('dequeue')) return 'fifo-queue'
-  const isCounted =
-    shown.some((value) => typeof value === 'number') || drafts.some(({ told }) => isCount(told.f))
+  const isCounted = shown.some((value) => typeof value === 'number') || drafts.some(({ told }) => isCount(told.f))
   if (done.has('add')) {
     if (!endsWithFinalReads(drafts, isCounted)) return isCounted ? 'counter' : 'set'
     const subtracts = drafts.some(({ input }) => typeof input === 'number' && input < 0)
@@ -76,8 +74,7 @@ export function modelOf(drafts: readonly Draft[]): ModelName {
   const isAboutTexts = [...shown, ...given].every((value) => value === null || isPlainString(value))
   if (done.has('append')) return isAboutTexts ? 'kv' : 'list'
   // Jepsen's comments test writes one by one what it reads all at once.
-  if (shown.length > 0 && given.length > 0 && shown.every(isCollection) && !given.some(isCollection))
-    return 'set'
+  if (shown.length > 0 && given.length > 0 && shown.every(isCollection) && !given.some(isCollection)) return 'set'
   return isAboutTexts && drafts.some(({ told }) => told.f === 'get' || told.f === 'put') ? 'kv' : 'register'
 }
 
@@ -94,9 +91,7 @@ function endsWithFinalReads(drafts: readonly Draft[], isCounter: boolean): boole
       ? origin === 'log'
       : origin !== undefined && (does === 'add' || output === null || Array.isArray(output)))
   if (!drafts.every(fits) || drafts.filter(({ output }) => output !== null).length < 2) return false
-  const readers = new Set(
-    lastReads(drafts.map(({ told, does }) => ({ ...told, does }))).map(({ process }) => process),
-  )
+  const readers = new Set(lastReads(drafts.map(({ told, does }) => ({ ...told, does }))).map(({ process }) => process))
   if (readers.size === 0 || !isCounter) return readers.size > 0
   const crashed = new Set(drafts.flatMap(({ told }) => (told.outcome === 'unknown' ? [told.process] : [])))
   return drafts.every(({ told }) => readers.has(told.process) || crashed.has(told.process))
@@ -105,10 +100,7 @@ function endsWithFinalReads(drafts: readonly Draft[], isCounter: boolean): boole
 function modelOfSteps(steps: readonly Value[]): ModelName {
   const parts = steps.map(listOf).map(([name, , value]) => [nameOf(name), value] as const)
   const names = new Set(parts.map(([name]) => name))
-  if (
-    names.has('append') ||
-    parts.some(([name, value]) => (name === 'r' || name === 'read') && Array.isArray(value))
-  )
+  if (names.has('append') || parts.some(([name, value]) => (name === 'r' || name === 'read') && Array.isArray(value)))
     return names.has('w') || names.has('write') ? 'rw-register' : 'list-append'
   const isOfKnossos = names.size > 0 && [...names].every((name) => name === 'read' || name === 'write')
   return isOfKnossos ? 'multi-register' : 'rw-register'
@@ -123,8 +115,7 @@ export function doesAs({ does }: Draft, model: ModelName): OpKind {
   return model === 'broadcast' ? 'broadcast' : 'add'
 }
 
-export const isSetModel = (model: ModelName): boolean =>
-  model === 'set' || model === 'g-set' || model === 'broadcast'
+export const isSetModel = (model: ModelName): boolean => model === 'set' || model === 'g-set' || model === 'broadcast'
 
 /** A value of a kind that the model never holds: then it is the wrong model, not a wrong answer. */
 export function misfitOf(
@@ -138,8 +129,7 @@ export function misfitOf(
     `found ${jsonText(value)} ${isRead ? 'read from' : does === 'write' ? 'written to' : 'added to'} a ${model}`
   if (isSetModel(model) && isRead && !isCollection(value))
     return [what(), 'a list of what is in it, or another model, such as counter']
-  if (model === 'counter' && typeof value !== 'number')
-    return [what(), 'a number, or another model, such as set']
+  if (model === 'counter' && typeof value !== 'number') return [what(), 'a number, or another model, such as set']
   if ((model === 'g-counter' || model === 'pn-counter') && !Number.isSafeInteger(value))
     return [what(), 'an integer, or another model, such as counter']
   if (model === 'kv' && value !== null && !isPlainString(value))

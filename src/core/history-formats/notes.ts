@@ -42,8 +42,7 @@ export function notesOnModel(history: History): readonly string[] {
     (['broadcast', 'g-set'].includes(model) && jsonText(first ?? null) !== '[]')
   const needsNumber =
     model.endsWith('counter') && typeof first !== 'number' && (model !== 'counter' || first !== undefined)
-  const needsList =
-    /list|queue|^set$/.test(model) && first !== undefined && first !== null && !Array.isArray(first)
+  const needsList = /list|queue|^set$/.test(model) && first !== undefined && first !== null && !Array.isArray(first)
   return [
     ...noteOn(
       uncheckedNilReads(history),
@@ -57,10 +56,7 @@ export function notesOnModel(history: History): readonly string[] {
       readsWhere(['list'], (output) => output !== null && !Array.isArray(output)),
       'A read that returns a single value counts as a read of the last element',
     ),
-    ...noteOn(
-      readsWhere(['set', 'g-set', 'broadcast'], hasDuplicates),
-      'Duplicates in a read count as one element',
-    ),
+    ...noteOn(readsWhere(['set', 'g-set', 'broadcast'], hasDuplicates), 'Duplicates in a read count as one element'),
     ...noteOn(
       answered.filter(({ does, input, output }) => does === 'txn' && output === null && hasReadStep(input)),
       'The reads of a transaction whose completion has no value are not checked',

@@ -138,13 +138,9 @@ test('one of them may be judged otherwise; whoever names a model means all', () 
     ['visits', 'add', 1],
     ['visits', 'read', null, 1],
   ])
-  expect(
-    readHistory([{ name: 'mine', text }], 1, { model: 'counter', initial: { value: 3 } })?.history,
-  ).toMatchObject({
+  expect(readHistory([{ name: 'mine', text }], 1, { model: 'counter', initial: { value: 3 } })?.history).toMatchObject({
     initial: { value: 3 },
     calls: [{ key: 'visits' }, { key: 'visits' }],
   })
-  expect(() => readHistories(text, 'mine', { model: 'counter' })).toThrow(
-    /found write, which a counter does not know/,
-  )
+  expect(() => readHistories(text, 'mine', { model: 'counter' })).toThrow(/found write, which a counter does not know/)
 })

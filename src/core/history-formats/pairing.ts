@@ -63,10 +63,7 @@ export class Pairing {
       drafts,
       bands: this.nemesis.bands(),
       notes: [
-        ...noteOnTold(
-          pending,
-          'An operation without a completion may take effect at any later time, or never',
-        ),
+        ...noteOnTold(pending, 'An operation without a completion may take effect at any later time, or never'),
         ...noteOnTold(
           alone,
           'The file has no invocations, so each operation may have started right after the previous one of its process',
@@ -133,8 +130,7 @@ function rejectKafka(entry: Entry): void {
   const first: unknown = Array.isArray(value) ? value[0] : undefined
   const step = Array.isArray(first) ? nameOfValue(first[0]) : undefined
   const isKafka =
-    ['assign', 'subscribe', 'poll'].includes(f) ||
-    (['send', 'txn'].includes(f) && (step === 'send' || step === 'poll'))
+    ['assign', 'subscribe', 'poll'].includes(f) || (['send', 'txn'].includes(f) && (step === 'send' || step === 'poll'))
   if (!isKafka || isOfNemesis(entry)) return
   throw errorAt(
     source,
@@ -160,12 +156,7 @@ const callerName = (place: number): string => `caller ${place}`
 function unasked({ process, type, f, source, at }: Entry): HistoryError {
   const who = process === undefined ? 'somebody' : `process ${process}`
   const found = `${who} returned (:${type}${f === undefined ? '' : ` :${f}`}) without having asked`
-  return errorAt(
-    source,
-    at,
-    found,
-    `an :invoke ${process === undefined ? 'that fits' : `of ${who}`} before it`,
-  )
+  return errorAt(source, at, found, `an :invoke ${process === undefined ? 'that fits' : `of ${who}`} before it`)
 }
 
 /** Without a process, and no transaction either. */

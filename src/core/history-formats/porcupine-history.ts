@@ -35,9 +35,7 @@ const areOnOwnLines = (operations: readonly Operation[]): boolean =>
 
 /** Whether no client is in two of the files. */
 export function areOfOneRun(sources: readonly Source[]): boolean {
-  const clients = sources.flatMap((source) => [
-    ...new Set(operationsIn([source]).map(({ client }) => client)),
-  ])
+  const clients = sources.flatMap((source) => [...new Set(operationsIn([source]).map(({ client }) => client))])
   return new Set(clients).size === clients.length
 }
 
@@ -118,20 +116,7 @@ interface Act {
 
 /** Where an input says what is done, to what, and with what. */
 const names = {
-  f: [
-    'op',
-    'type',
-    'kind',
-    'f',
-    'func',
-    'function',
-    'method',
-    'operation',
-    'action',
-    'command',
-    'cmd',
-    'name',
-  ],
+  f: ['op', 'type', 'kind', 'f', 'func', 'function', 'method', 'operation', 'action', 'command', 'cmd', 'name'],
   key: ['key', 'k'],
   value: ['value', 'val', 'v', 'arg', 'new', 'newvalue', 'to', 'data', 'result'],
   expected: ['expected', 'old', 'oldvalue', 'from', 'compare'],
@@ -173,9 +158,7 @@ function functionIn(asked: Fields): string | undefined {
   if (typeof told === 'boolean') return told ? 'read' : 'write'
   if (typeof told === 'string') return standardName(told)
   // {"Put": true, "Key": …}
-  const flag = Object.keys(asked).find(
-    (name) => typeof asked[name] === 'boolean' && standardName(name) !== undefined,
-  )
+  const flag = Object.keys(asked).find((name) => typeof asked[name] === 'boolean' && standardName(name) !== undefined)
   const f = flag === undefined ? undefined : standardName(flag)
   if (flag === undefined || asked[flag] === true) return f
   return f === 'read' || f === 'get' ? 'write' : 'read'

@@ -23,11 +23,7 @@ describe('what Porcupine is given, as Go writes it', () => {
   test('operations, one a line, in a list, or laid out for people', () => {
     const lines = asked.map(([input, output], i) => operation(i % 2, 10 * i, 10 * i + 5, input, output))
     const list = `[${lines.join(',\n')}]`
-    const texts = [
-      lines.join('\n'),
-      list,
-      lines.map((line) => JSON.stringify(JSON.parse(line), null, 2)).join('\n'),
-    ]
+    const texts = [lines.join('\n'), list, lines.map((line) => JSON.stringify(JSON.parse(line), null, 2)).join('\n')]
     for (const text of texts) {
       expect(read(text)).toMatchObject({ model: 'kv' })
       expect(read(text).calls.map(brief)).toEqual(calls)
@@ -165,9 +161,7 @@ describe('a report of etcd’s robustness tests', () => {
   })
 
   test('each client has a file of its own: together they are one history, and one alone is refused where it tells of others', () => {
-    const [write = '', see = ''] = run([put('k', '1'), done(2)], [get('k'), found(2, ['k', '1', 2])]).split(
-      '\n',
-    )
+    const [write = '', see = ''] = run([put('k', '1'), done(2)], [get('k'), found(2, ['k', '1', 2])]).split('\n')
     const files = [see, write].map((text) => ({ name: 'operations.json', text }))
     const [all, ...more] = readFiles(files).histories
     expect(more).toEqual([])

@@ -27,9 +27,7 @@ export interface Operation {
 /** The fields of an object by their names in small letters: Go writes them large, unless it is told otherwise. */
 export type Fields = Readonly<Record<string, unknown>>
 export const fieldsOf = (json: unknown): Fields =>
-  isObject(json)
-    ? Object.fromEntries(Object.entries(json).map(([name, value]) => [name.toLowerCase(), value]))
-    : {}
+  isObject(json) ? Object.fromEntries(Object.entries(json).map(([name, value]) => [name.toLowerCase(), value])) : {}
 
 interface Found {
   readonly source: Source
@@ -49,8 +47,7 @@ function objectsIn(source: Source): readonly Found[] {
   return [...formsIn(source, 'json')].map((form) => {
     const fields = fieldsOf(jsonOf(form, source))
     const isOne = 'call' in fields || 'kind' in fields
-    if (!isOne)
-      throw errorAt(source, form.at, 'found no operation', 'one with Input, Call, Output and Return')
+    if (!isOne) throw errorAt(source, form.at, 'found no operation', 'one with Input, Call, Output and Return')
     return { source, at: form.at, line: lines.lineAt(form.at), fields }
   })
 }
@@ -103,8 +100,7 @@ function fromEvents(found: readonly Found[]): readonly Operation[] {
   for (const [place, each] of found.entries()) {
     const { kind, value, id } = each.fields
     const asked = open.get(String(id))
-    if (kind === true && asked?.end === Infinity)
-      open.set(String(id), { ...asked, output: value, end: place + 1 })
+    if (kind === true && asked?.end === Infinity) open.set(String(id), { ...asked, output: value, end: place + 1 })
     else if (kind === true || asked)
       throw wrongIn(
         each,

@@ -109,8 +109,7 @@ function kindOf(own: readonly Draft[], whole: ModelName): ModelName {
   return model === 'cas-register' ? 'register' : model
 }
 
-const isReplaced = (model: ModelName): boolean =>
-  model === 'register' || model === 'cas-register' || model === 'kv'
+const isReplaced = (model: ModelName): boolean => model === 'register' || model === 'cas-register' || model === 'kv'
 
 const fits = (own: readonly Draft[], model: ModelName): boolean =>
   own.every((draft) => takes(model, doesAs(draft, model)) && !misfitOf(draft, model))

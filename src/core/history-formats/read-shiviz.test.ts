@@ -71,19 +71,12 @@ test('several runs in one file are read one by one, with the lines of the file',
     ['first', 'one', 2],
     ['second', 'two', 4],
   ])
-  const log = [
-    String.raw`(?<host>\w+) (?<clock>{.*}) (?<event>.*)`,
-    '^# (?<trace>.*)',
-    '# only',
-    'a {"a":1} one',
-  ]
+  const log = [String.raw`(?<host>\w+) (?<clock>{.*}) (?<event>.*)`, '^# (?<trace>.*)', '# only', 'a {"a":1} one']
   expect(runsIn(log.join('\n')).map(({ name }) => name)).toEqual(['only'])
 })
 
 test('names stand in brackets and behind paths too, as actors have them', () => {
-  const text = told
-    .map(([host, clock, what]) => `[INFO] [akka://cart/user/${host}] ${clock} ${what}`)
-    .join('\n')
+  const text = told.map(([host, clock, what]) => `[INFO] [akka://cart/user/${host}] ${clock} ${what}`).join('\n')
   expect(isClockedLog(text)).toBe(true)
   expect(brief(text)).toEqual(events)
 })

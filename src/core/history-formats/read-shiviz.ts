@@ -43,8 +43,7 @@ export const isClockedLog = (text: string): boolean => {
 }
 
 /** Whether there are clocks at all, whoever they are of. */
-export const hasClocks = (text: string): boolean =>
-  /\{\s*\\?"[^"{}]+"\s*:\s*\d+\s*[,}]/.test(text.slice(0, 200_000))
+export const hasClocks = (text: string): boolean => /\{\s*\\?"[^"{}]+"\s*:\s*\d+\s*[,}]/.test(text.slice(0, 200_000))
 
 interface Parts {
   /** Empty where nothing stands before the clock. */
@@ -172,9 +171,7 @@ function readLines(text: string): ClockedLog {
     // What an event tells may stand in braces too, but counts no hosts.
     const isClock =
       parts &&
-      (hosts.has(parts.host) ||
-        countsItself(parts) ||
-        (clock && Object.keys(clock).some((name) => counted.has(name))))
+      (hosts.has(parts.host) || countsItself(parts) || (clock && Object.keys(clock).some((name) => counted.has(name))))
     if (!isClock) {
       if (content.trim() !== '') between.push(content.trim())
       continue
@@ -195,8 +192,7 @@ function readLines(text: string): ClockedLog {
 }
 
 /** Whether the braces give a number for the line's host, even if they are not a valid clock. */
-const countsItself = ({ host, told }: Parts): boolean =>
-  /^\s*:\s*-?\d/.test(told.split(JSON.stringify(host))[1] ?? '')
+const countsItself = ({ host, told }: Parts): boolean => /^\s*:\s*-?\d/.test(told.split(JSON.stringify(host))[1] ?? '')
 
 /** Whoever counts itself somewhere. */
 function hostsIn(lines: readonly string[], isFirst: boolean): ReadonlySet<string> {
@@ -205,11 +201,7 @@ function hostsIn(lines: readonly string[], isFirst: boolean): ReadonlySet<string
 }
 
 /** Whoever is counted in a clock of one of them. */
-function countedIn(
-  lines: readonly string[],
-  isFirst: boolean,
-  hosts: ReadonlySet<string>,
-): ReadonlySet<string> {
+function countedIn(lines: readonly string[], isFirst: boolean, hosts: ReadonlySet<string>): ReadonlySet<string> {
   const clocks = lines.flatMap((line) => {
     const parts = partsOf(line, isFirst)
     return parts && hosts.has(parts.host) ? Object.keys(clockIn(parts.told) ?? {}) : []
@@ -227,11 +219,7 @@ function clockIn(told: string): Clock | undefined {
   }
 }
 
-function whyNot(
-  host: string,
-  clock: Clock | undefined,
-  linesOf: ReadonlyMap<string, number>,
-): string | undefined {
+function whyNot(host: string, clock: Clock | undefined, linesOf: ReadonlyMap<string, number>): string | undefined {
   if (!clock) return 'its clock cannot be read'
   if (host === '') return 'no name stands before its clock'
   const own = clock[host]
@@ -301,9 +289,7 @@ export function linked(told: readonly Omit<LogEvent, 'from' | 'depth'>[]): Omit<
     // What came by way of another that is news too did not come by itself.
     const from = news.filter((place) => {
       const event = events[place]
-      return (
-        event && !news.some((other) => other !== place && events[other] && isBefore(event, events[other]))
-      )
+      return event && !news.some((other) => other !== place && events[other] && isBefore(event, events[other]))
     })
     const causes = last === undefined ? from : [last, ...from]
     const depth = Math.max(-1, ...causes.map((place) => events[place]?.depth ?? -1)) + 1

@@ -53,23 +53,21 @@ describe('log lines of Jepsen', () => {
       ])
   })
 
-  test.each([
-    '',
-    'jepsen.util: ',
-    'INFO jepsen worker 1 - jepsen.util ',
-    'INFO [jepsen worker 1] my.store.client - ',
-  ])('whoever has a name is read as the same events in EDN: %j before it', (logger) => {
-    const events = ['"web"', ':web', ':web/3', 'web', '"web 1"'].flatMap((process) => [
-      [process, ':invoke', ':write', '41'],
-      [process, ':ok', ':write', '41'],
-    ])
-    const lines = events.map((event) => logger + event.join('\t'))
-    const maps = events.map(
-      ([process, type, f, value]) => `{:process ${process} :type ${type} :f ${f} :value ${value}}`,
-    )
-    expect(read(lines.join('\n'))).toEqual(read(maps.join('\n')))
-    expect(read(lines.join('\n')).calls).toHaveLength(5)
-  })
+  test.each(['', 'jepsen.util: ', 'INFO jepsen worker 1 - jepsen.util ', 'INFO [jepsen worker 1] my.store.client - '])(
+    'whoever has a name is read as the same events in EDN: %j before it',
+    (logger) => {
+      const events = ['"web"', ':web', ':web/3', 'web', '"web 1"'].flatMap((process) => [
+        [process, ':invoke', ':write', '41'],
+        [process, ':ok', ':write', '41'],
+      ])
+      const lines = events.map((event) => logger + event.join('\t'))
+      const maps = events.map(
+        ([process, type, f, value]) => `{:process ${process} :type ${type} :f ${f} :value ${value}}`,
+      )
+      expect(read(lines.join('\n'))).toEqual(read(maps.join('\n')))
+      expect(read(lines.join('\n')).calls).toHaveLength(5)
+    },
+  )
 
   test('what tells of no operation is counted, and the first of it named', () => {
     const [first] = readHistories(`[main] began\n\n${log('0\t:invoke\t:read\tnil')}\nretrying 0 :ok`, 'mine')
@@ -160,10 +158,7 @@ describe('log lines of Jepsen', () => {
       'line 1, column 23: found the unknown type :return; expected one of :invoke, :ok, :fail, :info',
     ],
     ['3\t:invoke', 'line 1, column 30: found no function; expected one such as :read'],
-    [
-      '3\t:invoke\t:cas\t[1 2',
-      "line 1, column 40: found the end; expected ']' for the '[' of line 1, column 36",
-    ],
+    ['3\t:invoke\t:cas\t[1 2', "line 1, column 40: found the end; expected ']' for the '[' of line 1, column 36"],
     [
       '3\t:invoke\t:cas\t7',
       'line 1, column 21: found 7 for a cas; expected a pair of the value expected and the next one',
@@ -239,9 +234,7 @@ describe('the model is told by what is done', () => {
 })
 
 test('a log with vector clocks is no history, but the page opens it; of one without names a pattern says how', () => {
-  expect(complaint('ping\nmill {"mill":1}')).toMatch(
-    /found a log with vector clocks; .* on the page: drop it there$/,
-  )
+  expect(complaint('ping\nmill {"mill":1}')).toMatch(/found a log with vector clocks; .* on the page: drop it there$/)
   expect(complaint('[INFO] mill {"mill":1} ping')).toContain('found a log with vector clocks')
   const states = ['n1', 'n2'].map(
     (host, i) =>

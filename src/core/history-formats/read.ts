@@ -41,11 +41,7 @@ export function readFiles(
 }
 
 /** One of them: the others may be about something else than what is `known` of this one. */
-export function readHistory(
-  files: readonly NamedText[],
-  index: number,
-  known: Known,
-): NamedHistory | undefined {
+export function readHistory(files: readonly NamedText[], index: number, known: Known): NamedHistory | undefined {
   const part = readParts(files, {}).parts[index]
   return part && historyOf(part.recorded, known)
 }
@@ -91,10 +87,8 @@ function attempt<T>(read: () => T): T | HistoryError {
 
 /** The files that make up each history. etcd's robustness tests keep the operations of each client in a separate file. */
 function groupsOf(sources: readonly Source[]): readonly (readonly Source[])[] {
-  const shared =
-    sources.length < 2 ? [] : sources.filter((source) => attempt(() => formatOf(source)) === 'porcupine')
-  if (shared.length < 2 || attempt(() => areOfOneRun(shared)) !== true)
-    return sources.map((source) => [source])
+  const shared = sources.length < 2 ? [] : sources.filter((source) => attempt(() => formatOf(source)) === 'porcupine')
+  if (shared.length < 2 || attempt(() => areOfOneRun(shared)) !== true) return sources.map((source) => [source])
   return [shared, ...sources.filter((source) => !shared.includes(source)).map((source) => [source])]
 }
 
@@ -139,10 +133,7 @@ function formatOfJson(text: string): Format {
 function strangerIn(text: string, start: number): readonly [found: string, expected: string] {
   const histories = 'a history: Jepsen log lines, EDN or JSON'
   if (isClockedLog(text))
-    return [
-      'found a log with vector clocks',
-      `${histories}. Such a log opens as a trace on the page: drop it there`,
-    ]
+    return ['found a log with vector clocks', `${histories}. Such a log opens as a trace on the page: drop it there`]
   const found = `found ${foundAt(text, start)}`
   if (!hasClocks(text)) return [found, histories]
   return [
@@ -151,10 +142,7 @@ function strangerIn(text: string, start: number): readonly [found: string, expec
   ]
 }
 
-function eventsIn(
-  source: Source,
-  format: Exclude<Format, 'paired' | 'porcupine'>,
-): ReturnType<typeof readJepsenLog> {
+function eventsIn(source: Source, format: Exclude<Format, 'paired' | 'porcupine'>): ReturnType<typeof readJepsenLog> {
   if (format === 'log') return readJepsenLog(source)
   try {
     return readEvents(source, format === 'json' ? 'json' : 'edn')

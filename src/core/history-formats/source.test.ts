@@ -18,9 +18,7 @@ test('places are counted from 1; the end of a line belongs to it', () => {
 
 test('a piece of a longer text counts on', () => {
   expect(placeOf({ text, firstLine: 7 }, 4)).toEqual({ line: 8, column: 1 })
-  expect(
-    [...linesOf({ name: 'mine', text, firstLine: 7 })].map((each) => [each.firstLine, each.text]),
-  ).toEqual([
+  expect([...linesOf({ name: 'mine', text, firstLine: 7 })].map((each) => [each.firstLine, each.text])).toEqual([
     [7, 'one'],
     [8, 'two\r'],
     [9, ''],

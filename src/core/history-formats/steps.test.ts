@@ -14,9 +14,7 @@ describe('rows selected by a predicate', () => {
     const rows = [['1', 9], ['x', 12]] // prettier-ignore
     expect(read(text)).toMatchObject({
       model: 'rw-register',
-      calls: [
-        { input: [['select', ['mod', 3, 0], null], write], output: [['select', ['mod', 3, 0], rows], write] },
-      ],
+      calls: [{ input: [['select', ['mod', 3, 0], null], write], output: [['select', ['mod', 3, 0], rows], write] }],
     })
   })
 
@@ -25,9 +23,7 @@ describe('rows selected by a predicate', () => {
       {"p":1,"f":"txn","call":0,"ret":3,"v":[["select",["=",30],null],["select",true,null]],"out":[["select",["=",30],[]],["select",true,[[3,30]]]]},
       {"p":2,"f":"txn","call":1,"ret":2,"v":[["write",3,30]],"out":[["write",3,30]]}]}`.replaceAll('\n', '')
     const history = read(text)
-    expect(history && checkIsolation(history).anomalies).toMatchObject([
-      { type: 'G-single', called: 'phantom' },
-    ])
+    expect(history && checkIsolation(history).anomalies).toMatchObject([{ type: 'G-single', called: 'phantom' }])
   })
 
   test.each([
@@ -37,9 +33,7 @@ describe('rows selected by a predicate', () => {
     '[[:rp true [7]]]',
     '[[:rp true [[1 2 3]]]]',
     '[[:rp nil nil]]',
-  ])('%s selects nothing', (steps) =>
-    expect(() => read(edn(steps))).toThrow('found a transaction that cannot be read'),
-  )
+  ])('%s selects nothing', (steps) => expect(() => read(edn(steps))).toThrow('found a transaction that cannot be read'))
 
   test.each(['multi-register', 'list-append'])('of a %s nothing is selected', (model) => {
     expect(() => read(edn('[[:rp true nil]]'), { model })).toThrow(`, key, value] for a ${model}`)

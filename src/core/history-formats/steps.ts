@@ -22,19 +22,14 @@ export const looksLikeSteps = (value: Value): boolean =>
   Array.isArray(value) &&
   value.length > 0 &&
   value.every(
-    (step: Value) =>
-      Array.isArray(step) && (step.length === 2 || step.length === 3) && kinds.has(nameOf(step[0])),
+    (step: Value) => Array.isArray(step) && (step.length === 2 || step.length === 3) && kinds.has(nameOf(step[0])),
   )
 
 /**
  * The steps of a transaction as [does, key, value], or ['select', predicate, [[key, value], …]]; undefined: they are none, or do
  * something else.
  */
-export function stepsOf(
-  value: Value,
-  allowed: readonly StepName[],
-  nameKey: NameKey,
-): readonly Value[] | undefined {
+export function stepsOf(value: Value, allowed: readonly StepName[], nameKey: NameKey): readonly Value[] | undefined {
   if (!Array.isArray(value)) return undefined
   const steps = (value as readonly Value[]).map((step) => stepOf(step, allowed, nameKey))
   return steps.every((step) => step !== undefined) ? steps : undefined
@@ -48,9 +43,7 @@ function stepOf(step: Value, allowed: readonly StepName[], nameKey: NameKey): Va
   const does = kinds.get(nameOf(name))
   if (!does || !allowed.includes(does) || key === null || more.length > 0) return undefined
   if (does === 'select') {
-    const predicate = Array.isArray(key)
-      ? [nameOf(key[0]) ?? null, ...(key as readonly Value[]).slice(1)]
-      : key
+    const predicate = Array.isArray(key) ? [nameOf(key[0]) ?? null, ...(key as readonly Value[]).slice(1)] : key
     const found = rowsOf(predicate, value, nameKey)
     return found === undefined ? undefined : [does, predicate, found]
   }

@@ -64,9 +64,7 @@ describe('register values are compared as in Clojure', () => {
   ])('in every JSON format: %s and %s', (written, returned, holds) => {
     const events = [['invoke', 'write', written], ['ok', 'write', written], ['invoke', 'read', 'null'], ['ok', 'read', returned]] // prettier-ignore
     const texts = [
-      events
-        .map(([type, f, value]) => `{"process":0,"type":"${type}","f":"${f}","value":${value}}`)
-        .join('\n'),
+      events.map(([type, f, value]) => `{"process":0,"type":"${type}","f":"${f}","value":${value}}`).join('\n'),
       `{"ops":[{"p":0,"f":"write","call":0,"ret":1,"v":${written}},{"p":0,"f":"read","call":2,"ret":3,"out":${returned}}]}`,
       `[{"Input":{"Op":"write","Value":${written}},"Call":0,"Output":{},"Return":1},{"Input":{"Op":"read"},"Call":2,"Output":{"Value":${returned}},"Return":3}]`,
     ]
@@ -87,9 +85,7 @@ describe('keys', () => {
     ['1, :k "x"', 'nil, :k "x", :from 1, :to 2', 'nil, :k "x" -> 2, :k "x"'],
     ['[:x 1], :key :x', '[:x [1 2]], :key :x', '[:x nil], :key :x -> [:x 2]'],
   ])('write %s, cas %s, read %s', (write, cas, get) => {
-    expect(
-      read(sequentialEdn(`set ${write}`, `compare-and-set ${cas}`, `get ${get}`)).calls.map(brief),
-    ).toEqual([
+    expect(read(sequentialEdn(`set ${write}`, `compare-and-set ${cas}`, `get ${get}`)).calls.map(brief)).toEqual([
       ['0', 'write', 'x', 1, null, 'ok'],
       ['0', 'cas', 'x', [1, 2], true, 'ok'],
       ['0', 'read', 'x', null, 2, 'ok'],
@@ -134,8 +130,7 @@ describe('a completion that contradicts its invocation is an error', () => {
   })
 
   test('also in paired JSON', () => {
-    const text =
-      '{"ops":[{"p":0,"f":"txn","call":0,"ret":1,"v":[["w","a",1],["w","b",1]],"out":[["w","a",1]]}]}'
+    const text = '{"ops":[{"p":0,"f":"txn","call":0,"ret":1,"v":[["w","a",1],["w","b",1]],"out":[["w","a",1]]}]}'
     expect(complaint(text)).toContain('no step 2')
   })
 })
@@ -202,18 +197,12 @@ describe('locations', () => {
 
 test.each([
   [['write 50', 'write 60 -> :fail', 'read nil -> 60'], 'write of 60 is recorded as failed on line 4'],
-  [
-    ['write 60', 'write 50', 'write 60 -> :fail', 'read nil -> 60'],
-    'write of 60 is recorded as failed on line 6',
-  ],
+  [['write 60', 'write 50', 'write 60 -> :fail', 'read nil -> 60'], 'write of 60 is recorded as failed on line 6'],
   [['write 1', 'cas [1 2] -> :fail', 'read nil -> 2'], 'compare-and-set is recorded as failed on line 4'],
   [['append 1 -> :fail', 'read nil -> [1]'], 'append of 1 is recorded as failed on line 2'],
   [['enqueue 1 -> :fail', 'dequeue nil -> 1'], 'enqueue of 1 is recorded as failed on line 2'],
   [['add 2 -> :fail', 'read nil -> 2'], 'add of 2 is recorded as failed on line 2'],
-  [
-    ['txn [[:append :x 1]] -> :fail', 'txn [[:r :x nil]] -> [[:r :x [1]]]'],
-    'T1 is recorded as failed on line 2',
-  ],
+  [['txn [[:append :x 1]] -> :fail', 'txn [[:r :x nil]] -> [[:r :x [1]]]'], 'T1 is recorded as failed on line 2'],
 ])('a failed write that was read is named: %j', (operations, text) => {
   const { holds, why } = checkText(sequentialEdn(...operations))
   expect(holds).toBe(false)

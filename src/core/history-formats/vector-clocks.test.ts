@@ -15,8 +15,7 @@ const logs = fc
     const clocks: Readonly<Record<string, number>>[] = []
     const lines = steps.flatMap(({ host, from, isLogged }, i) => {
       const own = clocks.findLast((_, j) => steps[j]?.host === host) ?? {}
-      const countOf = (each: string) =>
-        Math.max(own[each] ?? 0, clocks[from]?.[each] ?? 0) + Number(each === host)
+      const countOf = (each: string) => Math.max(own[each] ?? 0, clocks[from]?.[each] ?? 0) + Number(each === host)
       clocks.push(Object.fromEntries(hosts.map((each) => [each, countOf(each)])))
       return isLogged ? [`${host} ${JSON.stringify(clocks.at(-1))} event ${i}`] : []
     })
@@ -49,15 +48,10 @@ test('hiding hosts preserves happens-before among the remaining events', () => {
 })
 
 test('without a conflict, happens-before is a strict partial order', () => {
-  const event = fc.tuple(
-    fc.constantFrom('a', 'b', 'c'),
-    fc.record({ a: fc.nat(2), b: fc.nat(2), c: fc.nat(2) }),
-  )
+  const event = fc.tuple(fc.constantFrom('a', 'b', 'c'), fc.record({ a: fc.nat(2), b: fc.nat(2), c: fc.nat(2) }))
   fc.assert(
     fc.property(fc.array(event, { maxLength: 4 }), (drawn) => {
-      const { events } = readClockedLog(
-        drawn.map(([host, clock]) => `${host} ${JSON.stringify(clock)} x`).join('\n'),
-      )
+      const { events } = readClockedLog(drawn.map(([host, clock]) => `${host} ${JSON.stringify(clock)} x`).join('\n'))
       if (findClockConflict(events)) return true
       return events.every((a) =>
         events.every((b) => !isBefore(a, b) || events.every((c) => !isBefore(b, c) || isBefore(a, c))),

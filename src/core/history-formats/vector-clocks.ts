@@ -7,8 +7,7 @@ export type ClockConflict = { readonly event: LogEvent; readonly cause: LogEvent
   | { readonly kind: 'decrease'; readonly host: string }
 )
 
-const countOf = ({ clock }: LogEvent, host: string): number =>
-  Object.hasOwn(clock, host) ? (clock[host] ?? 0) : 0
+const countOf = ({ clock }: LogEvent, host: string): number => (Object.hasOwn(clock, host) ? (clock[host] ?? 0) : 0)
 
 /**
  * Finds impossible vector clocks. If a clock includes an event, it must include everything in that event's clock, and that event's clock
@@ -21,9 +20,7 @@ export function findClockConflict(events: readonly LogEvent[]): ClockConflict | 
     const previous = find(event.host, countOf(event, event.host) - 1, 0)
     // Counts that have not changed were checked with the host's previous event.
     const received = Object.keys(event.clock).map((host) =>
-      host === event.host
-        ? undefined
-        : find(host, countOf(event, host), previous ? countOf(previous, host) : 0),
+      host === event.host ? undefined : find(host, countOf(event, host), previous ? countOf(previous, host) : 0),
     )
     for (const cause of [previous, ...received]) {
       if (!cause) continue

@@ -59,9 +59,7 @@ describe.each(Object.entries(kindsOf))('a history of a %s', (name, kinds) => {
     'of the keys %j is to Knossos what it is here, and to whoever reads it again',
     (keys) => {
       const seen = new Set<boolean>()
-      const initial = fc.constantFrom(
-        ...(initials[model] ?? [{ value: model === 'multi-register' ? [] : null }]),
-      )
+      const initial = fc.constantFrom(...(initials[model] ?? [{ value: model === 'multi-register' ? [] : null }]))
       fc.assert(
         fc.property(draws, initial, (drawn, first) => {
           const history = drawnHistory(drawn, kinds(keys), { model, initial: first })
@@ -162,8 +160,7 @@ test('transactions as Elle names their steps', () => {
     end: 1,
     when: { unit: 'line', start: 1, end: 2 },
   }
-  const text = (model: History['model'], calls = [call]) =>
-    writeEdn({ model, initial: 'any', calls, faults: [] })
+  const text = (model: History['model'], calls = [call]) => writeEdn({ model, initial: 'any', calls, faults: [] })
   expect(text('list-append')).toBe(
     [
       '[{:process 0, :type :invoke, :f :txn, :value [[:append "x" 1] [:r "y" nil]], :index 0}',

@@ -1,12 +1,5 @@
 import { byKey, takes, type Call, type OpKind, type History, type ModelName } from '../checkers/history.ts'
-import {
-  elementsOf,
-  problemOf,
-  tells,
-  textOf,
-  numberOf,
-  type Problem,
-} from '../checkers/linearizability/problem.ts'
+import { elementsOf, problemOf, tells, textOf, numberOf, type Problem } from '../checkers/linearizability/problem.ts'
 import type { Value } from '../engine/protocol.ts'
 
 /**
@@ -52,10 +45,7 @@ function eventsOf(call: Call, pen: EdnPen): readonly Event[] {
   if (outcome === 'unknown') return [invoke]
   const isRefused = outcome === 'failed' || (output === false && does !== 'read')
   const value = isRefused ? undefined : pen.answered(call, asked)
-  return [
-    invoke,
-    { place: end, call, type: value === undefined ? 'fail' : 'ok', value: value ?? asked, at: endAt },
-  ]
+  return [invoke, { place: end, call, type: value === undefined ? 'fail' : 'ok', value: value ?? asked, at: endAt }]
 }
 
 /** As the tool that judges the model calls it. */
@@ -190,9 +180,7 @@ function firstWrites({ model, initial, calls }: History): readonly Call[] {
   return all.map(({ does, input, key }, i): Call => {
     const start = (first?.start ?? 0) - all.length + i
     const when =
-      begun === undefined
-        ? ({ unit: 'event', start } as const)
-        : ({ unit: 'us', start: begun, end: begun } as const)
+      begun === undefined ? ({ unit: 'event', start } as const) : ({ unit: 'us', start: begun, end: begun } as const)
     return {
       id: '',
       process: '',

@@ -23,11 +23,7 @@ const history = (isTimed: boolean): fc.Arbitrary<History> =>
     const step = names.chain((name): fc.Arbitrary<Value> =>
       name === 'select'
         ? fc.tuple(fc.constant(name), predicate, rows)
-        : fc.tuple(
-            fc.constant(name),
-            key,
-            name === 'read' && model === 'list-append' ? fc.array(value) : value,
-          ),
+        : fc.tuple(fc.constant(name), key, name === 'read' && model === 'list-append' ? fc.array(value) : value),
     )
     const steps = fc.array(step)
     const draft = fc.record({
@@ -91,9 +87,7 @@ const history = (isTimed: boolean): fc.Arbitrary<History> =>
       model: fc.constant(model),
       initial,
       calls: fc.array(draft).map((drafts) => drafts.map(callAt)),
-      faults: fc.array(
-        fc.record({ text: fc.string(), from: fc.nat(), to: fc.oneof(fc.constant(Infinity), fc.nat()) }),
-      ),
+      faults: fc.array(fc.record({ text: fc.string(), from: fc.nat(), to: fc.oneof(fc.constant(Infinity), fc.nat()) })),
     })
   })
 

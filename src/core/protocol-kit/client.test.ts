@@ -48,9 +48,7 @@ class Ana {
   redirected(from: NodeId, leader?: NodeId, id = 'a'): this {
     return this.hears(
       from,
-      leader === undefined
-        ? ({ type: 'redirect', id } as Message)
-        : ({ type: 'redirect', id, leader } as Message),
+      leader === undefined ? ({ type: 'redirect', id } as Message) : ({ type: 'redirect', id, leader } as Message),
     )
   }
 

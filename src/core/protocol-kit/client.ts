@@ -139,8 +139,7 @@ const ask =
     return { patch: { ...patch, ...remembered(memory) }, effects }
   }
 
-const remembered = (memory: unknown): Pick<ClientContext, 'memory'> =>
-  memory === undefined ? {} : { memory }
+const remembered = (memory: unknown): Pick<ClientContext, 'memory'> => (memory === undefined ? {} : { memory })
 
 /** Sends the request, for the first time or again: same id, same serial. */
 function attempt(context: ClientContext, before: Pending, config: Config): Decision {
@@ -151,10 +150,7 @@ function attempt(context: ClientContext, before: Pending, config: Config): Decis
   }
 }
 
-function request(
-  { session, serial }: ClientContext,
-  { op, asked, attempts, inscription }: Pending,
-): EngineEffect {
+function request({ session, serial }: ClientContext, { op, asked, attempts, inscription }: Pending): EngineEffect {
   const message: RequestMessage = {
     type: 'request',
     id: op.id,
@@ -223,10 +219,7 @@ function giveUp(context: ClientContext, event: On<'requestTimeout'>): Decision {
 }
 
 /** `failed` only where every attempt was turned away. Whom it asked last was of no use: the next one is believed in. */
-function end(
-  context: ClientContext,
-  event: EventContext<Config> & { readonly turnedAway: boolean },
-): Decision {
+function end(context: ClientContext, event: EventContext<Config> & { readonly turnedAway: boolean }): Decision {
   const { pending } = context
   if (!pending) return {}
   const failed = event.turnedAway && !pending.inDoubt
@@ -276,11 +269,9 @@ function nextAfter(server: NodeId, servers: readonly NodeId[]): NodeId {
   return servers[(servers.indexOf(server) + 1) % servers.length] ?? server
 }
 
-const isMine = ({ pending }: ClientContext, { message }: On<'response'>): boolean =>
-  message.id === pending?.op.id
+const isMine = ({ pending }: ClientContext, { message }: On<'response'>): boolean => message.id === pending?.op.id
 
-const isLate = ({ unknown }: ClientContext, { message }: On<'response'>): boolean =>
-  unknown.includes(message.id)
+const isLate = ({ unknown }: ClientContext, { message }: On<'response'>): boolean => unknown.includes(message.id)
 
 /** A redirect counts if it answers what is being asked now, not an attempt that was given up. */
 const isFromAsked = ({ pending }: ClientContext, { from, message }: On<'redirect'>): boolean =>

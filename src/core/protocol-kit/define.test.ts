@@ -68,8 +68,7 @@ const definition = {
     kind: 'other',
     label: `${leaf.path} ${context.disk}`,
   }),
-  label: ({ type }: { readonly type: string }) =>
-    type === 'wave' ? { text: 'waves', routine: true } : undefined,
+  label: ({ type }: { readonly type: string }) => (type === 'wave' ? { text: 'waves', routine: true } : undefined),
   start: ({ disk }: { readonly disk: unknown }) => ({ disk: Number(disk ?? 0), from: '' }),
   chart: {
     initial: 'dark',
@@ -88,11 +87,7 @@ test('what a rule changes on the disk is there after a crash, and the default cl
   ] as const
   const scenario = cluster(protocol, { script, workload: [{ atMs: 10, op: 'light' }] })
   const run = play(scenario, protocol)
-  expect([run.view('n1', 30).label, run.view('n1').label, run.outcomes()]).toEqual([
-    'lit 1',
-    'dark 1',
-    ['ok@4'],
-  ])
+  expect([run.view('n1', 30).label, run.view('n1').label, run.outcomes()]).toEqual(['lit 1', 'dark 1', ['ok@4']])
   expect(run.view('c1').kind).toBe('client')
   expect(protocol.label({ type: 'wave' }).text).toBe('waves')
   finish(scenario, protocol)

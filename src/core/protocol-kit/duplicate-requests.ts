@@ -66,10 +66,7 @@ export function heedCopies(server: Server, event: Happening, decision: Decision<
 }
 
 /** Serials first: they nearly always differ, and comparing ids takes ten times as long. */
-function attemptOf(
-  { serial, attempt, id }: RequestMessage,
-  attempts: readonly Attempt[],
-): Attempt | undefined {
+function attemptOf({ serial, attempt, id }: RequestMessage, attempts: readonly Attempt[]): Attempt | undefined {
   for (const each of attempts) {
     if (each.serial === serial && each.attempt === attempt && each.id === id) return each
   }

@@ -40,9 +40,7 @@ export interface Decision<State> {
   readonly effects?: readonly EngineEffect[]
 }
 
-type Placeholder<Text> = Text extends `${string}{${infer Name}}${infer Rest}`
-  ? Name | Placeholder<Rest>
-  : never
+type Placeholder<Text> = Text extends `${string}{${infer Name}}${infer Rest}` ? Name | Placeholder<Rest> : never
 type ValuesOf<Text> = { readonly [Name in Exclude<Placeholder<Text>, 'node'>]: string | number }
 type Telling<Text> = [Exclude<Placeholder<Text>, 'node'>] extends [never]
   ? [values?: Readonly<Record<string, never>>, tier?: NoteTier]
@@ -89,11 +87,7 @@ export function protocolSpec<const T extends Terms>(terms: T): ProtocolSpec<T> {
       params: { id, outcome, ...(value !== undefined && { value }) },
     }),
     // Not by its rest, which takes time: rules tell much.
-    note: (
-      name: string,
-      values: Readonly<Record<string, string | number>> = {},
-      tier: NoteTier = 'significant',
-    ) => ({
+    note: (name: string, values: Readonly<Record<string, string | number>> = {}, tier: NoteTier = 'significant') => ({
       type: 'note',
       params: { note: name, values, tier },
     }),

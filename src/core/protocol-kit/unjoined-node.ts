@@ -65,10 +65,7 @@ const ofOthers = {
 type Question = keyof typeof ofOthers
 
 /** A protocol is asked about no newcomer, and about no node that it does not know. */
-export function aboutOwnNodes(
-  protocol: Protocol,
-  knows: (node: NodeState, asked?: Question) => boolean,
-): Protocol {
+export function aboutOwnNodes(protocol: Protocol, knows: (node: NodeState, asked?: Question) => boolean): Protocol {
   const about = Object.entries(ofOthers).flatMap(([name, answer]) => {
     const asked = name as Question
     const ask = protocol[asked] as ((node: NodeState, key: string) => unknown) | undefined

@@ -186,7 +186,5 @@ test('whatever it says and keeps can be shown: no control characters, no endless
   const texts: string[] = []
   JSON.stringify(shown, (_key, value: unknown) => (typeof value === 'string' && texts.push(value), value))
   expect(texts.filter((text) => text.includes('<img')).length).toBeGreaterThan(5)
-  expect(texts.filter((text) => text !== drawable(text) || text.includes('\n') || text.length > 310)).toEqual(
-    [],
-  )
+  expect(texts.filter((text) => text !== drawable(text) || text.includes('\n') || text.length > 310)).toEqual([])
 })

@@ -73,11 +73,5 @@ test('what is changed deep inside is changed: a field gone, one more, another or
   const { notes } = await play(`state = { step: 0, of: { a: 1, b: 2 } }
     const next = [{ a: 1 }, { a: 1, c: [1, 2] }, { c: [1, 2], a: 1 }, { c: [1], a: 1 }, {}]
     every('t', 190, () => { note(JSON.stringify(state.of)); state.of = next[state.step++] })`)
-  expect(notes).toEqual([
-    '{"a":1,"b":2}',
-    '{"a":1}',
-    '{"a":1,"c":[1,2]}',
-    '{"c":[1,2],"a":1}',
-    '{"c":[1],"a":1}',
-  ])
+  expect(notes).toEqual(['{"a":1,"b":2}', '{"a":1}', '{"a":1,"c":[1,2]}', '{"c":[1,2],"a":1}', '{"c":[1],"a":1}'])
 })

@@ -18,8 +18,7 @@ export interface Written extends Before {
 }
 const serials = new Recent<number>(4 * 1024 * 1024)
 let lastSerial = 0
-const serialOf = (text: string): number =>
-  serials.get(text) ?? serials.keep(text, ++lastSerial, text.length + 100)
+const serialOf = (text: string): number => serials.get(text) ?? serials.keep(text, ++lastSerial, text.length + 100)
 
 const written = new WeakMap<Data, Written>()
 

@@ -48,8 +48,7 @@ export const fieldOf = ({ disk, state }: Pick<Server, 'state' | 'disk'>, name: s
   disk?.[name] ?? state?.[name]
 
 /** Any data of a program as text, which `String` cannot make of an object that has a field `toString`. */
-export const textOf = (data: unknown): string =>
-  typeof data === 'string' ? data : (JSON.stringify(data) ?? '')
+export const textOf = (data: unknown): string => (typeof data === 'string' ? data : (JSON.stringify(data) ?? ''))
 
 /** Any data of a program as clients and checks know values: an object is its JSON. */
 export function valueOf(data: unknown): Value {

@@ -49,9 +49,7 @@ export function wishOf(list: unknown): ProgramEffect | undefined {
   const stack = typeof first === 'string' ? first : ''
   switch (word) {
     case 'send':
-      return isMessage(third)
-        ? { do: word, stack, to: second, message: third, losesType: fourth === true }
-        : undefined
+      return isMessage(third) ? { do: word, stack, to: second, message: third, losesType: fourth === true } : undefined
     case 'reply':
     case 'refuse': {
       const { value, leader } = isRecord(fourth) ? fourth : {}

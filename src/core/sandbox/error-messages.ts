@@ -38,10 +38,7 @@ export const badName = (name: string): string =>
 const better: readonly (readonly [RegExp, string])[] = [
   [/^RangeError: Maximum call stack|^\w+Error: stack overflow/, halted.stack],
   [/^InternalError: out of memory/, halted.memory],
-  [
-    /^TypeError: circular reference/,
-    'state, disk and messages are plain data: nothing in them may hold itself',
-  ],
+  [/^TypeError: circular reference/, 'state, disk and messages are plain data: nothing in them may hold itself'],
   [/^ReferenceError: console is not/, "there is no console here: note('…') tells something in the run"],
   [
     /^ReferenceError: set(Timeout|Interval) is not/,

@@ -86,8 +86,7 @@ export class Exchange implements Outside {
     // Whether a field that is written unread has changed depends on what it held.
     this.#dependOn(state, 0, answer.state.unread)
     this.#dependOn(disk, state.large.length, answer.disk.unread)
-    const length =
-      lengthOf(this.#given.slice(0, -1)) + changedLength(answer.state) + changedLength(answer.disk)
+    const length = lengthOf(this.#given.slice(0, -1)) + changedLength(answer.state) + changedLength(answer.disk)
     return { answer, length }
   }
 

@@ -159,5 +159,4 @@ function operandsOf(code: number): number {
   throw unknown(code)
 }
 
-const unknown = (code: number): Error =>
-  new Error(`The meter does not know WebAssembly's instruction ${code}`)
+const unknown = (code: number): Error => new Error(`The meter does not know WebAssembly's instruction ${code}`)

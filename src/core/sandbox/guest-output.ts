@@ -149,5 +149,4 @@ export function readAnswer(answer: string, given: readonly Unpacked[], state: Be
   return { state: fieldsOf(memory[0], memory[2], state), disk: fieldsOf(memory[1], memory[3], disk), wishes }
 }
 
-export const lengthOf = (given: readonly Unpacked[]): number =>
-  given.reduce((sum, { length }) => sum + length, 0)
+export const lengthOf = (given: readonly Unpacked[]): number => given.reduce((sum, { length }) => sum + length, 0)

@@ -54,9 +54,10 @@ describe('servers that are alike still know who they are', () => {
 
 test('a setting that is turned holds from the next event on', async () => {
   const script = [{ atMs: 500, do: 'set', knob: 'n', value: 7 }] as const
-  expect((await play(`const n = setting('n', 1); every('t', 400, () => note(n))`, { script })).notes).toEqual(
-    ['1', '7'],
-  )
+  expect((await play(`const n = setting('n', 1); every('t', 400, () => note(n))`, { script })).notes).toEqual([
+    '1',
+    '7',
+  ])
 })
 
 test('a message says what was so when it was sent, and may be called as those of clients are', async () => {
@@ -80,9 +81,7 @@ test('a run tells which lines handled an event and sent a message, a refusal too
   const { protocol, trace } = await play(program, { workload: [{ atMs: 1, op: 'read', key: 'x' }] })
   const { source } = protocol
   const delivered = trace.filter((each) => each.kind === 'deliver')
-  expect(
-    source && delivered.map((each) => [handlerLineOf(source, each), source.lineOf(each.message)]),
-  ).toEqual([
+  expect(source && delivered.map((each) => [handlerLineOf(source, each), source.lineOf(each.message)])).toEqual([
     [2, undefined],
     [undefined, 1],
   ])
@@ -98,11 +97,7 @@ describe('slips are told in words', () => {
   })
 
   test.each([
-    [
-      '\nconst state = {}',
-      2,
-      '`state` and `disk` are there already: write `state = …`, without const or let',
-    ],
+    ['\nconst state = {}', 2, '`state` and `disk` are there already: write `state = …`, without const or let'],
     ['\n\nlet x = )', 3, expect.stringContaining('SyntaxError')],
     [`on('start', () => {\n\n  note(1)\n`, 3, expect.stringContaining('SyntaxError')],
     [`\nevery('t', 'soon', () => {})`, 2, expect.stringContaining('a number of milliseconds')],

@@ -6,8 +6,7 @@
 /** The name under which the copy finds the counter. */
 export const TURN = '$turn'
 
-const heads =
-  /\bwhile\s{0,9}\(|\bfor\s{0,9}\([^;\n]{0,200};(\s{0,9};)?|\bfor\s{0,9}\([^;\n]{0,200}\)\s{0,9}\{/g
+const heads = /\bwhile\s{0,9}\(|\bfor\s{0,9}\([^;\n]{0,200};(\s{0,9};)?|\bfor\s{0,9}\([^;\n]{0,200}\)\s{0,9}\{/g
 
 /** The same lines, with a count in the condition of each loop, or at the start of its body. */
 export const withCounters = (text: string): string =>

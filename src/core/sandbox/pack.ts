@@ -1,9 +1,7 @@
 /** Data as QuickJS's `JS_ReadObject` reads it, in half the time of `JSON.parse`. The format is that of the exact version in `package.json`. */
 
 /** `BCTagEnum` in quickjs.c. */
-export const [NULL, UNDEFINED, FALSE, TRUE, INTEGER, FLOAT, STRING, OBJECT, ARRAY] = [
-  1, 2, 3, 4, 5, 6, 7, 8, 9,
-]
+export const [NULL, UNDEFINED, FALSE, TRUE, INTEGER, FLOAT, STRING, OBJECT, ARRAY] = [1, 2, 3, 4, 5, 6, 7, 8, 9]
 /** Its version, and a checksum that is not checked. */
 export const HEAD = [29, 255, 255, 255, 255]
 /** Stands before the name of a field that is spelt out. */

@@ -1,10 +1,7 @@
 /** What browsers, workers and Node all have, and the types of the pure folders leave out: no more of it than the interpreter needs. */
 interface Platform {
   readonly WebAssembly: {
-    instantiate(
-      bytes: Uint8Array,
-      imports: object,
-    ): Promise<{ readonly instance: { readonly exports: unknown } }>
+    instantiate(bytes: Uint8Array, imports: object): Promise<{ readonly instance: { readonly exports: unknown } }>
   }
   readonly TextEncoder: new () => {
     encode(text: string): Uint8Array

@@ -95,9 +95,7 @@ function observeRole(seen: Seen, event: StepInfo, server: Server): Seen {
 
 function withOtherEntries(known: readonly OtherEntry[], event: StepInfo, path: string, field: unknown) {
   const isCollection = typeof field === 'object' && field !== null
-  const entries: readonly (readonly [string, unknown])[] = isCollection
-    ? Object.entries(field)
-    : [['', field]]
+  const entries: readonly (readonly [string, unknown])[] = isCollection ? Object.entries(field) : [['', field]]
   const all = [...known]
   for (const [name, entry] of entries) {
     if (all.length >= MAX_OTHER_ENTRIES) break
@@ -204,8 +202,7 @@ function findUnreadableCommits(seen: Seen, run: RunSoFar, held: readonly Declare
   const due = acknowledged.filter(({ returnedAt = run.at }) => run.at - returnedAt > micros(COMMIT_LAG_MS))
   // Only the last entry may be missing: an index that starts at 0 is one less than the count.
   const missing = due.find(
-    ({ op, returnedAt = run.at }) =>
-      !seen.committed.has(op.id) && due.some(({ calledAt }) => calledAt > returnedAt),
+    ({ op, returnedAt = run.at }) => !seen.committed.has(op.id) && due.some(({ calledAt }) => calledAt > returnedAt),
   )
   return missing && `${describeWrite(missing)} was never counted in “${name}” on any server`
 }
@@ -225,8 +222,7 @@ export function createReadability(top: Top): Readability<Seen> {
   const explain = (found: string | undefined, need: string) => found && `${found}. ${need}`
   const problems: Readonly<Record<ServerData, (seen: Seen, run: RunSoFar) => string | undefined>> = {
     writes: (seen, run) => explain(findUnreadableWrites(seen, run, held, false), needs.writes),
-    oneLog: () =>
-      explain(held.length > 1 ? 'The program calls holds() more than once' : undefined, needs.log),
+    oneLog: () => explain(held.length > 1 ? 'The program calls holds() more than once' : undefined, needs.log),
     wholeLog: (seen, run) =>
       explain(findUnreadableWrites(seen, run, held, true), needs.writes) ??
       explain(findIncompleteEntry(run, held), needs.log),

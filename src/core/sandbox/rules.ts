@@ -1,10 +1,4 @@
-import {
-  millis,
-  type EngineEffect,
-  type EventContext,
-  type Message,
-  type NodeId,
-} from '../engine/protocol.ts'
+import { millis, type EngineEffect, type EventContext, type Message, type NodeId } from '../engine/protocol.ts'
 import type { ProgramFailure } from '../engine/user-program.ts'
 import { heedCopies } from '../protocol-kit/duplicate-requests.ts'
 import type { RequestMessage } from '../protocol-kit/client-messages.ts'
@@ -25,10 +19,8 @@ interface Origin {
   readonly stack: string
   readonly losesType?: boolean
 }
-const withOrigin = (message: Message, origin: Origin): Message =>
-  Object.assign({}, message, { [ORIGIN]: origin })
-export const originOf = (message: Message & { readonly [ORIGIN]?: Origin }): Origin =>
-  message[ORIGIN] ?? { stack: '' }
+const withOrigin = (message: Message, origin: Origin): Message => Object.assign({}, message, { [ORIGIN]: origin })
+export const originOf = (message: Message & { readonly [ORIGIN]?: Origin }): Origin => message[ORIGIN] ?? { stack: '' }
 
 function handlerFor({ type, from, message }: Happening): Pick<Input, 'kind' | 'name' | 'message'> {
   if (type === 'start') return { kind: 'on', name: 'start' }
@@ -108,8 +100,7 @@ export function reactionOf(sandbox: Sandbox, terms: Terms) {
     if ('mistake' in output) return die(output.mistake, { fuel, acts: server.spent.acts + 1 })
 
     const effects: EngineEffect[] = []
-    for (const wish of output.wishes)
-      for (const effect of effectsOf(terms, server, wish)) effects.push(effect)
+    for (const wish of output.wishes) for (const effect of effectsOf(terms, server, wish)) effects.push(effect)
     const said = effects.filter(({ type }) => type === 'send' || type === 'note')
     const spent = { fuel, acts: server.spent.acts + 1 + said.length }
     const share = shareOf(limits.runActs)

@@ -40,17 +40,13 @@ function operationOf(op: string, holds: boolean): Operation {
 const joined = ([first = [], ...others]: readonly (readonly Copy[])[]): readonly Copy[] =>
   others.length === 0 ? first : first.concat(...others)
 
-const guards = Object.fromEntries(
-  places.map((place) => [`is-${place}`, (server: Server) => placeOf(server) === place]),
-)
+const guards = Object.fromEntries(places.map((place) => [`is-${place}`, (server: Server) => placeOf(server) === place]))
 const states = Object.fromEntries(
   places.map((place) => [
     place,
     {
       on: { '*': { actions: 'react' } },
-      always: places
-        .filter((other) => other !== place)
-        .map((other) => ({ guard: `is-${other}`, target: other })),
+      always: places.filter((other) => other !== place).map((other) => ({ guard: `is-${other}`, target: other })),
     },
   ]),
 )
@@ -96,11 +92,7 @@ export function protocolFrom(sandbox: Sandbox): ProgramProtocol {
     ...(hasRoles && isWritten && { takesWrites: writesAlone }),
   }
   // The names of its events are known only now, so the compiler cannot hold the chart against them.
-  const protocol = defineProtocol(
-    terms,
-    { react: reactionOf(sandbox, terms), ...guards },
-    definition as never,
-  )
+  const protocol = defineProtocol(terms, { react: reactionOf(sandbox, terms), ...guards }, definition as never)
   const lineOf = (message: Message) => sandbox.linesIn(originOf(message).stack)[0]
   const hasLostType = (message: Message) => originOf(message).losesType === true
   return {

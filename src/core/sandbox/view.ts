@@ -27,8 +27,7 @@ export function viewOf(server: Server): View {
 }
 
 export function labelOf(message: Message): Label {
-  if (!['request', 'response', 'redirect'].includes(message.type))
-    return { text: message.type, routine: false }
+  if (!['request', 'response', 'redirect'].includes(message.type)) return { text: message.type, routine: false }
   const label = clientLabel(message as ClientMessage)
   return { ...label, text: short(label.text) }
 }
@@ -143,11 +142,8 @@ function thingsIn(field: object, sure: number | undefined, isHeld: boolean): rea
 
 /** The fields of `disk` and `state`: lists and objects as rows, the rest in one. */
 export function marksOf(server: Server, held: readonly Declared[]): readonly Visual[] {
-  const all = Object.entries({ ...server.disk, ...server.state, ...server.disk }).filter(
-    ([name]) => name !== 'role',
-  )
-  const isRow = ([, field]: readonly [string, unknown]): boolean =>
-    typeof field === 'object' && field !== null
+  const all = Object.entries({ ...server.disk, ...server.state, ...server.disk }).filter(([name]) => name !== 'role')
+  const isRow = ([, field]: readonly [string, unknown]): boolean => typeof field === 'object' && field !== null
   const rows = all
     .filter(isRow)
     .slice(0, ROWS)

@@ -139,8 +139,7 @@
       if (to === undefined || to === null || to.length === 0) return
       const message = { ...fields }
       // A message that is passed on under another name loses nothing.
-      const losesType =
-        message.type !== undefined && !(typeof message.type === 'string' && declared.on[message.type])
+      const losesType = message.type !== undefined && !(typeof message.type === 'string' && declared.on[message.type])
       message.type = type
       ask(['send', callersOf('send'), to, message, losesType])
     },
@@ -276,8 +275,7 @@
   }
 
   function told(error) {
-    if (!(error instanceof Failure))
-      return stringify({ thrown: { text: `it threw ${String(error)}`, stack: '' } })
+    if (!(error instanceof Failure)) return stringify({ thrown: { text: `it threw ${String(error)}`, stack: '' } })
     const text = error instanceof Slip ? error.message : `${error.name}: ${error.message}`
     return stringify({ thrown: { text, stack: error.stack } })
   }

@@ -34,9 +34,7 @@ export function BatchPanel() {
           {!many && <p className="mb-3 text-14 text-muted">{strings.about()}</p>}
         </Setup>
         {many && <Progress many={many} />}
-        {many && (many.sweep || many.series.some(({ outcomes }) => outcomes.length > 0)) && (
-          <Results many={many} />
-        )}
+        {many && (many.sweep || many.series.some(({ outcomes }) => outcomes.length > 0)) && <Results many={many} />}
       </div>
     </Panel>
   )
@@ -155,11 +153,7 @@ function Worst({ many: { work, series } }: { many: Many }) {
     return null
   const { outcome, broke } = found
   return (
-    <Button
-      look="outline"
-      className="mb-6 max-w-full text-14"
-      onClick={() => openRun(work, asItIs, outcome.seed)}
-    >
+    <Button look="outline" className="mb-6 max-w-full text-14" onClick={() => openRun(work, asItIs, outcome.seed)}>
       <Octagon size={20} />
       {strings.seeTheWorst({ seed: outcome.seed, count: broke })}
     </Button>

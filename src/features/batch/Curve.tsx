@@ -222,9 +222,7 @@ function Columns({ drawing: { columns, left, top }, lines, spot, onLook, onChoos
           onBlur={() => onLook(undefined)}
           onKeyDown={(event) => onKeyDown(event, step)}
           // A key presses it without a place.
-          onClick={(event) =>
-            onChoose(event.detail === 0 ? { line: spot.line, step } : pointedAt(event, step))
-          }
+          onClick={(event) => onChoose(event.detail === 0 ? { line: spot.line, step } : pointedAt(event, step))}
         />
       ))}
     </div>
@@ -236,9 +234,7 @@ const ROOM = 36
 
 /** Where they have no room side by side, they stand in two rows; and then only some of them do. */
 function Labels({ ticks, columns }: { ticks: readonly Tick[]; columns: readonly number[] }) {
-  const crowding = Math.ceil(
-    (ticks.length * (Math.max(...ticks.map(({ label }) => label.length)) + 1)) / ROOM,
-  )
+  const crowding = Math.ceil((ticks.length * (Math.max(...ticks.map(({ label }) => label.length)) + 1)) / ROOM)
   const every = Math.ceil(crowding / 2)
   return (
     <div className="curve-labels" aria-hidden="true" data-rows={Math.min(crowding, 2)}>

@@ -61,9 +61,7 @@ export function Distribution({ work, series, names, measure }: DistributionProps
             summary={summary}
             published={publishedMean(each, measure)}
             present={
-              present
-                ? { name: strings.presentRun({ run: present.id }), seed: present.run.plan.seed }
-                : undefined
+              present ? { name: strings.presentRun({ run: present.id }), seed: present.run.plan.seed } : undefined
             }
             onOpen={onOpen}
           />
@@ -92,9 +90,7 @@ function Stops({ sample, summary: { min, median, p95, max }, onOpen }: StopsProp
     <ul className="many-stops">
       {stops.map(([name, amount, percent]) => {
         // What says "not yet" opens a run that is not over.
-        const open = isCensored(amount)
-          ? sample.observed.findLast((run) => isCensored(run.amount))
-          : undefined
+        const open = isCensored(amount) ? sample.observed.findLast((run) => isCensored(run.amount)) : undefined
         const there = runAt(sample, percent)
         const seed = (there && isCensored(there.amount) ? there : (open ?? there))?.seed ?? 0
         return (

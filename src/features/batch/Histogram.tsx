@@ -44,9 +44,7 @@ export function Histogram({
     <div className="many-chart">
       <div className="many-plot" dir="ltr">
         {!isCensored(median) && <Mark at={axis.shareOf(median)} name={strings.median()} />}
-        {published !== undefined && (
-          <Mark at={axis.shareOf(published)} name={strings.publishedMean()} isSecond />
-        )}
+        {published !== undefined && <Mark at={axis.shareOf(published)} name={strings.publishedMean()} isSecond />}
         {!isCensored(p95) && p95 !== median && <Mark at={axis.shareOf(p95)} name={strings.p95()} isSecond />}
         {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- arrows move among its buttons */}
         <ul className="many-bars" onKeyDown={moveFocus} onPointerLeave={() => setLooked(null)}>
@@ -86,8 +84,7 @@ export function Histogram({
       {typeof value === 'number' && present && (
         <div className="many-present" dir="ltr">
           <span className={sideOf(axis.shareOf(value))} style={{ left: `${100 * axis.shareOf(value)}%` }}>
-            <b aria-hidden="true">▲</b>{' '}
-            {strings.presentValue({ run: present.name, value: numberText(value) })}
+            <b aria-hidden="true">▲</b> {strings.presentValue({ run: present.name, value: numberText(value) })}
           </span>
         </div>
       )}
@@ -105,10 +102,7 @@ const sideOf = (share: number) => (share > 0.6 ? 'many-left' : '')
 
 function Mark({ at, name, isSecond = false }: { at: number; name: string; isSecond?: boolean }) {
   return (
-    <span
-      className={`many-mark ${isSecond ? 'many-mark-second' : ''} ${sideOf(at)}`}
-      style={{ left: `${100 * at}%` }}
-    >
+    <span className={`many-mark ${isSecond ? 'many-mark-second' : ''} ${sideOf(at)}`} style={{ left: `${100 * at}%` }}>
       <span>{name}</span>
     </span>
   )

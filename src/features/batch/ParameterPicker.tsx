@@ -120,9 +120,7 @@ function SpanFields({ turn: { dial, span }, name, stepsMost, onChange }: SpanPro
             label={strings.ofDial({ dial: name, field: strings[field]() })}
             knob={field === 'steps' ? { min: 2, max: stepsMost } : scale}
             value={span[field]}
-            onChange={(value) =>
-              onChange({ ...span, [field]: field === 'steps' ? Math.round(value) : value })
-            }
+            onChange={(value) => onChange({ ...span, [field]: field === 'steps' ? Math.round(value) : value })}
           />
         </div>
       ))}

@@ -46,8 +46,7 @@ export function Predictions({ series, names }: { series: readonly Series[]; name
                 </th>
                 <td className="py-1.5 pe-3 text-end whitespace-nowrap text-muted">{wantedText(forecast)}</td>
                 <td className="py-1.5 text-end font-semibold whitespace-nowrap">
-                  {came === null ? '–' : valueText(of, came)}{' '}
-                  {isEnough && <Sign isMet={isAsForecast(forecast)} />}
+                  {came === null ? '–' : valueText(of, came)} {isEnough && <Sign isMet={isAsForecast(forecast)} />}
                 </td>
               </tr>
             )
@@ -68,8 +67,7 @@ function Sign({ isMet }: { isMet: boolean }) {
   )
 }
 
-const valueText = (of: Forecast['of'], value: number) =>
-  of === 'share' ? percentText(value) : numberText(value)
+const valueText = (of: Forecast['of'], value: number) => (of === 'share' ? percentText(value) : numberText(value))
 
 /** `94.5 % ± 1.5 %` */
 function wantedText({ of, wanted: [least, most] }: Forecast): string {

@@ -35,11 +35,7 @@ export function Setup({ isPlaying, children }: { isPlaying: boolean; children: R
     >
       {children}
       <fieldset disabled={isPlaying} className="mb-3 min-w-0">
-        <ParameterPicker
-          plan={plan}
-          turns={turns}
-          onChoose={(chosen) => choose({ dials: { work, chosen } })}
-        />
+        <ParameterPicker plan={plan} turns={turns} onChoose={(chosen) => choose({ dials: { work, chosen } })} />
       </fieldset>
       {turns.length > 0 && (
         <p aria-hidden="true" className="mb-1 text-13 text-muted">

@@ -39,14 +39,7 @@ export function SweepResults({ many, sweep, names, read, children }: SweptProps)
       {read && (
         <Section title={strings.theCurve()}>
           <MetricPicker {...read} names={names} />
-          <Curves
-            work={many.work}
-            sweep={sweep}
-            points={points}
-            reading={read.reading}
-            names={names}
-            spot={spot}
-          />
+          <Curves work={many.work} sweep={sweep} points={points} reading={read.reading} names={names} spot={spot} />
         </Section>
       )}
       <Refused points={points.flat()} />
@@ -175,28 +168,19 @@ function AtPoint({ work, point, reading, names }: AtPointProps) {
         <ul className="many-stops many-pair">
           {runsOf(point, reading, work).map(({ name, seed, amount }) => (
             <li key={name}>
-              <button
-                type="button"
-                onClick={() => openRun(work, series, seed, amount === 1 ? check : undefined)}
-              >
+              <button type="button" onClick={() => openRun(work, series, seed, amount === 1 ? check : undefined)}>
                 <span className="text-14 font-semibold">{strings.openNamed({ name })}</span>{' '}
                 <span className="text-13 text-muted">
                   {strings.seedWith({
                     seed,
-                    value: check
-                      ? amount === 1
-                        ? strings.itBroke()
-                        : strings.itDidNotBreak()
-                      : amountInWords(amount),
+                    value: check ? (amount === 1 ? strings.itBroke() : strings.itDidNotBreak()) : amountInWords(amount),
                   })}
                 </span>
               </button>
             </li>
           ))}
         </ul>
-        {'measure' in reading && (
-          <Distribution work={work} series={alone} names={names} measure={reading.measure} />
-        )}
+        {'measure' in reading && <Distribution work={work} series={alone} names={names} measure={reading.measure} />}
       </Section>
       <Checks work={work} series={alone} names={names} />
     </>

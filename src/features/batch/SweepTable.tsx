@@ -59,9 +59,7 @@ function Row({ label, point, isShare }: { label: string; point: SweptPoint; isSh
     <tr>
       <th scope="row">
         {label}
-        {summary && !isShare && (
-          <span className="block font-normal text-muted">{commas(withoutNumber(summary))}</span>
-        )}
+        {summary && !isShare && <span className="block font-normal text-muted">{commas(withoutNumber(summary))}</span>}
       </th>
       {summary && !isShare ? (
         figures.map((figure) => (

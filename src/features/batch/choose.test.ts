@@ -63,9 +63,7 @@ test('the fix is a second curve, but not of a dial that would undo it; a point t
   expect(canHaveFix(work, turned('electionTimeoutMs.width', [0]))).toBe(false)
   const turns = turned('nodes', [3, 7])
   expect(canHaveFix(work, turns)).toBe(true)
-  const [asked] = turns.map((turn) =>
-    sweepOf(plan, seriesOf(work, { ...choice, withFix: true }), turn, undefined),
-  )
+  const [asked] = turns.map((turn) => sweepOf(plan, seriesOf(work, { ...choice, withFix: true }), turn, undefined))
   expect(asked?.sweep?.refused.map(({ spot }) => spot)).toEqual([0, 1].map((line) => ({ line, step: 0 })))
   expect(asked?.series).toMatchObject([
     { differs: 'Servers = 7', scenario: { nodes: 7, knobs: { electionTimeoutMs: [100, 100] } } },

@@ -14,8 +14,7 @@ import { strings } from './texts.ts'
 export const presentScenario = ({ player }: Workspace): Scenario => player.run().plan.scenario
 
 /** The scenario's fix, met by the same faults; undefined where there is none, or where the fix is what is shown. */
-export const presentFix = (work: Workspace): Scenario | undefined =>
-  mendedOf(work.player.run(), work)?.plan.scenario
+export const presentFix = (work: Workspace): Scenario | undefined => mendedOf(work.player.run(), work)?.plan.scenario
 
 /** Plays the present scenario under as many seeds as are chosen, beginning with that of the first run. */
 export function startFrom(work: Workspace): void {
@@ -46,9 +45,7 @@ export const dialsChosen = (work: Workspace, { dials }: Choice) => (dials?.work 
 
 /** Delays are let vary before a dial is turned, so that the axis says what is played. */
 export function planToTurn(plan: Plan, variesDelays: boolean): Plan {
-  return variesDelays && hasFixedDelays(plan.scenario)
-    ? makePlan(withVariedDelays(plan.scenario), plan.protocol)
-    : plan
+  return variesDelays && hasFixedDelays(plan.scenario) ? makePlan(withVariedDelays(plan.scenario), plan.protocol) : plan
 }
 
 /** What is to be played, without any runs yet. */

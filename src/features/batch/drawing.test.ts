@@ -17,9 +17,7 @@ test('the upright axis holds every value, with a few ticks', () => {
   fc.assert(
     fc.property(fc.array(value, { minLength: 1 }), (values) => {
       const { shareOf, ticks } = uprightOf(values)
-      expect([...values, ...ticks].map(shareOf).every((share) => share > -1e-9 && share < 1 + 1e-9)).toBe(
-        true,
-      )
+      expect([...values, ...ticks].map(shareOf).every((share) => share > -1e-9 && share < 1 + 1e-9)).toBe(true)
       expect(ticks.length).toBeGreaterThan(1)
       expect(ticks.length).toBeLessThan(9)
     }),
@@ -30,10 +28,6 @@ test('what is not yet a number stands above the axis and does not stretch it; no
   const ticks = [0, 1].map((x) => ({ x, label: '' }))
   const dots = [{ atLeast: 2019 }, 150].map((amount) => ({ amount, says: '' }))
   const { upright, top } = drawingOf(ticks, [{ title: '', dots }])
-  expect([upright.ticks.at(-1), top({ atLeast: 2019 }), top(150)]).toEqual([
-    150,
-    NOT_YET.middle,
-    NOT_YET.below,
-  ])
+  expect([upright.ticks.at(-1), top({ atLeast: 2019 }), top(150)]).toEqual([150, NOT_YET.middle, NOT_YET.below])
   expect(neighboursOf([1, undefined, 3, 4])).toEqual([[3, 4]])
 })

@@ -68,10 +68,7 @@ function amountsOf({ amount, bands = [], published }: Dot): readonly Amount[] {
 }
 
 /** From and to. Nothing that is published as 0 or more is taken to reach below 0. */
-export const toleratedOf = ({
-  value,
-  tolerance,
-}: NonNullable<Dot['published']>): readonly [number, number] => [
+export const toleratedOf = ({ value, tolerance }: NonNullable<Dot['published']>): readonly [number, number] => [
   value < 0 ? value - tolerance : Math.max(value - tolerance, 0),
   value + tolerance,
 ]

@@ -56,8 +56,6 @@ function showViolation({ player }: Workspace, check: string): void {
   const run = player.run()
   const { timeline, plan } = run
   timeline.advanceTo(plan.endsAt)
-  const violation = standingAt(run, timeline.momentAt(plan.endsAt)).broken.find(
-    (each) => each.check === check,
-  )
+  const violation = standingAt(run, timeline.momentAt(plan.endsAt)).broken.find((each) => each.check === check)
   if (violation) showEvidence(player, violation)
 }

@@ -87,8 +87,7 @@ function taken(many: Many, { outcomes, failures }: Played): Many {
   }
 }
 
-const deathText = (left: number): string =>
-  left === 0 ? strings.noWorkers() : strings.workerLost({ count: left })
+const deathText = (left: number): string => (left === 0 ? strings.noWorkers() : strings.workerLost({ count: left }))
 
 /** One scenario under all the seeds. */
 export interface Series {

@@ -51,23 +51,14 @@ export function expectedText(expectation: Expectation, of: 'share' | 'mean', nam
     return expectation.holds ? strings.holdsIn({ promise }) : strings.breaksIn({ promise })
   }
   const measure = measureText(expectation.measure, names.measures)
-  return of === 'mean'
-    ? strings.onAverage({ measure })
-    : strings.rangeIn({ measure, range: rangeText(expectation) })
+  return of === 'mean' ? strings.onAverage({ measure }) : strings.rangeIn({ measure, range: rangeText(expectation) })
 }
 
-function rangeText({
-  min,
-  max,
-}: {
-  readonly min?: number | undefined
-  readonly max?: number | undefined
-}): string {
+function rangeText({ min, max }: { readonly min?: number | undefined; readonly max?: number | undefined }): string {
   if (min === undefined && max === undefined) return strings.anyNumber()
   if (min === undefined) return max === 0 ? strings.none() : strings.atMost({ number: numberText(max ?? 0) })
   if (max === undefined) return strings.atLeast({ number: numberText(min) })
   return min === max ? numberText(min) : strings.range({ from: numberText(min), to: numberText(max) })
 }
 
-export const percentText = (share: number): string =>
-  strings.percent({ number: Number((share * 100).toFixed(1)) })
+export const percentText = (share: number): string => strings.percent({ number: Number((share * 100).toFixed(1)) })

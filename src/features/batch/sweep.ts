@@ -16,8 +16,7 @@ export const dialsOnPage = memoizeWeak((plan: Plan) => dialsOf(plan, inputLimits
 export const STEPS_MOST = [25, 5] as const
 
 /** A finger needs wider columns. */
-const usualSteps = (place: number): number =>
-  place > 0 ? 3 : matchMedia('(pointer: coarse)').matches ? 7 : STEPS
+const usualSteps = (place: number): number => (place > 0 ? 3 : matchMedia('(pointer: coarse)').matches ? 7 : STEPS)
 
 /** `span`: undefined where the dial takes no numbers. */
 export type ChosenTurn = SweepAxis & { readonly span: Span | undefined }
@@ -36,12 +35,7 @@ export function turnsOf(plan: Plan, chosen: readonly DialChoice[]): readonly Cho
 }
 
 /** A curve for each of the series that there would be without a dial, or for each value of a second one. */
-export function sweepOf(
-  plan: Plan,
-  plain: readonly Series[],
-  first: SweepAxis,
-  second: SweepAxis | undefined,
-): Asked {
+export function sweepOf(plan: Plan, plain: readonly Series[], first: SweepAxis, second: SweepAxis | undefined): Asked {
   const lines = plain.flatMap((base): readonly { base: Series; settings: readonly Setting[] }[] => {
     if (!second) return [{ base, settings: [] }]
     return settingsOf(second).map((setting) => {
@@ -52,10 +46,7 @@ export function sweepOf(
   const cells = lines.flatMap(({ base, settings }, line) =>
     settingsOf(first).map((setting, step) => {
       const all = [setting, ...settings]
-      const differs = commas([
-        ...(base.differs ? [base.differs] : []),
-        ...all.map((each) => settingText(each, plan)),
-      ])
+      const differs = commas([...(base.differs ? [base.differs] : []), ...all.map((each) => settingText(each, plan))])
       const series = { ...base, differs, spot: { line, step }, expect: [] }
       return { series, cell: cellAt(base.scenario, plan.protocol, all) }
     }),
@@ -70,9 +61,7 @@ export function sweepOf(
         title: settingText(setting, plan),
       })),
       lines: lines.map(({ base: { title, within } }) => ({ title, within })),
-      refused: cells.flatMap(({ series: { spot }, cell }) =>
-        'whyNot' in cell ? [{ spot, why: cell.whyNot }] : [],
-      ),
+      refused: cells.flatMap(({ series: { spot }, cell }) => ('whyNot' in cell ? [{ spot, why: cell.whyNot }] : [])),
     },
   }
 }

@@ -64,8 +64,7 @@ export const strings = defineStrings('many', {
   // Results.
   alike: {
     one: 'All {number} run came out alike: the delays in this scenario are fixed, so luck has nothing to change.',
-    other:
-      'All {number} runs came out alike: the delays in this scenario are fixed, so luck has nothing to change.',
+    other: 'All {number} runs came out alike: the delays in this scenario are fixed, so luck has nothing to change.',
   },
   alikeAtEach:
     'At each point all runs came out alike: the delays in this scenario are fixed, so luck has nothing to change.',

@@ -64,8 +64,7 @@ async function play(batch: Batch, from: number, every: number): Promise<Played> 
 }
 
 /** What was handed in to an exercise. */
-const playOne = async (done: Done, exercise: Exercise) =>
-  playDone(done, exercise, await protocolOf(exercise.told))
+const playOne = async (done: Done, exercise: Exercise) => playDone(done, exercise, await protocolOf(exercise.told))
 
 const player = { play, playOne }
 export type RunPlayer = typeof player

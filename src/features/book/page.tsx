@@ -24,14 +24,9 @@ export async function essayPage(asked: string): Promise<ReactNode> {
   // The lab's opening picture holds keys back until the page is ready.
   expectPart()()
   if (asked === OWN) return ownPage()
-  const chapter = (await packedIn<readonly ReadChapter[]>('book'))?.find(
-    ({ number }) => String(number) === asked,
-  )
+  const chapter = (await packedIn<readonly ReadChapter[]>('book'))?.find(({ number }) => String(number) === asked)
   if (chapter) return shown(chapter.essay, chapter.number)
-  return pageWith(
-    strings.bookTitle(),
-    <Contents lead={asked === '' ? undefined : strings.noChapter({ asked })} />,
-  )
+  return pageWith(strings.bookTitle(), <Contents lead={asked === '' ? undefined : strings.noChapter({ asked })} />)
 }
 
 async function ownPage(): Promise<ReactNode> {
@@ -66,12 +61,7 @@ async function shown(essay: Essay, number: number | undefined): Promise<ReactNod
   return pageWith(essay.title, alive, foot, essay.figures)
 }
 
-function pageWith(
-  title: string,
-  main: ReactNode,
-  foot?: ReactNode,
-  figures: Essay['figures'] = [],
-): ReactNode {
+function pageWith(title: string, main: ReactNode, foot?: ReactNode, figures: Essay['figures'] = []): ReactNode {
   document.title = strings.title({ title })
   return (
     <Book around={{ addresses: fromLab(), covers, figures }} foot={foot}>

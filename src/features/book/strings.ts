@@ -34,8 +34,7 @@ export const strings = defineStrings('essay', {
   oneFigure: 'Figure {number}: {about}',
   embedCode: 'The code for your page',
   asFarAsHere: 'It will show only for those who can open this address.',
-  writeOwn:
-    'A chapter is one Markdown file. One of your own opens as an essay, too, and stays in your browser.',
+  writeOwn: 'A chapter is one Markdown file. One of your own opens as an essay, too, and stays in your browser.',
   itsFile: 'This chapter’s file',
   itsFormat: 'What a file may say',
   chooseFile: 'Drop a chapter on this page, or choose its file:',

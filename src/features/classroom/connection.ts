@@ -130,10 +130,7 @@ export function connect(wanted: Wanted, listener: Listener): Connection {
     listen: (next) => {
       if (!client?.connected) return
       const [before, after] = [new Set(topics), new Set(next)]
-      const [come, gone] = [
-        next.filter((each) => !before.has(each)),
-        topics.filter((each) => !after.has(each)),
-      ]
+      const [come, gone] = [next.filter((each) => !before.has(each)), topics.filter((each) => !after.has(each))]
       topics = next
       for (const some of inPackets(come)) client.subscribe(some, { qos: 1 }, ignore)
       for (const some of inPackets(gone)) client.unsubscribe(some, ignore)
@@ -157,6 +154,4 @@ export function connect(wanted: Wanted, listener: Listener): Connection {
 const AT_ONCE = 200
 
 const inPackets = (topics: readonly string[]): readonly string[][] =>
-  Array.from({ length: Math.ceil(topics.length / AT_ONCE) }, (_, at) =>
-    topics.slice(at * AT_ONCE, (at + 1) * AT_ONCE),
-  )
+  Array.from({ length: Math.ceil(topics.length / AT_ONCE) }, (_, at) => topics.slice(at * AT_ONCE, (at + 1) * AT_ONCE))

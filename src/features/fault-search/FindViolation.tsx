@@ -34,14 +34,8 @@ export function FindViolation({ scenario, suspect, name }: FindAWayProps) {
       {state?.is === 'found' ? (
         <Story found={state.found} quest={quest} />
       ) : (
-        <SearchButton
-          search={search}
-          label={strings.find()}
-          name={name && strings.findWithout({ suspect: name })}
-        >
-          {state && state.stage !== 'shrinking' && (
-            <p className="font-semibold text-ink">{triedText(state, false)}</p>
-          )}
+        <SearchButton search={search} label={strings.find()} name={name && strings.findWithout({ suspect: name })}>
+          {state && state.stage !== 'shrinking' && <p className="font-semibold text-ink">{triedText(state, false)}</p>}
           {state && <p>{strings[state.stage]()}</p>}
         </SearchButton>
       )}
@@ -51,9 +45,7 @@ export function FindViolation({ scenario, suspect, name }: FindAWayProps) {
 
 async function libraryOf(protocol: string): Promise<readonly Scenario[]> {
   const { scenarioCards: shelf } = await import('../../content/scenario-cards.ts')
-  return Promise.all(
-    [...shelf.values()].filter((each) => each.protocol === protocol).map(({ id }) => loadScenario(id)),
-  )
+  return Promise.all([...shelf.values()].filter((each) => each.protocol === protocol).map(({ id }) => loadScenario(id)))
 }
 
 function Story({ found, quest }: { found: Found; quest: SearchRequest }) {

@@ -19,10 +19,7 @@ interface Chosen extends Choosing {
 const more = 20
 
 /** What went wrong between transactions, each with its evidence, and what that rules out. */
-export function Anomalies({
-  isolation: { anomalies, rulesOut },
-  ...choosing
-}: Chosen & { isolation: Isolation }) {
+export function Anomalies({ isolation: { anomalies, rulesOut }, ...choosing }: Chosen & { isolation: Isolation }) {
   return (
     <>
       {rulesOut.length > 0 && (

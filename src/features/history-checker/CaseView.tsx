@@ -9,15 +9,7 @@ import type { As, Entry, Excerpt } from './examine.ts'
 import { excerptOf, show, type Case } from './store.ts'
 import { strings } from './texts.ts'
 import { Why, WorkloadEvidence } from './Why.tsx'
-import {
-  assumedText,
-  headline,
-  initialText,
-  isIsolation,
-  sentence,
-  processText,
-  spanText,
-} from './strings.ts'
+import { assumedText, headline, initialText, isIsolation, sentence, processText, spanText } from './strings.ts'
 import { type Call, modelNames, type Initial } from '../../core/checkers/history.ts'
 import { parseInitial } from '../../core/history-formats/json-values.ts'
 import { callText } from '../../view-model/scene/requests.ts'
@@ -43,12 +35,7 @@ export function CaseView({ shown, entry, isOneOfMany }: CaseViewProps) {
   const choosing = { shown, calls, selected, onSelect: select }
   return (
     <>
-      <Verdict
-        shown={shown}
-        entry={entry}
-        title={headline(shown, calls)}
-        {...(isOneOfMany && { of: entry.id })}
-      />
+      <Verdict shown={shown} entry={entry} title={headline(shown, calls)} {...(isOneOfMany && { of: entry.id })} />
       <div className="flex flex-col laptop:min-h-0 laptop:flex-1 laptop:flex-row">
         <div className="flex min-w-0 flex-col laptop:min-h-0 laptop:flex-1">
           <Calls shown={shown} selected={selected} onSelect={select} drawnKey={key} onKey={setKey} />
@@ -101,10 +88,7 @@ function Verdict({ shown, entry, title, of }: VerdictProps) {
         ? 'border-committed bg-committed-soft'
         : 'border-lost bg-lost-soft'
   return (
-    <div
-      aria-live="polite"
-      className={`flex shrink-0 items-start gap-4 border-b-[3px] px-4 py-3 laptop:px-6 ${look}`}
-    >
+    <div aria-live="polite" className={`flex shrink-0 items-start gap-4 border-b-[3px] px-4 py-3 laptop:px-6 ${look}`}>
       <span className="mt-0.5">
         <Sign holds={holds} />
       </span>
@@ -118,24 +102,14 @@ function Verdict({ shown, entry, title, of }: VerdictProps) {
             {sentence(note)}
           </p>
         ))}
-        {entry.leftOut && (
-          <p className="mt-0.5 truncate text-14 text-muted">{strings.leftOut(entry.leftOut)}</p>
-        )}
+        {entry.leftOut && <p className="mt-0.5 truncate text-14 text-muted">{strings.leftOut(entry.leftOut)}</p>}
         {holdsIf && (
-          <Button
-            look="outline"
-            className="mt-2 text-14"
-            onClick={() => void show(index, { ...as, initial: holdsIf })}
-          >
+          <Button look="outline" className="mt-2 text-14" onClick={() => void show(index, { ...as, initial: holdsIf })}>
             {strings.judgeWithAtFirst({ value: initialText(holdsIf) })}
           </Button>
         )}
         {holdsAs && (
-          <Button
-            look="outline"
-            className="mt-2 text-14"
-            onClick={() => void show(index, { ...as, model: holdsAs })}
-          >
+          <Button look="outline" className="mt-2 text-14" onClick={() => void show(index, { ...as, model: holdsAs })}>
             {strings.judgeAs({ model: holdsAs })}
           </Button>
         )}
@@ -239,5 +213,4 @@ function JudgedAs({ index, entry, as }: JudgedAsProps) {
   )
 }
 
-const initialFrom = (text: string): Initial =>
-  text === strings.anything() ? 'any' : parseInitial(text.trim())
+const initialFrom = (text: string): Initial => (text === strings.anything() ? 'any' : parseInitial(text.trim()))

@@ -47,12 +47,7 @@ export function CheckView() {
         {entries.length > 1 && <Histories opened={opened} />}
         <div className="flex min-w-0 flex-1 flex-col laptop:min-h-0">
           {entry && (
-            <CaseView
-              key={shown.turn}
-              shown={shown}
-              entry={entry}
-              isOneOfMany={entries.length + skipped.length > 1}
-            />
+            <CaseView key={shown.turn} shown={shown} entry={entry} isOneOfMany={entries.length + skipped.length > 1} />
           )}
         </div>
       </div>
@@ -65,7 +60,5 @@ export function CheckView() {
 function sizeText({ calls }: History): string {
   const processes = new Set(calls.map((call) => call.process)).size
   const count = calls.length
-  return processes === 1
-    ? strings.callsOfOneProcess({ count })
-    : strings.callsOfProcesses({ count, processes })
+  return processes === 1 ? strings.callsOfOneProcess({ count }) : strings.callsOfProcesses({ count, processes })
 }

@@ -41,10 +41,7 @@ export function Why({ result, shown, ...choosing }: WhyProps) {
 }
 
 /** Maelstrom's rule, and the calls that violate it. */
-export function WorkloadEvidence({
-  result,
-  ...rest
-}: Omit<WhyProps, 'result'> & { readonly result: WorkloadResult }) {
+export function WorkloadEvidence({ result, ...rest }: Omit<WhyProps, 'result'> & { readonly result: WorkloadResult }) {
   return (
     <>
       <p className="mb-6 text-14">{translate(result.rule)}</p>

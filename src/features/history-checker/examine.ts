@@ -143,9 +143,7 @@ const LONGEST = 400
 
 /** Each of these lines, counted from 1, and its neighbours, in their order. */
 export function around(lines: readonly string[], numbers: Excerpt['marked']): Excerpt['lines'] {
-  const wanted = new Set(
-    numbers.flatMap((number) => (number === undefined ? [] : [number - 1, number, number + 1])),
-  )
+  const wanted = new Set(numbers.flatMap((number) => (number === undefined ? [] : [number - 1, number, number + 1])))
   return [...wanted]
     .toSorted((a, b) => a - b)
     .flatMap((number) => {

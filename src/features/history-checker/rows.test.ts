@@ -20,14 +20,7 @@ const calls = (...told: readonly (readonly [process: string, outcome: Outcome])[
 const rows = (history: readonly Call[]) => history.map(({ process }) => rowsOf(history)(process))
 
 test('a client of Jepsen that goes on as another process keeps its row', () => {
-  const history = calls(
-    ['0', 'ok'],
-    ['1', 'unknown'],
-    ['0', 'unknown'],
-    ['3', 'ok'],
-    ['2', 'ok'],
-    ['2', 'ok'],
-  )
+  const history = calls(['0', 'ok'], ['1', 'unknown'], ['0', 'unknown'], ['3', 'ok'], ['2', 'ok'], ['2', 'ok'])
   expect(rows(history)).toEqual(['p0', 'p1', 'p0', 'p1', 'p0', 'p0'])
 })
 

@@ -45,8 +45,7 @@ const change = (what: Partial<Opened>): void =>
   useCheck.setState(({ opened }) => ({ opened: opened && { ...opened, ...what } }))
 
 /** What the page calls them. */
-export const nameOf = (files: readonly { readonly name: string }[]): string =>
-  files.map(({ name }) => name).join(' + ')
+export const nameOf = (files: readonly { readonly name: string }[]): string => files.map(({ name }) => name).join(' + ')
 
 const MiB = 1024 * 1024
 
@@ -173,8 +172,7 @@ export function close(): void {
 }
 
 /** A history that cannot be read or judged, and why. */
-const isOfHistory = (error: unknown): error is Error =>
-  error instanceof Error && error.name === 'HistoryError'
+const isOfHistory = (error: unknown): error is Error => error instanceof Error && error.name === 'HistoryError'
 
 function tell(error: unknown, file: string): void {
   if (isStopped(error)) return

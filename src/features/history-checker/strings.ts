@@ -37,14 +37,12 @@ export function whenWords(shown: Case, unit = unitOf(shown)): (when: number) => 
 export function headline(shown: Case, calls: ReadonlyMap<string, Call>): string {
   const { judgement, sinceLine } = shown
   if (judgement.holds === null) return strings.isUndecidedAtAll()
-  if (isIsolation(judgement))
-    return judgement.holds ? strings.noAnomaly() : anomaliesText(judgement.anomalies)
+  if (isIsolation(judgement)) return judgement.holds ? strings.noAnomaly() : anomaliesText(judgement.anomalies)
   if ('rule' in judgement) return judgement.holds ? strings.isValid() : strings.isInvalid()
   if (judgement.holds) return strings.isLinearizable()
   const culprit = calls.get(judgement.culprit)
   const { unit, end: answeredAt } = culprit?.location ?? culprit?.when ?? {}
-  if (sinceLine !== undefined)
-    return strings.notLinearizableSince({ when: strings.line({ number: sinceLine }) })
+  if (sinceLine !== undefined) return strings.notLinearizableSince({ when: strings.line({ number: sinceLine }) })
   return answeredAt === undefined
     ? strings.isNotLinearizable()
     : strings.notLinearizableSince({ when: whenWords(shown, unit)(answeredAt) })
@@ -100,6 +98,4 @@ function anomaliesText(anomalies: readonly Anomaly[]): string {
 
 /** The judge's words on the page, where they begin as a sentence does. */
 export const sentence = (why: string): string =>
-  translate(
-    why.replace(/^(before|it|process|then) /, (first) => first.charAt(0).toUpperCase() + first.slice(1)),
-  )
+  translate(why.replace(/^(before|it|process|then) /, (first) => first.charAt(0).toUpperCase() + first.slice(1)))

@@ -16,8 +16,7 @@ interface PartPictureProps {
 
 /** The picture that the library has of a part; of a run that is in no library, one that is drawn when it is first seen. */
 export function PartPicture({ part, about, className = '' }: PartPictureProps) {
-  if (about?.id !== undefined)
-    return <ScenarioPicture id={about.id} className={`${className} [&_text]:hidden`} />
+  if (about?.id !== undefined) return <ScenarioPicture id={about.id} className={`${className} [&_text]:hidden`} />
   return (
     <span
       className={`block aspect-[20/11] overflow-hidden rounded-card border border-line ${className} [&_text]:hidden`}

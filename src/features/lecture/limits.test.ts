@@ -28,9 +28,7 @@ test('the size limit of a link applies to the sum of its deflated parts', async 
   const scenario = { ...(await loadScenario('E3')), stops }
   const run = { base: { scenario }, edits: {}, protocolVersion: 1, checksum: 'AAAA' }
   expect(() => packParcel({ lecture: {}, runs: [run, run] })).not.toThrow()
-  expect(() => packParcel({ lecture: {}, runs: Array.from({ length: 6 }, () => run) })).toThrow(
-    'too much text',
-  )
+  expect(() => packParcel({ lecture: {}, runs: Array.from({ length: 6 }, () => run) })).toThrow('too much text')
 })
 
 test('all parts of a lecture share one progress bar, and Cancel stops them', async () => {

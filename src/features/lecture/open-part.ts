@@ -66,11 +66,7 @@ export function scenesIn(work: Workspace, part: Part): readonly Slide[] {
 }
 
 /** The story comes back first, where an act took its place. */
-export function showScene(
-  work: Workspace,
-  scene: Slide | undefined,
-  answers?: LecturePosition['answers'],
-): void {
+export function showScene(work: Workspace, scene: Slide | undefined, answers?: LecturePosition['answers']): void {
   if (!scene) return
   const { player } = work
   const story = () => storyPlace(work)

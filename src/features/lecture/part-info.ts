@@ -75,8 +75,7 @@ export async function playedIn({ scenario: id = '', variant, run }: Part): Promi
 }
 
 const known = new Map<string, About | null>()
-const keyOf = ({ scenario, variant, run, from, to }: Part) =>
-  JSON.stringify([scenario, variant, run, from, to])
+const keyOf = ({ scenario, variant, run, from, to }: Part) => JSON.stringify([scenario, variant, run, from, to])
 
 /** Known from then on, so that it is shown at once. Throws as `aboutPart` does. */
 export async function learn(part: Part, signal?: AbortSignal): Promise<Part> {

@@ -42,9 +42,7 @@ export function About() {
 function Fold({ title, children }: { title: string; children: string }) {
   return (
     <details className="text-14">
-      <summary className="flex min-h-11 cursor-pointer items-center underline underline-offset-4">
-        {title}
-      </summary>
+      <summary className="flex min-h-11 cursor-pointer items-center underline underline-offset-4">{title}</summary>
       <p className="pb-2">{children}</p>
     </details>
   )

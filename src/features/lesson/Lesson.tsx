@@ -32,8 +32,7 @@ export function Lesson({ stop, status }: LessonProps) {
     const { say, ask = '' } = stop.stop
     return <Question ask={translate(ask)} about={state.narration !== 'half' && translate(say)} over={over} />
   }
-  if (stop?.stop.options && status === 'paused' && state.at === stop.at)
-    return <Reason stop={stop} over={over} />
+  if (stop?.stop.options && status === 'paused' && state.at === stop.at) return <Reason stop={stop} over={over} />
   return status === 'ended' && offersNext(state) ? <Rule /> : <Caption />
 }
 

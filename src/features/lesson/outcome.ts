@@ -23,11 +23,7 @@ export function outcomeOf({ stop: { options = [] }, answer }: Pick<ShownStop, 's
 export const quoted = ({ say }: { readonly say: string }) => ({ answer: translate(say).replace(/\.$/, '') })
 
 /** Beside the event that decided a question: what was said, and what happened. Undefined where it has no place on the stage. */
-export function calloutOf(
-  player: Player,
-  question: ShownStop,
-  event: TraceEvent | undefined,
-): Callout | undefined {
+export function calloutOf(player: Player, question: ShownStop, event: TraceEvent | undefined): Callout | undefined {
   const { runs, shown } = player.getState()
   const at = event && placeOf(event)
   const { said, right } = outcomeOf(question)

@@ -9,8 +9,7 @@ import { strings } from './strings.ts'
 export const parOf = ({ solution, told }: Pick<Task, 'solution' | 'told'>): number | undefined =>
   solution && effortOf({ ...told, script: solution }, told).faults
 
-export const parText = (par: number): string =>
-  par === 0 ? strings.parWithout() : strings.par({ count: par })
+export const parText = (par: number): string => (par === 0 ? strings.parWithout() : strings.par({ count: par }))
 
 export function reachedText(faults: number, par: number | undefined): string {
   if (par === undefined || faults + par === 0) return strings.isReached()

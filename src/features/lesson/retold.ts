@@ -7,8 +7,7 @@ export function isRetold({ run, variant, source }: RunEntry, opened: Scenario): 
   return tellingOf(run.plan.scenario.stops) !== tellingOf(ownStops(source?.origin ?? opened, variant))
 }
 
-const tellingOf = (stops: readonly Stop[] = []): string =>
-  JSON.stringify(stops.map((stop) => [keyOf(stop), stop.when]))
+const tellingOf = (stops: readonly Stop[] = []): string => JSON.stringify(stops.map((stop) => [keyOf(stop), stop.when]))
 
 /** A variant has stops of its own or none. */
 function ownStops({ stops, variants = [] }: Scenario, variant: string | undefined): Scenario['stops'] {

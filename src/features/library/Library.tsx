@@ -40,8 +40,7 @@ export function Library({ Lectures, CoursePlan }: LibraryProps) {
   const [query, setQuery] = useState('')
   const [filters, setFilters] = useState<Chosen>(new Set())
   const found = useFound(query)
-  const isShown = (id: string) =>
-    (found?.cards.has(id) ?? true) && passes(filters, id, isDone(id, scenarios[id]))
+  const isShown = (id: string) => (found?.cards.has(id) ?? true) && passes(filters, id, isDone(id, scenarios[id]))
   const open = chapters
     .map(({ title, cards }) => ({ title, cards: cards.filter(({ id }) => isShown(id)) }))
     .filter(({ cards }) => cards.length > 0)
@@ -98,9 +97,7 @@ export function Library({ Lectures, CoursePlan }: LibraryProps) {
             <output className="text-muted">{isSearching && strings.found({ count })}</output>
           </div>
           {found && <Meanings terms={found.terms} />}
-          {isSearching && count === 0 && (
-            <NoneFound areHidden={found?.cards.size !== 0} onShowAll={showAll} />
-          )}
+          {isSearching && count === 0 && <NoneFound areHidden={found?.cards.size !== 0} onShowAll={showAll} />}
           {!isSearching && <Lectures />}
           {!isSearching && <ToBook />}
           {!isSearching && <ToWorkshop />}
@@ -231,8 +228,7 @@ interface FiltersProps {
 /** What is taught in a course, and what is left to do. */
 function Filters({ chosen, onChoose }: FiltersProps) {
   const all: readonly Filter[] = ['notDone', ...courses]
-  const toggle = (filter: Filter) =>
-    onChoose(new Set(all.filter((each) => chosen.has(each) !== (each === filter))))
+  const toggle = (filter: Filter) => onChoose(new Set(all.filter((each) => chosen.has(each) !== (each === filter))))
   return (
     <fieldset className="-m-1 flex min-w-0 items-center overflow-x-auto p-1">
       {/* Floating, it stands in the row. */}
@@ -280,9 +276,7 @@ function cardAfter(page: Element, key: string, isMirrored: boolean): HTMLElement
 }
 
 const firstInSight = (cards: readonly HTMLElement[]) =>
-  cards.find(
-    (card) => card.checkVisibility({ contentVisibilityAuto: true }) && card.getBoundingClientRect().top > 0,
-  )
+  cards.find((card) => card.checkVisibility({ contentVisibilityAuto: true }) && card.getBoundingClientRect().top > 0)
 
 /** The nearest one there; what is farther is not even laid out. */
 function inNextRow(cards: readonly HTMLElement[], at: number, step: 1 | -1): HTMLElement | undefined {
@@ -305,8 +299,7 @@ const Meanings = ({ terms }: { terms: readonly Term[] }) => (
   <dl>
     {terms.map((term) => (
       <div key={term} className="max-w-prose pt-4">
-        <dt className="inline font-bold">{translate(term)}:</dt>{' '}
-        <dd className="inline">{termsSay[term]()}</dd>
+        <dt className="inline font-bold">{translate(term)}:</dt> <dd className="inline">{termsSay[term]()}</dd>
       </div>
     ))}
   </dl>

@@ -30,8 +30,7 @@ interface ShelfProps {
 
 const inRows = 'grid grid-cols-[repeat(auto-fill,minmax(min(100%,calc(15.5*var(--text-16))),1fr))]'
 /** A chapter on a phone is a row to swipe. */
-const toSwipe =
-  'max-tablet:-mx-4 max-tablet:flex max-tablet:overflow-x-auto max-tablet:px-4 max-tablet:*:w-64'
+const toSwipe = 'max-tablet:-mx-4 max-tablet:flex max-tablet:overflow-x-auto max-tablet:px-4 max-tablet:*:w-64'
 
 /** Scenarios under a heading. What is out of sight is not laid out. */
 export function ScenarioGrid({ id, title, cards, found, first, children }: ShelfProps) {

@@ -96,9 +96,7 @@ export function stepsOf(course: Course): Readonly<Record<'steps' | 'others', rea
     steps: (plan?.steps ?? []).map(({ what, topics: wanted }, place) =>
       lectureOf(titled({ number: place + 1, what: translate(what) }), scenariosOn(wanted)),
     ),
-    others: topicsBeside(course).map((topic) =>
-      lectureOf(translate(topics[topic]?.title ?? ''), scenariosOn([topic])),
-    ),
+    others: topicsBeside(course).map((topic) => lectureOf(translate(topics[topic]?.title ?? ''), scenariosOn([topic]))),
   }
 }
 

@@ -13,13 +13,10 @@ test.each([
   ['cap', undefined, 'E3', 'There is no scenario “cap”: the library shows all that there are.'],
   ['f1', 'FIXED', 'F1', /^$/],
   ['F1', 'mended', 'F1', /^“Split votes” has no variant “mended”; it has these: fixed/],
-])(
-  'an address that asks for %s as %s opens %s, and says what there is not',
-  async (id, variant, opened, said) => {
-    expect((await openAsked(id, variant)).origin.id).toBe(opened)
-    expect(useUi.getState().notice?.text ?? '').toMatch(said)
-  },
-)
+])('an address that asks for %s as %s opens %s, and says what there is not', async (id, variant, opened, said) => {
+  expect((await openAsked(id, variant)).origin.id).toBe(opened)
+  expect(useUi.getState().notice?.text ?? '').toMatch(said)
+})
 
 test('the nearest scenario is one click away', async () => {
   await openAsked('E7')

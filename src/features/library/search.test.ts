@@ -59,14 +59,11 @@ test.each([
   expect(words.split(', ').filter((word) => !isKnown(word))).toEqual([])
 })
 
-test.each([...Object.keys(strings), ...Object.keys(otherNames)])(
-  '“%s” is explained, and finds a run',
-  (name) => {
-    const { terms, cards } = find(name)
-    expect(namesOf(terms[0] ?? '')).toContain(name)
-    expect(cards.size).toBeGreaterThan(0)
-  },
-)
+test.each([...Object.keys(strings), ...Object.keys(otherNames)])('“%s” is explained, and finds a run', (name) => {
+  const { terms, cards } = find(name)
+  expect(namesOf(terms[0] ?? '')).toContain(name)
+  expect(cards.size).toBeGreaterThan(0)
+})
 
 test.each(Object.entries(topics))('“%s” has a scenario, or one that comes nearest', (_id, { title }) => {
   expect(find(title).cards.size).toBeGreaterThan(0)

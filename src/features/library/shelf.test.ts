@@ -10,13 +10,7 @@ import { courses, topics } from './syllabus.ts'
 /** What the library says of the scenarios, by each being a file. */
 
 test.each(scenarioIds)('%s says what a library wants to know', (id) => {
-  const {
-    minutes,
-    needs = [],
-    terms = [],
-    topics: taught = [],
-    ...shelved
-  } = scenarioCards.get(id) ?? { acts: [] }
+  const { minutes, needs = [], terms = [], topics: taught = [], ...shelved } = scenarioCards.get(id) ?? { acts: [] }
   expect(minutes).toBeGreaterThan(0)
   expect(terms).not.toEqual([])
   expect(taught).not.toEqual([])
@@ -49,14 +43,11 @@ test.each([
   ['hinted handoff', ['G4'], 'G1'],
   // Nothing has both words.
   ['load balancer', ['K1', 'A11'], 'F1'],
-])(
-  '%s finds what has that term, fault, protocol, course or topic, and nothing else',
-  (query, wanted, other) => {
-    const found = [...find(query).cards.keys()]
-    expect(found).toEqual(expect.arrayContaining(wanted))
-    expect(found).not.toContain(other)
-  },
-)
+])('%s finds what has that term, fault, protocol, course or topic, and nothing else', (query, wanted, other) => {
+  const found = [...find(query).cards.keys()]
+  expect(found).toEqual(expect.arrayContaining(wanted))
+  expect(found).not.toContain(other)
+})
 
 test('a title finds its scenario alone', () => {
   expect([...find('figure 8').cards.keys()]).toEqual(['F3'])

@@ -77,8 +77,7 @@ export function LogsOnly({ by, onSort, onClose }: LogsProps) {
   )
 }
 
-const linesOf = (player: Player, by: LogOrder) =>
-  logBookOf(player.run().timeline).linesAt(player.getState().moment, by)
+const linesOf = (player: Player, by: LogOrder) => logBookOf(player.run().timeline).linesAt(player.getState().moment, by)
 
 function linesAt(player: Player, by: LogOrder, picked: number | undefined) {
   const { timeline, plan } = player.run()

@@ -13,8 +13,7 @@ export function useLogs(): LogOrder | null {
   return useUi(({ logs, tool }) => (tool === null ? orderOf(player, logs) : null))
 }
 
-export const showLogs = (player: Player, by: LogOrder | null): void =>
-  useUi.setState({ logs: { of: player, by } })
+export const showLogs = (player: Player, by: LogOrder | null): void => useUi.setState({ logs: { of: player, by } })
 
 export function toggleLogs(player: Player): void {
   showLogs(player, orderOf(player, useUi.getState().logs) === null ? 'clock' : null)

@@ -159,13 +159,7 @@ export function Welcome() {
     ),
   }
   return (
-    <section
-      ref={band}
-      tabIndex={-1}
-      aria-label={strings.welcome()}
-      className="page-caption welcome"
-      data-step={step}
-    >
+    <section ref={band} tabIndex={-1} aria-label={strings.welcome()} className="page-caption welcome" data-step={step}>
       <output>
         <span key={step} className="welcome-text">
           {greeting.text}

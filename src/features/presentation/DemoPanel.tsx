@@ -26,11 +26,7 @@ export function DemoPanel() {
   return (
     <>
       <div className="mb-6">
-        <TextField
-          label={strings.title()}
-          value={translate(player.run().plan.scenario.title)}
-          onValue={rename}
-        />
+        <TextField label={strings.title()} value={translate(player.run().plan.scenario.title)} onValue={rename} />
       </div>
       <Section title={strings.stops()}>
         <p className="mb-3 text-14">{strings.about()}</p>

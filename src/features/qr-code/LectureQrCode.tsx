@@ -82,9 +82,7 @@ function PartRow({ part, number, onChoose }: PartRowProps) {
         <span className="min-w-0">
           <span className="block font-semibold wrap-anywhere">{useTitle(part)}</span>
           {part.goal && (
-            <span className="block text-16 wrap-anywhere">
-              {strings.exercise({ goal: translate(part.goal.say) })}
-            </span>
+            <span className="block text-16 wrap-anywhere">{strings.exercise({ goal: translate(part.goal.say) })}</span>
           )}
           {!onChoose && <span className="block text-16">{strings.partTooLong()}</span>}
         </span>

@@ -54,9 +54,7 @@ export function QrPage() {
           {isPart(work) && <Other text={strings.showMoment()} lecture={null} />}
         </LectureQrCode>
       ) : (
-        <OfRun work={work}>
-          {going && isPart(work) && <Other text={strings.showLecture()} lecture={going} />}
-        </OfRun>
+        <OfRun work={work}>{going && isPart(work) && <Other text={strings.showLecture()} lecture={going} />}</OfRun>
       )}
     </Over>
   )

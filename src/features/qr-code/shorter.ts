@@ -6,8 +6,7 @@ import { decodeLink, encodeRun } from '../../runtime/share-link/link.ts'
 import type { Lecture, Part } from '../../runtime/lecture/lecture.ts'
 
 /** The scenario that the shown run was made of, at the same moment and with nothing done to it. */
-export const untouched = (work: Workspace): Workspace =>
-  aloneAt(work.player.getState().at, work, madeOf(work))
+export const untouched = (work: Workspace): Workspace => aloneAt(work.player.getState().at, work, madeOf(work))
 
 /**
  * The shown run at the same moment, with everything done in it, and without the stops that were written for it: a scenario of the library

@@ -8,8 +8,7 @@ export const strings = defineStrings('qr', {
   checksum: 'Run checksum',
   untouched: 'The scenario as it came, without what was done to it here.',
   untold: 'It is the same run, without the stops that were written for it.',
-  scanLecture:
-    'Scan it: the lecture opens, without notes and without the right answers to its own questions.',
+  scanLecture: 'Scan it: the lecture opens, without notes and without the right answers to its own questions.',
   lecture: 'A lecture',
   parts: { one: '{count} part', other: '{count} parts' },
   showLecture: 'Show the whole lecture',

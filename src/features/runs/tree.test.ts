@@ -14,9 +14,7 @@ const run = (id: string, parent?: string, isPruned = false): Kin => ({
 })
 /** `A(B(D) C)` */
 const text = (tree: readonly Branch<Kin>[]): string =>
-  tree
-    .map(({ entry, branches }) => `${entry.id}${branches.length > 0 ? `(${text(branches)})` : ''}`)
-    .join(' ')
+  tree.map(({ entry, branches }) => `${entry.id}${branches.length > 0 ? `(${text(branches)})` : ''}`).join(' ')
 
 test('each run is under the one that it was made of', () => {
   expect(text(treeOf([run('A'), run('B', 'A'), run('C', 'A'), run('D', 'B')]))).toBe('A(B(D) C)')
@@ -31,9 +29,7 @@ test('whatever is pruned, every run in sight is in it once, with its own place',
   const forks = fc.array(fc.tuple(fc.nat(), fc.boolean()), { maxLength: 12 })
   fc.assert(
     fc.property(forks, (list) => {
-      const runs = list.map(([parent, isPruned], i) =>
-        run(`R${i}`, i === 0 ? undefined : `R${parent % i}`, isPruned),
-      )
+      const runs = list.map(([parent, isPruned], i) => run(`R${i}`, i === 0 ? undefined : `R${parent % i}`, isPruned))
       const flat = (tree: readonly Branch<Kin>[]): readonly Branch<Kin>[] =>
         tree.flatMap((branch) => [branch, ...flat(branch.branches)])
       const found = flat(treeOf(runs))

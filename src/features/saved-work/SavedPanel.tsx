@@ -82,9 +82,7 @@ interface RowProps {
 }
 
 const Row = ({ work, isPresent = false, children, acts }: RowProps) => (
-  <li
-    className={`mb-2 rounded-card border-[1.5px] px-3 pt-2 pb-1 ${isPresent ? 'border-ink' : 'border-line'}`}
-  >
+  <li className={`mb-2 rounded-card border-[1.5px] px-3 pt-2 pb-1 ${isPresent ? 'border-ink' : 'border-line'}`}>
     {children}
     <p className="text-14 text-muted">{stateText(work)}</p>
     <div className="-ms-1 flex flex-wrap gap-x-3">

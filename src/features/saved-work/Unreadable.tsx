@@ -35,9 +35,7 @@ export function Unreadable({ table, records, refresh }: UnreadableProps) {
       <div className="-ms-1 flex flex-wrap gap-x-3">
         <Button
           look="link"
-          onClick={() =>
-            saveFile(`faultline-${table}.json`, JSON.stringify(records, null, 2), 'application/json')
-          }
+          onClick={() => saveFile(`faultline-${table}.json`, JSON.stringify(records, null, 2), 'application/json')}
         >
           {strings.file()}
         </Button>

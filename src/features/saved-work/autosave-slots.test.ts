@@ -11,8 +11,7 @@ const slot = (savedAt: number, isUnsaved = true) => ({
   isUnsaved,
   work: {},
 })
-const idsIn = async (shelf: ReturnType<typeof shelfOf>) =>
-  slotsIn(await shelf.all('slots')).map(({ id }) => id)
+const idsIn = async (shelf: ReturnType<typeof shelfOf>) => slotsIn(await shelf.all('slots')).map(({ id }) => id)
 
 test('what is offered back was left by tabs that are gone, would be missed, and the latest comes first', () => {
   const slots = slotsIn([slot(1), slot(4, false), slot(2), slot(3)])

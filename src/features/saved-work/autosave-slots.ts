@@ -9,17 +9,10 @@ export const leftIn = (slots: readonly Slot[], live: ReadonlySet<string>): reado
   slots.filter(({ id, isUnsaved }) => isUnsaved && !live.has(id))
 
 /** The oldest make room. Work of an open tab stays, and named work is not here at all. */
-export async function pruneSlots(
-  shelf: WorkspaceDb,
-  slots: readonly Slot[],
-  live: ReadonlySet<string>,
-): Promise<void> {
+export async function pruneSlots(shelf: WorkspaceDb, slots: readonly Slot[], live: ReadonlySet<string>): Promise<void> {
   const gone = slots.filter(({ id }) => !live.has(id))
   const missed = leftIn(gone, live)
-  for (const { id } of [
-    ...gone.filter(({ isUnsaved }) => !isUnsaved).slice(slotsMax),
-    ...missed.slice(slotsMax),
-  ]) {
+  for (const { id } of [...gone.filter(({ isUnsaved }) => !isUnsaved).slice(slotsMax), ...missed.slice(slotsMax)]) {
     await shelf.change('slots', id, () => undefined)
   }
 }

@@ -3,16 +3,7 @@ import { inputLimits } from '../../core/engine/input-limits.ts'
 import { isRecord, ScenarioError, formatValue } from '../../core/engine/errors.ts'
 import { read } from '../../core/engine/parse-scenario.ts'
 import { scenarioSchema, type Scenario } from '../../core/engine/scenario.ts'
-import {
-  fields,
-  flag,
-  linkText,
-  listOf,
-  text,
-  textUpTo,
-  wholeFrom,
-  type Frozen,
-} from '../../core/engine/schema.ts'
+import { fields, flag, linkText, listOf, text, textUpTo, wholeFrom, type Frozen } from '../../core/engine/schema.ts'
 import { nestsTooDeep } from '../../core/history-formats/json-walk.ts'
 import { FileError } from './error.ts'
 import { strings } from './strings.ts'
@@ -128,8 +119,7 @@ function checkPlaces({ runs, shown: place }: WorkFile): void {
     throw new ScenarioError('runs', `a list of ${runs.length}`, `1 to ${runsMax} runs`)
   }
   for (const [i, { parent = -1 }] of runs.entries()) {
-    if (parent >= i)
-      throw new ScenarioError(`runs[${i}].parent`, formatValue(parent), 'the place of an earlier run')
+    if (parent >= i) throw new ScenarioError(`runs[${i}].parent`, formatValue(parent), 'the place of an earlier run')
   }
   const found = runs[place]
   if (!found || found.isPruned) {

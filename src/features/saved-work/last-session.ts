@@ -41,7 +41,5 @@ export function givenBefore(): Given | undefined {
   // A speaker's window and a page within another one share what the tab keeps, and are something else.
   if (/[?&](?:speaker|embed)=/.test(location.search)) return undefined
   const kept = fromJson(given.read())
-  return isRecord(kept)
-    ? { theme: themeOf(`theme=${String(kept['theme'])}`), going: kept['going'] }
-    : undefined
+  return isRecord(kept) ? { theme: themeOf(`theme=${String(kept['theme'])}`), going: kept['going'] } : undefined
 }

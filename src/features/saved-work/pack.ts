@@ -32,8 +32,7 @@ export async function packInTurns(work: Workspace): Promise<WorkFile> {
   return file as WorkFile
 }
 
-const originOf = ({ origin, isPreset }: Pick<Source, 'origin' | 'isPreset'>): Origin =>
-  isPreset ? origin.id : origin
+const originOf = ({ origin, isPreset }: Pick<Source, 'origin' | 'isPreset'>): Origin => (isPreset ? origin.id : origin)
 
 function packRun(entry: RunEntry, work: Workspace, places: ReadonlyMap<string, number>): SavedRun {
   const { run, variant, source, kind, title, name, parent, forkedAt, isPruned, frontier } = entry

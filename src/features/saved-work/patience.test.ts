@@ -82,9 +82,7 @@ describe('endless', () => {
       shown: 0,
       moment: { at: 0 },
     }
-    expect(await refusal(openWork(readWork(work, 'a.json'), 'a.json'))).toMatch(
-      /^FileError: .*At runs\[1\]\.endMs/,
-    )
+    expect(await refusal(openWork(readWork(work, 'a.json'), 'a.json'))).toMatch(/^FileError: .*At runs\[1\]\.endMs/)
   })
 
   test('saved work, of which a run is of another protocol than what it was made of', async () => {

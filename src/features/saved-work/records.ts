@@ -44,14 +44,10 @@ export type KeptLecture = Readonly<v.InferOutput<typeof lectureSchema>>
 /** Latest first. What cannot be read is left out, and left alone. */
 export const namedIn = (records: readonly unknown[]): readonly Named[] => inOrder(namedSchema, records)
 export const slotsIn = (records: readonly unknown[]): readonly Slot[] => inOrder(slotSchema, records)
-export const lecturesIn = (records: readonly unknown[]): readonly KeptLecture[] =>
-  inOrder(lectureSchema, records)
+export const lecturesIn = (records: readonly unknown[]): readonly KeptLecture[] => inOrder(lectureSchema, records)
 
 /** Those that are not among what could be read of them. */
-export function unreadIn(
-  records: readonly unknown[],
-  read: readonly { readonly id: string }[],
-): readonly unknown[] {
+export function unreadIn(records: readonly unknown[], read: readonly { readonly id: string }[]): readonly unknown[] {
   const ids = new Set<unknown>(read.map(({ id }) => id))
   return records.filter((record) => !ids.has((record as { readonly id?: unknown }).id))
 }

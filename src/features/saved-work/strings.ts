@@ -5,8 +5,7 @@ export const strings = defineStrings('saved', {
 
   // The work that is open.
   thisWork: 'What is open now',
-  notNamed:
-    'It has no name yet. This tab keeps it for now; once it is saved under a name, nothing replaces it.',
+  notNamed: 'It has no name yet. This tab keeps it for now; once it is saved under a name, nothing replaces it.',
   untouched: 'Nothing was done in it yet.',
   isNamed: 'Saved as “{name}”, {ago}.',
   isChanged: 'Changed since it was saved as “{name}”, {ago}.',
@@ -77,8 +76,7 @@ export const strings = defineStrings('saved', {
     'A newer Faultline has kept work in this browser, which this one cannot read or add to. Reload the page to get the newer one; until then, save your work as a file.',
   newerFile:
     '“{file}” was saved by a newer Faultline (format {found}); this one reads up to {newest}. Reload the page, or update the program, and open it again.',
-  notJson:
-    '“{file}” is damaged: it is no longer JSON. Save it again where it comes from, or take another copy.',
+  notJson: '“{file}” is damaged: it is no longer JSON. Save it again where it comes from, or take another copy.',
   wrong:
     '“{file}” cannot be opened. At {place} it has {found}; expected {expected}. Correct it there, or take another copy.',
   beginning: 'its beginning',

@@ -16,15 +16,7 @@ import { translate } from '../../lib/i18n.ts'
 import { forEachWithProgress, createRun, playThrough } from '../../ui/state/time-slicing.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { FileError } from './error.ts'
-import {
-  asFileError,
-  readText,
-  type Origin,
-  type SavedRun,
-  type WorkFile,
-  answersIn,
-  readWork,
-} from './file.ts'
+import { asFileError, readText, type Origin, type SavedRun, type WorkFile, answersIn, readWork } from './file.ts'
 import { markKept } from './unsaved.ts'
 import { strings } from './strings.ts'
 import { goOnWriting } from '../stop-editor/store.ts'
@@ -94,13 +86,7 @@ const kindsBefore: Readonly<Record<string, RunKind>> = {
 }
 
 /** `own`: the protocol of what it was made of, unless it says that it has another source. */
-async function entryOf(
-  saved: SavedRun,
-  place: number,
-  own: Protocol,
-  task: Task,
-  isOwn: boolean,
-): Promise<RunEntry> {
+async function entryOf(saved: SavedRun, place: number, own: Protocol, task: Task, isOwn: boolean): Promise<RunEntry> {
   const {
     variant,
     source,
@@ -154,9 +140,7 @@ async function at<Result>(file: string, place: string, open: () => Promise<Resul
     return await open()
   } catch (error) {
     if (error instanceof LinkError) {
-      throw new FileError(
-        strings.wrongLink({ file, place: `${place}.plays`, problem: translate(error.message) }),
-      )
+      throw new FileError(strings.wrongLink({ file, place: `${place}.plays`, problem: translate(error.message) }))
     }
     throw asFileError(file, error, place)
   }

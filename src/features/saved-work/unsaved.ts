@@ -14,9 +14,7 @@ export function markKept({ player }: Workspace, runs: readonly RunEntry[] = play
 export function isOwn({ player }: Workspace): boolean {
   const { runs, past } = player.session()
   const isFix = (entry?: RunEntry) => entry?.kind === 'fix'
-  const fixes = runs.filter(
-    (entry) => isFix(entry) && !isFix(runs.find(({ id }) => id === entry.parent)),
-  ).length
+  const fixes = runs.filter((entry) => isFix(entry) && !isFix(runs.find(({ id }) => id === entry.parent))).length
   return kept.has(player) || runs.length > 1 + fixes || past.length > fixes
 }
 

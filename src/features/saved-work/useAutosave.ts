@@ -47,8 +47,7 @@ export function useAutosave(): void {
   }, [work])
   useEffect(() => {
     const onLeft = (slot: Slot) => {
-      if (!isPresenting())
-        offer(strings.leftBehind({ scenario: translate(slot.title) }), strings.goBack(), slot, false)
+      if (!isPresenting()) offer(strings.leftBehind({ scenario: translate(slot.title) }), strings.goBack(), slot, false)
     }
     return keepWork(work, onLeft)
   }, [work, offer])

@@ -146,11 +146,7 @@ describe('a file that cannot be opened', () => {
     ['newer', (file) => ({ ...file, faultline: 3 }), /newer Faultline \(format 3\).*Reload/],
     ['without runs', (file) => ({ ...file, runs: [] }), /At runs it has a list of 0/],
     ['without a moment', (file) => void delete file['moment'], /At moment it has nothing/],
-    [
-      'with a field that it never had',
-      (file) => ({ ...file, extra: 1 }),
-      /At extra it has the unknown field/,
-    ],
+    ['with a field that it never had', (file) => ({ ...file, extra: 1 }), /At extra it has the unknown field/],
     [
       'with an answer that is none',
       (file) => void (file['answers'] = [{ stop: 'Well?', given: -1 }]),

@@ -110,10 +110,7 @@ function Building({ draft }: { draft: Draft }) {
       onSelectionChange={(key) => useBuilding.setState({ tab: key as typeof tab, menu: null })}
       className="flex min-h-0 flex-1 flex-col"
     >
-      <TabList
-        aria-label={strings.howToBuild()}
-        className="flex shrink-0 border-b border-line bg-panel px-1.5"
-      >
+      <TabList aria-label={strings.howToBuild()} className="flex shrink-0 border-b border-line bg-panel px-1.5">
         {ways.map(([id, title]) => (
           <Tab
             key={id}

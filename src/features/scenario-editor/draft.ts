@@ -91,11 +91,7 @@ export function wordsFor(error: unknown): string {
  * Everything that hands do to the draft goes through here. What no scenario can have is said in words, and nothing has happened.
  * `said`: what was done. Acts with the same `stroke` in a row are taken back as one.
  */
-export function change(
-  how: (scenario: Scenario, protocol: Protocol) => Scenario,
-  said = '',
-  stroke?: string,
-): void {
+export function change(how: (scenario: Scenario, protocol: Protocol) => Scenario, said = '', stroke?: string): void {
   try {
     edit(how, stroke)
     done(said)

@@ -94,8 +94,7 @@ export const strings = defineStrings('build', {
   perSecond: 'a second',
   network: 'Network',
   delay: 'Delay between servers',
-  extraDelays:
-    'Messages may take longer than this: the scenario’s text adds delays that are drawn from distributions.',
+  extraDelays: 'Messages may take longer than this: the scenario’s text adds delays that are drawn from distributions.',
   clientDelay: 'Delay to clients',
   regions: 'Regions',
   noRegions: 'Nodes in different regions can be further apart. Give a node a region first.',

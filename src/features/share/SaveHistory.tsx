@@ -60,10 +60,7 @@ export function SaveHistory() {
     <Section title={strings.historyOfRun()}>
       <ul>
         {formats.map((format) => (
-          <li
-            key={format.ending}
-            className="flex items-center justify-between gap-3 border-b border-line py-1"
-          >
+          <li key={format.ending} className="flex items-center justify-between gap-3 border-b border-line py-1">
             <span className="text-14">
               <span className="font-semibold">{format.title()}</span>{' '}
               <span className="text-muted">{format.purpose()}</span>

@@ -48,8 +48,7 @@ export function compareWithShared(work: Workspace): void {
     const { notify, showToast } = useUi.getState()
     const mismatch = mismatchOf(work) ?? deletedServersText(work)
     if (mismatch !== undefined) notify({ text: mismatch, actions: [] })
-    else if (work.shared && !isPart(work))
-      showToast({ text: strings.sameRun({ checksum: work.shared.checksum }) })
+    else if (work.shared && !isPart(work)) showToast({ text: strings.sameRun({ checksum: work.shared.checksum }) })
   })
 }
 
@@ -71,7 +70,5 @@ function mismatchOf({ shared, protocol, player }: Workspace): string | undefined
     })
   }
   const checksum = player.run().timeline.checksum()
-  return checksum === shared.checksum
-    ? undefined
-    : strings.otherRun({ shared: shared.checksum, present: checksum })
+  return checksum === shared.checksum ? undefined : strings.otherRun({ shared: shared.checksum, present: checksum })
 }

@@ -18,10 +18,7 @@ import { openText } from '../saved-work/unpack.ts'
 
 /** The longest program that there may be goes through every door that a scenario takes. */
 
-const text = `every('beat', 100, () => send(peers, 'news'))\non('news', () => {})\n//`.padEnd(
-  inputLimits.program,
-  '.',
-)
+const text = `every('beat', 100, () => send(peers, 'news'))\non('news', () => {})\n//`.padEnd(inputLimits.program, '.')
 const scenario = scenarioOf(text, {
   nodes: 2,
   script: [{ atMs: 50, do: 'cut', from: 'n1', to: 'n2', type: 'news' }],
@@ -29,10 +26,7 @@ const scenario = scenarioOf(text, {
 const protocol = await protocolOf(scenario)
 const { checksum } = finish(scenario, protocol)
 const linkOf = (run: Scenario) =>
-  makeLink(
-    { origin: run, isPreset: false, scenario: run, protocolVersion: protocol.version, checksum },
-    protocol,
-  )
+  makeLink({ origin: run, isPreset: false, scenario: run, protocolVersion: protocol.version, checksum }, protocol)
 
 test('as a link it is the same run, and a stranger’s', async () => {
   const work = await openShared(linkOf(scenario))

@@ -17,8 +17,7 @@ export const strings = defineStrings('share', {
   machine: 'Links from this page open on this machine only.',
   network: 'Links from this page open in your own network only.',
   frame: 'This page is shown inside another one. Before you send a link, try whether it opens in a new tab.',
-  nowhere:
-    'This page was opened from a file, so its links have no address. To open one, paste it into Faultline.',
+  nowhere: 'This page was opened from a file, so its links have no address. To open one, paste it into Faultline.',
   pageInstead:
     'Send others a file instead: the whole page, and in it what you share. It opens on any computer, without a network.',
   savePage: 'Save as a page to send',
@@ -43,8 +42,7 @@ export const strings = defineStrings('share', {
   sameRun: 'This is the run that was shared: {checksum}.',
   otherVersion:
     'This link was made with version {shared} of {protocol}; here it is version {present}, so the run may differ from the one that was shared.',
-  otherRun:
-    'This run is not the one that was shared: its four characters were {shared}, here they are {present}.',
+  otherRun: 'This run is not the one that was shared: its four characters were {shared}, here they are {present}.',
   deletedServers: 'This scenario refers to deleted servers: {servers}. Messages to them are not sent.',
   wouldReplace: '“{scenario}” would take the place of what you did here, and this browser cannot keep that.',
   openIt: 'Open it',

@@ -105,9 +105,7 @@ export function Help() {
         />
       </Section>
       <Section title={strings.about()}>
-        <p className="text-14 text-muted">
-          {strings.version({ version: import.meta.env.FAULTLINE_VERSION })}
-        </p>
+        <p className="text-14 text-muted">{strings.version({ version: import.meta.env.FAULTLINE_VERSION })}</p>
       </Section>
     </Panel>
   )

@@ -47,10 +47,7 @@ const letters: Readonly<Record<string, Handler>> = {
   e: () => useUi.getState().openDrawer('qr'),
   u: (player) => player.undo(),
   a: addStopHere,
-  f: () =>
-    void (document.fullscreenElement
-      ? document.exitFullscreen()
-      : document.documentElement.requestFullscreen()),
+  f: () => void (document.fullscreenElement ? document.exitFullscreen() : document.documentElement.requestFullscreen()),
   r: () => useUi.getState().openDrawer('runs'),
   m: (player) => player.step(1, 'message'),
   'Shift+m': (player) => player.step(-1, 'message'),
@@ -137,8 +134,7 @@ function middleOfFocus(): { readonly x: number; readonly y: number } {
 
 function loop(player: Player, edge: Edge): void {
   loopHere(player, edge)
-  if (player.getState().loop)
-    useUi.getState().showToast({ text: strings.loops({ stretch: loopText(player) }) })
+  if (player.getState().loop) useUi.getState().showToast({ text: strings.loops({ stretch: loopText(player) }) })
 }
 
 /** To what happens next, or happened last, to the focused or selected node. */

@@ -1,12 +1,7 @@
 import { memo, type CSSProperties } from 'react'
 import { linesOf, wordOf, wrap, type Arrow } from '../../view-model/scene/statechart/arrows.ts'
 import { pathOf, type Point } from '../../view-model/scene/statechart/geometry.ts'
-import {
-  sizes,
-  type DrawnArrow,
-  type DrawnState,
-  type Drawing,
-} from '../../view-model/scene/statechart/layout.ts'
+import { sizes, type DrawnArrow, type DrawnState, type Drawing } from '../../view-model/scene/statechart/layout.ts'
 import { strings as machineSays } from '../../view-model/scene/statechart/texts.ts'
 import type { Look } from './look.ts'
 import './statechart.css'
@@ -101,14 +96,7 @@ const State = memo(function State({ drawn, being, innermost, taken }: StateProps
     <g className="statechart-state" data-being={being} data-innermost={innermost} data-outer={isOuter}>
       <rect x={left} y={top} width={width} height={height} rx={10} />
       {being && innermost && (
-        <rect
-          className="statechart-inner"
-          x={left + 4}
-          y={top + 4}
-          width={width - 8}
-          height={height - 8}
-          rx={7}
-        />
+        <rect className="statechart-inner" x={left + 4} y={top + 4} width={width - 8} height={height - 8} rx={7} />
       )}
       <text className="statechart-name" x={x} y={top + (being && innermost ? 20 : isOuter ? 20 : 28)}>
         {state.name}
@@ -176,7 +164,6 @@ function headOf(points: readonly Point[]): string {
   if (!tip || !before) return ''
   const length = Math.hypot(tip.x - before.x, tip.y - before.y) || 1
   const along = { x: ((tip.x - before.x) / length) * HEAD, y: ((tip.y - before.y) / length) * HEAD }
-  const corner = (side: number) =>
-    `${tip.x - along.x - (side * along.y) / 2} ${tip.y - along.y + (side * along.x) / 2}`
+  const corner = (side: number) => `${tip.x - along.x - (side * along.y) / 2} ${tip.y - along.y + (side * along.x) / 2}`
   return `M${tip.x} ${tip.y}L${corner(1)}L${corner(-1)}Z`
 }

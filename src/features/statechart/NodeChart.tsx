@@ -7,12 +7,7 @@ import { strings } from './texts.ts'
 import { strings as machineSays } from '../../view-model/scene/statechart/texts.ts'
 import { commas } from '../../view-model/scene/display-names.ts'
 import { isMove } from '../../view-model/scene/statechart/handled.ts'
-import {
-  chartOf,
-  conditionText,
-  type Chart,
-  type ChartTransition,
-} from '../../view-model/scene/statechart/chart.ts'
+import { chartOf, conditionText, type Chart, type ChartTransition } from '../../view-model/scene/statechart/chart.ts'
 
 /** A node's machine as its definition has it, and where in it the node is. */
 export function NodeChart({ node }: { node: string }) {
@@ -127,10 +122,7 @@ function TransitionList({ look, chart, taken }: TransitionListProps) {
                 {name}
                 {id !== null && now.includes(id) && <span className="statechart-now"> {strings.now()}</span>}
                 {parent !== null && (
-                  <span className="font-normal text-muted">
-                    {' '}
-                    {strings.inState({ state: nameIn(chart, parent) })}
-                  </span>
+                  <span className="font-normal text-muted"> {strings.inState({ state: nameIn(chart, parent) })}</span>
                 )}
               </dt>
               {own.length === 0 && <dd className="text-muted">{strings.nothingLeadsOn()}</dd>}
@@ -173,7 +165,5 @@ function transitionText(chart: Chart, transition: ChartTransition): string {
   const { from, to, edge } = transition
   const what = conditionText(transition)
   if (to === null || !isMove(edge)) return strings.whatStays({ what })
-  return to === from
-    ? strings.whatBeginsAnew({ what })
-    : strings.whatLeadsTo({ what, state: nameIn(chart, to) })
+  return to === from ? strings.whatBeginsAnew({ what }) : strings.whatLeadsTo({ what, state: nameIn(chart, to) })
 }

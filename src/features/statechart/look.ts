@@ -71,18 +71,12 @@ function takenOf({ event, type, edges, asked }: Handled, chart: Chart, plan: Pla
         : timerText(type),
     transitions: edges.flatMap((edge) => transitionOf(chart, edge)?.id ?? []),
     asked: asked
-      .filter(
-        ({ guard, held }, i) => !asked.slice(0, i).some((one) => one.guard === guard && one.held === held),
-      )
+      .filter(({ guard, held }, i) => !asked.slice(0, i).some((one) => one.guard === guard && one.held === held))
       .map(({ guard, held }) => ({ guard: timerText(guard), held })),
   }
 }
 
-function timerAt(
-  { name, startedAt, dueAt }: NodeView['timers'][number],
-  at: number,
-  { protocol }: Plan,
-): RunningTimer {
+function timerAt({ name, startedAt, dueAt }: NodeView['timers'][number], at: number, { protocol }: Plan): RunningTimer {
   const left = Math.max(0, dueAt - at)
   return {
     name: timerText(name),

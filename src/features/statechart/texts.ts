@@ -12,8 +12,7 @@ export const strings = defineStrings('statechart', {
   isIn: '{node} is in *{state}*.',
   isInSince: '{node} has been in *{state}* since {time}, by {event}.',
   isInPaused: '{node} is in *{state}*, and *paused*: nothing reaches it.',
-  isInSincePaused:
-    '{node} has been in *{state}* since {time}, by {event}, and is *paused*: nothing reaches it.',
+  isInSincePaused: '{node} has been in *{state}* since {time}, by {event}, and is *paused*: nothing reaches it.',
   stays: '{time}: {event}; handled, and it stays there.',
   notForThisState: '{time}: {event}; not for this state.',
   eventFrom: '{event} from {node}',

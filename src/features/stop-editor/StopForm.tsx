@@ -156,10 +156,7 @@ function Answers({ draft, problem, onChange }: AnswersProps) {
   const id = useId()
   const fields = Array.from({ length: answerFields(draft) }, (_, place) => draft.answers[place] ?? '')
   return (
-    <fieldset
-      aria-describedby={problem === undefined ? undefined : `${id}-problem`}
-      className="flex flex-col gap-2"
-    >
+    <fieldset aria-describedby={problem === undefined ? undefined : `${id}-problem`} className="flex flex-col gap-2">
       <legend className="sr-only">{strings.answers()}</legend>
       {fields.map((answer, place) => {
         const letter = letterOf(place)

@@ -178,12 +178,7 @@ function StopRow({ listed, number, isAlone, draft, onEarlier, onLater }: StopRow
         ))}
       </div>
       {draft && (
-        <StopForm
-          draft={draft}
-          listed={listed}
-          title={strings.editedStop({ number })}
-          done={strings.saved()}
-        />
+        <StopForm draft={draft} listed={listed} title={strings.editedStop({ number })} done={strings.saved()} />
       )}
     </li>
   )

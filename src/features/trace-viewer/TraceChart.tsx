@@ -19,8 +19,7 @@ const marginPx = 600
 
 const xOf = ({ depth }: LogEvent) => leftPx + columnPx * (depth + 0.5)
 const yIn = (rows: ReadonlyMap<string, number>, { host }: LogEvent) => rowPx * ((rows.get(host) ?? 0) + 0.5)
-const isWithin = (px: number, from: number, length: number) =>
-  px >= from - marginPx && px <= from + length + marginPx
+const isWithin = (px: number, from: number, length: number) => px >= from - marginPx && px <= from + length + marginPx
 
 /** What tells it from all others. */
 export const nameOf = ({ host, clock }: LogEvent): string => `${clock[host]} ${host}`

@@ -49,8 +49,7 @@ function Trace({ open }: { open: OpenTrace }) {
   const showHosts = (hosts: readonly string[]) =>
     setChoices({ ...choices, hidden: new Set(whole.hosts.filter((host) => !hosts.includes(host))) })
   const sought = query.trim().toLowerCase()
-  const isFound = ({ host, text }: LogEvent) =>
-    sought !== '' && `${host} ${text}`.toLowerCase().includes(sought)
+  const isFound = ({ host, text }: LogEvent) => sought !== '' && `${host} ${text}`.toLowerCase().includes(sought)
   const listed = sought === '' ? log.events : log.events.filter(isFound)
   return (
     <FullPageDialog
@@ -74,15 +73,10 @@ function Trace({ open }: { open: OpenTrace }) {
         />
         <aside className="flex min-h-0 shrink-0 flex-col overflow-y-auto border-line bg-panel p-4 max-laptop:h-1/2 max-laptop:border-t laptop:w-90 laptop:border-s">
           {skipped.length > 0 && (
-            <p className="mb-2 text-14 [overflow-wrap:anywhere]">
-              {strings.skipped({ files: skipped.join(', ') })}
-            </p>
+            <p className="mb-2 text-14 [overflow-wrap:anywhere]">{strings.skipped({ files: skipped.join(', ') })}</p>
           )}
           <PassOn {...open} />
-          <Collapsible
-            id="hosts"
-            title={strings.shownHosts({ shown: log.hosts.length, count: whole.hosts.length })}
-          >
+          <Collapsible id="hosts" title={strings.shownHosts({ shown: log.hosts.length, count: whole.hosts.length })}>
             <div className="max-h-56 overflow-y-auto [overflow-wrap:anywhere]">
               <CheckboxGroup
                 label={strings.hostsToShow()}
@@ -117,9 +111,7 @@ function Trace({ open }: { open: OpenTrace }) {
                   className="w-full justify-start! text-start text-14 aria-pressed:bg-bg"
                   onClick={() => setSelected(event)}
                 >
-                  <span className="min-w-0 truncate">
-                    {strings.eventOf({ host: event.host, text: event.text })}
-                  </span>
+                  <span className="min-w-0 truncate">{strings.eventOf({ host: event.host, text: event.text })}</span>
                 </Button>
               </li>
             ))}
@@ -151,9 +143,7 @@ function Chosen({ event, open }: { event: LogEvent | undefined; open: OpenTrace 
         {strings.eventOf({ host: event.host, text: event.text })}
       </h2>
       <p className="text-14 text-muted">
-        {file === undefined
-          ? strings.line({ number: event.line })
-          : strings.lineOf({ file, number: event.line })}
+        {file === undefined ? strings.line({ number: event.line }) : strings.lineOf({ file, number: event.line })}
       </p>
       <ul className="mt-2 text-16">
         <li>{strings.before({ count: before })}</li>

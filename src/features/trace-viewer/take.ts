@@ -65,17 +65,13 @@ async function runsOf(given: Given, name: string, msMost?: number): Promise<read
   try {
     const { runs, counts, many } = await readApart(given, name, msMost)
     if (many !== undefined) return refuse(strings.manyRuns({ file: name, many, most: inputLimits.few }))
-    return counts === undefined
-      ? runs
-      : refuse(strings.crowded({ file: name, counts, most: inputLimits.counts }))
+    return counts === undefined ? runs : refuse(strings.crowded({ file: name, counts, most: inputLimits.counts }))
   } catch (error) {
     if (isStopped(error)) return []
     if (error instanceof Error && error.name === 'LinkError') return refuse(translate(error.message))
     const isLate = error instanceof DOMException && error.name === 'TimeoutError'
     return refuse(
-      isLate
-        ? strings.patternTooSlow({ file: name, seconds: patternSeconds })
-        : strings.brokeOff({ file: name }),
+      isLate ? strings.patternTooSlow({ file: name, seconds: patternSeconds }) : strings.brokeOff({ file: name }),
     )
   }
 }
@@ -83,8 +79,7 @@ async function runsOf(given: Given, name: string, msMost?: number): Promise<read
 function describeConflict(conflict: ClockConflict, { name, files }: OpenTrace): string {
   const locate = ({ host, line, file }: LogEvent): string => {
     const own = files?.[file ?? -1]
-    const place =
-      own === undefined ? strings.line({ number: line }) : strings.lineOf({ file: own, number: line })
+    const place = own === undefined ? strings.line({ number: line }) : strings.lineOf({ file: own, number: line })
     return strings.eventAt({ host, place })
   }
   const events = { file: name, event: locate(conflict.event), cause: locate(conflict.cause) }

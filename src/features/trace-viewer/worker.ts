@@ -1,12 +1,6 @@
 import { expose } from 'comlink'
 import { inputLimits } from '../../core/engine/input-limits.ts'
-import {
-  countsIn,
-  linked,
-  readClockedLogs,
-  runsIn,
-  type ClockedLog,
-} from '../../core/history-formats/read-shiviz.ts'
+import { countsIn, linked, readClockedLogs, runsIn, type ClockedLog } from '../../core/history-formats/read-shiviz.ts'
 import { findClockConflict, type ClockConflict } from '../../core/history-formats/vector-clocks.ts'
 import { decodeTrace } from '../../runtime/share-link/trace.ts'
 

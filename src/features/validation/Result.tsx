@@ -24,10 +24,7 @@ export function Result({ entry }: { entry: Entry }) {
   const playing = useLiterature(({ played }) => played[id])
   const names = useNames(experiment.scenario.protocol)
   const compared = names ? compare(experiment, names, playing?.outcomes ?? []) : []
-  const fitting = useMemo(
-    () => experiment.points.filter((point) => fitsStage(experiment, point)),
-    [experiment],
-  )
+  const fitting = useMemo(() => experiment.points.filter((point) => fitsStage(experiment, point)), [experiment])
   const canOpen = ({ point }: Comparison) => fitting.includes(point)
   const open = (row: Comparison) => void (canOpen(row) && openPoint(opener, experiment, row))
   return (
@@ -96,15 +93,10 @@ function Controls({ entry: { id, experiment, study }, playing, compared }: Contr
   }
   return (
     <div className="flex flex-wrap items-center gap-x-4 gap-y-2 py-4">
-      <Button
-        look={isPlaying ? 'outline' : 'filled'}
-        onClick={() => (isPlaying ? stop() : play(id, experiment))}
-      >
+      <Button look={isPlaying ? 'outline' : 'filled'} onClick={() => (isPlaying ? stop() : play(id, experiment))}>
         {isPlaying ? strings.stop() : playing ? strings.playAgain() : strings.play({ count, runs })}
       </Button>
-      {isPlaying && (
-        <span className="text-14 text-muted tabular-nums">{strings.progress({ done, runs })}</span>
-      )}
+      {isPlaying && <span className="text-14 text-muted tabular-nums">{strings.progress({ done, runs })}</span>}
       <output className="text-14 font-semibold">{playing && ended[playing.status]()}</output>
     </div>
   )

@@ -76,10 +76,7 @@ function Case({ row: { point, published }, onOpen }: { row: Comparison; onOpen: 
 }
 
 /** It is judged only when all runs are in: the tolerance was made for so many. */
-function Ours({
-  row: { ours, isMatch, published },
-  status,
-}: { row: Comparison } & Pick<TableProps, 'status'>) {
+function Ours({ row: { ours, isMatch, published }, status }: { row: Comparison } & Pick<TableProps, 'status'>) {
   const isJudged = status === 'done' && isMatch !== null
   return (
     <>

@@ -41,9 +41,7 @@ export function ValidationPage() {
         <Group title={strings.published()} entries={ofStudies.filter(isPublished)} />
         <Group title={strings.workedOut()} entries={ofStudies.filter((entry) => !isPublished(entry))} />
         <Group title={strings.ofScenarios()} entries={scenarios ?? []}>
-          {!scenarios && (
-            <p className="text-muted">{scenarios === null ? strings.notLoaded() : strings.loading()}</p>
-          )}
+          {!scenarios && <p className="text-muted">{scenarios === null ? strings.notLoaded() : strings.loading()}</p>}
         </Group>
       </div>
     </FullPageDialog>
@@ -61,15 +59,7 @@ function useAddress(): void {
   useEffect(() => putInAddress(shown), [shown])
 }
 
-function Group({
-  title,
-  entries,
-  children,
-}: {
-  title: string
-  entries: readonly Entry[]
-  children?: ReactNode
-}) {
+function Group({ title, entries, children }: { title: string; entries: readonly Entry[]; children?: ReactNode }) {
   return (
     <section className="pt-8">
       <h2 className="mb-2 text-20 font-bold">{title}</h2>

@@ -59,8 +59,7 @@ export const strings = defineStrings('literature', {
   calibration: 'Calibration',
   assumptions: 'Assumptions',
   tolerance: 'Tolerance',
-  aboutWeakChecks:
-    'In a weak check, the tolerance is more than a third of the value, so a match says little.',
+  aboutWeakChecks: 'In a weak check, the tolerance is more than a third of the value, so a match says little.',
   source: 'Source',
   where: 'Where: {where}. {readIn}',
 

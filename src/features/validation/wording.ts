@@ -16,11 +16,7 @@ const printedText = (value: number): string =>
   Math.abs(value) < 1000 ? String(Number(value.toPrecision(10))) : numberText(value)
 
 export const oursText = (ours: Amount | null): string =>
-  ours === null
-    ? '–'
-    : isCensored(ours)
-      ? strings.atLeast({ number: figureText(ours.atLeast) })
-      : figureText(ours)
+  ours === null ? '–' : isCensored(ours) ? strings.atLeast({ number: figureText(ours.atLeast) }) : figureText(ours)
 
 export function theirsText({ value, at }: Published): string {
   const number = printedText(value)

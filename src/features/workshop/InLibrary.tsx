@@ -25,9 +25,7 @@ export function InLibrary() {
 function Fitting({ library }: { library: readonly Scenario[] }) {
   const { protocol, hasSentWords = false } = useWorkspace()
   const opener = useOpener()
-  const timers = Object.keys(protocol.source?.handlers ?? {}).flatMap(
-    (name) => /^timer (.+)/.exec(name)?.[1] ?? [],
-  )
+  const timers = Object.keys(protocol.source?.handlers ?? {}).flatMap((name) => /^timer (.+)/.exec(name)?.[1] ?? [])
   const [election, setElection] = useState(timers.find((name) => /elect|silence/i.test(name)) ?? '')
   const fitting = useMemo(
     () =>

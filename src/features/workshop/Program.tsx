@@ -55,13 +55,7 @@ export function Program({ text, isPlayed, remarks, onType }: ProgramProps) {
 const REMARKS_SHOWN = 3
 
 /** What is underlined, in words: for those who do not see it, and for lines that are out of sight. */
-export const Remarks = ({
-  remarks,
-  problem,
-}: {
-  remarks: readonly Remark[]
-  problem: string | undefined
-}) => (
+export const Remarks = ({ remarks, problem }: { remarks: readonly Remark[]; problem: string | undefined }) => (
   <output aria-label={strings.mistakes()} className="program-remarks">
     {problem !== undefined && <span data-severity="error">{problem}</span>}
     {remarks.slice(0, REMARKS_SHOWN).map(({ line, text, severity }) => (

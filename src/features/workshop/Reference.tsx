@@ -15,8 +15,7 @@ const says = defineStrings('programInterface', {
   serve: 'A client asks. The request has id, op, key, value and client; it may be kept and answered later.',
   on: 'Another server has sent this.',
   start: 'This server has started, or started again.',
-  every:
-    'Again and again, after so many milliseconds. With [300, 600], each time after a time between the two.',
+  every: 'Again and again, after so many milliseconds. With [300, 600], each time after a time between the two.',
   timer: 'Runs once, so many ms after you call start with its name.',
   inside: 'In a handler: what it does',
   send: 'To one server or a list of them. A message has only the fields that you give it, and may be late, lost or doubled.',

@@ -74,9 +74,7 @@ function textOf(same: readonly Deed[], plan: Plan): string {
     return strings.hears({ node, name: nameOfMessage(event.message), from: nameOf(plan, event.birth.from) })
   }
   if (event.kind !== 'send') return strings.dies({ node })
-  const receivers = same.flatMap((deed) =>
-    deed.event.kind === 'send' ? nameOf(plan, deed.event.birth.to) : [],
-  )
+  const receivers = same.flatMap((deed) => (deed.event.kind === 'send' ? nameOf(plan, deed.event.birth.to) : []))
   const to = listOf([...new Set(receivers)])
   const { type } = event.message
   if (type === 'response') return strings.answers({ node, to })

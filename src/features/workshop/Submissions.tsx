@@ -23,18 +23,9 @@ export function Submissions({ rung }: { rung: Challenge }) {
   const holding = judged.filter(({ held }) => held === RUNS).length
   return (
     <Panel title={strings.handIns()} onClose={() => showPanel(null)}>
-      <TextArea
-        label={strings.paste()}
-        hint={strings.howJudged({ count: RUNS })}
-        value={text}
-        onChange={setText}
-      />
+      <TextArea label={strings.paste()} hint={strings.howJudged({ count: RUNS })} value={text} onChange={setText} />
       <div className="my-2 flex flex-wrap gap-2 text-14">
-        <Button
-          look="outline"
-          disabled={text === ''}
-          onClick={() => takeLinks(rung, text) > 0 && setText('')}
-        >
+        <Button look="outline" disabled={text === ''} onClick={() => takeLinks(rung, text) > 0 && setText('')}>
           {strings.judgeLinks()}
         </Button>
         <Button look="outline" onClick={() => field.current?.click()}>
@@ -67,8 +58,7 @@ export function Submissions({ rung }: { rung: Challenge }) {
 
 function Row({ handIn: { name, why, result, run } }: { handIn: HandIn }) {
   const opener = useOpener()
-  const open = (scenario: Scenario) =>
-    opener.work(async () => ({ ...(await openAnew(scenario)), hasSentWords: true }))
+  const open = (scenario: Scenario) => opener.work(async () => ({ ...(await openAnew(scenario)), hasSentWords: true }))
   return (
     <li className="border-b border-line py-2 text-14 wrap-anywhere">
       <p className="text-15 font-bold">{name}</p>

@@ -73,8 +73,7 @@ function overallStateOf(trials: Trials): BandProps['is'] {
 
 function headlineOf({ trials, story, trouble }: Judging): string {
   if (story) return translate(story.headline)
-  if (trials.some((trial) => trial?.broken))
-    return trouble === undefined ? strings.shortening() : strings.broke()
+  if (trials.some((trial) => trial?.broken)) return trouble === undefined ? strings.shortening() : strings.broke()
   if (trouble !== undefined) return strings.cannotJudge()
   if (trials.includes(undefined)) return strings.judging({ count: RUNS })
   return heldIn(trials) === RUNS ? strings.holds({ count: RUNS }) : strings.undecided()

@@ -86,10 +86,7 @@ function Bench({ desk, put }: { desk: EditingContext; put: (work: Workspace) => 
           remarks={text === settled ? remarks : undefined}
           onType={(typed) => write(desk, work, { text: typed })}
         />
-        <Remarks
-          remarks={remarks}
-          problem={problem && 'sentence' in problem ? problem.sentence : undefined}
-        />
+        <Remarks remarks={remarks} problem={problem && 'sentence' in problem ? problem.sentence : undefined} />
         <Tools desk={desk} text={text} />
       </section>
       {rung ? <Verdict rung={rung} judging={judging} isStale={isStale} onShow={show} /> : <FreePlay />}
@@ -104,8 +101,7 @@ function useNoting(desk: EditingContext, holds: boolean, isUndecided: boolean): 
   const work = useWorkspace()
   const note = useStableCallback((now: Workspace, isSolution: boolean, isNoSolution: boolean) => {
     const [sheet, played] = [sheetAt(desk.key), programOf(now)]
-    if (isSolution && isOnLadder(desk) && sheet?.solution !== played)
-      write(desk, now, { played, solution: played })
+    if (isSolution && isOnLadder(desk) && sheet?.solution !== played) write(desk, now, { played, solution: played })
     // An earlier version of the checks may have passed this program.
     else if (isNoSolution && sheet?.solution === played) write(desk, now, { played, solution: undefined })
     else if (sheet?.text === played && (isOnLadder(desk) ? sheet.played !== played : !now.sent))

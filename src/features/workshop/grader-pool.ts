@@ -55,8 +55,7 @@ async function byWorker<Result>(job: Job<Result>, signal?: AbortSignal): Promise
   signal?.throwIfAborted()
   const home = idle
   const judge =
-    home.pop() ??
-    createWorkerClient<Judge>(new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }))
+    home.pop() ?? createWorkerClient<Judge>(new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }))
   try {
     const result = await judge.guard(unlessStopped(job(judge.api), signal, GRACE_MS))
     if (home === idle) idle.push(judge)
@@ -78,9 +77,7 @@ export async function ask<Result>(job: Job<Result>, signal?: AbortSignal): Promi
 }
 
 /** The first run of a text that was still being typed. Undefined: it came to nothing. */
-let early:
-  | { readonly rung: Challenge; readonly text: string; readonly trial: Promise<Trial | undefined> }
-  | undefined
+let early: { readonly rung: Challenge; readonly text: string; readonly trial: Promise<Trial | undefined> } | undefined
 
 /** Begins on the first run of a text that may soon be asked for. */
 export function tryEarly(rung: Challenge, text: string, signal: AbortSignal): void {

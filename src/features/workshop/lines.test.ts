@@ -21,9 +21,7 @@ async function played(): Promise<Run> {
   const scenario = {
     ...blank(),
     ...programmed(text),
-    workload: workload.map((each, i) =>
-      i === 1 ? { ...each, op: 'read' } : { ...each, op: 'write', value: i },
-    ),
+    workload: workload.map((each, i) => (i === 1 ? { ...each, op: 'read' } : { ...each, op: 'write', value: i })),
   }
   const run = Run.create(scenario, await protocolOf(scenario))
   run.timeline.advanceTo(run.plan.endsAt)

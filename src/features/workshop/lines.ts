@@ -58,9 +58,7 @@ function lineOf(event: TraceEvent, source: Source, { starts }: Reading): number 
 /** The lines that have sent a message with a field `type` of its own. */
 export function linesLosingType(run: Run): readonly number[] {
   const { source } = run.plan.protocol
-  const losing = deedsIn(run).filter(
-    ({ event }) => event.kind === 'send' && source?.hasLostType(event.message),
-  )
+  const losing = deedsIn(run).filter(({ event }) => event.kind === 'send' && source?.hasLostType(event.message))
   return [...new Set(losing.map(({ line }) => line))]
 }
 
@@ -92,8 +90,7 @@ export function nextAt(run: Run, line: number, after: Moment): Moment | undefine
 }
 
 /** The copy of a message was sent with its original. */
-const isOf = (one: MessageId, other: MessageId): boolean =>
-  isSameBirth({ ...one, copy: 0 }, { ...other, copy: 0 })
+const isOf = (one: MessageId, other: MessageId): boolean => isSameBirth({ ...one, copy: 0 }, { ...other, copy: 0 })
 
 /** Undefined for what a client has sent. */
 export const senderOf = (run: Run, birth: MessageId): Deed | undefined =>

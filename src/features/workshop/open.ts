@@ -107,11 +107,8 @@ export async function replayed({ player }: Workspace, text: string, signal: Abor
 
 async function firstRun(rung: Challenge, text: string, signal?: AbortSignal): Promise<Workspace> {
   // Where there is no run to be had, the verdict says why.
-  const tried = (until: AbortSignal) =>
-    ask((judge) => judge.tryRun(rung, text, 1), until).catch(() => undefined)
-  const trial = await (signal
-    ? tried(signal)
-    : awaited(strings.opening({ title: translate(rung.title) }), tried))
+  const tried = (until: AbortSignal) => ask((judge) => judge.tryRun(rung, text, 1), until).catch(() => undefined)
+  const trial = await (signal ? tried(signal) : awaited(strings.opening({ title: translate(rung.title) }), tried))
   return played(trial?.scenario ?? settingOf(rung, text), undefined, signal)
 }
 
@@ -147,17 +144,14 @@ export const openAnew = async (scenario: Scenario): Promise<Workspace> =>
 
 /** Where one has left off: the rung that was written on last, or the next one if that is climbed. */
 function leftOff(): Challenge | undefined {
-  const [last] = latestFirst(useSheets.getState().all).flatMap(({ key }) =>
-    challenges.filter(({ id }) => id === key),
-  )
+  const [last] = latestFirst(useSheets.getState().all).flatMap(({ key }) => challenges.filter(({ id }) => id === key))
   const rest = challenges.slice((last?.number ?? 1) - 1)
   return rest.find(({ id }) => sheetAt(id)?.solution === undefined) ?? last
 }
 
 /** See `openWorkshop`. */
 export function openAsked(asked: string): Promise<Workspace> {
-  const rung =
-    asked === '' ? leftOff() : challenges.find(({ id, number }) => id === asked || number === Number(asked))
+  const rung = asked === '' ? leftOff() : challenges.find(({ id, number }) => id === asked || number === Number(asked))
   if (rung) return openRung(rung)
   const sheet = sheetAt(asked)
   if (sheet) return openSheet(sheet)

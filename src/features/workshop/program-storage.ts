@@ -50,9 +50,7 @@ function read(key: string): StoredProgram | undefined {
 
 function keptKeys(): readonly string[] {
   try {
-    return Object.keys(localStorage).flatMap((key) =>
-      key.startsWith(PREFIX) ? key.slice(PREFIX.length) : [],
-    )
+    return Object.keys(localStorage).flatMap((key) => (key.startsWith(PREFIX) ? key.slice(PREFIX.length) : []))
   } catch {
     return []
   }

@@ -26,8 +26,7 @@ export const strings = defineStrings('workshopPage', {
   notInMessage: "no '{name}' has a field “{field}”: a message has only what send puts in, and that is {sent}",
   emptyMessage: "no '{name}' has a field “{field}”: a message has only what send puts in, after its name",
   typeIsName: '“type” is overwritten with the name of the message: call this field something else',
-  forgets:
-    '“{name}” begins anew with each event, and forgets what was done to it: keep it in state, or on disk',
+  forgets: '“{name}” begins anew with each event, and forgets what was done to it: keep it in state, or on disk',
   unserved: "clients ask for '{op}', and nothing serves that yet: add serve('{op}', (request) => …)",
   tooLong: 'a program has at most {most} characters, and this one goes on after them',
   times: {
@@ -87,8 +86,7 @@ export const strings = defineStrings('workshopPage', {
   earlier: '{title} (earlier)',
   notKept: 'This browser does not keep your program. Save it as a file before you leave.',
   thisProgram: 'This program',
-  linkIsOlder:
-    'A link holds the program of the run that is shown. What you have typed since is only in a file.',
+  linkIsOlder: 'A link holds the program of the run that is shown. What you have typed since is only in a file.',
   asLink: 'Share as a link',
   asFile: 'Save as a file',
   fromFile: 'Replace by a file',

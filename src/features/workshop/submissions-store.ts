@@ -64,8 +64,7 @@ async function judged(rung: Challenge, text: string): Promise<Partial<HandIn>> {
 }
 
 function programIn(scenario: Scenario, rung: Challenge): string {
-  if (!scenario.program || rungOf(scenario) !== rung)
-    throw new Error(strings.elsewhere({ title: scenario.title }))
+  if (!scenario.program || rungOf(scenario) !== rung) throw new Error(strings.elsewhere({ title: scenario.title }))
   return scenario.program.text
 }
 

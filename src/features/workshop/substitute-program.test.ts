@@ -12,8 +12,7 @@ const solutions = () =>
     .filter((name) => /^\d/.test(name))
     .map((name) => readFileSync(new URL(`${name}/solution.js`, ladder), 'utf8'))
 
-const serving = (op: string) =>
-  protocolOf(programmed(`serve('${op}', () => {})\nevery('silence', 500, () => {})`))
+const serving = (op: string) => protocolOf(programmed(`serve('${op}', () => {})\nevery('silence', 500, () => {})`))
 
 /** With the full table of the ladder: see `content/challenges/registry.test.ts`. */
 it.runIf(process.env['LADDER'] === 'all')(
@@ -24,8 +23,7 @@ it.runIf(process.env['LADDER'] === 'all')(
     for (const text of solutions()) {
       const protocol = await protocolOf(programmed(text))
       for (const given of scenarios) {
-        const { scenario } =
-          inPlace(given, protocol, text.includes("'silence'") ? 'silence' : undefined) ?? {}
+        const { scenario } = inPlace(given, protocol, text.includes("'silence'") ? 'silence' : undefined) ?? {}
         const { mistakes = [] } = scenario ? await play(text, scenario) : {}
         expect(mistakes, given.id).toEqual([])
       }
@@ -38,13 +36,10 @@ describe('a program in Figure 8', () => {
     const given = await loadScenario('F3')
     const { scenario, leftOut } = inPlace(given, await serving('append'), 'silence')!
     expect(leftOut).toBe(0)
-    expect(JSON.stringify(scenario.script)).toBe(
-      JSON.stringify(given.script).replaceAll('election', 'silence'),
-    )
+    expect(JSON.stringify(scenario.script)).toBe(JSON.stringify(given.script).replaceAll('election', 'silence'))
     expect(scenario.question).not.toBe(given.question)
     expect(scenario.expect).toEqual([])
-    for (const words of ['stops', 'beats', 'lesson', 'variants', 'model'])
-      expect(scenario).not.toHaveProperty(words)
+    for (const words of ['stops', 'beats', 'lesson', 'variants', 'model']) expect(scenario).not.toHaveProperty(words)
   })
 
   it('is told how many lines it does without', async () => {

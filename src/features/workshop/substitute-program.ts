@@ -20,11 +20,7 @@ export interface InPlace {
  * timer of the program that rings wherever the script has a server stand for election. Undefined where the program cannot take that place:
  * servers have different jobs, it does not serve what is asked, or nothing is left to happen.
  */
-export function inPlace(
-  given: Scenario,
-  protocol: Protocol,
-  election: string | undefined,
-): InPlace | undefined {
+export function inPlace(given: Scenario, protocol: Protocol, election: string | undefined): InPlace | undefined {
   const { nodes, clients, network, seed, endMs, quietMs, pace, workload = [], knobs = {} } = given
   const hasJobs = [nodes, clients].some((all) => typeof all === 'object' && all.some(({ role }) => role))
   const script = given.script.flatMap((line) => carriedOver(line, election))
@@ -61,8 +57,7 @@ const CLIENTS_OWN = ['clientTimeoutMs', 'clientRetries']
 const ofProtocol: readonly Intervention['do'][] = ['drop', 'duplicate', 'hold', 'release', 'tamper', 'set']
 
 function carriedOver(line: Intervention, election: string | undefined): readonly Intervention[] {
-  if (line.do === 'timeout')
-    return line.timer === 'election' && election ? [{ ...line, timer: election }] : []
+  if (line.do === 'timeout') return line.timer === 'election' && election ? [{ ...line, timer: election }] : []
   return ofProtocol.includes(line.do) || 'type' in line ? [] : [line]
 }
 

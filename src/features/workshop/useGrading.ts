@@ -64,12 +64,7 @@ export function useHeadStart(rung: Challenge | undefined, typed: string, judged:
   }, [typed, begin])
 }
 
-async function judge(
-  rung: Challenge,
-  text: string,
-  signal: AbortSignal,
-  learn: (more: Partial<Judging>) => void,
-) {
+async function judge(rung: Challenge, text: string, signal: AbortSignal, learn: (more: Partial<Judging>) => void) {
   let isShortened = false
   const protocol = await protocolOf(programmed(text))
   await tryAll(rung, text, signal, async (trials) => {

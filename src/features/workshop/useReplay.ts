@@ -30,11 +30,7 @@ function problemIn(error: unknown): Problem {
 }
 
 /** Has the run that is shown played again with this text. Where that cannot be done the run stays, and the reason is returned. */
-export function useReplay(
-  work: Workspace,
-  text: string,
-  onPlayed: (work: Workspace) => void,
-): Problem | undefined {
+export function useReplay(work: Workspace, text: string, onPlayed: (work: Workspace) => void): Problem | undefined {
   const [failed, setFailed] = useState<{ text: string; work: Workspace; problem: Problem }>()
   const played = useStableCallback(onPlayed)
   useEffect(() => {

@@ -56,15 +56,8 @@ export function useStaging(desk: EditingContext, { story, trials }: Judging, put
   })
   const offer = useStableCallback(({ scenario, run }: Story) => {
     if (!givesWay(work)) return
-    const isAsBefore =
-      isSame(scenario.script, work.origin.script) && isSame(scenario.workload, work.origin.workload)
-    stage(
-      workOn(
-        scenario,
-        run,
-        isAsBefore ? Math.min(work.player.getState().at, run.plan.endsAt) : beginningOf(run),
-      ),
-    )
+    const isAsBefore = isSame(scenario.script, work.origin.script) && isSame(scenario.workload, work.origin.workload)
+    stage(workOn(scenario, run, isAsBefore ? Math.min(work.player.getState().at, run.plan.endsAt) : beginningOf(run)))
   })
   const stageUnasked = useStableCallback((next: Workspace) => {
     // At once: a key that came before the next rendering would move the run that is leaving.
@@ -88,10 +81,8 @@ export function useStaging(desk: EditingContext, { story, trials }: Judging, put
     show: (scenario: Scenario, at?: Micros) => {
       showSide('run')
       lookedAt.add(work.player)
-      if (scenario === work.origin && !isHandmade(work))
-        work.player.seek(at ?? beginningOf(work.player.run()))
-      else if (scenario === story?.scenario)
-        stageChosen(workOn(scenario, story.run, at ?? beginningOf(story.run)))
+      if (scenario === work.origin && !isHandmade(work)) work.player.seek(at ?? beginningOf(work.player.run()))
+      else if (scenario === story?.scenario) stageChosen(workOn(scenario, story.run, at ?? beginningOf(story.run)))
       else played(scenario, at).then(stageChosen, complain)
     },
   }

@@ -9,19 +9,16 @@ import { failureOf, shortestFailure } from '../../view-model/narration/workshop/
 /** Judges programs beside the page. It never pauses: whoever wants it to stop ends the worker. */
 
 const judge = {
-  tryRun: async (rung: Challenge, text: string, run: number) =>
-    tryRun(rung, await protocolOf(programmed(text)), run),
+  tryRun: async (rung: Challenge, text: string, run: number) => tryRun(rung, await protocolOf(programmed(text)), run),
   /** A text that is half typed can seldom be read, and that is no reason to end this worker. */
   tryDraft: (rung: Challenge, text: string): Promise<Trial | undefined> =>
     judge.tryRun(rung, text, 1).catch((error: unknown) => {
       if (error instanceof ProgramError) return undefined
       throw error
     }),
-  judge: async (rung: Challenge, scenario: Scenario) =>
-    judgeScenario(rung, await protocolOf(scenario), scenario),
+  judge: async (rung: Challenge, scenario: Scenario) => judgeScenario(rung, await protocolOf(scenario), scenario),
   tell: async (trial: Trial) => failureOf(await protocolOf(trial.scenario), trial),
-  shorten: async (rung: Challenge, trial: Trial) =>
-    shortestFailure(rung, await protocolOf(trial.scenario), trial),
+  shorten: async (rung: Challenge, trial: Trial) => shortestFailure(rung, await protocolOf(trial.scenario), trial),
 }
 export type Judge = typeof judge
 

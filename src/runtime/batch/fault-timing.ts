@@ -30,9 +30,7 @@ export function movablesOf(script: readonly Intervention[]): readonly Movable[] 
     .map((act) => {
       const own = linesOf(act)
       const ending = [...endings].filter(([, faults]) => faults.some((fault) => own.includes(fault)))
-      const ends = ending.flatMap(([end, faults]) =>
-        faults.every((fault) => own.includes(fault)) ? [end] : [],
-      )
+      const ends = ending.flatMap(([end, faults]) => (faults.every((fault) => own.includes(fault)) ? [end] : []))
       const staying = ending.map(([end]) => end).filter((end) => !ends.includes(end))
       const ended = own.flatMap((line) => endings.get(line) ?? [])
       return {

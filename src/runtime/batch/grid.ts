@@ -16,8 +16,7 @@ export interface Setting {
   readonly value: Value
 }
 
-export const settingsOf = ({ dial, values }: SweepAxis): readonly Setting[] =>
-  values.map((value) => ({ dial, value }))
+export const settingsOf = ({ dial, values }: SweepAxis): readonly Setting[] => values.map((value) => ({ dial, value }))
 
 /** What is played at a point, or why nothing can be. */
 export type Cell = { readonly scenario: Scenario } | { readonly whyNot: string }

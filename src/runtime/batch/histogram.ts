@@ -15,8 +15,7 @@ export function binsOf(sorted: readonly number[], most: number): readonly Bin[] 
   const max = sorted.at(-1)
   if (min === undefined || max === undefined) return []
   const areWhole = sorted.every((value) => Number.isInteger(value))
-  const fits = (width: number) =>
-    (!areWhole || width >= 1) && Math.floor(max / width) - Math.floor(min / width) < most
+  const fits = (width: number) => (!areWhole || width >= 1) && Math.floor(max / width) - Math.floor(min / width) < most
   const width = niceNumbers.find(fits)
   if (width === undefined || (min === max && !areWhole)) return [{ from: min, to: max }]
   const firstBin = Math.floor(min / width)

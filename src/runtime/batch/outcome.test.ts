@@ -43,15 +43,13 @@ const names = {
 const ascending = (list: readonly Outcome[]) => list.toSorted((a, b) => a.seed - b.seed)
 
 /** The list in pieces, as workers send them, and the order in which they come. */
-const pieces = fc
-  .tuple(outcomes, fc.nat({ max: 9 }), fc.infiniteStream(fc.nat()))
-  .map(([list, size, order]) => {
-    const cut: (readonly Outcome[])[] = []
-    const sorted = ascending(list)
-    for (let from = 0; from < sorted.length; from += size + 1) cut.push(sorted.slice(from, from + size + 1))
-    const keys = cut.map((piece) => [order.next().value ?? 0, piece] as const)
-    return { list, arriving: keys.toSorted(([a], [b]) => a - b).map(([, piece]) => piece) }
-  })
+const pieces = fc.tuple(outcomes, fc.nat({ max: 9 }), fc.infiniteStream(fc.nat())).map(([list, size, order]) => {
+  const cut: (readonly Outcome[])[] = []
+  const sorted = ascending(list)
+  for (let from = 0; from < sorted.length; from += size + 1) cut.push(sorted.slice(from, from + size + 1))
+  const keys = cut.map((piece) => [order.next().value ?? 0, piece] as const)
+  return { list, arriving: keys.toSorted(([a], [b]) => a - b).map(([, piece]) => piece) }
+})
 
 describe('parts of a batch', () => {
   test('make the same whole in whatever order they arrive', () => {

@@ -57,12 +57,8 @@ export function outcomeOf({ plan, checksum, verdicts, measures, notYet }: Finish
 }
 
 /** Simulates the scenario to its end under a seed. Throws a `ScenarioError` when something in it is wrong, or it exceeds the budget. */
-export const outcomeUnder = (
-  seed: number,
-  scenario: Scenario,
-  protocol: Protocol,
-  budget?: Budget,
-): Outcome => outcomeOf(finish(scenario, protocol, seed, budget))
+export const outcomeUnder = (seed: number, scenario: Scenario, protocol: Protocol, budget?: Budget): Outcome =>
+  outcomeOf(finish(scenario, protocol, seed, budget))
 
 /** Two lists that ascend by seed as one: in whatever order parts arrive, the whole is the same. A seed counts once. */
 export function merge(a: readonly Outcome[], b: readonly Outcome[]): readonly Outcome[] {
@@ -79,9 +75,7 @@ export function merge(a: readonly Outcome[], b: readonly Outcome[]): readonly Ou
 }
 
 /** The run in which most promises broke, and how many; of several, the one with the lowest seed. Nothing where none did. */
-export function worst(
-  outcomes: readonly Outcome[],
-): { readonly outcome: Outcome; readonly broke: number } | undefined {
+export function worst(outcomes: readonly Outcome[]): { readonly outcome: Outcome; readonly broke: number } | undefined {
   let found: ReturnType<typeof worst>
   for (const outcome of outcomes) {
     const broke = outcome.verdicts.filter((said) => said === BROKE).length

@@ -36,8 +36,7 @@ describe('a dial', () => {
       expect: [],
     })
     expect(at({ 'electionTimeoutMs.width': 5 })).toMatchObject({ knobs: { electionTimeoutMs: [100, 105] } })
-    for (const told of ['stops', 'beats', 'lesson', 'model'])
-      expect(at({ preVote: true })).not.toHaveProperty(told)
+    for (const told of ['stops', 'beats', 'lesson', 'model']) expect(at({ preVote: true })).not.toHaveProperty(told)
   })
 
   it('is not taken back by a line of the script that sets the same', async () => {
@@ -72,18 +71,14 @@ describe('a dial', () => {
     const { at } = await turnable('F1')
     expect(at({ nodes: 3 })).toMatch(/^script\[0\].node: found the unknown node "n5"/)
     expect(at({ heartbeatMs: 0 })).toBe('knobs.heartbeatMs: found 0; expected a number from 1 to 10000 ms')
-    expect(at({ 'script.1': 3001 })).toBe(
-      'script[1].atMs: found 3001; expected 3000 or sooner, when the run ends',
-    )
+    expect(at({ 'script.1': 3001 })).toBe('script[1].atMs: found 3001; expected 3000 or sooner, when the run ends')
   })
 })
 
 describe('the time of a fault', () => {
   const times = async (script: readonly Intervention[], place: number, atMs: number) => {
     const turned = (await turnable('F1', { script })).at({ [`script.${place}`]: atMs })
-    return typeof turned === 'string'
-      ? turned
-      : turned.script.map((line) => `${line.do} ${line.atMs}`).join(', ')
+    return typeof turned === 'string' ? turned : turned.script.map((line) => `${line.do} ${line.atMs}`).join(', ')
   }
 
   it('takes along the line that ends it, and no other', async () => {
@@ -108,29 +103,21 @@ describe('the time of a fault', () => {
     const shared = [...stroke, { atMs: 200, do: 'lossy', from: 'n4', to: 'n5', pct: 9 } as const, heal]
     expect(await times([...stroke, heal], 0, 130)).toBe('cut 130, cut 130, heal 530')
     expect(await times(shared, 0, 130)).toBe('cut 130, cut 130, lossy 200, heal 500')
-    expect(await times(shared, 0, 600)).toMatch(
-      /expected 500 or sooner, when it is ended together with other faults$/,
-    )
+    expect(await times(shared, 0, 600)).toMatch(/expected 500 or sooner, when it is ended together with other faults$/)
   })
 })
 
 describe('the steps', () => {
   it('ascend within the limits, with the present value among them', () => {
     fc.assert(
-      fc.property(
-        fc.nat(50),
-        fc.nat(500),
-        fc.nat(500),
-        fc.constantFrom(1, 2, 5, 20, 60),
-        (min, below, above, gap) => {
-          const [present, max] = [min + below, min + below + above]
-          const scale = { min, max, grain: 1, usual: { gap } }
-          const values = valuesIn(spanAround(present, scale), scale)
-          expect(values).toContain(present)
-          expect(values.length).toBeLessThanOrEqual(9)
-          expect(values.every((value, i) => value > (values[i - 1] ?? min - 1) && value <= max)).toBe(true)
-        },
-      ),
+      fc.property(fc.nat(50), fc.nat(500), fc.nat(500), fc.constantFrom(1, 2, 5, 20, 60), (min, below, above, gap) => {
+        const [present, max] = [min + below, min + below + above]
+        const scale = { min, max, grain: 1, usual: { gap } }
+        const values = valuesIn(spanAround(present, scale), scale)
+        expect(values).toContain(present)
+        expect(values.length).toBeLessThanOrEqual(9)
+        expect(values.every((value, i) => value > (values[i - 1] ?? min - 1) && value <= max)).toBe(true)
+      }),
     )
   })
 

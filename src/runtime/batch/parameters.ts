@@ -47,8 +47,7 @@ export const dialsOf = (plan: Plan, nodesMost: number): readonly SweepParameter[
   ...movablesOf(plan.scenario.script).map((act) => lineDial(act, plan.scenario)),
 ]
 
-export const scaleOf = ({ takes }: SweepParameter): Scale | undefined =>
-  'grain' in takes ? takes : undefined
+export const scaleOf = ({ takes }: SweepParameter): Scale | undefined => ('grain' in takes ? takes : undefined)
 
 /** Around the present value, at most so many numbers; or all that there is to choose from. */
 export const usualValues = ({ takes, present }: SweepParameter, steps?: number): readonly Value[] =>
@@ -87,11 +86,7 @@ function knobDials(name: string, knob: Knob, plan: Plan): readonly SweepParamete
   ]
 }
 
-function knobScale(
-  { min, max, step, unit }: Extract<Knob, { kind: 'number' }>,
-  present: number,
-  plan: Plan,
-): Scale {
+function knobScale({ min, max, step, unit }: Extract<Knob, { kind: 'number' }>, present: number, plan: Plan): Scale {
   const grain = step ?? MICROSECOND
   const servers = plan.nodes.filter(({ client }) => !client).length
   // Small counts are mostly of servers: a quorum, copies, a fanout.
@@ -128,12 +123,7 @@ function rangeDials(
 ): readonly SweepParameter[] {
   const width = tidy(high - low)
   const grain = MICROSECOND
-  const dial = (
-    part: Part,
-    present: number,
-    takes: Scale,
-    rangeAt: (value: number) => Range,
-  ): SweepParameter => ({
+  const dial = (part: Part, present: number, takes: Scale, rangeAt: (value: number) => Range): SweepParameter => ({
     id: part === 'whole' ? id : `${id}.width`,
     turns: turns(part),
     sets,
@@ -169,14 +159,7 @@ function networkDials({ network }: Scenario): readonly SweepParameter[] {
   const limits = { min: 0, max: DELAY_MOST_MS }
   return [
     ...(isOneDelay
-      ? rangeDials(
-          'network.delayMs',
-          'delays',
-          delayMs,
-          limits,
-          (part) => ({ kind: 'delay', part }),
-          withDelay,
-        )
+      ? rangeDials('network.delayMs', 'delays', delayMs, limits, (part) => ({ kind: 'delay', part }), withDelay)
       : []),
     {
       id: 'network.delays',

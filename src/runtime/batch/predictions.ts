@@ -37,9 +37,7 @@ function shareOf(expectation: Expectation, names: Names, outcomes: readonly Outc
 }
 
 function meanOf(expectation: Expectation, names: Names, outcomes: readonly Outcome[]): number | null {
-  const values = outcomes
-    .map((outcome) => measured(expectation, names, outcome))
-    .filter((value) => value !== null)
+  const values = outcomes.map((outcome) => measured(expectation, names, outcome)).filter((value) => value !== null)
   return values.length === 0 ? null : values.reduce((sum, value) => sum + value, 0) / values.length
 }
 

@@ -5,16 +5,7 @@ import { median, percentile } from '../../core/checkers/service-metrics.ts'
 import { loadProtocol } from '../../content/protocol-registry.ts'
 import { finish } from '../verdicts.ts'
 import { BROKE, HELD, UNDECIDED, type Names, type Outcome } from './outcome.ts'
-import {
-  isCensored,
-  leastOf,
-  meanOf,
-  medianOf,
-  percentileOf,
-  runAt,
-  sampleOf,
-  type Amount,
-} from './sample.ts'
+import { isCensored, leastOf, meanOf, medianOf, percentileOf, runAt, sampleOf, type Amount } from './sample.ts'
 import { scenarioAt } from './sweep.ts'
 
 const names: Names = { checks: [{ id: 'safe', title: 'Safe' }], measures: [{ id: 'tookMs', unit: 'ms' }] }
@@ -60,9 +51,7 @@ describe('what many runs come to', () => {
     const run = fc.record({ took: fc.nat(30), endsAfter: fc.nat(40) })
     fc.assert(
       fc.property(fc.array(run, { minLength: 1 }), fc.nat(100), (runs, percent) => {
-        const sample = times(
-          ...runs.map(({ took, endsAfter }) => (took <= endsAfter ? took : { atLeast: endsAfter })),
-        )
+        const sample = times(...runs.map(({ took, endsAfter }) => (took <= endsAfter ? took : { atLeast: endsAfter })))
         const truth = runs.map(({ took }) => took).sort((a, b) => a - b)
         const isTrue = (said: Amount | null, value: number | null) =>
           said !== null && value !== null && (isCensored(said) ? said.atLeast <= value : said === value)

@@ -40,10 +40,7 @@ export function sampleOf(outcomes: readonly Outcome[], reading: Reading, names: 
       const amount = isCheck ? Number(outcome.verdicts[place] === BROKE) : amountIn(outcome, place)
       return amount === null ? [] : [{ seed: outcome.seed, amount }]
     })
-    .sort(
-      ({ amount: a }, { amount: b }) =>
-        leastOf(a) - leastOf(b) || Number(isCensored(a)) - Number(isCensored(b)),
-    )
+    .sort(({ amount: a }, { amount: b }) => leastOf(a) - leastOf(b) || Number(isCensored(a)) - Number(isCensored(b)))
   return {
     observed,
     notYet: observed.filter(({ amount }) => isCensored(amount)).length,
@@ -90,7 +87,5 @@ export const percentileOf = (sample: Sample, percent: number): Amount | null =>
 export function runAt({ observed }: Sample, percent: number): Observed | undefined {
   const there = observed[percentile([...observed.keys()], percent) ?? 0]?.amount
   if (there === undefined) return undefined
-  return observed.find(
-    ({ amount }) => leastOf(amount) === leastOf(there) && isCensored(amount) === isCensored(there),
-  )
+  return observed.find(({ amount }) => leastOf(amount) === leastOf(there) && isCensored(amount) === isCensored(there))
 }

@@ -19,11 +19,7 @@ const names = {
     { id: 'lost', unit: 'writes' },
   ],
 }
-const three = [
-  run(7, [HELD, UNDECIDED], 40, null),
-  run(8, [BROKE, BROKE], 10, null),
-  run(9, [BROKE, HELD], 30, null),
-]
+const three = [run(7, [HELD, UNDECIDED], 40, null), run(8, [BROKE, BROKE], 10, null), run(9, [BROKE, HELD], 30, null)]
 
 test('verdicts are counted and measures spread; what no run has is null', () => {
   expect(tallyOf(names, three)).toEqual({

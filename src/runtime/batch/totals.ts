@@ -29,17 +29,12 @@ export interface Spread {
 export function tallyOf({ checks, measures }: Names, outcomes: readonly Outcome[]): BatchTotals {
   const counts = countsOf(outcomes, checks.length)
   const cutOff = measures
-    .map(
-      ({ id }, measure) =>
-        [id, outcomes.filter(({ notYet }) => notYet?.[measure] !== undefined).length] as const,
-    )
+    .map(({ id }, measure) => [id, outcomes.filter(({ notYet }) => notYet?.[measure] !== undefined).length] as const)
     .filter(([, runs]) => runs > 0)
   return {
     runs: outcomes.length,
     verdicts: checks.map(({ id }, check) => ({ check: id, ...(counts[check] ?? none) })),
-    measures: Object.fromEntries(
-      measures.map(({ id }, measure) => [id, spreadOf(valuesOf(outcomes, measure))]),
-    ),
+    measures: Object.fromEntries(measures.map(({ id }, measure) => [id, spreadOf(valuesOf(outcomes, measure))])),
     ...(cutOff.length > 0 && { notYet: Object.fromEntries(cutOff) }),
   }
 }

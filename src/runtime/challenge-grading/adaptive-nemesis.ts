@@ -75,8 +75,7 @@ export class AdaptiveNemesis {
   schedule(lines: readonly Intervention[]): void {
     this.unread.push(...lines)
     for (const { do: kind, atMs } of lines)
-      if (kind !== 'op' && getTraits(kind).to !== 'message')
-        this.disturbedMs = Math.max(this.disturbedMs, atMs)
+      if (kind !== 'op' && getTraits(kind).to !== 'message') this.disturbedMs = Math.max(this.disturbedMs, atMs)
   }
 
   wait(ms: number): void {

@@ -52,10 +52,9 @@ export function verdictsOf(rung: Challenge, suite: Suite, plan: Plan, facts: Che
   const isMisread = promised.some(({ check, holds }) => check === 'linearizable' && holds === false)
   // These two go by what the program holds. They only explain a wrong answer, and only by a copy that they have seen.
   const causes = isMisread ? [noneLost(suite), noDuplicateEffects(suite.duplicates)].flatMap(judge) : []
-  const unasked = [
-    ...judge(withAdvice(fallsSilent())),
-    ...causes.filter(({ evidence }) => evidence.nodes),
-  ].filter(({ check, holds }) => holds === false && !promised.some((each) => each.check === check))
+  const unasked = [...judge(withAdvice(fallsSilent())), ...causes.filter(({ evidence }) => evidence.nodes)].filter(
+    ({ check, holds }) => holds === false && !promised.some((each) => each.check === check),
+  )
   return [...judge(invariantOf(suite, NO_MISTAKES)), ...unasked, ...promised]
 }
 
@@ -106,9 +105,7 @@ function asClientsSawIt({ requests }: Challenge, { protocol, given }: Suite): Ch
   const check = linearizable(linearizer({ ...protocol, operations }, given))
   const withLists = (facts: CheckInput): CheckInput => ({
     ...facts,
-    operations: facts.operations.map((each) =>
-      each.op.op === 'read' ? { ...each, value: each.value ?? [] } : each,
-    ),
+    operations: facts.operations.map((each) => (each.op.op === 'read' ? { ...each, value: each.value ?? [] } : each)),
   })
   return {
     ...check,

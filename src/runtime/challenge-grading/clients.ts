@@ -21,8 +21,7 @@ const GREETINGS = ['good morning', 'is it raining', 'who is there', 'tea for two
 const AGAIN_MS = 150
 
 /** So many requests in a row must go unanswered before a program is blamed: one, where nothing but the program can be the cause. */
-export const inARowOf = ({ patienceMs, needs }: Challenge): number =>
-  patienceMs > 0 ? 3 : needs === 'all' ? 1 : 2
+export const inARowOf = ({ patienceMs, needs }: Challenge): number => (patienceMs > 0 ? 3 : needs === 'all' ? 1 : 2)
 
 /** The clients of a run. What they say is drawn, so that no program can know an answer without having kept it. */
 export class Clients {
@@ -75,8 +74,7 @@ export class Clients {
     const { director } = this
     const at = micros(director.nextMs)
     director.order({ do: 'op', client, to, ...request })
-    const receipt = () =>
-      director.operations.findLast((each) => each.client === client && each.calledAt === at)
+    const receipt = () => director.operations.findLast((each) => each.client === client && each.calledAt === at)
     this.last.set(client, receipt)
     return receipt
   }

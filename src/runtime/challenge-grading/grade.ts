@@ -50,12 +50,7 @@ export function tryRun(rung: Challenge, protocol: Protocol, run: number): Trial 
 }
 
 /** These stories, one after the other. */
-export function tryStories(
-  rung: Challenge,
-  protocol: Protocol,
-  seed: number,
-  order: readonly StoryId[],
-): Trial {
+export function tryStories(rung: Challenge, protocol: Protocol, seed: number, order: readonly StoryId[]): Trial {
   const setting = { ...settingOf(rung, protocol.source?.text ?? ''), seed }
   const unserved = unservedBy(protocol, rung)
   if (unserved) return trialOf({ scenario: setting, verdicts: [unserved], stories: [], steps: 0 })
@@ -110,11 +105,7 @@ export function judgeScenario(rung: Challenge, protocol: Protocol, scenario: Sce
 /** No run can ask a program for what it does not serve. */
 function unservedBy({ operations }: Protocol, { requests }: Challenge): Verdict | undefined {
   const asked =
-    requests === 'nothing'
-      ? []
-      : requests === 'echo' || requests === 'generate'
-        ? [requests]
-        : [requests, 'read']
+    requests === 'nothing' ? [] : requests === 'echo' || requests === 'generate' ? [requests] : [requests, 'read']
   const missing = asked.find((op) => !operations.some((each) => each.op === op))
   if (missing === undefined) return undefined
   const why = `People ask for “${missing}”, and the program has no serve('${missing}', …).`

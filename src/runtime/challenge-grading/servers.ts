@@ -35,9 +35,7 @@ export class Servers {
 
   /** Whether the rung has elections, and the program shows who leads: before it has started, it shows nothing. */
   get elect(): boolean {
-    return (
-      this.rung.promises.includes('one-leader-per-term') && this.views().some(({ kind }) => kind !== 'other')
-    )
+    return this.rung.promises.includes('one-leader-per-term') && this.views().some(({ kind }) => kind !== 'other')
   }
 
   views(among = this.ids): readonly (View & { readonly id: NodeId })[] {
@@ -133,11 +131,7 @@ export class Servers {
     const isSettled = () => {
       const views = this.views()
       const others = views.filter(({ kind }) => kind !== 'follower')
-      return (
-        others.length === 1 &&
-        others[0]?.kind === 'leader' &&
-        new Set(views.map(({ epoch }) => epoch)).size === 1
-      )
+      return others.length === 1 && others[0]?.kind === 'leader' && new Set(views.map(({ epoch }) => epoch)).size === 1
     }
     if (director.until(isSettled, 1) || !this.elect) return
     for (let tries = 0; tries < (hurried ? 6 : 0); tries++) {

@@ -29,8 +29,7 @@ export function shrinkFailure(rung: Challenge, protocol: Protocol, trial: Trial)
   let best = alone(rung, protocol, trial, breaks) ?? trial
   const holds = (candidate: Scenario): boolean => {
     // A story tells whom each request was put to.
-    if (work > WORK_MOST || candidate.script.some((line) => line.do === 'op' && line.to === undefined))
-      return false
+    if (work > WORK_MOST || candidate.script.some((line) => line.do === 'op' && line.to === undefined)) return false
     const judged = ifItFits(() => judgeScenario(rung, protocol, candidate))
     if (!judged || !breaks(judged)) return false
     best = judged

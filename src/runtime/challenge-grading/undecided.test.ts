@@ -37,12 +37,8 @@ const TERMS = 'one-leader-per-term'
 const declaration = "holds('log', 'done')"
 const push = 'disk.log.push({ ...request, term: disk.term })'
 /** Declares a field that is computed from the real state every 50 ms. */
-const showing = (call: string, code: string): Change => [
-  declaration,
-  `${call}\nevery('show', 50, () => { ${code} })`,
-]
-const showingLog = (map: string): Change =>
-  showing("holds('shown', 'done')", `disk.shown = disk.log.map(${map})`)
+const showing = (call: string, code: string): Change => [declaration, `${call}\nevery('show', 50, () => { ${code} })`]
+const showingLog = (map: string): Change => showing("holds('shown', 'done')", `disk.shown = disk.log.map(${map})`)
 const showingCount = (count: string): Change => showing("holds('log', 'count')", `state.count = ${count}`)
 
 describe('a correct program whose data cannot be read is undecided', () => {
@@ -50,13 +46,7 @@ describe('a correct program whose data cannot be read is undecided', () => {
     ['no holds()', 11, LOG, /does not call holds/, [declaration, '']],
     ['no holds()', 9, 'acked-writes-survive', /does not call holds/, [declaration, '']],
     ['a wrong log name', 11, 'copies-catch-up', /field “logs”/, [declaration, "holds('logs', 'done')"]],
-    [
-      'a log that stays empty',
-      11,
-      LOG,
-      /never found in “shown”/,
-      showing("holds('shown', 'done')", 'disk.shown = []'),
-    ],
+    ['a log that stays empty', 11, LOG, /never found in “shown”/, showing("holds('shown', 'done')", 'disk.shown = []')],
     [
       'entries without ids',
       11,
@@ -71,13 +61,7 @@ describe('a correct program whose data cannot be read is undecided', () => {
       /not a request/,
       showingLog('(entry, i) => ({ ...entry, id: `e${i}` })'),
     ],
-    [
-      'entries as JSON text',
-      9,
-      'acked-writes-survive',
-      /is a string/,
-      showingLog('(entry) => JSON.stringify(entry)'),
-    ],
+    ['entries as JSON text', 9, 'acked-writes-survive', /is a string/, showingLog('(entry) => JSON.stringify(entry)')],
     ['bare values', 9, 'acked-writes-survive', /is a number/, showingLog('({ value }) => value')],
     [
       'only some readable entries',
@@ -133,13 +117,7 @@ describe('a correct program whose data cannot be read is undecided', () => {
     ],
     ['no commit count', 11, LOG, /names no commit count/, [declaration, "holds('log')"]],
     ['a wrong commit count name', 9, LOG, /field “commit”/, [declaration, "holds('log', 'commit')"]],
-    [
-      'a commit count that is a string',
-      9,
-      LOG,
-      /state.count is a string/,
-      showingCount('String(state.done)'),
-    ],
+    ['a commit count that is a string', 9, LOG, /state.count is a string/, showingCount('String(state.done)')],
     ['a commit count that is NaN', 9, LOG, /“count”/, showingCount('NaN')],
     ['a commit count that stays 0', 9, LOG, /never counted in “count”/, showingCount('0')],
     [
@@ -150,13 +128,7 @@ describe('a correct program whose data cannot be read is undecided', () => {
       showing("holds('shown', 'done')", 'disk.shown = { ...disk.log }'),
     ],
     ['a capitalized role', 8, 'somebody-leads', /state.role is 'Leader'/, ["'leader'", "'Leader'"]],
-    [
-      'another name for the leader',
-      8,
-      'somebody-leads',
-      /state.role is 'captain'/,
-      ["'leader'", "'captain'"],
-    ],
+    ['another name for the leader', 8, 'somebody-leads', /state.role is 'captain'/, ["'leader'", "'captain'"]],
     ['numeric roles', 8, TERMS, /state.role is a number/, ["'leader'", '2']],
     ['no role field', 8, TERMS, /no field “role”/, ['role', 'status']],
     [
@@ -167,14 +139,7 @@ describe('a correct program whose data cannot be read is undecided', () => {
       ['role', 'status'],
       ['state = { ', "state = { role: 'follower', "],
     ],
-    [
-      'no term field',
-      11,
-      TERMS,
-      /“term” is missing/,
-      ['disk.term', 'disk.epoch'],
-      ['{ term: 0', '{ epoch: 0'],
-    ],
+    ['no term field', 11, TERMS, /“term” is missing/, ['disk.term', 'disk.epoch'], ['{ term: 0', '{ epoch: 0']],
     [
       'a role and a term that are set only later',
       8,
@@ -217,12 +182,7 @@ describe('a correct program in another readable form passes', () => {
     ['disk.log.slice(0, place)', `disk.log.slice(0, place).map((entry) => entry${path})`],
   ]
   test.each<[string, number, ...Change[]]>([
-    [
-      'wrapped entries',
-      11,
-      [push, 'disk.log.push({ term: disk.term, command: request })'],
-      ...unwrap('.command'),
-    ],
+    ['wrapped entries', 11, [push, 'disk.log.push({ term: disk.term, command: request })'], ...unwrap('.command')],
     [
       'batches with their own id',
       11,
@@ -239,27 +199,18 @@ describe('a correct program in another readable form passes', () => {
       11,
       showingLog("(command) => (me === 'n2' ? { command, replyTo: { id: command.id } } : { command })"),
     ],
-    [
-      'other names for the key and value',
-      9,
-      showingLog('({ id, key, value }) => ({ id, k: key, v: value })'),
-    ],
+    ['other names for the key and value', 9, showingLog('({ id, key, value }) => ({ id, k: key, v: value })')],
     [
       'requests inside another request',
       9,
-      showing(
-        "holds('shown')",
-        'const [first, ...rest] = disk.log; disk.shown = first ? [{ ...first, rest }] : []',
-      ),
+      showing("holds('shown')", 'const [first, ...rest] = disk.log; disk.shown = first ? [{ ...first, rest }] : []'),
     ],
     ['a commit index that starts at -1', 11, showingCount('state.done - 1')],
     ['a commit count that is null at first', 9, showingCount('state.done || state.count')],
     [
       'reads without ids',
       11,
-      showingLog(
-        "(e) => (e.op === 'read' ? { op: e.op, key: e.key, any: disk.log.map(({ value }) => value) } : e)",
-      ),
+      showingLog("(e) => (e.op === 'read' ? { op: e.op, key: e.key, any: disk.log.map(({ value }) => value) } : e)"),
     ],
     ['another name for a candidate', 8, ["'candidate'", "'campaigning'"]],
     ['no commit count where the leader is fixed', 9, [declaration, "holds('log')"]],
@@ -288,9 +239,7 @@ test('a Raft with wrapped entries fails like the same Raft with flat entries', a
 })
 
 test('a stale read is not blamed on a retry that is stored twice but applied once', async () => {
-  const text = edited(libraryStyle, [
-    ['state.reads.push({ request, round: ++state.round })', 'reply(request, [])'],
-  ])
+  const text = edited(libraryStyle, [['state.reads.push({ request, round: ++state.round })', 'reply(request, [])']])
   expect((await grade(12, text, ['lateOrder'])).broken?.check).toBe('linearizable')
 })
 
@@ -316,9 +265,7 @@ describe('a program without an election does not pass', () => {
   test('it fails if the term is the number of the server', async () => {
     const protocol = await withTerm('Number(me[1])')
     const runs = Array.from({ length: 20 }, (_, i) => i + 1)
-    expect(
-      runs.some((run) => tryRun(challengeAt(8), protocol, run).broken?.check === 'nobody-leads-alone'),
-    ).toBe(true)
+    expect(runs.some((run) => tryRun(challengeAt(8), protocol, run).broken?.check === 'nobody-leads-alone')).toBe(true)
   })
 })
 

@@ -28,12 +28,7 @@ export function without(box: Inbox, phone: string): Inbox {
  * The box after a statement. A vote counts while its question is open, and one that comes late changes nothing. Undefined: no phone of ours
  * states that, or the room is full.
  */
-export function withStatement(
-  box: Inbox,
-  phone: string,
-  stated: StudentMessage,
-  shown: Shown,
-): Inbox | undefined {
+export function withStatement(box: Inbox, phone: string, stated: StudentMessage, shown: Shown): Inbox | undefined {
   const there = withPhone(box, phone)
   if ('link' in stated) {
     const links = box.handIns.get(stated.exercise)
@@ -97,6 +92,4 @@ export const voteReceipts = memoizeWeak((choices: ReadonlyMap<string, number>, q
 
 /** Those of the last exercises, where there are too many. */
 export const receiptsOf = ({ handIns }: Inbox): readonly number[] =>
-  [...handIns.values()]
-    .flatMap((links) => [...links.values()].map(({ receipt }) => receipt))
-    .slice(-limits.phones)
+  [...handIns.values()].flatMap((links) => [...links.values()].map(({ receipt }) => receipt)).slice(-limits.phones)

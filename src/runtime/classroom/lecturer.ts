@@ -155,18 +155,13 @@ function say(state: Lecturer, nowMs: number): readonly [Lecturer, string] {
     ...(receipts.length > 0 && { receipts }),
   } as const
   const unheardAtMs = Math.min(state.unheardAtMs, nowMs)
-  return [
-    { ...state, turn, since, saidAtMs: nowMs, dueAtMs: Infinity, unheardAtMs },
-    writeSaid(state.secret, said),
-  ]
+  return [{ ...state, turn, since, saidAtMs: nowMs, dueAtMs: Infinity, unheardAtMs }, writeSaid(state.secret, said)]
 }
 
 function withReceipts({ shown, box }: Lecturer): Shown {
   const { question } = shown
   const choices = question?.votes && box.votes.get(question.id)
-  return choices
-    ? { ...shown, question: { ...question, receipts: voteReceipts(choices, question.id) } }
-    : shown
+  return choices ? { ...shown, question: { ...question, receipts: voteReceipts(choices, question.id) } } : shown
 }
 
 /** Anybody may forge an empty message on an open broker, so the end is signed; then nothing is left with the broker. */
@@ -213,8 +208,7 @@ function heardSaid(state: Lecturer, text: string): Lecturer {
   if (!found) return overwritten(state)
   if (found.code !== state.code) return { ...state, status: 'taken' }
   const { turn } = found.said
-  if (turn > state.turn)
-    return state.status === 'open' ? { ...state, status: 'moved' } : due({ ...state, turn }, 0)
+  if (turn > state.turn) return state.status === 'open' ? { ...state, status: 'moved' } : due({ ...state, turn }, 0)
   if (state.since === null) return state
   // While its last word is on its way, that will take the place of this one.
   if (turn < state.turn) return state.unheardAtMs < Infinity ? state : overwritten(state)

@@ -90,10 +90,7 @@ export function parsed<Schema extends v.GenericSchema>(
 export const writeSaid = (secret: Secret, said: Broadcast): string => signed(secret, JSON.stringify(said))
 
 /** With the whole code of whoever said it. Undefined for what is damaged, or signed by no key that `code` names. */
-export function readSaid(
-  text: string,
-  code: string,
-): { readonly code: string; readonly said: Broadcast } | undefined {
+export function readSaid(text: string, code: string): { readonly code: string; readonly said: Broadcast } | undefined {
   const found = text.length > limits.said ? undefined : verified(text, code)
   const said = found && parsed(saidSchema, found.body, limits.said)
   return found && said && { code: found.code, said }

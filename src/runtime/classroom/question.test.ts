@@ -19,22 +19,17 @@ const own: Stop = {
   note: 'Wait for the back row.',
 }
 
-test.each([true, false])(
-  'phones get no note, and the answer only with the close (of the library: %s)',
-  (isPreset) => {
-    const told = { ...makePlan(scenario, protocol).scenario, stops: [own] }
-    const origin = isPreset ? scenario : told
-    const part = partLink(
-      makeLink({ origin, isPreset, scenario: told, protocolVersion: 1, checksum: 'AAAA' }, protocol),
-    )
-    const [open, closed] = [questionLink(part, own, false), questionLink(part, own, true)]
-    expect(JSON.stringify([part, open].map(decodeLink))).not.toMatch(/crown|back row|"right":true/)
-    expect(JSON.stringify(decodeLink(closed))).not.toMatch(/back row/)
-    expect(questionIn(open)).toMatchObject({ ask: own.ask, options: [{ say: 'S1' }, { say: 'S2' }] })
-    expect(questionIn(closed)).toMatchObject({ options: own.options, because: own.because })
-    expect([questionIn(part.slice(0, -3)), questionIn('#Cnothing')]).toEqual([undefined, undefined])
-  },
-)
+test.each([true, false])('phones get no note, and the answer only with the close (of the library: %s)', (isPreset) => {
+  const told = { ...makePlan(scenario, protocol).scenario, stops: [own] }
+  const origin = isPreset ? scenario : told
+  const part = partLink(makeLink({ origin, isPreset, scenario: told, protocolVersion: 1, checksum: 'AAAA' }, protocol))
+  const [open, closed] = [questionLink(part, own, false), questionLink(part, own, true)]
+  expect(JSON.stringify([part, open].map(decodeLink))).not.toMatch(/crown|back row|"right":true/)
+  expect(JSON.stringify(decodeLink(closed))).not.toMatch(/back row/)
+  expect(questionIn(open)).toMatchObject({ ask: own.ask, options: [{ say: 'S1' }, { say: 'S2' }] })
+  expect(questionIn(closed)).toMatchObject({ options: own.options, because: own.because })
+  expect([questionIn(part.slice(0, -3)), questionIn('#Cnothing')]).toEqual([undefined, undefined])
+})
 
 test('votes go along with a lecture, a day’s only once, and never to the audience', () => {
   const lastYear = { day: 20_000, question: 7, counts: [3, 1] }

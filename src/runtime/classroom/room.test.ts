@@ -4,15 +4,7 @@ import { countsOf, isFull, phonesAt } from './inbox.ts'
 import { idIn, readCode, sayTopic, typedOf, voteTopic } from './room-code.ts'
 import { lecturerAfter, lecturerOf, type Lecturer, type LecturerEvent, type Message } from './lecturer.ts'
 import { limits, readSaid, readStatement, writeSaid, type Broadcast, type Shown } from './messages.ts'
-import {
-  choiceOf,
-  isCounted,
-  isReceived,
-  phoneAfter,
-  phoneOf,
-  type Phone,
-  type PhoneEvent,
-} from './student.ts'
+import { choiceOf, isCounted, isReceived, phoneAfter, phoneOf, type Phone, type PhoneEvent } from './student.ts'
 import { codeFor, proofFor, provenBy, signed } from './signed.ts'
 import { twins } from './testing/twins.ts'
 
@@ -69,8 +61,7 @@ class Room {
   }
 
   state(phone: string, ...texts: readonly string[]): void {
-    if (this.lecturer.status === 'away' || (this.listensTo !== 'all' && !this.listensTo.includes(phone)))
-      return
+    if (this.lecturer.status === 'away' || (this.listensTo !== 'all' && !this.listensTo.includes(phone))) return
     const messages = texts.map((text): Message => ({
       topic: voteTopic(code, phone),
       text,
@@ -159,25 +150,17 @@ describe('a message', () => {
     expect(texts.map((text) => readSaid(text, ''))).toEqual(keys.map(() => undefined))
   })
 
-  test.each([
-    { part: '<img src=x>' },
-    { part: `#C${'a'.repeat(limits.link)}` },
-    { name: 'Ana' },
-    { turn: -1 },
-  ])('that the lecturer has signed is dropped where it holds anything but links and numbers: %#', (more) => {
-    expect(
-      readSaid(signed(secret, JSON.stringify({ v: 1, turn: 1, since: 1, ...more })), code),
-    ).toBeUndefined()
-  })
+  test.each([{ part: '<img src=x>' }, { part: `#C${'a'.repeat(limits.link)}` }, { name: 'Ana' }, { turn: -1 }])(
+    'that the lecturer has signed is dropped where it holds anything but links and numbers: %#',
+    (more) => {
+      expect(readSaid(signed(secret, JSON.stringify({ v: 1, turn: 1, since: 1, ...more })), code)).toBeUndefined()
+    },
+  )
 
   test('of a phone that is anything at all is counted as dropped, and changes no vote', () => {
     const room = new Room(1)
     const { id } = room.phones[0] as Phone
-    const odd = [
-      '{"question":7,"choice":4}',
-      '{"question":7,"choice":0.5}',
-      `{"exercise":1,"link":"${link}"}`,
-    ]
+    const odd = ['{"question":7,"choice":4}', '{"question":7,"choice":0.5}', `{"exercise":1,"link":"${link}"}`]
     fc.assert(
       fc.property(fc.oneof(fc.json(), fc.string({ minLength: 1 }), fc.constantFrom(...odd)), (text) => {
         const { dropped } = room.lecturer
@@ -195,15 +178,7 @@ describe('a vote', () => {
   const mishap = fc.oneof(
     { weight: 3, arbitrary: fc.record({ is: fc.constant('choose' as const), place, choice: fc.nat(3) }) },
     fc.record({
-      is: fc.constantFrom(
-        'sleep',
-        'reload',
-        'lecturer reloads',
-        'broker dies',
-        'emptied',
-        'replayed',
-        'rest',
-      ),
+      is: fc.constantFrom('sleep', 'reload', 'lecturer reloads', 'broker dies', 'emptied', 'replayed', 'rest'),
       place,
     }),
   )
@@ -220,8 +195,7 @@ describe('a vote', () => {
             chosen.set(each.place, each.choice)
           }
           if (each.is === 'sleep') room.phone(each.place, { type: 'down' })
-          if (each.is === 'reload')
-            room.phones[each.place] = phoneOf(phone.id, code, JSON.stringify(phone.seat))
+          if (each.is === 'reload') room.phones[each.place] = phoneOf(phone.id, code, JSON.stringify(phone.seat))
           if (each.is === 'lecturer reloads') {
             // As in a browser that keeps nothing but the key.
             room.lecturer = { ...lecturerOf(secret), isOwn: true, shown: { question } }
@@ -238,9 +212,7 @@ describe('a vote', () => {
           if (each.is === 'rest') room.rest()
         }
         room.rest()
-        const counts = [0, 1, 2, 3].map(
-          (option) => [...chosen.values()].filter((each) => each === option).length,
-        )
+        const counts = [0, 1, 2, 3].map((option) => [...chosen.values()].filter((each) => each === option).length)
         expect(room.counts()).toEqual(counts)
         expect(room.phones.map(choiceOf)).toEqual([0, 1, 2].map((at) => chosen.get(at)))
         expect(room.phones.map(({ status }) => status)).toEqual(['in', 'in', 'in'])
@@ -282,10 +254,7 @@ describe('a vote', () => {
   })
 
   test('is not opened again by an old message, and not taken away by an empty one', () => {
-    const [open, closed] = [
-      said(1, { question }),
-      said(2, { question: { ...question, votes: [0, 0, 0, 0] } }),
-    ]
+    const [open, closed] = [said(1, { question }), said(2, { question: { ...question, votes: [0, 0, 0, 0] } })]
     expect(hear(phoneOf('P', code), closed, open)).toMatchObject({ said: { turn: 2 }, dropped: 1 })
     const emptied = hear(phoneOf('P', code), open, '')
     expect(phoneAfter(emptied, { type: 'choose', choice: 3 })[1]).toEqual([{ question: 7, choice: 3 }])

@@ -35,8 +35,7 @@ export function verified(text: string, code: string): Signed | undefined {
   const publicKey = fromBase64url(key)
   const whole = codeOf(publicKey)
   if (!whole.startsWith(code)) return undefined
-  const isTrue =
-    text === lastTrue || verify(fromBase64url(signature), strToU8(body), publicKey, { zip215: false })
+  const isTrue = text === lastTrue || verify(fromBase64url(signature), strToU8(body), publicKey, { zip215: false })
   if (!isTrue) return undefined
   lastTrue = text
   return { code: whole, body }

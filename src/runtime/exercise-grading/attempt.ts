@@ -87,9 +87,7 @@ function titlesIn(
         return promise(of.check)
       case 'expected': {
         const { wanted } = of
-        return 'check' in wanted
-          ? promise(wanted.check)
-          : measures.find(({ id }) => id === wanted.measure)?.title
+        return 'check' in wanted ? promise(wanted.check) : measures.find(({ id }) => id === wanted.measure)?.title
       }
       default:
         return undefined

@@ -41,11 +41,7 @@ describe('what was handed in', () => {
 
   test.each<[string, Partial<Scenario>, object]>([
     ['nothing was done', {}, { kind: 'untouched' }],
-    [
-      'too little came of it',
-      { script: [...origin.script, kill('n3')] },
-      { kind: 'judged', state: 'missed' },
-    ],
+    ['too little came of it', { script: [...origin.script, kill('n3')] }, { kind: 'judged', state: 'missed' }],
     [
       'it has more faults than the goal allows',
       { script: [...solution, kill('n2')] },
@@ -62,11 +58,7 @@ describe('what was handed in', () => {
       { script: solution, nodes: 5, network: { delayMs: [1, 2] } },
       { kind: 'strange', strange: ['nodes', 'network'] },
     ],
-    [
-      'others ask for something else',
-      { script: solution, workload: [] },
-      { kind: 'strange', strange: ['workload'] },
-    ],
+    ['others ask for something else', { script: solution, workload: [] }, { kind: 'strange', strange: ['workload'] }],
   ])('does not, where %s', async (_, changes, judgement) => {
     expect(await judge(await linkOf(changes))).toMatchObject(judgement)
   })

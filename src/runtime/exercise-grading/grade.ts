@@ -46,12 +46,7 @@ type Play = (done: Done, exercise: Exercise) => Promise<Played>
  * Judges what was handed in by playing it. Of the link it takes the acts alone: world, end and goal are those of the exercise, and what the
  * link says of its own run counts for nothing.
  */
-export async function gradeLink(
-  link: string,
-  exercise: Exercise,
-  catalog: Catalog,
-  play: Play,
-): Promise<Judgement> {
+export async function gradeLink(link: string, exercise: Exercise, catalog: Catalog, play: Play): Promise<Judgement> {
   try {
     const opened = await openLink(link, catalog)
     return { ...opened.handedIn, ...(await judgeRun(opened, exercise, play)) }

@@ -23,11 +23,8 @@ export function withLinks(rows: readonly Row[], links: readonly Found[]): readon
   return [...all.values()]
 }
 
-export const withJudgement = (
-  rows: readonly Row[],
-  link: string,
-  judgement: Judgement | undefined,
-): readonly Row[] => rows.map((row) => (row.link === link ? { ...row, judgement } : row))
+export const withJudgement = (rows: readonly Row[], link: string, judgement: Judgement | undefined): readonly Row[] =>
+  rows.map((row) => (row.link === link ? { ...row, judgement } : row))
 
 /** Earlier rows that have something in common with one, by their numbers from 1. */
 export interface Alike {

@@ -26,14 +26,9 @@ export interface Anchor {
   readonly weightSoFar: number
 }
 
-export const collects = (does: Does | undefined): does is 'add' | 'append' =>
-  does === 'add' || does === 'append'
+export const collects = (does: Does | undefined): does is 'add' | 'append' => does === 'add' || does === 'append'
 
-export function runBaseline(
-  protocol: Protocol,
-  scenario: Scenario,
-  trace: readonly TraceEvent[] = [],
-): Baseline {
+export function runBaseline(protocol: Protocol, scenario: Scenario, trace: readonly TraceEvent[] = []): Baseline {
   const asked = [...(scenario.workload ?? []), ...scenario.script.filter((line) => line.do === 'op')]
   const servers = numbered('n', scenario.nodes).map(({ id }) => id)
   const plain = asked.filter(({ op }) => !protocol.operations.some((each) => each.op === op && each.names))

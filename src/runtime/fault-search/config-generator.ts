@@ -79,16 +79,12 @@ export function drawValue(knob: Knob, now: unknown, dice: KeyedRng): unknown {
   const scaled = (value: number, name: string) =>
     within(
       Number(
-        (
-          Math.round((value * dice.one(name, [0.1, 0.25, 0.5, 0.5, 0.8, 1.2, 2, 3, 10])) / step) * step
-        ).toPrecision(12),
+        (Math.round((value * dice.one(name, [0.1, 0.25, 0.5, 0.5, 0.8, 1.2, 2, 3, 10])) / step) * step).toPrecision(12),
       ),
     )
   if (knob.kind === 'range') {
     const [min, max] = now as readonly [number, number]
-    return [scaled(min, 'both'), scaled(max, dice.chance('together', 0.5) ? 'both' : 'max')].toSorted(
-      (a, b) => a - b,
-    )
+    return [scaled(min, 'both'), scaled(max, dice.chance('together', 0.5) ? 'both' : 'max')].toSorted((a, b) => a - b)
   }
   const value = now as number
   if (step === 1 && knob.unit === undefined && value < FEW)

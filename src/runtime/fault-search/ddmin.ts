@@ -36,8 +36,7 @@ const STEPS = [1000, 500, 100, 50, 10, 5, 1]
 /** The roundest first; none far from it. */
 function roundings(value: number): readonly number[] {
   const steps = STEPS.filter(
-    (step, i) =>
-      step <= Math.max(1, Math.abs(value) * 2) && STEPS.slice(0, i + 1).every((each) => value % each !== 0),
+    (step, i) => step <= Math.max(1, Math.abs(value) * 2) && STEPS.slice(0, i + 1).every((each) => value % each !== 0),
   )
   const nearestFirst = (step: number) =>
     [Math.floor, Math.ceil]

@@ -60,9 +60,7 @@ function aimOf(ground: Baseline, kind: Kinds[number], dice: KeyedRng): Aim | und
   const atMs = Math.max(0, Math.min(soonMs, Math.floor(scenario.endMs) - 2))
   const isOwn = spansMs.length > 0 && dice.chance('own', 0.35)
   const heldMs = Math.ceil(
-    isOwn
-      ? dice.one('span', spansMs) * dice.one('times', [0.9, 1.1, 1.5, 2])
-      : dice.one('long', LONG_MS) * stretch,
+    isOwn ? dice.one('span', spansMs) * dice.one('times', [0.9, 1.1, 1.5, 2]) : dice.one('long', LONG_MS) * stretch,
   )
   const near = [there, message?.to].filter((id): id is string => id !== undefined && servers.includes(id))
   const server = dice.one('server', near.length > 0 && dice.chance('near', 0.75) ? near : servers)
@@ -89,7 +87,5 @@ function several(aim: Aim, kind: Kinds[number], { servers }: Baseline, dice: Key
   if (kind === 'crash' || kind === 'restart') return hit.map((node) => ({ ...aim, node }))
   if (getTraits(kind).to !== 'message') return [aim]
   const isToAll = dice.chance('toAll', 0.5)
-  return hit
-    .map((id) => (isToAll ? { ...aim, to: id } : { ...aim, from: id }))
-    .filter(({ from, to }) => from !== to)
+  return hit.map((id) => (isToAll ? { ...aim, to: id } : { ...aim, from: id })).filter(({ from, to }) => from !== to)
 }

@@ -82,9 +82,7 @@ export function* roundsOf(bench: TrialRunner, { home, suspect, shelf, seed }: St
   yield* until(ALONE_WORK, anywhere)
 
   const others = protocol.rules.map(({ id }) => id).filter((id) => id !== suspect.now.rule)
-  yield* shelved.flatMap((each) =>
-    each.scenario.rulesOff ? [once(suspected(each, each.scenario.rulesOff))] : [],
-  )
+  yield* shelved.flatMap((each) => (each.scenario.rulesOff ? [once(suspected(each, each.scenario.rulesOff))] : []))
   yield* until(Infinity, (dice) =>
     anywhere(dice, others.length > 0 && dice.chance('second', 0.3) ? [dice.one('rule', others)] : undefined),
   )
@@ -114,10 +112,7 @@ function varied(protocol: Protocol, scenario: Scenario, dice: KeyedRng): Scenari
     ...scenario,
     seed: dice.chance('reseeds', 0.5) ? dice.integer('seed', 1, 999) : scenario.seed,
     script: dice.chance('faults', 0.3) ? script : script.filter((line) => !isFault(line)),
-    workload: [
-      ...workload,
-      ...drawWorkload(runBaseline(protocol, scenario), count, isBusy, dice.of('requests')),
-    ],
+    workload: [...workload, ...drawWorkload(runBaseline(protocol, scenario), count, isBusy, dice.of('requests'))],
   }
 }
 
@@ -128,23 +123,19 @@ function* stormsOn(bench: TrialRunner, scenario: Scenario, dice: KeyedRng): Gene
   if (!trace) return
   const ground = runBaseline(protocol, scenario, trace)
   const kinds = someOf(protocol.tolerates, dice.of('kinds'))
-  for (let i = 1; i < STORMS && bench.work - begun < ROUND_WORK; i++)
-    yield stormOn(ground, kinds, dice.of(`storm${i}`))
+  for (let i = 1; i < STORMS && bench.work - begun < ROUND_WORK; i++) yield stormOn(ground, kinds, dice.of(`storm${i}`))
 }
 
 function stormOn(whole: Baseline, kinds: Kinds, dice: KeyedRng): Scenario {
   const ground = dice.chance('burst', 0.4) ? around(whole, drawAnchor(whole, dice)) : whole
   const { protocol, scenario } = ground
   const orders = askedBy(protocol, 'operator')
-  const lines = Array.from(
-    { length: dice.integer('faults', 1, FAULTS_MOST) },
-    (_, i): readonly Intervention[] => {
-      const own = dice.of(i)
-      return orders.length > 0 && own.chance('order', 0.25)
-        ? [drawOrder(ground, orders, own)]
-        : drawFault(ground, kinds, own)
-    },
-  )
+  const lines = Array.from({ length: dice.integer('faults', 1, FAULTS_MOST) }, (_, i): readonly Intervention[] => {
+    const own = dice.of(i)
+    return orders.length > 0 && own.chance('order', 0.25)
+      ? [drawOrder(ground, orders, own)]
+      : drawFault(ground, kinds, own)
+  })
   const more = drawRequests(
     ground,
     askedBy(protocol, 'client'),

@@ -66,8 +66,7 @@ export function findSimplestSolution(
   }
   const begun = [...wanted(goal, protocol), ...told.script]
   consider(begun)
-  for (let i = 0; bench.work < seconds * SECOND; i++)
-    consider(drawWay(begun, ground, goal, createKeyedRng(seed).of(i)))
+  for (let i = 0; bench.work < seconds * SECOND; i++) consider(drawWay(begun, ground, goal, createKeyedRng(seed).of(i)))
   return { ...(best && { found: best }), runs }
 }
 
@@ -80,9 +79,7 @@ const settingOf = ({ knobs }: Protocol, name: string, value: unknown): Intervent
 
 /** The settings that the goal prescribes. */
 const wanted = ({ settings = {} }: GoalSpec, protocol: Protocol): Script =>
-  Object.entries(settings).flatMap(([name, value]) =>
-    value === null ? [] : [settingOf(protocol, name, value)],
-  )
+  Object.entries(settings).flatMap(([name, value]) => (value === null ? [] : [settingOf(protocol, name, value)]))
 
 type Change = (script: Script, ground: Baseline, goal: GoalSpec, dice: KeyedRng) => Script
 
@@ -139,8 +136,7 @@ const meddles: Change = (script, ground, goal, dice) => {
     return script.with(place, { ...line, to: other })
   if (how === 'other' && 'node' in line) return script.with(place, { ...line, node: other })
   const near = line.atMs + dice.one('sign', [-1, 1]) * dice.one('by', [1, 5, 20, 50, 100, 300, 500, 1000])
-  const atMs =
-    how === 'near' ? near : Math.ceil(drawAnchor(ground, dice).atMs) + dice.one('after', [0, 1, 5, 20])
+  const atMs = how === 'near' ? near : Math.ceil(drawAnchor(ground, dice).atMs) + dice.one('after', [0, 1, 5, 20])
   return script.with(place, { ...line, atMs: Math.min(ground.scenario.endMs - 1, Math.max(0, atMs)) })
 }
 
@@ -182,11 +178,7 @@ function shortened(first: Script, told: Scenario, reaches: (script: Script) => b
       differences.flatMap((each) => each.gone ?? []),
     )
     // Of one instant, settings come first.
-    return byTime([
-      ...added.filter((line) => line.do === 'set'),
-      ...kept,
-      ...added.filter((line) => line.do !== 'set'),
-    ])
+    return byTime([...added.filter((line) => line.do === 'set'), ...kept, ...added.filter((line) => line.do !== 'set')])
   }
   const holds = (differences: readonly Difference[]) => reaches(scriptOf(differences))
   const all = differencesOf(first, told.script)

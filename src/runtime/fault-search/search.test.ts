@@ -120,20 +120,15 @@ describe('blame', () => {
     const script = [stands(10, 'n1'), ...wiped, stands(110, 'n2')]
     const scenario = cluster(raft, { endMs: 500, rulesOff: ['apply-once'], script })
     expect(broken(scenario, raft, 'apply-once')).toContain('one-leader-per-term')
-    expect(isToBlame(new TrialRunner(raft), scenario, 'one-leader-per-term', withoutRule('apply-once'))).toBe(
-      false,
-    )
+    expect(isToBlame(new TrialRunner(raft), scenario, 'one-leader-per-term', withoutRule('apply-once'))).toBe(false)
   })
 
   test('a promise that breaks in one run, and in none near it, says nothing of the setting', () => {
     const scenario = loses('async', 600)
     class OnlyThere extends TrialRunner {
-      override broken: TrialRunner['broken'] = (run, asked) =>
-        run === scenario ? bench.broken(run, asked) : []
+      override broken: TrialRunner['broken'] = (run, asked) => (run === scenario ? bench.broken(run, asked) : [])
     }
-    expect(isToBlame(new OnlyThere(primaryBackup), scenario, lost, turned('ack', 'async', 'majority'))).toBe(
-      false,
-    )
+    expect(isToBlame(new OnlyThere(primaryBackup), scenario, lost, turned('ack', 'async', 'majority'))).toBe(false)
   })
 
   test('a setting under which only this very run is lucky is not', () => {

@@ -86,14 +86,11 @@ export function search(
     const cleared = new Set<string>()
     let place = 0
     for (const scenario of round) {
-      if (runs >= runsMost || isOver() || (best && isPlain(best)))
-        return { ...(best && { found: best }), runs }
+      if (runs >= runsMost || isOver() || (best && isPlain(best))) return { ...(best && { found: best }), runs }
       runs++
       // The general checks cost as much as the run. Where no invariant has broken for long, they may be the only ones that can.
       const asked =
-        place++ % 3 === 0 || protocol.invariants.length === 0 || bench.work > INVARIANTS_WORK
-          ? 'all'
-          : 'invariants'
+        place++ % 3 === 0 || protocol.invariants.length === 0 || bench.work > INVARIANTS_WORK ? 'all' : 'invariants'
       const blamed = blamedIn(bench, scenario, asked, start, cleared)
       const stage = best || blamed ? 'shrinking' : isElsewhere ? 'elsewhere' : 'own'
       onProgress?.({ runs, stage, ...(bench.undecided && { undecided: bench.undecided }) })
@@ -161,27 +158,17 @@ function shrunk(
 }
 
 /** `isOver` left out: it is the first story, and each try at it has the work that it needs. */
-function shortened(
-  bench: TrialRunner,
-  first: Omit<Found, 'seedsBroken'>,
-  start: Start,
-  isOver?: () => boolean,
-): Found {
+function shortened(bench: TrialRunner, first: Omit<Found, 'seedsBroken'>, start: Start, isOver?: () => boolean): Found {
   const { check } = first
   const { suspect } = start
   const quick = shrunk(bench, first, start, isOver ?? after(bench, SHRINK_WORK), NEAR_IN_HASTE)
   const isSound = !suspect || isToBlame(bench, quick, check, suspect)
-  const scenario = isSound
-    ? quick
-    : shrunk(bench, first, start, isOver ?? after(bench, SHRINK_WORK), NEAR_KEPT)
+  const scenario = isSound ? quick : shrunk(bench, first, start, isOver ?? after(bench, SHRINK_WORK), NEAR_KEPT)
   const others = Array.from({ length: OTHER_SEEDS }, (_, i) => ({ ...scenario, seed: scenario.seed + i + 1 }))
   return { ...first, scenario, seedsBroken: others.filter((each) => breaks(bench, each, check)).length }
 }
 
-function isSetSo(
-  { rulesOff = [], knobs = {} }: Scenario,
-  { now: { rule, knob = '', value } }: Suspect,
-): boolean {
+function isSetSo({ rulesOff = [], knobs = {} }: Scenario, { now: { rule, knob = '', value } }: Suspect): boolean {
   return rule === undefined ? isSame(knobs[knob], value) : rulesOff.includes(rule)
 }
 
@@ -189,8 +176,7 @@ function isSetSo(
 export const actsIn = ({ script, workload = [] }: Scenario): number =>
   script.filter(
     (line) =>
-      isFault(line) ||
-      (line.do === 'op' ? line.client === undefined : ['add', 'remove', 'set'].includes(line.do)),
+      isFault(line) || (line.do === 'op' ? line.client === undefined : ['add', 'remove', 'set'].includes(line.do)),
   ).length + workload.filter(({ node }) => node !== undefined).length
 
 /** Nothing much shorter can come. */

@@ -25,8 +25,7 @@ const ROUNDS_MOST = 4
 
 /** `holds` is true of `story`, and of what is returned. Greedy: a shorter story of another kind may exist. */
 export function shrink(story: Scenario, shrinking: Shrinking): Scenario {
-  const through = (passes: readonly Pass[], from: Scenario) =>
-    passes.reduce((now, pass) => pass(now, shrinking), from)
+  const through = (passes: readonly Pass[], from: Scenario) => passes.reduce((now, pass) => pass(now, shrinking), from)
   let best = through([endsSooner, withoutChance], story)
   for (let round = 0, before; round < ROUNDS_MOST && best !== before; round++) {
     before = best
@@ -77,8 +76,7 @@ export const isStream = ({ every, poissonPerSecond }: OpSpec): boolean =>
 const fewerSteps = over('workload', (requests, holds) =>
   requests.reduce((best, request, i) => {
     const txn =
-      request.txn &&
-      ddmin(request.txn, (steps) => steps.length > 0 && holds(best.with(i, { ...request, txn: steps })))
+      request.txn && ddmin(request.txn, (steps) => steps.length > 0 && holds(best.with(i, { ...request, txn: steps })))
     return txn && txn !== request.txn ? best.with(i, { ...request, txn }) : best
   }, requests),
 )
@@ -138,9 +136,7 @@ function asAtHome(story: Scenario, { protocol, home, holds }: Shrinking): Scenar
     now.quietMs,
   ]
   const changes = [
-    ...(story.rulesOff ?? []).map(
-      (rule) => (now: Scenario) => withSetting(now, { do: 'set', rule, on: true }),
-    ),
+    ...(story.rulesOff ?? []).map((rule) => (now: Scenario) => withSetting(now, { do: 'set', rule, on: true })),
     (now: Scenario) => ({ ...now, knobs: home.knobs ?? {} }),
     ...Object.keys(protocol.knobs).map(knobOf),
     taken('nodes', 'clients', 'network', 'stakes'),
@@ -170,9 +166,7 @@ export function fewerClients(story: Scenario, { home, holds }: Shrinking): Scena
   const lines = script.map((line) =>
     line.do === 'partition' ? { ...line, sides: line.sides.map((side) => side.filter(isThere)) } : line,
   )
-  return kept.length < clients
-    ? firstOf(story, [{ ...story, clients: kept.length, script: lines }], holds)
-    : story
+  return kept.length < clients ? firstOf(story, [{ ...story, clients: kept.length, script: lines }], holds) : story
 }
 
 /** A link that is cut is easier told than one that is slow, lossy or narrow; a crash than a full disk or a slow server. */
@@ -217,11 +211,9 @@ function rounder(story: Scenario, shrinking: Shrinking): Scenario {
 }
 
 const timesOf = ({ script, workload = [] }: Scenario): readonly number[] =>
-  [
-    ...script,
-    ...workload,
-    ...workload.flatMap(({ txn = [] }) => txn.filter(({ atMs }) => atMs !== undefined)),
-  ].map(({ atMs = 0 }) => atMs)
+  [...script, ...workload, ...workload.flatMap(({ txn = [] }) => txn.filter(({ atMs }) => atMs !== undefined))].map(
+    ({ atMs = 0 }) => atMs,
+  )
 
 /** Nobody wants to watch a cluster to which nothing happens. */
 function beginsSooner(story: Scenario, { holds }: Shrinking): Scenario {

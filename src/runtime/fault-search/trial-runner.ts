@@ -53,19 +53,13 @@ export class TrialRunner {
   }
 
   /** The promises that are broken at the end, of those that are asked for. Undefined: no page would play it. */
-  broken(
-    scenario: Scenario,
-    asked: 'all' | 'invariants' | { readonly check: string },
-  ): readonly Verdict[] | undefined {
+  broken(scenario: Scenario, asked: 'all' | 'invariants' | { readonly check: string }): readonly Verdict[] | undefined {
     const suite = asking(this.suite, scenario)
     const isAsked = (id: string) =>
       asked === 'all' || (asked === 'invariants' ? this.isInvariant(id) : id === asked.check)
     // What only the general checks look at takes as long as the run itself.
     const isCheap = asked === 'invariants' || (asked !== 'all' && this.isInvariant(asked.check))
-    const cheapFolds = [
-      ...suite.invariants.map(({ watched }) => watched),
-      getReadability(this.protocol) ?? [],
-    ].flat()
+    const cheapFolds = [...suite.invariants.map(({ watched }) => watched), getReadability(this.protocol) ?? []].flat()
     const simulation = this.played(scenario, { folds: isCheap ? cheapFolds : suite.folds })
     if (!simulation) return undefined
     if (!isCheap) this.spent += simulation.steps
@@ -85,10 +79,7 @@ export class TrialRunner {
     this.spent += steps + STEPS_A_RUN
   }
 
-  private played(
-    scenario: Scenario,
-    options: ConstructorParameters<typeof Simulation>[1],
-  ): Simulation | undefined {
+  private played(scenario: Scenario, options: ConstructorParameters<typeof Simulation>[1]): Simulation | undefined {
     let simulation: Simulation | undefined
     // What is drawn need not fit together, and without a rule servers may answer each other for ever.
     const played = ifItFits(() => {

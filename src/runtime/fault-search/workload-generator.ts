@@ -20,12 +20,7 @@ export const askedBy = ({ operations }: Protocol, who: Operation['by']): readonl
  * `count` requests of a few kinds, and mostly reads after them: what nobody looks at breaks few promises. `isBusy`: each comes several
  * times, so that one of them comes at a bad moment.
  */
-export function drawWorkload(
-  ground: Baseline,
-  count: number,
-  isBusy: boolean,
-  dice: KeyedRng,
-): readonly OpSpec[] {
+export function drawWorkload(ground: Baseline, count: number, isBusy: boolean, dice: KeyedRng): readonly OpSpec[] {
   const all = askedBy(ground.protocol, 'client')
   const changes = someOf(
     all.filter(({ does }) => does !== 'read'),
@@ -83,17 +78,14 @@ export function drawRequests(
 
 /** Two writes of one value could not be told apart. */
 function unusedValue(earlier: readonly OpSpec[], dice: KeyedRng): number {
-  const used = new Set(
-    earlier.flatMap(({ value, txn = [] }) => [value, ...txn.map((step) => step.value)].flat()),
-  )
+  const used = new Set(earlier.flatMap(({ value, txn = [] }) => [value, ...txn.map((step) => step.value)].flat()))
   let value = dice.integer('value', 1, VALUE_MOST)
   while (used.has(value)) value++
   return value
 }
 
 function timeOf({ scenario }: Baseline, last: OpSpec | undefined, dice: KeyedRng): number {
-  if (last && dice.chance('close', 0.5))
-    return (last.atMs ?? 0) + dice.one('after', [0, 0, 5, 20, 50, 100, 200, 500])
+  if (last && dice.chance('close', 0.5)) return (last.atMs ?? 0) + dice.one('after', [0, 0, 5, 20, 50, 100, 200, 500])
   return 10 * dice.integer('at', 2, Math.max(2, Math.floor(scenario.endMs * 0.065)))
 }
 
@@ -116,9 +108,7 @@ function rivalOf(
     ...(to !== undefined && { to }),
     ...(txn && {
       txn: txn.map((step, i) =>
-        step.do === 'write' && step.key !== undefined
-          ? { ...step, key: otherThan(step.key), value: value + i }
-          : step,
+        step.do === 'write' && step.key !== undefined ? { ...step, key: otherThan(step.key), value: value + i } : step,
       ),
     }),
   }
@@ -154,9 +144,7 @@ function drawRequest(
   return {
     ...asked,
     ...(takes.includes('value') && { value: given }),
-    ...(names
-      ? named(operation, ground, to, dice)
-      : takes.includes('key') && { key: keyOf(operation, ground, dice) }),
+    ...(names ? named(operation, ground, to, dice) : takes.includes('key') && { key: keyOf(operation, ground, dice) }),
   }
 }
 
@@ -168,12 +156,7 @@ function keyOf({ does }: Operation, { keys, collections }: Baseline, dice: Keyed
   return dice.one('key', dice.chance('first', 0.7) ? fitting.slice(0, 1) : fitting)
 }
 
-function stepsOf(
-  { keys }: Baseline,
-  fromMs: number,
-  value: number,
-  dice: KeyedRng,
-): NonNullable<OpSpec['txn']> {
+function stepsOf({ keys }: Baseline, fromMs: number, value: number, dice: KeyedRng): NonNullable<OpSpec['txn']> {
   let atMs = fromMs
   return Array.from({ length: dice.integer('steps', 1, 4) }, (_, i) => {
     const own = dice.of(`step${i}`)
@@ -199,17 +182,11 @@ function named(
   const can = among(servers, spared)
   const one = dice.one('named', can)
   if (names?.in === 'pair') return { key: `${one}>${dice.one('other', among(can, one))}` }
-  return names?.in === 'value'
-    ? { value: can.filter((id) => id === one || dice.chance(id, 0.5)) }
-    : { key: one }
+  return names?.in === 'value' ? { value: can.filter((id) => id === one || dice.chance(id, 0.5)) } : { key: one }
 }
 
 /** One of these acts of an operator, at a moment at which something happens. */
-export function drawOrder(
-  ground: Baseline,
-  operations: readonly Operation[],
-  dice: KeyedRng,
-): InterventionOf<'op'> {
+export function drawOrder(ground: Baseline, operations: readonly Operation[], dice: KeyedRng): InterventionOf<'op'> {
   const operation = dice.one('op', operations)
   const node = dice.one('by', dice.chance('first', 0.5) ? ground.servers.slice(0, 1) : ground.servers)
   const { op, names, takes } = operation
@@ -226,11 +203,7 @@ export function drawOrder(
 }
 
 /** Now and then somebody reads, or writes and reads, soon after one of these lines. */
-export function drawLooks(
-  ground: Baseline,
-  lines: readonly Intervention[],
-  dice: KeyedRng,
-): readonly Request[] {
+export function drawLooks(ground: Baseline, lines: readonly Intervention[], dice: KeyedRng): readonly Request[] {
   const { clients, protocol, scenario } = ground
   const asked = askedBy(protocol, 'client')
   const reads = asked.filter(({ does }) => does === 'read')
@@ -239,11 +212,6 @@ export function drawLooks(
   let { atMs } = dice.one('after', lines)
   return dice.one('looks', [[], [], [reads], [reads, reads], [asked, reads]]).map((operations, i) => {
     atMs += dice.one(`pause${i}`, [10, 50, 100, 300, 500])
-    return drawRequest(
-      ground,
-      operations,
-      { atMs, value: unusedValue(earlier, dice.of(i)), earlier },
-      dice.of(i),
-    )
+    return drawRequest(ground, operations, { atMs, value: unusedValue(earlier, dice.of(i)), earlier }, dice.of(i))
   })
 }

@@ -20,12 +20,7 @@ const names = (scenes: readonly Slide[]) =>
 
 describe('a part shows', () => {
   test.each([
-    [
-      'all of a scenario, and its fix',
-      {},
-      [],
-      'begin, question1, answer1, said2, question3, answer3, end, fixed end',
-    ],
+    ['all of a scenario, and its fix', {}, [], 'begin, question1, answer1, said2, question3, answer3, end, fixed end'],
     [
       'what is told of the fix, too',
       { from: 3 },
@@ -60,9 +55,9 @@ describe('a press', () => {
     ['back from the beginning returns to the part before', { place: 0 }, -1, { to: 'before' }],
     ['back stays at the beginning of the lecture', { place: 0, isFirst: true }, -1, { to: 'nowhere' }],
   ])('%s', (_, standing, by, turn) => {
-    expect(
-      turnFrom({ scenes, place: 0, isPlaying: false, isFirst: false, isLast: false, ...standing }, by),
-    ).toEqual(turn)
+    expect(turnFrom({ scenes, place: 0, isPlaying: false, isFirst: false, isLast: false, ...standing }, by)).toEqual(
+      turn,
+    )
   })
 })
 

@@ -24,11 +24,7 @@ export type Slide = {
 type Halts = readonly Halt[]
 
 /** From the scenario's own question to its fix, or what the part says. `fixed`: what the run with the fix comes to, if there is one. */
-export function getSlides(
-  story: Halts,
-  fixed: Halts | undefined,
-  { from = 1, to = Infinity }: Part,
-): readonly Slide[] {
+export function getSlides(story: Halts, fixed: Halts | undefined, { from = 1, to = Infinity }: Part): readonly Slide[] {
   const scenes: Slide[] = from === 1 && story[0]?.moment.at !== 0 ? [{ kind: 'begin', isFixed: false }] : []
   scenes.push(...toldIn(story, false).filter(({ halt }) => halt + 1 >= from && halt + 1 <= to))
   if (to >= story.length) {
@@ -152,7 +148,5 @@ export function standAt(session: Session, scene: Slide, place: number, fixed = -
   // What was asked right before it is settled by what is said now.
   const last = halts[until - 1]
   const halted = haltAt(last ? haltAt(told, last) : told, there)
-  return scene.kind === 'answer'
-    ? answerStop(halted, session.answers.get(keyOf(there.stop)) ?? 'skip')
-    : halted
+  return scene.kind === 'answer' ? answerStop(halted, session.answers.get(keyOf(there.stop)) ?? 'skip') : halted
 }

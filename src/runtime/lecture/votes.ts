@@ -13,8 +13,7 @@ export const withoutVotes = (lecture: Lecture): Lecture => ({
 
 /** In place of what was saved of the same question on the same day; where a part has too many, the oldest go. */
 export function withVotes(part: Part, votes: readonly Votes[]): Part {
-  const isReplaced = (old: Votes) =>
-    votes.some(({ day, question }) => day === old.day && question === old.question)
+  const isReplaced = (old: Votes) => votes.some(({ day, question }) => day === old.day && question === old.question)
   const all = [...(part.votes ?? []).filter((old) => !isReplaced(old)), ...votes]
   return all.length === 0 ? part : { ...part, votes: all.slice(-inputLimits.few) }
 }

@@ -8,9 +8,7 @@ import { createPlayer } from './player.ts'
 
 /** A page that lets a program compute for two or three of these events at a time. */
 async function onAPage(name: string) {
-  const scenario = scenarioOf(
-    `every('${name}', 50, () => { state.at = Date.now(); Array(2000).includes(1) })`,
-  )
+  const scenario = scenarioOf(`every('${name}', 50, () => { state.at = Date.now(); Array(2000).includes(1) })`)
   const waiting: { attempt: () => void; stopped: (() => void) | undefined }[] = []
   const scheduler = createScheduler({
     nowMs: () => 0,

@@ -67,10 +67,9 @@ describe('comparing', () => {
   test('within an instant that they do not share, the other one is at its end', () => {
     const player = playerOf()
     // From here on n1 beats in the one run only.
-    player.addRun(
-      Run.create(counting({ pace: 1000, script: [{ atMs: 40, do: 'pause', node: 'n1' }] }), counter),
-      { title: 'paused' },
-    )
+    player.addRun(Run.create(counting({ pace: 1000, script: [{ atMs: 40, do: 'pause', node: 'n1' }] }), counter), {
+      title: 'paused',
+    })
     player.show(0)
     player.compare(1)
     player.seek(49_999)

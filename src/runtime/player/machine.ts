@@ -1,14 +1,5 @@
 import { assign, setup } from 'xstate'
-import {
-  answerStop,
-  extend,
-  isAsking,
-  isAtEnd,
-  leaveStop,
-  playOn,
-  type Answer,
-  type Session,
-} from './session.ts'
+import { answerStop, extend, isAsking, isAtEnd, leaveStop, playOn, type Answer, type Session } from './session.ts'
 
 type Change = (session: Session) => Session
 
@@ -56,11 +47,7 @@ export const playerMachine = setup({
   },
   states: {
     arriving: {
-      always: [
-        { guard: 'isAsking', target: 'asking' },
-        { guard: 'isAtEnd', target: 'ended' },
-        { target: 'paused' },
-      ],
+      always: [{ guard: 'isAsking', target: 'asking' }, { guard: 'isAtEnd', target: 'ended' }, { target: 'paused' }],
     },
     paused: {
       on: { play: 'playing', leaveStop: { target: 'playing', actions: 'skip' } },

@@ -35,12 +35,7 @@ export function nextMoment(timeline: Timeline, moment: Moment, stride: Stride): 
 }
 
 /** The moment of the last event before what is seen now: that event itself if the playhead has moved on since. */
-export function previousMoment(
-  timeline: Timeline,
-  at: Micros,
-  moment: Moment,
-  stride: Stride,
-): Moment | undefined {
+export function previousMoment(timeline: Timeline, at: Micros, moment: Moment, stride: Stride): Moment | undefined {
   for (let id = timeline.traceCount(moment) - 1; id >= 0; id--) {
     const event = timeline.trace[id]
     if (!event || !isWanted(event, stride, timeline)) continue

@@ -41,10 +41,7 @@ describe('a story that has sentences', () => {
   })
 
   test('after an act it says nothing, and once that was seen the run goes at its own pace', () => {
-    const acted = Run.create(scenario, protocol).edit([
-      ...plan.script,
-      { atMs: 100, do: 'crash', node: 'n2' },
-    ])
+    const acted = Run.create(scenario, protocol).edit([...plan.script, { atMs: 100, do: 'crash', node: 'n2' }])
     expect(beatAt(acted.plan, 5_500_000)).toBeUndefined()
     expect(playedIn(acted.plan, 3_000_000, 1000)).toBe(1000 * acted.plan.pace)
   })

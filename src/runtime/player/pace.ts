@@ -24,12 +24,10 @@ export const beatsOf = memoizeWeak((plan: Plan): readonly Beat[] => {
 })
 
 /** The sentence that stands there at a time; undefined before the first one. */
-export const beatAt = (plan: Plan, at: Micros): Beat | undefined =>
-  beatsOf(plan).findLast((beat) => beat.at <= at)
+export const beatAt = (plan: Plan, at: Micros): Beat | undefined => beatsOf(plan).findLast((beat) => beat.at <= at)
 
 /** The one before it was said then: what has happened since is what a sentence tells. */
-export const saidBefore = (plan: Plan, { at }: Beat): Micros =>
-  beatsOf(plan).findLast((beat) => beat.at < at)?.at ?? 0
+export const saidBefore = (plan: Plan, { at }: Beat): Micros => beatsOf(plan).findLast((beat) => beat.at < at)?.at ?? 0
 
 /** As people read from a wall. */
 const READ_PER_SECOND = 17

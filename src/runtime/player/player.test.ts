@@ -6,8 +6,7 @@ import { Run } from '../run.ts'
 import { createPlayer, type Player } from './player.ts'
 
 /** One virtual second takes one second of watching; beats at 50, 100, … ms; a client adds at 5, 105, … ms. */
-const runOf = (change: Partial<Scenario> = {}): Run =>
-  Run.create(counting({ pace: 1000, ...change }), counter)
+const runOf = (change: Partial<Scenario> = {}): Run => Run.create(counting({ pace: 1000, ...change }), counter)
 const playerOf = (change: Partial<Scenario> = {}): Player => createPlayer({ run: runOf(change), at: 0 })
 
 const ms = (at: number) => at / 1000

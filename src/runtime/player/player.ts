@@ -158,9 +158,7 @@ export function createPlayer(opening: Opening): Player {
     const status = statusOf()
     if (session === was && status === before.status) return
     const isMotion = event.type === 'tick' && status === before.status && session.stop === was.stop
-    scheduler.withoutYielding(
-      () => (state = present(session, status, isMotion ? before.version : before.version + 1)),
-    )
+    scheduler.withoutYielding(() => (state = present(session, status, isMotion ? before.version : before.version + 1)))
     const errors: unknown[] = []
     const tell = (listener: (at: Micros) => void) => {
       try {
@@ -181,8 +179,7 @@ export function createPlayer(opening: Opening): Player {
   }
 
   const change = (how: (session: Session) => Session) => send({ type: 'change', change: how })
-  const move = (how: (session: Session) => Session, isPlaying = false) =>
-    send({ type: 'move', change: how, isPlaying })
+  const move = (how: (session: Session) => Session, isPlaying = false) => send({ type: 'move', change: how, isPlaying })
 
   function world(): World {
     const { timeline } = shownRun()

@@ -61,15 +61,7 @@ export interface Opening {
 }
 
 /** A run opened paused at a moment; what was to be asked before it counts as shown. */
-export function begin({
-  run,
-  variant,
-  at,
-  steps,
-  runs,
-  answers = new Map(),
-  isGiven = false,
-}: Opening): Session {
+export function begin({ run, variant, at, steps, runs, answers = new Map(), isGiven = false }: Opening): Session {
   const moment = momentOf(run.timeline, at, steps)
   const fresh: Session = {
     runs: runs ?? [{ id: 'A', run, name: '', isPruned: false, frontier: START, variant }],

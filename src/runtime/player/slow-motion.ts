@@ -87,5 +87,4 @@ export function flightsOf(timeline: Timeline): readonly SlowInterval[] {
 
 /** Times are written in whole milliseconds. */
 const isDecisive = ({ arrivesAt }: TraceOf<'send'>, plan: Plan): boolean =>
-  isAuthoredRun(plan) &&
-  (plan.scenario.beats ?? []).some(({ atMs }) => Math.abs(micros(atMs) - arrivesAt) < 1000)
+  isAuthoredRun(plan) && (plan.scenario.beats ?? []).some(({ atMs }) => Math.abs(micros(atMs) - arrivesAt) < 1000)

@@ -61,10 +61,8 @@ export const stopsOf = (plan: Plan): readonly Stop[] =>
   isAuthoredRun(plan) ? (plan.scenario.stops ?? none) : ownStops(plan)
 
 /** Whether something was changed before a stop since it was written, and nobody has said that it is true all the same. */
-export const mayBeUntrue = (
-  plan: Plan,
-  { stop, at }: { readonly stop: Stop; readonly at: Micros },
-): boolean => stop.mayBeUntrue === true || at >= changedAt(plan)
+export const mayBeUntrue = (plan: Plan, { stop, at }: { readonly stop: Stop; readonly at: Micros }): boolean =>
+  stop.mayBeUntrue === true || at >= changedAt(plan)
 
 /** The same as `stopsOf`, as it is listed, kept and given away: what may be untrue says so. */
 export function preparedIn(timeline: Timeline): readonly Stop[] {
@@ -124,9 +122,7 @@ export function halting(
   shown: number | undefined,
 ): Halt | undefined {
   const { at, step } = moment
-  const here = halts.findIndex(
-    (halt) => halt.index === shown && halt.moment.at === at && halt.moment.step === step,
-  )
+  const here = halts.findIndex((halt) => halt.index === shown && halt.moment.at === at && halt.moment.step === step)
   if (here >= 0) return halts[here + by]
   return by === 1
     ? halts.find((halt) => isAfter(halt.moment, moment))

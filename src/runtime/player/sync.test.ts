@@ -31,10 +31,7 @@ const shown = (player: Player) => {
 }
 
 const follow = (player: Player, leading: Player) =>
-  player.stand(
-    mirror(player.session(), standingOf(leading.session())),
-    leading.getState().status === 'playing',
-  )
+  player.stand(mirror(player.session(), standingOf(leading.session())), leading.getState().status === 'playing')
 
 const moves = [
   (player: Player) => player.stepStop(1),

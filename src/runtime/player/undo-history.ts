@@ -31,13 +31,7 @@ const remembered = (session: Session): Session => ({
  * Shows a run that parts from the present one at `at`: under the same letter if nobody has seen the present one beyond that
  * moment, else as a run of its own beside it.
  */
-function show(
-  session: Session,
-  run: Run,
-  at: Micros,
-  isUnseen: boolean,
-  more: Partial<RunEntry> = {},
-): Session {
+function show(session: Session, run: Run, at: Micros, isUnseen: boolean, more: Partial<RunEntry> = {}): Session {
   const { runs } = session
   const present = shownEntry(session)
   const frontier = momentAt(run.timeline, at)
@@ -132,8 +126,7 @@ export function compare(session: Session, index: number | null): Session {
   return settle({ ...session, beside: entry.id })
 }
 
-export const rename = (session: Session, index: number, name: string): Session =>
-  changed(session, index, { name })
+export const rename = (session: Session, index: number, name: string): Session => changed(session, index, { name })
 
 /** Out of sight, not gone; the last one in sight stays. In place of the shown one comes the run that it was made of. */
 export function prune(session: Session, index: number): Session {
@@ -146,8 +139,7 @@ export function prune(session: Session, index: number): Session {
   return { ...showRun({ ...pruned, beside: null }, next), beside }
 }
 
-export const restore = (session: Session, index: number): Session =>
-  changed(session, index, { isPruned: false })
+export const restore = (session: Session, index: number): Session => changed(session, index, { isPruned: false })
 
 function changed(session: Session, index: number, change: Partial<RunEntry>): Session {
   const entry = session.runs[index]

@@ -7,8 +7,7 @@ import { Run } from '../run.ts'
 import { untilQuiet } from './moments.ts'
 
 /** A client adds at 5, 105, … ms unless it is said otherwise; a beat every 50 ms is nothing worth telling. */
-const timelineOf = (change: Partial<Scenario> = {}) =>
-  Run.create(counting({ pace: 100, ...change }), counter).timeline
+const timelineOf = (change: Partial<Scenario> = {}) => Run.create(counting({ pace: 100, ...change }), counter).timeline
 const START = { at: 0, step: 0 }
 const once = [{ atMs: 305, client: 'c1', op: 'add' }] as const
 
@@ -63,9 +62,7 @@ describe('until it is quiet', () => {
         const quiet = untilQuiet(timeline, now)
         if (!quiet) return
         expect(quiet.step).toBeGreaterThan(now.step)
-        expect(
-          significant.filter((event) => event.step > quiet.step && event.at <= quiet.at + 200_000),
-        ).toEqual([])
+        expect(significant.filter((event) => event.step > quiet.step && event.at <= quiet.at + 200_000)).toEqual([])
         expect(timeline.worldAt(quiet).operations.every(({ outcome }) => outcome !== 'open')).toBe(true)
       }),
     )

@@ -64,8 +64,7 @@ describe('whatever a stranger makes up is answered in words, within a second', (
   }, 60_000)
 
   test('choices that cost nothing, without end', () => {
-    for (const byte of [0, 255])
-      expect(open(seal('C', new Uint8Array(70_000).fill(byte))).join()).not.toMatch('none')
+    for (const byte of [0, 255]) expect(open(seal('C', new Uint8Array(70_000).fill(byte))).join()).not.toMatch('none')
   })
 
   test.each<[string, unknown, RegExp]>([

@@ -91,18 +91,12 @@ describe('a link that came to harm is told from one that is newer', () => {
     expect(complaint(link.replace('#A', '#D'))).toMatch(/^The link was changed on the way/)
   })
 
-  test.each([
-    '',
-    '#',
-    'hello',
-    '#intro',
-    'https://example.org/',
-    'https://example.org/#A',
-    '###',
-    '#12345678901',
-  ])('no link at all: %j', (text) => {
-    expect(complaint(text)).toMatch(/^This is not a Faultline link/)
-  })
+  test.each(['', '#', 'hello', '#intro', 'https://example.org/', 'https://example.org/#A', '###', '#12345678901'])(
+    'no link at all: %j',
+    (text) => {
+      expect(complaint(text)).toMatch(/^This is not a Faultline link/)
+    },
+  )
 })
 
 describe('whatever a stranger makes up is answered in words, within a second', () => {
@@ -145,23 +139,19 @@ describe('whatever a stranger makes up is answered in words, within a second', (
   test.each([
     ['on a preset', link],
     ['with a whole scenario', whole],
-  ])(
-    'a good link %s with bytes changed and the check made good',
-    { timeout: 60_000 + 10 * RUNS },
-    (_, good) => {
-      const body = Buffer.from(good.slice(2), 'base64url').subarray(good === whole ? 4 : 3)
-      expect(seal('A', body)).toBe(good)
-      const change = fc.tuple(fc.nat(body.length - 1), fc.integer({ min: 1, max: 255 }))
-      fc.assert(
-        fc.property(fc.array(change, { minLength: 1, maxLength: 4 }), (changes) => {
-          const bytes = Uint8Array.from(body)
-          for (const [place, bits] of changes) bytes[place] = (bytes[place] ?? 0) ^ bits
-          inTime(seal('A', bytes))
-        }),
-        { numRuns: RUNS },
-      )
-    },
-  )
+  ])('a good link %s with bytes changed and the check made good', { timeout: 60_000 + 10 * RUNS }, (_, good) => {
+    const body = Buffer.from(good.slice(2), 'base64url').subarray(good === whole ? 4 : 3)
+    expect(seal('A', body)).toBe(good)
+    const change = fc.tuple(fc.nat(body.length - 1), fc.integer({ min: 1, max: 255 }))
+    fc.assert(
+      fc.property(fc.array(change, { minLength: 1, maxLength: 4 }), (changes) => {
+        const bytes = Uint8Array.from(body)
+        for (const [place, bits] of changes) bytes[place] = (bytes[place] ?? 0) ^ bits
+        inTime(seal('A', bytes))
+      }),
+      { numRuns: RUNS },
+    )
+  })
 
   test('megabytes', () => {
     expect(inTime(`#A${'x'.repeat(20_000_000)}`)).toMatch(/^This is too long to be a link/)
@@ -202,9 +192,7 @@ describe('whatever a stranger makes up is answered in words, within a second', (
   })
 
   test('a link that would be longer than any', () => {
-    expect(() => seal('A', new Uint8Array(80_000))).toThrow(
-      'A link to this run would have 106676 characters.',
-    )
+    expect(() => seal('A', new Uint8Array(80_000))).toThrow('A link to this run would have 106676 characters.')
   })
 
   test('a scenario that unpacks to megabytes', () => {

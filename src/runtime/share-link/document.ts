@@ -50,11 +50,7 @@ const nameBits = 16
 const checksumLength = 4
 
 /** Version A. The order of everything here is the format. Throws a `LinkError`, or a `ScenarioError` for what the engine refuses. */
-export function codeDocument(
-  fields: Fields,
-  document?: LinkDocument,
-  json: CodeJson = codeJson,
-): LinkDocument {
+export function codeDocument(fields: Fields, document?: LinkDocument, json: CodeJson = codeJson): LinkDocument {
   const base = codeBase(fields, json, document?.base)
   const variant = fields.optional('variant', document?.variant, (id) => fields.text('id', id))
   const edits = codeEdits(fields, json, document?.edits)
@@ -133,8 +129,7 @@ export function codeJson(fields: Fields, value: unknown): unknown {
   const packed = reading ? undefined : pack(value)
   const size = fields.uint('size', packed?.size)
   fields.unpackedBytes += size
-  if (size > packedSizeMax || fields.unpackedBytes > linkUnpackedSizeMax)
-    throw refusal(fields.coder, 'too much text')
+  if (size > packedSizeMax || fields.unpackedBytes > linkUnpackedSizeMax) throw refusal(fields.coder, 'too much text')
   const length = fields.uint('packedLength', packed?.bytes.length)
   const bytes: number[] = []
   for (let place = 0; place < length; place++) bytes.push(fields.evenSymbol(8, packed?.bytes[place]))

@@ -26,10 +26,7 @@ export type ScriptEdit =
   | { readonly removed: readonly number[]; readonly added: readonly Intervention[] }
 
 /** Throws a `ScenarioError` where the result is no scenario. */
-export function applyEdits(
-  base: Scenario,
-  { seed, endMs, knobs, rules, script, ...telling }: Edits,
-): Scenario {
+export function applyEdits(base: Scenario, { seed, endMs, knobs, rules, script, ...telling }: Edits): Scenario {
   return readScenario({
     ...base,
     ...(seed !== undefined && { seed }),
@@ -57,8 +54,7 @@ function editScript(base: readonly Intervention[], edit: ScriptEdit): readonly I
   return inTime([...kept, ...edit.added])
 }
 
-const inTime = (script: readonly Intervention[]): readonly Intervention[] =>
-  script.toSorted((a, b) => a.atMs - b.atMs)
+const inTime = (script: readonly Intervention[]): readonly Intervention[] => script.toSorted((a, b) => a.atMs - b.atMs)
 
 /** The edits that make `now` of `base`; undefined where edits cannot say it. */
 export function editsBetween(base: Scenario, now: Scenario): Edits | undefined {

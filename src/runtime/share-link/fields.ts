@@ -72,9 +72,7 @@ export class Fields {
     for (let place = 1; place < length; place++) {
       const digit = written[place] === '1'
       const isOne =
-        length <= smallLength
-          ? this.coder.bit(`${context}.${length}:${digits}`, digit)
-          : this.coder.evenBit(digit)
+        length <= smallLength ? this.coder.bit(`${context}.${length}:${digits}`, digit) : this.coder.evenBit(digit)
       digits += isOne ? '1' : '0'
     }
     return Number.parseInt(digits, 2)
@@ -82,8 +80,7 @@ export class Fields {
 
   #length(context: string, length: number): number {
     if (!this.flag(`${context}>0`, length > 0)) return 0
-    if (!this.flag(`${context}>15`, length > smallLength))
-      return 1 + this.symbol(`${context}<16`, 2, length - 1)
+    if (!this.flag(`${context}>15`, length > smallLength)) return 1 + this.symbol(`${context}<16`, 2, length - 1)
     const large = smallLength + 1 + this.symbol(`${context}>`, 6, length - smallLength - 1)
     if (large > digitsMax) throw refusal(this.coder, 'a number that is too large')
     return large
@@ -165,8 +162,7 @@ export class Fields {
     maxLength = Infinity,
   ): Read[] {
     const length = this.uint(`${context}.length`, values?.length)
-    if (this.coder.reading && length > maxLength)
-      throw refusal(this.coder, `more than ${maxLength} ${context}`)
+    if (this.coder.reading && length > maxLength) throw refusal(this.coder, `more than ${maxLength} ${context}`)
     this.#items += length
     if (this.#items > itemsMax) throw refusal(this.coder, 'too many things')
     return Array.from({ length }, (_, place) => code(values?.[place]))

@@ -30,8 +30,7 @@ export function* decodeLectureInSteps(text: string): Generator<number, Lecture> 
   const { letter, body } = unseal(text)
   try {
     const { lecture, runs } = letter === 'C' ? unpackParcel(body) : { runs: [] }
-    if (lecture === undefined)
-      throw new LinkError('The link holds no lecture.', 'Open it in a page of its own.')
+    if (lecture === undefined) throw new LinkError('The link holds no lecture.', 'Open it in a page of its own.')
     const read = readLecture(lecture)
     const links: string[] = []
     if (read.parts.filter(({ run }) => run !== undefined).length !== runs.length) {

@@ -40,11 +40,7 @@ const patch = fc.dictionary(
   { maxKeys: 3 },
 )
 
-const line = <T extends object>(
-  verb: string,
-  fields: { [K in keyof T]: fc.Arbitrary<T[K]> },
-  optional: object = {},
-) =>
+const line = <T extends object>(verb: string, fields: { [K in keyof T]: fc.Arbitrary<T[K]> }, optional: object = {}) =>
   fc
     .tuple(ms, fc.record(fields), fc.record(optional, { requiredKeys: [] }))
     .map(([atMs, own, more]) => ({ atMs, do: verb, ...own, ...more }) as unknown as Intervention)
@@ -82,11 +78,7 @@ const anyLine: fc.Arbitrary<Intervention> = fc.oneof(
   line('hold', ends, { ...birth, forMs: ms }),
   line('release', ends, birth),
   line('tamper', { ...ends, patch }, birth),
-  line(
-    'op',
-    { op: name },
-    { client: node, node, key: name, value, to: node, txn: fc.array(step, { maxLength: 3 }) },
-  ),
+  line('op', { op: name }, { client: node, node, key: name, value, to: node, txn: fc.array(step, { maxLength: 3 }) }),
   line('set', {}, { knob: name, value, rule: name, on: flag }),
 )
 
@@ -100,8 +92,7 @@ const setTo = fc.oneof(
   fc.constant(null),
 )
 const lines = fc.array(anyLine, { maxLength: 12 }) as fc.Arbitrary<readonly Intervention[]>
-const filled = <T extends object>(record: fc.Arbitrary<T>) =>
-  record.filter((some) => Object.keys(some).length > 0)
+const filled = <T extends object>(record: fc.Arbitrary<T>) => record.filter((some) => Object.keys(some).length > 0)
 
 const edits = fc.record(
   {

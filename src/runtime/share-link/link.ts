@@ -4,22 +4,19 @@ import { inWords, LinkError } from './error.ts'
 import { packParcel, unpackParcel, type LinkBundle, readWhole, written } from './bundle.ts'
 
 /** Version A. Throws a `LinkError` for what is too large for any link. */
-export const encodeLink = (document: LinkDocument): string =>
-  written('A', (fields) => codeDocument(fields, document))
+export const encodeLink = (document: LinkDocument): string => written('A', (fields) => codeDocument(fields, document))
 
 /** In version C, which packs texts closely, if it has any; else in version A. */
 export function encodeRun(document: LinkDocument): string {
   const { base, edits, retold, handedIn } = document
-  const hasTexts =
-    'scenario' in base || edits.title !== undefined || edits.stops !== undefined || retold || handedIn
+  const hasTexts = 'scenario' in base || edits.title !== undefined || edits.stops !== undefined || retold || handedIn
   return hasTexts ? packParcel({ runs: [document] }) : encodeLink(document)
 }
 
 /** Throws a `LinkError`, and nothing else, for whatever is no link to a run. */
 export function decodeLink(text: string): LinkDocument {
   const { letter, body } = unseal(text)
-  if (letter === 'B')
-    throw new LinkError('The link holds a trace, not a run.', 'Open it in a page of its own.')
+  if (letter === 'B') throw new LinkError('The link holds a trace, not a run.', 'Open it in a page of its own.')
   try {
     const { lecture, runs }: LinkBundle =
       letter === 'A' ? { runs: [readWhole(body, (fields) => codeDocument(fields))] } : unpackParcel(body)

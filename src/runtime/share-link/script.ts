@@ -77,9 +77,7 @@ function codeLine(fields: Fields, line: Line | undefined, previousMs: number): L
   const read: Record<string, unknown> = { atMs: at / 1000, do: shape.verb }
   for (const { name, isOptional } of shape.fields) {
     const code: Code<unknown> = (value) => codeField(fields, name, value, at)
-    const value = isOptional
-      ? fields.optional(`${shape.verb}.${name}`, line?.[name], code)
-      : code(line?.[name])
+    const value = isOptional ? fields.optional(`${shape.verb}.${name}`, line?.[name], code) : code(line?.[name])
     if (value !== undefined) read[name] = value
   }
   return read

@@ -111,9 +111,9 @@ describe('a good link that this program cannot play is answered in words', () =>
 
   test('a node that the scenario never had', async () => {
     const added = [{ atMs: 5, do: 'crash', node: 'n9' } as const]
-    expect(
-      await complaint({ base: { preset: 'T1' }, edits: { script: { removed: [], added } }, ...shared }),
-    ).toMatch(/At script\[0\]\.node it has the unknown node "n9"/)
+    expect(await complaint({ base: { preset: 'T1' }, edits: { script: { removed: [], added } }, ...shared })).toMatch(
+      /At script\[0\]\.node it has the unknown node "n9"/,
+    )
   })
 
   test('a knob that has another range', async () => {

@@ -3,14 +3,7 @@ import type { Protocol } from '../../core/engine/protocol.ts'
 import { withDeletedServers } from '../../core/engine/deleted-servers.ts'
 import { formatValue } from '../../core/engine/errors.ts'
 import { makePlan } from '../../core/engine/plan.ts'
-import {
-  alone,
-  among,
-  applyVariant,
-  ownWords,
-  withoutBeats,
-  wordsElsewhere,
-} from '../../core/engine/parse-scenario.ts'
+import { alone, among, applyVariant, ownWords, withoutBeats, wordsElsewhere } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import type { HandedIn, LinkDocument, LinkMoment } from './document.ts'
 import { applyEdits, editsBetween, type Edits } from './edits.ts'
@@ -145,9 +138,7 @@ const isPhrase = (text: string): boolean => text.length > 12 || /\s/.test(text)
 function textsIn(value: unknown): readonly string[] {
   if (typeof value === 'string') return [value]
   if (typeof value !== 'object' || value === null) return []
-  return Object.entries(value).flatMap(([name, part]) =>
-    name === 'when' || name === 'type' ? [] : textsIn(part),
-  )
+  return Object.entries(value).flatMap(([name, part]) => (name === 'when' || name === 'type' ? [] : textsIn(part)))
 }
 
 const prepare = (origin: Scenario, variant: string | undefined, protocol: Protocol): Scenario =>

@@ -74,8 +74,8 @@ const certain = 4096
 
 /** The logistic curve, from -2048 to 2048 in steps of 128, where 256 is one. */
 const curve = [
-  1, 2, 3, 6, 10, 16, 27, 45, 73, 120, 194, 310, 488, 747, 1101, 1546, 2047, 2549, 2994, 3348, 3607, 3785,
-  3901, 3975, 4022, 4050, 4068, 4079, 4085, 4089, 4092, 4093, 4094,
+  1, 2, 3, 6, 10, 16, 27, 45, 73, 120, 194, 310, 488, 747, 1101, 1546, 2047, 2549, 2994, 3348, 3607, 3785, 3901, 3975,
+  4022, 4050, 4068, 4079, 4085, 4089, 4092, 4093, 4094,
 ]
 
 function squash(value: number): number {
@@ -127,8 +127,7 @@ class Model {
     const error = ((bit ? certain : 0) - this.#guess) * haste
     for (let order = 0; order < orders; order++) {
       const weight = this.#set + order
-      this.#weights[weight] =
-        (this.#weights[weight] ?? 0) + (((this.#says[order] ?? 0) * error + 0x8000) >> 16)
+      this.#weights[weight] = (this.#weights[weight] ?? 0) + (((this.#says[order] ?? 0) * error + 0x8000) >> 16)
       const place = this.#places[order] ?? 0
       const count = this.#counts[place] ?? 0
       const guess = this.#guesses[place] ?? 0
@@ -149,10 +148,7 @@ class Model {
     for (const [order, mask] of masks.entries()) {
       this.#contexts[order] = Math.imul((this.#last & mask) + order, 0x9e37_79b1)
     }
-    this.#contexts[5] = Math.imul(
-      Math.imul(this.#last, 0x2545_f491) + (this.#before & 0xffff) + 5,
-      0x9e37_79b1,
-    )
+    this.#contexts[5] = Math.imul(Math.imul(this.#last, 0x2545_f491) + (this.#before & 0xffff) + 5, 0x9e37_79b1)
     this.#contexts[6] = Math.imul(this.#word + 6, 0x3c6e_f372)
   }
 

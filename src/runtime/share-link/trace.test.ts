@@ -18,9 +18,7 @@ const link = corpus[0]?.link ?? ''
 
 test('whatever the clocks say, it arrives', () => {
   const host = fc.constantFrom('a', 'b', 'long name')
-  const clock = fc
-    .array(fc.tuple(host, fc.integer({ min: 1, max: 1e9 })))
-    .map((entries) => Object.fromEntries(entries))
+  const clock = fc.array(fc.tuple(host, fc.integer({ min: 1, max: 1e9 }))).map((entries) => Object.fromEntries(entries))
   const event = fc.record({ host, clock, text: fc.string({ unit: 'grapheme' }), line: fc.nat() })
   fc.assert(
     fc.property(fc.string(), fc.array(event), (name, events) => {
@@ -52,11 +50,7 @@ describe('one clear sentence for', () => {
   const run = encodeLink({ base: { preset: 'E3' }, edits: {}, protocolVersion: 1, checksum: 'K7QX' })
   test.each([
     ['one that is cut', () => decodeTrace(link.slice(0, -9)), /^The link is cut short: /],
-    [
-      'one that was changed',
-      () => decodeTrace(link.replace(/.{4}$/, 'AAAA')),
-      /^The link was changed on the way\./,
-    ],
+    ['one that was changed', () => decodeTrace(link.replace(/.{4}$/, 'AAAA')), /^The link was changed on the way\./],
     ['a run', () => decodeTrace(run), 'The link holds a run, not a trace. '],
     ['a trace where a run should be', () => decodeLink(link), 'The link holds a trace, not a run. '],
     [
@@ -88,9 +82,7 @@ describe('one clear sentence for', () => {
   test('whatever else it holds', () => {
     fc.assert(
       fc.property(fc.nat(link.length), fc.string(), (place, put) => {
-        expect(complaint(() => decodeTrace(`${link.slice(0, place)}${put}${link.slice(place + 3)}`))).toMatch(
-          /\w/,
-        )
+        expect(complaint(() => decodeTrace(`${link.slice(0, place)}${put}${link.slice(place + 3)}`))).toMatch(/\w/)
       }),
     )
   })

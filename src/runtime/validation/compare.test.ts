@@ -26,12 +26,7 @@ function compared(amounts: readonly (Amount | null)[], take: Statistic, wait: Pu
 const ten = { value: 10, tolerance: 1 }
 
 test('ours matches within the tolerance, to either side', () => {
-  expect([8.9, 9, 11, 11.1].map((ours) => compared([ours], 'mean', ten)[1])).toEqual([
-    false,
-    true,
-    true,
-    false,
-  ])
+  expect([8.9, 9, 11, 11.1].map((ours) => compared([ours], 'mean', ten)[1])).toEqual([false, true, true, false])
 })
 
 test.each<[Published, boolean]>([

@@ -37,9 +37,7 @@ export const compare = (
       const sample = sampleOf(outcomes[place] ?? [], series, names)
       const read = sample.silent ? null : taken('check' in series ? 'mean' : series.take, sample)
       const ours = read === null ? null : inTermsOf(series, read)
-      return [
-        { point, series, published, sample, ours, isMatch: ours === null ? null : matches(ours, published) },
-      ]
+      return [{ point, series, published, sample, ours, isMatch: ours === null ? null : matches(ours, published) }]
     }),
   )
 
@@ -82,9 +80,7 @@ function taken(take: Statistic, sample: Sample): Amount | null {
   const [least, most] = take.within
   // A time that is not over may yet end within them, unless it is past them already.
   const isOpen = sample.observed.some(({ amount }) => isCensored(amount) && amount.atLeast <= most)
-  const within = sample.observed.filter(
-    ({ amount }) => !isCensored(amount) && amount >= least && amount <= most,
-  )
+  const within = sample.observed.filter(({ amount }) => !isCensored(amount) && amount >= least && amount <= most)
   const share = within.length / sample.observed.length
   return sample.observed.length === 0 ? null : isOpen ? { atLeast: share } : share
 }

@@ -6,7 +6,5 @@ import { study } from './studies/chord-path.ts'
 test('Chord’s path lengths follow the formula given in the study’s tolerance text', () => {
   const exact = study.points.map(({ x: peers }) => ((peers / 2 - 1) * Math.log2(peers)) / (peers - 1))
   // The metric is rounded to one decimal.
-  expect(playStudy(study, protocol).map(({ ours }) => ours)).toEqual(
-    exact.map((steps) => expect.closeTo(steps, 1)),
-  )
+  expect(playStudy(study, protocol).map(({ ours }) => ours)).toEqual(exact.map((steps) => expect.closeTo(steps, 1)))
 })

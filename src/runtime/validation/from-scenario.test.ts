@@ -43,16 +43,12 @@ describe.each(ids)('%s', (id) => {
     expect(playStudy(experiment, protocol, 1).map(({ ours }) => ours)).toEqual(came)
   })
 
-  test.runIf(process.env['STUDIES'] === 'all')(
-    'matches over all of its seeds',
-    { timeout: 600_000 },
-    async () => {
-      const { experiment, protocol } = await opened(id)
-      expect(
-        playStudy(experiment, protocol)
-          .filter((each) => !isAsSaid(each))
-          .map(({ ours, published }) => [ours, published]),
-      ).toEqual([])
-    },
-  )
+  test.runIf(process.env['STUDIES'] === 'all')('matches over all of its seeds', { timeout: 600_000 }, async () => {
+    const { experiment, protocol } = await opened(id)
+    expect(
+      playStudy(experiment, protocol)
+        .filter((each) => !isAsSaid(each))
+        .map(({ ours, published }) => [ours, published]),
+    ).toEqual([])
+  })
 })

@@ -2,8 +2,7 @@
 const KEPT_MS = 10_000
 
 /** Hands a text to the browser as a file to save. */
-export const saveFile = (name: string, text: string, type: string): void =>
-  saveBlob(name, new Blob([text], { type }))
+export const saveFile = (name: string, text: string, type: string): void => saveBlob(name, new Blob([text], { type }))
 
 export function saveBlob(name: string, blob: Blob): void {
   const url = URL.createObjectURL(blob)

@@ -5,9 +5,7 @@ let loading: Promise<string> | undefined
 export const fontsOf = (): Promise<string> => (loading ??= collected())
 
 async function collected(): Promise<string> {
-  const inUse = new Set(
-    [...document.fonts].filter(({ status }) => status === 'loaded').map((face) => nameOf(face)),
-  )
+  const inUse = new Set([...document.fonts].filter(({ status }) => status === 'loaded').map((face) => nameOf(face)))
   const rules = [...document.styleSheets]
     .flatMap(({ cssRules }) => [...cssRules])
     .filter((rule) => rule instanceof CSSFontFaceRule)

@@ -2,8 +2,4 @@ import { drawable } from '../../core/engine/xml-safe-text.ts'
 
 /** As text and values of attributes stand in HTML, SVG and XML. */
 export const escaped = (text: string): string =>
-  drawable(text)
-    .replaceAll('&', '&amp;')
-    .replaceAll('<', '&lt;')
-    .replaceAll('>', '&gt;')
-    .replaceAll('"', '&quot;')
+  drawable(text).replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;')

@@ -45,8 +45,7 @@ function clickedControl(): HTMLElement | undefined {
 export function listenForShortcuts(find: FindShortcut): () => void {
   // Shared by all callers: adding the same listener again has no effect. A label focuses its input on `click`, and an open <select>
   // sends no event before `change`.
-  for (const type of ['pointerdown', 'pointerup', 'click', 'change'])
-    document.addEventListener(type, notePointer, true)
+  for (const type of ['pointerdown', 'pointerup', 'click', 'change']) document.addEventListener(type, notePointer, true)
   document.addEventListener('keydown', noteKey, true)
 
   const onKey = (event: KeyboardEvent): void => {

@@ -22,9 +22,7 @@ export function harmless(cell: string): string {
  * out. Every cell is quoted, so that no other sign parts it.
  */
 export function csvOf(table: Table, separator = separatorHere()): string {
-  const lines = table.map((row) =>
-    row.map((cell) => `"${harmless(cell).replaceAll('"', '""')}"`).join(separator),
-  )
+  const lines = table.map((row) => row.map((cell) => `"${harmless(cell).replaceAll('"', '""')}"`).join(separator))
   return `\uFEFF${lines.join('\r\n')}\r\n`
 }
 
@@ -36,8 +34,6 @@ const onOneLine = (cell: string): string => harmless(cell).replaceAll(/\s+/g, ' 
 export const textOf = (table: Table): string => table.map((row) => row.map(onOneLine).join('\t')).join('\n')
 
 export function htmlOf(table: Table): string {
-  const rows = table.map(
-    (row) => `<tr>${row.map((cell) => `<td>${escaped(onOneLine(cell))}</td>`).join('')}</tr>`,
-  )
+  const rows = table.map((row) => `<tr>${row.map((cell) => `<td>${escaped(onOneLine(cell))}</td>`).join('')}</tr>`)
   return `<table>${rows.join('')}</table>`
 }

@@ -10,9 +10,7 @@ interface TicksProps {
 /** As many of these as one likes. */
 export function CheckboxGroup({ label, isLabelHidden = false, choices, chosen, onChosen }: TicksProps) {
   const tick = (value: string, isChosen: boolean) =>
-    onChosen(
-      choices.map((each) => each.value).filter((each) => (each === value ? isChosen : chosen.includes(each))),
-    )
+    onChosen(choices.map((each) => each.value).filter((each) => (each === value ? isChosen : chosen.includes(each))))
   return (
     <fieldset className="grid grid-cols-2 gap-x-4">
       <legend className={isLabelHidden ? 'sr-only' : 'text-14'}>{label}</legend>

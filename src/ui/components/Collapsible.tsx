@@ -16,9 +16,7 @@ export function Collapsible({ id, title, children }: FoldProps) {
       className="border-t border-line"
       onToggle={({ currentTarget }) => fold(id, currentTarget.open)}
     >
-      <summary className="min-h-11 cursor-pointer content-center text-14 font-semibold text-muted">
-        {title}
-      </summary>
+      <summary className="min-h-11 cursor-pointer content-center text-14 font-semibold text-muted">{title}</summary>
       {isOpen && <div className="pt-1 pb-4">{children}</div>}
     </details>
   )

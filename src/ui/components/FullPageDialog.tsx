@@ -15,15 +15,7 @@ interface WholePageProps {
 }
 
 /** What takes the whole page: a file of somebody's own, or the library. The run behind waits as it was; Escape goes back to it. */
-export function FullPageDialog({
-  label,
-  title,
-  size,
-  actions,
-  onClose,
-  onKeyDown,
-  children,
-}: WholePageProps) {
+export function FullPageDialog({ label, title, size, actions, onClose, onKeyDown, children }: WholePageProps) {
   return (
     <Over
       aria-label={label}

@@ -14,13 +14,7 @@ interface ChoiceProps<Id extends string> {
 }
 
 /** One of a list that opens, beside its name. */
-export function Select<Id extends string>({
-  label,
-  options,
-  chosen,
-  onChoose,
-  className = '',
-}: ChoiceProps<Id>) {
+export function Select<Id extends string>({ label, options, chosen, onChoose, className = '' }: ChoiceProps<Id>) {
   return (
     <label className={`flex min-h-11 items-center gap-2 text-14 ${className}`}>
       {label}
@@ -40,13 +34,7 @@ export function Select<Id extends string>({
 }
 
 /** One of a few, all in sight. */
-export function Radios<Id extends string>({
-  label,
-  options,
-  chosen,
-  onChoose,
-  className = '',
-}: ChoiceProps<Id>) {
+export function Radios<Id extends string>({ label, options, chosen, onChoose, className = '' }: ChoiceProps<Id>) {
   const name = useId()
   return (
     <fieldset className={`flex flex-wrap gap-x-4 ${className}`}>

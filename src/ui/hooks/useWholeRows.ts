@@ -21,10 +21,7 @@ export function useWholeRows(box: RefObject<HTMLElement | null>): void {
         .map((row) => row.getBoundingClientRect())
         .filter(({ top, bottom, height }) => top < edge && bottom > edge && height < HIGHEST_PX)
       frame.toggleAttribute('data-more', hasMore)
-      frame.style.setProperty(
-        '--torn',
-        `${hasMore ? Math.max(0, ...torn.map(({ top }) => edge - top)) : 0}px`,
-      )
+      frame.style.setProperty('--torn', `${hasMore ? Math.max(0, ...torn.map(({ top }) => edge - top)) : 0}px`)
     }
     const sizes = new ResizeObserver(look)
     for (const each of [current, ...current.children]) sizes.observe(each)

@@ -45,8 +45,7 @@ export function LiveRegion() {
       if (count === before) return
       // A question and the end are said as they come.
       if (status !== 'playing' && status !== 'paused') return
-      const news =
-        count > before ? newsBetween(player, before, count, status === 'playing') : placeText(player)
+      const news = count > before ? newsBetween(player, before, count, status === 'playing') : placeText(player)
       say(`${news} ${verdicts(count < before)}`.trim())
       saidAt = performance.now()
     }
@@ -69,8 +68,7 @@ const brokenOf = (player: Player) => standingAt(player.run(), player.getState().
 
 const countOf = (player: Player) => player.run().timeline.traceCount(player.getState().moment)
 
-const questionOf = ({ say, ask }: Stop) =>
-  ask === undefined ? translate(say) : `${translate(say)} ${translate(ask)}`
+const questionOf = ({ say, ask }: Stop) => (ask === undefined ? translate(say) : `${translate(say)} ${translate(ask)}`)
 
 /** Where the playhead was put by a leap, and what is the case there. */
 function placeText(player: Player): string {

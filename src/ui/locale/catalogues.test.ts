@@ -39,8 +39,7 @@ const catalogues: readonly (readonly Entry[])[] = await Promise.all(
 )
 const entries = catalogues.flat()
 
-const formsOf = (template: Template) =>
-  typeof template === 'string' ? [template] : [template.one, template.other]
+const formsOf = (template: Template) => (typeof template === 'string' ? [template] : [template.one, template.other])
 
 /** Apart from the count: of one thing it need not be said. */
 const placeholdersIn = (text: string) =>
@@ -50,9 +49,7 @@ const placeholdersIn = (text: string) =>
     .join(' ')
 
 const keysWhere = (isWrong: (forms: readonly string[]) => boolean) =>
-  entries
-    .filter(({ template }) => isWrong(formsOf(template)))
-    .map(({ catalogue, key }) => `${catalogue}.${key}`)
+  entries.filter(({ template }) => isWrong(formsOf(template))).map(({ catalogue, key }) => `${catalogue}.${key}`)
 
 test('every folder’s catalogue is looked at', () => {
   expect(entries.map(({ catalogue, key }) => `${catalogue}.${key}`)).toEqual(

@@ -16,8 +16,7 @@ const onLetters = (text: string, change: (part: string) => string): string =>
     .map((part) => (part.startsWith('{') ? part : change(part)))
     .join('')
 
-const withAccents = (text: string): string =>
-  Array.from(text, (letter) => accents.get(letter) ?? letter).join('')
+const withAccents = (text: string): string => Array.from(text, (letter) => accents.get(letter) ?? letter).join('')
 
 /** Twice as long, by words, so that lines can still break. */
 const lengthened = (text: string): string => {
@@ -32,9 +31,7 @@ const lengthened = (text: string): string => {
 }
 
 const mapped = (template: Template, change: (text: string) => string): Template =>
-  typeof template === 'string'
-    ? change(template)
-    : { one: change(template.one), other: change(template.other) }
+  typeof template === 'string' ? change(template) : { one: change(template.one), other: change(template.other) }
 
 const pseudo = (lang: string, dir: Locale['dir'], change: (text: string) => string): Locale => ({
   lang,

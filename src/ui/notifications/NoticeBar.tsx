@@ -26,11 +26,7 @@ export function NoticeBar() {
           {label}
         </Button>
       ))}
-      <Button
-        className="absolute end-1 top-1"
-        aria-label={strings.dismissNotice()}
-        onClick={() => notify(null)}
-      >
+      <Button className="absolute end-1 top-1" aria-label={strings.dismissNotice()} onClick={() => notify(null)}>
         <Icon name="close" size={18} />
       </Button>
     </div>

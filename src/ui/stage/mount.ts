@@ -23,14 +23,15 @@ export function mountStage(svg: SVGSVGElement, player: Player, fail: (error: unk
   let isOver = false
   const bringRest = async (): Promise<void> => {
     const isThere = expectPart()
-    const [{ attachInput: handsOn }, { callOut }, { joinClash }, { FaultEffects }, { keepAnswers }] =
-      await Promise.all([
+    const [{ attachInput: handsOn }, { callOut }, { joinClash }, { FaultEffects }, { keepAnswers }] = await Promise.all(
+      [
         import('./input/attach-input.ts'),
         import('./draw/callout.ts'),
         import('./draw/conflict-line.ts'),
         import('./draw/fault-effects.ts'),
         import('./draw/answers.ts'),
-      ])
+      ],
+    )
     drawing.blows = new FaultEffects(drawing)
     if (!isOver) {
       keepAnswers(drawing)

@@ -51,15 +51,13 @@ export async function drawStill(
 
 /** Nobody can reach what is in it, and what cannot be seen need not be there. */
 export function stillIn(svg: SVGSVGElement): Still {
-  for (const element of svg.querySelectorAll('[visibility="hidden"], .overlay, .number, title'))
-    element.remove()
+  for (const element of svg.querySelectorAll('[visibility="hidden"], .overlay, .number, title')) element.remove()
   for (const element of svg.querySelectorAll('*')) {
     for (const name of element.getAttributeNames()) {
       if (/^(?:aria-|role$|tabindex$|visibility$|data-selected$)/.test(name)) element.removeAttribute(name)
     }
   }
-  for (const group of [...svg.querySelectorAll('g')].toReversed())
-    if (group.childNodes.length === 0) group.remove()
+  for (const group of [...svg.querySelectorAll('g')].toReversed()) if (group.childNodes.length === 0) group.remove()
   const { style } = svg
   return {
     markup: svg.innerHTML,

@@ -30,8 +30,7 @@ export function intervene(player: Player, ...lines: readonly UntimedIntervention
   const { runs: now, shown } = player.getState()
   const words = lines.map((line) => describeIntervention({ ...line, atMs: 0 }, before.plan)).join('. ')
   const fork = now.length > runs ? now[shown]?.id : undefined
-  const done =
-    fork === undefined ? strings.done({ act: words }) : strings.doneInNewRun({ act: words, id: fork })
+  const done = fork === undefined ? strings.done({ act: words }) : strings.doneInNewRun({ act: words, id: fork })
   if (!tellOfDoubt(player, before, done)) {
     useUi.getState().showToast({ text: done, undo: true, acts: player.session().past.length })
   }
@@ -46,5 +45,4 @@ export function tellOfDoubt(player: Player, before: Run, done = ''): boolean {
   return true
 }
 
-const inDoubt = ({ timeline }: Run): number =>
-  preparedIn(timeline).filter(({ mayBeUntrue }) => mayBeUntrue).length
+const inDoubt = ({ timeline }: Run): number => preparedIn(timeline).filter(({ mayBeUntrue }) => mayBeUntrue).length

@@ -36,5 +36,4 @@ export async function awaited<Result>(
   }
 }
 
-export const isStopped = (error: unknown): boolean =>
-  error instanceof DOMException && error.name === 'AbortError'
+export const isStopped = (error: unknown): boolean => error instanceof DOMException && error.name === 'AbortError'

@@ -99,11 +99,7 @@ function presetOf(origin: Scenario, protocol: Protocol, variant?: string): Works
 }
 
 /** Creates the run of a link and records it to its end. Throws a `LinkError` if the run is invalid or exceeds its budget. */
-async function vet(
-  { origin, isPreset, scenario, told }: OpenedRun,
-  protocol: Protocol,
-  task?: Task,
-): Promise<Run> {
+async function vet({ origin, isPreset, scenario, told }: OpenedRun, protocol: Protocol, task?: Task): Promise<Run> {
   const { inWords } = await import('../../runtime/share-link/error.ts')
   // All the checks come with it, and the first paint needs none of them.
   const { refuseUnknownNames } = await import('../../runtime/verdicts.ts')

@@ -35,10 +35,7 @@ test('1 · Why distribute?', slow, async () => {
       ...from('the names in the figure', 'App 1', 'App 2', 'Database 1'),
       ...from('the book', 'Chapter 6'),
       ...from('Battle: Los Angeles', 'a film from 2011'),
-      so(
-        obeying.does('destroy').waits(2100).count('idleHealthyDrones') === 6,
-        'After that there are six drones',
-      ),
+      so(obeying.does('destroy').waits(2100).count('idleHealthyDrones') === 6, 'After that there are six drones'),
       so(
         [1, 2, 3].every((times) => destroyed(times).count('now.leaders') === 1),
         'Within a second there is another',
@@ -81,10 +78,7 @@ test('2 · Messages', slow, async () => {
       `there after ${n(plain.count('lastDeliveredAtMs'))} ms and shown after ${n(confirmed.count('lastDeliveredAtMs'))}`,
       `buys something for ${n(silence.given('workload.0.value'))}`,
       so(silence.given('knobs.clientTimeoutMs') === 1000, 'if it hears nothing for a second'),
-      so(
-        memory.where('keeps', (each) => each.count('chargesOfOne') === 1)[0] === 1100,
-        'Drag it past one second',
-      ),
+      so(memory.where('keeps', (each) => each.count('chargesOfOne') === 1)[0] === 1100, 'Drag it past one second'),
       `${w(orders.requests.length)} times, for ${n(orders.given('workload.0.value'))} each`,
       `The second answer takes ${n((returnedAt - calledAt) / 1000)} ms`,
       `turns the ${n(orders.given('workload.0.value'))} into ${n(orders.given('script.5.patch.amount'))}`,
@@ -104,8 +98,7 @@ const chanceOfMeeting = (count: number, choices: number): number =>
 test('3 · Failure', slow, async () => {
   const faults = await accountFor(3, async (figure) => {
     const silent = await figure('silent')
-    const idleMs = (work: string): number =>
-      silent({ work }).waits(100).does('kill').waits(8000).count('ownerlessMs')
+    const idleMs = (work: string): number => silent({ work }).waits(100).does('kill').waits(8000).count('ownerlessMs')
     const bet = await figure('bet')
     const [enough = 0] = bet.where('patience', (each) => each.count('falseSuspicions') === 0)
     const hasty = bet({ patience: 1000 })
@@ -198,10 +191,7 @@ test('6 · Consensus', slow, async () => {
       `between ${lots().given('knobs.electionTimeoutMs.0')} and`,
       `sums up ${w(runs)}`,
       `It takes about ${meanS(200)} s`,
-      so(
-        lots.over('runs.splitVotes', { longest: 120 }) > runs / 2,
-        'below 120 ms, they collide more often than not',
-      ),
+      so(lots.over('runs.splitVotes', { longest: 120 }) > runs / 2, 'below 120 ms, they collide more often than not'),
       `and it takes ${meanS(120)}`,
       `up to 520, they hardly ever collide, but they sit around longer: ${meanS(520)}`,
       ...from('Fischer, Lynch and Paterson, JACM 1985', 'In 1985'),

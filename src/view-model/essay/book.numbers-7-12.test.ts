@@ -52,10 +52,7 @@ test('8 · Consistency against availability', slow, async () => {
     const held = amounts.reduce((sum, { op, value }) => sum + (op === 'increment' ? Number(value) : 0), 0)
     const [tickets, twice] = await Promise.all(['ok', 'oversold'].map((id) => inLibrary('H2', undefined, id)))
     return [
-      so(
-        tooLong === patience().given('knobs.quorumTimeoutMs'),
-        'Keep the line down for as long as C will wait',
-      ),
+      so(tooLong === patience().given('knobs.quorumTimeoutMs'), 'Keep the line down for as long as C will wait'),
       `it is ${await inLibrary('A13', 'fixed', 'readLatencyMs')} ms`,
       so((await inLibrary('A13', 'ana-waits', 'readLatencyMs')) === 1, 'has his answer in a millisecond'),
       `Ana waits for ${await inLibrary('A13', 'ana-waits', 'ackLatencyMs')}`,
@@ -134,10 +131,7 @@ test('10 · One real design', slow, async () => {
       so(waitMs(asked) > 10 * waitMs(calm), 'more than ten times as long'),
       `get ${asked.count('ok')} calls done, where a single server would do ${single.count('ok')}`,
       `as long as ${w(asked.given('network.delayMs.0') / asked.given('knobs.callMs'))} orders`,
-      so(
-        Math.round((10 * prices({ every: 1000 }).count('ok')) / calm.count('ok')) === 6,
-        'still lose nearly half',
-      ),
+      so(Math.round((10 * prices({ every: 1000 }).count('ok')) / calm.count('ok')) === 6, 'still lose nearly half'),
       ...from('the first figure', 'seat 1 is Ana’s'),
       `Ana is told ${rolled}`,
       `believes in ${atB}`,
@@ -164,8 +158,7 @@ test('11 · Scale', slow, async () => {
     const orderMs = (jobs: number, line = 'own'): number => lines({ jobs, line }).count('answeredAfterMs')
     const [calm, busy, busier] = [orderMs(2), orderMs(8), orderMs(9)]
     const shelves = await figure('shelves')
-    const moved = (count: number, rule: string): string =>
-      n(shelves({ shelves: count, rule }).count('movedShare'))
+    const moved = (count: number, rule: string): string => n(shelves({ shelves: count, rule }).count('movedShare'))
     const staying = Array.from({ length: 12 }, (_, i) => i).filter((i) => i % 3 === i % 4)
     const last = await figure('last')
     const sumS = (patience: number): string => w(last({ patience }).count('answeredAfterMs') / 1000)
@@ -198,11 +191,7 @@ test('11 · Scale', slow, async () => {
       `${W(partsOf(last({ patience: 2000 }), 'call'))} parts were begun`,
       `Dana waits for ${w(till().count('c4.longestWaitMs') / 1000)} seconds`,
       so(till({ report: 'pieces' }).count('longestWaitMs') === 250, 'more than a quarter of a second'),
-      ...from(
-        'the setting `reports` of the partitioned store',
-        'into twenty pieces',
-        'at twenty different moments',
-      ),
+      ...from('the setting `reports` of the partitioned store', 'into twenty pieces', 'at twenty different moments'),
       ...from('chapter 9', 'the thirty coins'),
     ]
   })
@@ -215,10 +204,7 @@ test('12 · Living with it', slow, async () => {
     const wrong = (pause: number): number => flaky({ pause }).count('staleReads')
     const [green = 0] = flaky.where('pause', (each) => each.count('staleReads') === 0)
     const tries = flaky({ asks: 'same' }).count('c1.ok.read')
-    const [lying] = (await figure('logs')).where(
-      'fast',
-      (each) => Number(each.reads('overlapByClocksMs')) > 0,
-    )
+    const [lying] = (await figure('logs')).where('fast', (each) => Number(each.reads('overlapByClocksMs')) > 0)
     const operator = await figure('operator')
     const [weekMin, careMin] = [40 * 60, operator().given('nodes.0.disk.workMs')]
     const servers = (5 * weekMin) / operator().given('workload.0.every')

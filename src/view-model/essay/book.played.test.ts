@@ -30,8 +30,7 @@ function* watching(reader: Reader, done: number, most: number): Generator<Reader
 function* readersOf(figure: Figure, ground: Ground): Generator<Reader> {
   const settings = settingsOf(figure)
   const acts = Object.keys(figure.acts).length
-  const most =
-    [4, 3].find((length) => length <= acts + 1 && settings.length * acts ** length <= ORDERS_MOST) ?? 2
+  const most = [4, 3].find((length) => length <= acts + 1 && settings.length * acts ** length <= ORDERS_MOST) ?? 2
   for (const setting of settings) {
     const reader = Reader.of(figure, ground, setting)
     yield* figure.runs === 'live' ? watching(reader, 0, most) : [reader]

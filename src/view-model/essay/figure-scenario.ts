@@ -62,8 +62,7 @@ export function lanesIn({ nodes }: Plan, { lanes }: StripSpec): readonly Planned
   if (!lanes) return nodes.toSorted((a, b) => Number(b.client) - Number(a.client))
   return lanes.map((id, i) => {
     const node = nodes.find((each) => each.id === id)
-    if (!node)
-      throw new ScenarioError(`strip.lanes[${i}]`, formatValue(id), oneOf(nodes.map((each) => each.id)))
+    if (!node) throw new ScenarioError(`strip.lanes[${i}]`, formatValue(id), oneOf(nodes.map((each) => each.id)))
     return node
   })
 }

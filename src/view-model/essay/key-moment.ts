@@ -30,8 +30,7 @@ export function settle(figure: Figure, setting: Setting, player: Player): void {
   const run = player.run()
   const from = player.getState().at
   const after = (watchedMs: number): Micros => Math.floor(from + playedIn(run.plan, from, watchedMs))
-  const said = () =>
-    ownSentenceAt(figure, setting, run, player.getState().moment)?.lead.replaceAll(/[\d,.]+/g, '')
+  const said = () => ownSentenceAt(figure, setting, run, player.getState().moment)?.lead.replaceAll(/[\d,.]+/g, '')
   let last = said()
   let changedMs: number | undefined
   for (let ms = LOOK_EVERY_MS; ms <= LONGEST_MS && ms - (changedMs ?? ms) < CALM_MS; ms += LOOK_EVERY_MS) {

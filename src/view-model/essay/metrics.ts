@@ -43,8 +43,7 @@ const present = {
     const [leader, rival] = leadersOf(seen)
     return leader === undefined || rival !== undefined ? null : nameOf(seen.run.plan, leader)
   },
-  atRisk: ({ run, moment }) =>
-    [...run.fatesAt(moment).values()].filter(({ fate }) => fate === 'atRisk').length,
+  atRisk: ({ run, moment }) => [...run.fatesAt(moment).values()].filter(({ fate }) => fate === 'atRisk').length,
   acts: (seen) => actsOf(seen).length,
   act(seen) {
     const lines = actsOf(seen).flatMap(linesOf)
@@ -115,29 +114,18 @@ interface Known {
 }
 
 /** Throws a `ScenarioError` for a name that would stand for nothing, whatever happens. */
-export function refuseUnknownReading(
-  name: string,
-  figure: Figure,
-  { measures, nodes }: Known,
-  path: string,
-): void {
+export function refuseUnknownReading(name: string, figure: Figure, { measures, nodes }: Known, path: string): void {
   const [first = '', second] = name.split('.')
   const families = new Map<string, readonly string[]>([
     ...nodes.map((id) => [id, [...Object.keys(ofNode), ...measures]] as const),
     ['now', Object.keys(present)],
     ['new', measures],
     ['set', Object.keys(startOf(figure))],
-    ...(figure.over === undefined
-      ? []
-      : (['mean', 'runs'] as const).map((each) => [each, measures] as const)),
+    ...(figure.over === undefined ? [] : (['mean', 'runs'] as const).map((each) => [each, measures] as const)),
   ])
   const names = second === undefined ? measures : families.get(first)
   if (!names)
-    throw new ScenarioError(
-      path,
-      formatValue(name),
-      `before the dot ${oneOf([...families.keys()].toReversed())}`,
-    )
+    throw new ScenarioError(path, formatValue(name), `before the dot ${oneOf([...families.keys()].toReversed())}`)
   const wanted = second ?? first
   if (names.includes(wanted)) return
   const likely = closest(wanted, names)

@@ -87,22 +87,10 @@ describe('a stranger’s file', () => {
     ['too long', `${example}\n${'Tea.\n\n'.repeat(inputLimits.essay)}`, 'at most 50000 characters'],
     ['a paragraph without an end', `${example}\n${'tea '.repeat(2000)}`, 'without an empty line'],
     ['quotations in quotations', `${example}\n${'>'.repeat(3000)} a`, 'inside each other'],
-    [
-      'stress within stress',
-      `${example}\n${'*a _a '.repeat(30)}b${' a_ a*'.repeat(30)}`,
-      'inside each other',
-    ],
-    [
-      'brackets in brackets',
-      example.replace('runs: whole', `runs: ${'['.repeat(1500)}${']'.repeat(1500)}`),
-      'Line',
-    ],
+    ['stress within stress', `${example}\n${'*a _a '.repeat(30)}b${' a_ a*'.repeat(30)}`, 'inside each other'],
+    ['brackets in brackets', example.replace('runs: whole', `runs: ${'['.repeat(1500)}${']'.repeat(1500)}`), 'Line'],
     ['keys in keys', example.replace('runs: whole', `\n${`${'? '.repeat(1900)}\n\n`.repeat(3)}`), 'Line'],
-    [
-      'a value that holds itself',
-      example.replace('runs: whole', 'runs: whole\nplaces: &a { S1: *a }'),
-      'an alias',
-    ],
+    ['a value that holds itself', example.replace('runs: whole', 'runs: whole\nplaces: &a { S1: *a }'), 'an alias'],
     [
       'many runs of many settings',
       example.replace('by: 500', 'by: 50').replace('runs: whole', 'runs: whole\nover: 100'),

@@ -31,9 +31,7 @@ export async function openEssay(markdown: string, pause?: Pause): Promise<Essay>
       const runs = fittedRuns(figure, ground)
       refuseUnknownNodes(figure, nodesOf(runs), links)
       for (const run of pause ? runs : []) await play(playing(run))
-      figures.push(
-        figure.over === undefined ? figure : { ...figure, table: await play(tableOf(figure, ground)) },
-      )
+      figures.push(figure.over === undefined ? figure : { ...figure, table: await play(tableOf(figure, ground)) })
     } catch (error) {
       throw inFigure(error, figure.name, (path) => lineOf(figure, path))
     }
@@ -83,9 +81,6 @@ async function refuseDeadEnd({ mark, line }: Found): Promise<void> {
 function refuseUnknownNodes({ name }: Figure, nodes: readonly string[], links: readonly Found[]): void {
   for (const { mark, line } of links) {
     if (mark.is !== 'node' || mark.figure !== name || nodes.includes(mark.node)) continue
-    throw new EssayError(
-      line,
-      `the nearest figure, “${name}”, has no node “${mark.node}”. It has ${nodes.join(', ')}.`,
-    )
+    throw new EssayError(line, `the nearest figure, “${name}”, has no node “${mark.node}”. It has ${nodes.join(', ')}.`)
   }
 }

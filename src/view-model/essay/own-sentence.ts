@@ -9,12 +9,7 @@ import { keyOf } from './setting.ts'
 import { verbOf } from './action-key.ts'
 
 /** What `sentenceAt` says, where it is one of the figure's own sentences: a page loads the lab's words only when they are needed. */
-export function ownSentenceAt(
-  figure: Figure,
-  setting: Setting,
-  run: Run,
-  moment: Moment,
-): Sentence | undefined {
+export function ownSentenceAt(figure: Figure, setting: Setting, run: Run, moment: Moment): Sentence | undefined {
   const known = getUserEditsUpTo(run.plan, Infinity).length === 0 && sentenceBeforehand(figure, setting)
   if (known) return known
   const seen = { figure, setting, run, moment: judgedAt(figure, run, moment) }

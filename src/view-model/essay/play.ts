@@ -26,5 +26,4 @@ export function atOnce<T>(turns: Generator<number, T>): T {
 export const endOf = (run: Run): Moment => atOnce(playing(run))
 
 /** The moment of which a figure speaks while another is shown: a whole one speaks of its end. */
-export const judgedAt = ({ runs }: Figure, run: Run, shown: Moment): Moment =>
-  runs === 'whole' ? endOf(run) : shown
+export const judgedAt = ({ runs }: Figure, run: Run, shown: Moment): Moment => (runs === 'whole' ? endOf(run) : shown)

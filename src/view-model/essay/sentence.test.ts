@@ -25,12 +25,7 @@ describe('the words of a sentence', () => {
     ['**{x} in the account.**', -60, '−60 in the account.', ''],
     ['**After {x:time}.**', 4905, 'After 4.9 s.', ''],
     ['**{x|One change is|# changes are} gone.**', 1, 'One change is gone.', ''],
-    [
-      '**{x|One change is|# changes are} gone.** {x|It|#} of them.',
-      6,
-      'Six changes are gone.',
-      ' Six of them.',
-    ],
+    ['**{x|One change is|# changes are} gone.** {x|It|#} of them.', 6, 'Six changes are gone.', ' Six of them.'],
     ['**Chi was sent**, {x|once|# times}.', 2, 'Chi was sent', ', two times.'],
     ['Gone: {x|one|# of them}.', 29, '', 'Gone: 29 of them.'],
   ])('%s with %d', (say, value, lead, rest) => {
@@ -53,9 +48,7 @@ describe('a live figure speaks of what is so now', () => {
   test('once the line is mended, Chi no longer walks to an old gate', async () => {
     const cut = (await before(8, 'board')).waits(500).does('cut').waits(1000)
     expect(cut.sentence).toBe('Chi walks to gate 3. Ana has moved the flight to gate 8.')
-    expect(cut.does('mend').waits(500).sentence).toBe(
-      'The line is back. Chi was sent to an old gate four times.',
-    )
+    expect(cut.does('mend').waits(500).sentence).toBe('The line is back. Chi was sent to an old gate four times.')
   })
 
   test('two leaders are told before anything is lost', async () => {
@@ -65,10 +58,7 @@ describe('a live figure speaks of what is so now', () => {
 
   test('lost bookings are told also where two that took over in the same instant both go on leading', async () => {
     const mended = (await before(6, 'hall')).waits(100).does('cut').waits(1500).does('mend').waits(1000)
-    expect([mended.count('now.leaders'), mended.sentence]).toEqual([
-      2,
-      expect.stringMatching(/bookings are gone/),
-    ])
+    expect([mended.count('now.leaders'), mended.sentence]).toEqual([2, expect.stringMatching(/bookings are gone/)])
   })
 
   test('it counts from the last act: what Ana paid twice before is not said of her next purchase', async () => {

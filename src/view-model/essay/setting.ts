@@ -11,9 +11,7 @@ export const startOf = ({ numbers, choices }: Figure): Setting => ({
 
 /** All that a number can be, in order. */
 export const valuesOf = ({ from, to, by }: Dial): readonly number[] =>
-  Array.from({ length: Math.floor((to - from) / by + 1e-9) + 1 }, (_, i) =>
-    Number((from + i * by).toFixed(6)),
-  )
+  Array.from({ length: Math.floor((to - from) / by + 1e-9) + 1 }, (_, i) => Number((from + i * by).toFixed(6)))
 
 /** Every value of each number with every option of each choice. */
 export function settingsOf({ numbers, choices }: Figure): readonly Setting[] {
@@ -22,8 +20,7 @@ export function settingsOf({ numbers, choices }: Figure): readonly Setting[] {
     ...Object.entries(numbers).map(([name, dial]) => [name, valuesOf(dial)] as const),
   ]
   return ranges.reduce<readonly Setting[]>(
-    (settings, [name, values]) =>
-      settings.flatMap((each) => values.map((value) => ({ ...each, [name]: value }))),
+    (settings, [name, values]) => settings.flatMap((each) => values.map((value) => ({ ...each, [name]: value }))),
     [{}],
   )
 }

@@ -27,11 +27,7 @@ export function* tableOf(figure: Figure, ground: Ground): Generator<number, Tabl
   const settings = settingsOf(figure)
   const runs = settings.length * (figure.over ?? 1)
   if (runs > inputLimits.runsBeforehand) {
-    throw new LimitExceededError(
-      'over',
-      `${runs} runs for all settings`,
-      `at most ${inputLimits.runsBeforehand}`,
-    )
+    throw new LimitExceededError('over', `${runs} runs for all settings`, `at most ${inputLimits.runsBeforehand}`)
   }
   const table: Record<string, Sentence> = {}
   for (const setting of settings) {
@@ -71,8 +67,6 @@ export function* readingsOver(
     const values = results.flatMap((measures) => measures[measure] ?? [])
     if (family === 'runs') return values.filter((value) => value > 0).length
     if (family !== 'mean') return shown(name)
-    return values.length < results.length
-      ? null
-      : values.reduce((sum, value) => sum + value, 0) / values.length
+    return values.length < results.length ? null : values.reduce((sum, value) => sum + value, 0) / values.length
   }
 }

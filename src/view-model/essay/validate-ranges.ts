@@ -15,14 +15,9 @@ function edgesOf(figure: Figure): readonly Setting[] {
     ...Object.entries(figure.choices).flatMap(([name, { of }]) =>
       Object.keys(of).map((option) => [name, option] as const),
     ),
-    ...Object.entries(figure.numbers).flatMap(([name, { from, to }]) =>
-      [from, to].map((end) => [name, end] as const),
-    ),
+    ...Object.entries(figure.numbers).flatMap(([name, { from, to }]) => [from, to].map((end) => [name, end] as const)),
   ]
-  return [
-    {},
-    ...others.filter(([name, value]) => start[name] !== value).map(([name, value]) => ({ [name]: value })),
-  ]
+  return [{}, ...others.filter(([name, value]) => start[name] !== value).map(([name, value]) => ({ [name]: value }))]
 }
 
 /**
@@ -71,9 +66,7 @@ function refuseUnfitActs({ acts }: Figure, run: Run): void {
     try {
       lines.reduce((before, line) => before.act({ at: 0, step: 0 }, { ...line, atMs: 0 }), run)
     } catch (error) {
-      throw error instanceof ScenarioError
-        ? new ScenarioError(`acts.${name}`, error.found, error.expected)
-        : error
+      throw error instanceof ScenarioError ? new ScenarioError(`acts.${name}`, error.found, error.expected) : error
     }
   }
 }

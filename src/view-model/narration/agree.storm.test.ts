@@ -30,10 +30,7 @@ const MANY = new RegExp(
   'gi',
 )
 /** `Ana’s x = 2 is lost`, `Ana was told OK for x = 2. It is lost` */
-const ONE = new RegExp(
-  `(?<who>[^,.:]+?)(?:’s| was told OK for) (?<what>[^,:]+?)(?: is|\\. It is) ${FATE}`,
-  'gi',
-)
+const ONE = new RegExp(`(?<who>[^,.:]+?)(?:’s| was told OK for) (?<what>[^,:]+?)(?: is|\\. It is) ${FATE}`, 'gi')
 
 /** Where a sentence says another word of a write than the list of what its client was told, or counts others. */
 function disagreements(text: string, run: Run, moment: Moment): readonly string[] {

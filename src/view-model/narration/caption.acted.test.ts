@@ -66,10 +66,7 @@ test('a cluster of one’s own: whoever opens its link reads the question first,
   const { id: _, beats: __, stops: ___, lesson: ____, variants: _____, ...rest } = await loadScenario('E3')
   const origin: Scenario = { ...rest, id: 'own', question: 'Who has the last word?' }
   const protocol = await loadProtocol(origin.protocol)
-  const acted = Run.create(origin, protocol).act(
-    { at: 3_000_000, step: 0 },
-    { atMs: 0, do: 'crash', node: 'n2' },
-  )
+  const acted = Run.create(origin, protocol).act({ at: 3_000_000, step: 0 }, { atMs: 0, do: 'crash', node: 'n2' })
   const { scenario } = acted.plan
   const made = { protocolVersion: protocol.version, checksum: acted.timeline.checksum() }
   const link = makeLink({ origin, isPreset: false, scenario, isUntold: true, ...made }, protocol)

@@ -47,9 +47,7 @@ function problemsAt(run: Run, witness: Witness, at: Micros): readonly string[] {
   const lost = witness.lostAt(at)
   const isLie = lost.length > 0 ? holding.some(isSurvival) : broken.some(isSurvival)
   return [
-    ...said
-      .filter((text) => text !== '')
-      .flatMap((text) => slipsIn(text, plan).map((slip) => `${slip}: ${text}`)),
+    ...said.filter((text) => text !== '').flatMap((text) => slipsIn(text, plan).map((slip) => `${slip}: ${text}`)),
     ...liesIn(caption, witness, at).map((lie) => `${lie}: ${caption.text}`),
     ...(isLie ? [`the verdict says otherwise: lost are ${lost.join(', ') || 'none'}`] : []),
   ]

@@ -5,10 +5,7 @@ import { captionAt, toldUpTo } from './caption.ts'
 
 test('a story is told in the sentences that were written for it, each until the next one comes', () => {
   const { scenario } = openingRun().plan
-  const run = Run.create(
-    { ...scenario, beats: [{ atMs: 1100, say: 'Ana writes.' }] },
-    openingRun().plan.protocol,
-  )
+  const run = Run.create({ ...scenario, beats: [{ atMs: 1100, say: 'Ana writes.' }] }, openingRun().plan.protocol)
   run.timeline.advanceTo(run.plan.endsAt)
   expect(captionAt(run, at(run, 1000)).text).toBe(scenario.question)
   expect(captionAt(run, at(run, 9700)).text).toBe('Ana writes.')
@@ -55,9 +52,7 @@ describe('what the page says', () => {
   test('what is told is told newest first, and not beyond the moment', () => {
     const events = toldUpTo(run, at(run, 5000), 3)
     expect(events).toHaveLength(3)
-    expect(events.map(({ at: when }) => when)).toEqual(
-      events.map(({ at: when }) => when).toSorted((a, b) => b - a),
-    )
+    expect(events.map(({ at: when }) => when)).toEqual(events.map(({ at: when }) => when).toSorted((a, b) => b - a))
     expect(events[0]?.at).toBeLessThanOrEqual(5_000_000)
   })
 })

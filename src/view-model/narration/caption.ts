@@ -98,8 +98,7 @@ function harmText(run: Run, moment: Moment, brokeAt: Micros | undefined): string
   const [before, then, now] = [run.timeline.momentAt(brokeAt - 1), run.timeline.momentAt(brokeAt), moment]
     .map(countAt)
     .map((count) => ({ count, harm: harmIn(count, stakes) }))
-  const isOfIt =
-    before?.harm === 0 && then !== undefined && then.harm > 0 && now !== undefined && now.harm > 0
+  const isOfIt = before?.harm === 0 && then !== undefined && then.harm > 0 && now !== undefined && now.harm > 0
   return isOfIt ? sentence(stakeText(stakes.now, now.count)) : undefined
 }
 
@@ -120,9 +119,7 @@ function howLost(run: Run, moment: Moment): string {
   const { timeline, plan } = run
   const { trace } = timeline
   const fates = run.fatesAt(moment)
-  const first = recordsThatAre('lost', run, moment).flatMap(
-    ({ op }) => fates.get(op.id)?.lostBy?.trace ?? [],
-  )[0]
+  const first = recordsThatAre('lost', run, moment).flatMap(({ op }) => fates.get(op.id)?.lostBy?.trace ?? [])[0]
   const event = first === undefined ? undefined : trace[first]
   if (!event) return ''
   let id = event.id

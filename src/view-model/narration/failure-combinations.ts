@@ -56,9 +56,7 @@ export const waysOf = memoizeWeak(({ plan, timeline }: Run): Ways | undefined =>
 })
 
 const choicesOf = (ids: readonly NodeId[], count: number): readonly (readonly NodeId[])[] =>
-  count === 0
-    ? [[]]
-    : ids.flatMap((id, i) => choicesOf(ids.slice(i + 1), count - 1).map((rest) => [id].concat(rest)))
+  count === 0 ? [[]] : ids.flatMap((id, i) => choicesOf(ids.slice(i + 1), count - 1).map((rest) => [id].concat(rest)))
 
 /** The script in which these crash instead; lines that stay are the same objects. */
 export const scriptWith = ({ lines }: Ways, { dead }: FailureCombination): readonly Intervention[] =>

@@ -77,9 +77,7 @@ test('I6: a transfer that both banks have aborted is in doubt for Ana only', asy
   const story = await opened('I6')
   const run = story.edit([...story.plan.script, { atMs: 1000, do: 'crash', node: 'n1' }])
   run.timeline.advanceTo(run.plan.endsAt)
-  expect(linesAt(run, 38_000)[0]).toMatch(
-    /^Ana transfer 100.*: no answer, Ana cannot know whether it was done$/,
-  )
+  expect(linesAt(run, 38_000)[0]).toMatch(/^Ana transfer 100.*: no answer, Ana cannot know whether it was done$/)
 })
 
 test('what no copy holds and no value answers has been done', async () => {

@@ -127,19 +127,14 @@ function whereText(
   down: ReadonlySet<string>,
   name: (id: string) => string,
 ): string {
-  if (fate === 'overwritten' && copies === 0)
-    return (does === 'add' ? strings.removed : strings.overwritten)()
+  if (fate === 'overwritten' && copies === 0) return (does === 'add' ? strings.removed : strings.overwritten)()
   const dead = aside.filter((id) => down.has(id))
   const disks = { count: dead.length, nodes: listOf(dead.map(name)) }
   if (copies > 0) {
     const isNamed = copies === 1 && (of === 1 || fate !== 'none')
     const isOnly = isNamed && of > 1 && dead.length === 0
     const node = name(on[0] ?? '')
-    const running = isOnly
-      ? strings.onOnly({ node })
-      : isNamed
-        ? strings.on({ node })
-        : strings.onSome({ copies, of })
+    const running = isOnly ? strings.onOnly({ node }) : isNamed ? strings.on({ node }) : strings.onSome({ copies, of })
     const where = dead.length > 0 ? strings.andOnDisks({ ...disks, running }) : running
     return fate === 'overwritten' ? strings.replacedStill({ where }) : where
   }

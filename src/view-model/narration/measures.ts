@@ -31,7 +31,4 @@ export function numberText(value: number | null): string {
 
 /** `commitIndex` → `commit index`. */
 export const wordsOf = (name: string): string =>
-  name.replaceAll(
-    /([a-z\d])([A-Z])/g,
-    (_, before: string, after: string) => `${before} ${after.toLowerCase()}`,
-  )
+  name.replaceAll(/([a-z\d])([A-Z])/g, (_, before: string, after: string) => `${before} ${after.toLowerCase()}`)

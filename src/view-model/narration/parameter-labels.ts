@@ -32,13 +32,10 @@ const capital = (text: string): string => `${text.charAt(0).toUpperCase()}${text
 /** What it sets: both dials of a range have the same. */
 function settingName({ turns }: SweepParameter, plan: Plan): string {
   if (turns.kind === 'knob') return capital(knobName(turns.knob))
-  return turns.kind === 'line'
-    ? says.line({ line: describeIntervention(turns.act.line, plan) })
-    : says[turns.kind]()
+  return turns.kind === 'line' ? says.line({ line: describeIntervention(turns.act.line, plan) }) : says[turns.kind]()
 }
 
-const isWidth = ({ turns }: Pick<SweepParameter, 'turns'>): boolean =>
-  'part' in turns && turns.part === 'width'
+const isWidth = ({ turns }: Pick<SweepParameter, 'turns'>): boolean => 'part' in turns && turns.part === 'width'
 
 /** Among the others: `Election timeout: its width`. */
 export function dialName(dial: SweepParameter, plan: Plan): string {

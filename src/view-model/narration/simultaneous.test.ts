@@ -34,7 +34,5 @@ test('simultaneous cuts are counted', () => {
   const cuts = ['n2', 'n3'].map((to) => ({ atMs: 500, do: 'cut', from: 'n1', to }) as const)
   const run = openingRun(cuts)
   expect(describeInterventions(cuts, run.plan)).toMatch(/ and 1 more at the same time$/)
-  expect(captionAt(run, at(run, 500)).text).toMatch(
-    /One more change of this kind happens at the same time\.$/,
-  )
+  expect(captionAt(run, at(run, 500)).text).toMatch(/One more change of this kind happens at the same time\.$/)
 })

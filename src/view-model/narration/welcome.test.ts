@@ -8,10 +8,7 @@ import { Run } from '../../runtime/run.ts'
 import { measureAt } from '../../runtime/verdicts.ts'
 import { firstCut, greetingAt, LATEST_CUT } from './welcome.ts'
 
-const untouched = Run.create(
-  applyVariant(await loadScenario('E3'), 'welcome'),
-  await loadProtocol('primary-backup'),
-)
+const untouched = Run.create(applyVariant(await loadScenario('E3'), 'welcome'), await loadProtocol('primary-backup'))
 
 function after(script: readonly Intervention[], atMs: number, ack = 'async') {
   const { scenario, protocol } = untouched.plan

@@ -33,8 +33,7 @@ const says = defineStrings('first story', {
     other: 'Ana was told OK for each. But {heir} never got them, and S1 now has to copy {heir}.',
   },
   again: 'The same cut, with one change.',
-  waits:
-    'S1 says OK only once two of the three servers have a write. While it is cut off, Ana waits in vain.',
+  waits: 'S1 says OK only once two of the three servers have a write. While it is cut off, Ana waits in vain.',
   safe: 'This time the promise holds.',
   price:
     'S1 sets aside what only it had, but it never said OK to that. The price: every OK takes longer, and a primary that is cut off gives none.',
@@ -80,8 +79,7 @@ export function greetingAt(run: Run, moment: Moment): Greeting | undefined {
   const isSetAsTold = changedAt(plan) === (cut ? micros(cut.atMs) : Infinity)
   if (!(isSetAsTold || (isFixed && heal)) || more.length > 0 || moment.at >= plan.endsAt) return undefined
   if (!cut) return { step: 'invite', text: says.invite(), detail: says.promise(), count: 0 }
-  if (cut.do !== 'partition' || !isFirstCut(cut) || (heal && (heal.do !== 'heal' || heal.from)))
-    return undefined
+  if (cut.do !== 'partition' || !isFirstCut(cut) || (heal && (heal.do !== 'heal' || heal.from))) return undefined
   if (isFixed) return withTheFix(run, moment)
   if (getUserEditsUpTo(plan, moment.at).length < getUserEdits(plan).length) return undefined
 

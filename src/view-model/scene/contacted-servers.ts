@@ -18,12 +18,7 @@ interface Heard {
 const heardIn = memoizeWeak((_trace: readonly TraceEvent[]): Heard => ({ seen: 0, byClient: new Map() }))
 
 /** The servers that a client has turned to last, after `count` events; before its first request those that it will ask. */
-export function spokenTo(
-  client: NodeId,
-  trace: readonly TraceEvent[],
-  count: number,
-  plan: Plan,
-): readonly NodeId[] {
+export function spokenTo(client: NodeId, trace: readonly TraceEvent[], count: number, plan: Plan): readonly NodeId[] {
   const heard = heardIn(trace)
   for (; heard.seen < count; heard.seen++) {
     const event = trace[heard.seen]

@@ -71,10 +71,7 @@ export const brokenText = ({ at = 0, brokeAt = at }: Broken, plan: Plan): string
 /** `stepDown` → `step down`. */
 export const timerText = (name: string): string =>
   translate(
-    name.replaceAll(
-      /([a-z])([A-Z])/g,
-      (_, before: string, after: string) => `${before} ${after.toLowerCase()}`,
-    ),
+    name.replaceAll(/([a-z])([A-Z])/g, (_, before: string, after: string) => `${before} ${after.toLowerCase()}`),
   )
 
 /** `Side 1`: nodes have letters often enough. */

@@ -28,8 +28,7 @@ test('a partition lasts until it is healed, and is not over before', () => {
 })
 
 test('only who is parted from all others is told as cut off', () => {
-  const split = (sides: string[][]) =>
-    bandsAt(2000, [{ atMs: 1000, do: 'partition', sides }]).map(([text]) => text)
+  const split = (sides: string[][]) => bandsAt(2000, [{ atMs: 1000, do: 'partition', sides }]).map(([text]) => text)
   expect(split([['n1'], ['n2', 'n3']])).toEqual(['S1 cut off'])
   expect(split([['n1'], ['n2']])).toEqual(['S1 | S2'])
   expect(split([['n1', 'n2', 'n3'], ['c1']])).toEqual(['Ana cut off'])

@@ -1,10 +1,5 @@
 import type { Micros, NodeId } from '../../core/engine/protocol.ts'
-import {
-  isSwitch,
-  getTraits,
-  type Intervention,
-  type InterventionKind,
-} from '../../core/engine/interventions.ts'
+import { isSwitch, getTraits, type Intervention, type InterventionKind } from '../../core/engine/interventions.ts'
 import type { Plan } from '../../core/engine/plan.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { Moment, Timeline } from '../../core/engine/timeline.ts'
@@ -62,8 +57,7 @@ const lastingOf = memoizeWeak((events: readonly TraceEvent[], plan: Plan): reado
     all.forEach((each, i) => {
       if (each.to === Infinity && ends(each)) all[i] = { ...each, to: event.at, endedBy: event.id }
     })
-    if (begins)
-      all.push({ ...begins, line, from: event.at, to: Infinity, event: event.id, endedBy: Infinity })
+    if (begins) all.push({ ...begins, line, from: event.at, to: Infinity, event: event.id, endedBy: Infinity })
   }
   return all
 })
@@ -73,9 +67,7 @@ export function bandsOf({ timeline }: { readonly timeline: Timeline }, moment: M
   const bands: Lasting[] = []
   for (const each of lastingIn(timeline, timeline.traceCount(moment))) {
     // What takes the place of the same goes on with it.
-    const place = bands.findIndex(
-      ({ kind, text, to }) => to === each.from && kind === each.kind && text === each.text,
-    )
+    const place = bands.findIndex(({ kind, text, to }) => to === each.from && kind === each.kind && text === each.text)
     bands.splice(place < 0 ? bands.length : place, 1, { ...each, from: bands[place]?.from ?? each.from })
   }
   return bands.filter((band) => !isVain(band, bands)).map(({ text, from, to }) => ({ text, from, to }))
@@ -97,8 +89,7 @@ export function isHidden(kind: InterventionKind | undefined, rest: Rest | undefi
 /** A server that is down or paused all the while is not slow. */
 const isVain = ({ line, nodes: [node], from, to }: Lasting, bands: readonly Lasting[]): boolean =>
   bands.some(
-    (other) =>
-      isHidden(line?.do, restOf(other)) && other.nodes[0] === node && other.from <= from && to <= other.to,
+    (other) => isHidden(line?.do, restOf(other)) && other.nodes[0] === node && other.from <= from && to <= other.to,
   )
 
 /** Whether it lasted when this event came. */
@@ -120,9 +111,7 @@ export interface Split extends Lasting {
 }
 
 export const splitsIn = memoizeWeak((lasting: readonly Lasting[]): readonly Split[] =>
-  lasting.flatMap((each) =>
-    each.sides ? [{ ...each, sides: each.sides, isCut: each.kind !== 'partition' }] : [],
-  ),
+  lasting.flatMap((each) => (each.sides ? [{ ...each, sides: each.sides, isCut: each.kind !== 'partition' }] : [])),
 )
 
 /** When nobody whom these have parted is apart any more: a cut that another one takes over has not healed. */
@@ -234,8 +223,7 @@ const kindOf = (line: Intervention): string =>
 const isOf = (kind: string, nodes: readonly NodeId[]) => (lasting: Kind) =>
   lasting.kind === kind && String(lasting.nodes) === String(nodes)
 
-const isAbsence = (node: NodeId) => (lasting: Kind) =>
-  restOf(lasting) !== undefined && lasting.nodes[0] === node
+const isAbsence = (node: NodeId) => (lasting: Kind) => restOf(lasting) !== undefined && lasting.nodes[0] === node
 
 const goesDown = (node: NodeId, plan: Plan): Effect => ({
   ends: isAbsence(node),

@@ -27,9 +27,7 @@ export function happened(line: Line, [node = '', other = '']: readonly string[],
   if (isSwitch(line)) return switches[line.do][line.on ? 'started' : 'ended']({ node })
   switch (line.do) {
     case 'slow':
-      return line.delayMs === 0
-        ? strings.fullSpeed({ node })
-        : strings.slow({ node, time: msText(line.delayMs) })
+      return line.delayMs === 0 ? strings.fullSpeed({ node }) : strings.slow({ node, time: msText(line.delayMs) })
     case 'skew': {
       if (line.offsetMs === 0) return strings.right({ node })
       return strings[line.offsetMs > 0 ? 'ahead' : 'behind']({ node, time: msText(line.offsetMs) })
@@ -56,9 +54,7 @@ export function happened(line: Line, [node = '', other = '']: readonly string[],
     case 'tamper': {
       const way = strings.oneWay({ from: node, to: other })
       const message =
-        line.type === undefined
-          ? strings.message({ way })
-          : strings.messageOf({ way, type: timerText(line.type) })
+        line.type === undefined ? strings.message({ way }) : strings.messageOf({ way, type: timerText(line.type) })
       return line.do === 'hold' && line.forMs !== undefined
         ? strings.holdFor({ message, time: msText(line.forMs) })
         : strings[line.do]({ message })
@@ -99,9 +95,7 @@ function ofLink(line: LinkLine, way: string, plan: Plan): string {
     return strings.narrow({ way, bandwidth: sceneSays.bandwidth({ number: line.kbps }) })
   }
   const messages =
-    line.type === undefined
-      ? strings.messages({ way })
-      : strings.messagesOf({ way, type: timerText(line.type) })
+    line.type === undefined ? strings.messages({ way }) : strings.messagesOf({ way, type: timerText(line.type) })
   if (line.do === 'cut') return strings.cut({ messages })
   const text = line.do === 'lossy' ? lossText(line.pct, messages, plan) : slownessText(line.delayMs, messages)
   const isOfSomeKind = plan.script.some((each) => each.do === line.do && each.type !== undefined)

@@ -43,11 +43,7 @@ test('wherever messages are, their words never lie on anything, nor on each othe
       const packets = places.map(({ x, y }) => packet(x, y))
       for (const { x, y, text, beside } of labelled(packets, standing, laptop, measure, isResting)) {
         if (text === '') continue
-        const word = rectAround(
-          { x: x + (beside?.x ?? 0), y: y + (beside?.y ?? 0) },
-          measure(text, 14) / 2,
-          7,
-        )
+        const word = rectAround({ x: x + (beside?.x ?? 0), y: y + (beside?.y ?? 0) }, measure(text, 14) / 2, 7)
         expect(ink.filter((each) => liesOn(word, each))).toEqual([])
         ink.push(word)
       }
@@ -62,9 +58,7 @@ test('the sign of a message that did not arrive stands clear of what a server st
   ]) {
     const end = { x: 100, y: 200, from, text: 'not received', side: 'left' } as End
     const signs = signed([end], [cell], laptop, measure).ends
-    expect(signs.map((sign) => [sign.text, !liesOn(rectAround(sign, 14, 14), cell)])).toEqual([
-      ['not received', true],
-    ])
+    expect(signs.map((sign) => [sign.text, !liesOn(rectAround(sign, 14, 14), cell)])).toEqual([['not received', true]])
   }
 })
 

@@ -53,14 +53,10 @@ export function labelled(
     const dot = dotOf(look.routine, sizes)
     const mute = { ...packet, text: '', beside: NOWHERE, half: { x: dot, y: dot } }
     // On a ring it is seen only when the message is pointed at.
-    if (sizes.crowded)
-      return { ...mute, text: look.text.slice(0, LONGEST), beside: { x: 0, y: -dot - small } }
+    if (sizes.crowded) return { ...mute, text: look.text.slice(0, LONGEST), beside: { x: 0, y: -dot - small } }
     if (look.isRepeated || (look.routine ? !isResting || isPhone(box) : turns === 0)) return mute
     const texts = [...new Set([look.text, withoutReign(look.text)])].filter(({ length }) => length <= LONGEST)
-    const speak = (
-      found: Pick<Labelled, 'text' | 'beside' | 'half'>,
-      ...rects: readonly Rect[]
-    ): Labelled => {
+    const speak = (found: Pick<Labelled, 'text' | 'beside' | 'half'>, ...rects: readonly Rect[]): Labelled => {
       ink.push(...rects)
       if (!look.routine) turns--
       return { ...packet, ...found }
@@ -88,9 +84,7 @@ export function labelled(
   const first = packets.map((packet) => (packet.look.routine ? undefined : label(packet)))
   const all = packets.map((packet, i) => first[i] ?? label(packet))
   return all.map((each) =>
-    each.text === '' && isUnderWords(rectAround(each, each.half.x, each.half.y))
-      ? { ...each, isUnder: true }
-      : each,
+    each.text === '' && isUnderWords(rectAround(each, each.half.x, each.half.y)) ? { ...each, isUnder: true } : each,
   )
 }
 
@@ -173,8 +167,7 @@ export function signed(
     const side = end.side === 'left' ? -1 : 1
     const ways = [[side, 0], [-side, 0], ...AROUND] as const
     // On a phone and on a ring the signs alone must do.
-    const word =
-      !isPhone(box) && !sizes.crowded && wordBeside(end, radius, end.text, ink, ground, measure, ways)
+    const word = !isPhone(box) && !sizes.crowded && wordBeside(end, radius, end.text, ink, ground, measure, ways)
     if (!word) return { ...end, text: '', beside: NOWHERE }
     ink.push(word.rect)
     return { ...end, beside: word.away }

@@ -22,13 +22,7 @@ export type Places = ReadonlyMap<NodeId, Point>
 /** How far a node's edge is from its middle. */
 export type Radii = (id: NodeId) => number
 
-export function wayBetween(
-  from: NodeId,
-  to: NodeId,
-  places: Places,
-  layout: Layout,
-  radii: Radii,
-): Way | undefined {
+export function wayBetween(from: NodeId, to: NodeId, places: Places, layout: Layout, radii: Radii): Way | undefined {
   const [a, b] = [places.get(from), places.get(to)]
   if (!a || !b) return undefined
   const length = Math.max(distance(a, b), 1)

@@ -100,14 +100,10 @@ export interface Parting {
 export const partingOf = memoizeWeak((world: World, plan: Plan): Parting => {
   const { sides, partitionedAt, partitionedAlong } = world
   const partition = { sides, since: partitionedAt, along: partitionedAlong }
-  const cuts = world.links.filter(
-    ({ from, to, cut, isLeaky }) => cut && !isLeaky && areLinked(from, to, plan),
-  )
+  const cuts = world.links.filter(({ from, to, cut, isLeaky }) => cut && !isLeaky && areLinked(from, to, plan))
   const stopped = new Set(cuts.map(({ from, to }) => `${from}>${to}`))
   const meet = (a: NodeId, b: NodeId): boolean =>
-    areLinked(a, b, plan) &&
-    !areParted(a, b, world) &&
-    !(stopped.has(`${a}>${b}`) && stopped.has(`${b}>${a}`))
+    areLinked(a, b, plan) && !areParted(a, b, world) && !(stopped.has(`${a}>${b}`) && stopped.has(`${b}>${a}`))
   const apart = cuts.length > 0 ? groupsOf(world.nodes, meet) : []
   // Those who had no link before are not parted by a cut.
   const last = cuts.filter(({ from, to }) => areParted(from, to, { sides: apart })).map(({ since }) => since)
@@ -117,10 +113,7 @@ export const partingOf = memoizeWeak((world: World, plan: Plan): Parting => {
 })
 
 /** Servers that reach each other, if need be through others; with each group the clients that meet no other. */
-function groupsOf(
-  nodes: readonly NodeView[],
-  meet: (a: NodeId, b: NodeId) => boolean,
-): readonly (readonly NodeId[])[] {
+function groupsOf(nodes: readonly NodeView[], meet: (a: NodeId, b: NodeId) => boolean): readonly (readonly NodeId[])[] {
   const left = new Set(nodes.flatMap(({ now, client }) => (client ? [] : now.id)))
   const groups: NodeId[][] = []
   for (const first of left) {
@@ -158,8 +151,7 @@ export const isCut = (from: NodeId, to: NodeId, world: World): boolean =>
   areParted(from, to, world) || world.links.some((link) => link.cut && link.from === from && link.to === to)
 
 /** Whether anything can ever go from one to the other. */
-export const areLinked = (a: NodeId, b: NodeId, plan: Plan): boolean =>
-  topologyOf(plan)?.has(pairKey(a, b)) ?? true
+export const areLinked = (a: NodeId, b: NodeId, plan: Plan): boolean => topologyOf(plan)?.has(pairKey(a, b)) ?? true
 
 /** Whether the scenario allows any link at all, drawn or not. */
 export const hasLinks = (plan: Plan): boolean => plan.nodes.length > 1 && topologyOf(plan)?.size !== 0
@@ -202,18 +194,13 @@ function lineOf(...ways: readonly (LinkView | undefined)[]): LinkModel['line'] {
   return ways.some((way) => way?.kbps !== undefined) ? 'narrow' : 'plain'
 }
 
-function wordsOf(
-  ab: LinkView | undefined,
-  ba: LinkView | undefined,
-  [a, b]: readonly [a: string, b: string],
-): string {
+function wordsOf(ab: LinkView | undefined, ba: LinkView | undefined, [a, b]: readonly [a: string, b: string]): string {
   const troubles: Readonly<
     Record<Exclude<keyof LinkView, 'from' | 'to' | 'since' | 'isLeaky'>, (way: LinkView) => string>
   > = {
     cut: (way) => (way.cut ? strings.isCut() : ''),
     slowUs: (way) => (way.slowUs > 0 ? strings.slowBy({ time: durationText(way.slowUs) }) : ''),
-    lossPct: (way) =>
-      way.lossPct > 0 ? strings.losing({ share: strings.percent({ number: way.lossPct }) }) : '',
+    lossPct: (way) => (way.lossPct > 0 ? strings.losing({ share: strings.percent({ number: way.lossPct }) }) : ''),
     kbps: (way) => (way.kbps === undefined ? '' : strings.bandwidth({ number: way.kbps })),
   }
   return Object.values(troubles)

@@ -8,11 +8,7 @@ export const canAsk = (client: NodeId, server: NodeId, plan: Plan, config: Confi
   !plan.protocol.clientsChoose?.(config) && areLinked(client, server, plan)
 
 /** What a request can name, of these servers: ids, or two in one. */
-export function nameable(
-  { in: place, but }: Naming,
-  servers: readonly NodeId[],
-  asked?: NodeId,
-): readonly string[] {
+export function nameable({ in: place, but }: Naming, servers: readonly NodeId[], asked?: NodeId): readonly string[] {
   const ids = but === 'first' ? servers.slice(1) : servers.filter((id) => but !== 'asked' || id !== asked)
   if (place !== 'pair') return ids
   return ids.flatMap((from) => ids.filter((to) => to !== from).map((to) => `${from}>${to}`))

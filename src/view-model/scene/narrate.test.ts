@@ -291,10 +291,7 @@ suite('words for the parts', () => {
     ])
     expect(listOf(Array.from({ length: 20 }, (_, i) => `S${i + 1}`))).toBe('S1, S2, S3 and 17 more')
     expect([valueText(null), valueText([1, ['x']]), valueText(true)]).toEqual(['nothing', '[1, [x]]', 'true'])
-    expect([timeText(4_210_000, plan), timeText(4_210_400, { ...plan, pace: 20 })]).toEqual([
-      '4.21 s',
-      '4.210 s',
-    ])
+    expect([timeText(4_210_000, plan), timeText(4_210_400, { ...plan, pace: 20 })]).toEqual(['4.21 s', '4.210 s'])
     expect([knobText([150, 300]), knobText(false), knobText('sync')]).toEqual(['150–300', 'off', 'sync'])
   })
 
@@ -310,10 +307,7 @@ suite('words for the parts', () => {
   test('where a second stands for a day, days are told, and in sentences of checks too', () => {
     expect(timeText(59_013_400, inDays)).toBe('day 59')
     // A ruler's places are as fine as they are near each other.
-    expect([59_500_000, 60_000_000].map((at) => timeText(at, inDays, 500_000))).toEqual([
-      'day 59.5',
-      'day 60.0',
-    ])
+    expect([59_500_000, 60_000_000].map((at) => timeText(at, inDays, 500_000))).toEqual(['day 59.5', 'day 60.0'])
     expect(forPeople('Since 59013.4 ms n1 is down, for 14000 ms so far.', inDays)).toBe(
       'Since day 59 S1 is down, for 14 days so far.',
     )
@@ -383,9 +377,7 @@ suite('words for the parts', () => {
   })
 
   test('only whole words are ids', () => {
-    expect(forPeople('n1 and n12, run in n1-b after 250.04 ms', plan)).toBe(
-      'S1 and n12, run in n1-b after 250 ms',
-    )
+    expect(forPeople('n1 and n12, run in n1-b after 250.04 ms', plan)).toBe('S1 and n12, run in n1-b after 250 ms')
   })
 })
 

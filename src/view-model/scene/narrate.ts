@@ -93,9 +93,7 @@ function noted(event: TraceOf<'note'>, plan: Plan): string {
   const template = plan.protocol.words[event.note]
   const text = sentence(forPeople(fill(translate(template ?? event.note), event), plan))
   const isTimed = template !== undefined && template.includes('Ms}') && !/\bclock\b/.test(template)
-  return isTimed && hasDrifted(event, plan)
-    ? strings.byOwnClock({ text, node: nameOf(plan, event.node) })
-    : text
+  return isTimed && hasDrifted(event, plan) ? strings.byOwnClock({ text, node: nameOf(plan, event.node) }) : text
 }
 
 /** Since then what a server has measured is not what the observer would. Who leads changes: a role may mean anybody. */
@@ -172,11 +170,9 @@ export function narrateWithSimultaneous(event: TraceEvent, story: Story): string
   const group: TraceOf<'script'>[] = []
   for (let id = event.id; trace[id]?.at === event.at; id--) {
     const other = trace[id]
-    if (other?.kind === 'script' && other.applied && plan.script[other.line]?.do === line.do)
-      group.unshift(other)
+    if (other?.kind === 'script' && other.applied && plan.script[other.line]?.do === line.do) group.unshift(other)
   }
-  if (!isLifecycleLine(line))
-    return group.length > 1 ? strings.withOthers({ text, count: group.length - 1 }) : text
+  if (!isLifecycleLine(line)) return group.length > 1 ? strings.withOthers({ text, count: group.length - 1 }) : text
   const names = [...new Set(group.flatMap(({ nodes }) => nodes))].map((id) => nameOf(plan, id))
   return names.length > 1 ? strings[`${line.do}Together`]({ nodes: listOf(names) }) : text
 }
@@ -223,9 +219,7 @@ function tell(line: Intervention, event: TraceOf<'script'>, story: Story): strin
     default: {
       const rest = restAt(lastingIn(story, trace.length), event.nodes[0], event.id)
       const text =
-        rest && isHidden(line.do, rest)
-          ? happenedAtRest(line, names, rest, plan)
-          : happened(line, names, plan)
+        rest && isHidden(line.do, rest) ? happenedAtRest(line, names, rest, plan) : happened(line, names, plan)
       return forPeople(text, plan)
     }
   }

@@ -5,9 +5,7 @@ import { bundlesOf } from './node-storage.ts'
 const things = (state: State, ...texts: readonly string[]): readonly Item[] =>
   texts.map((text) => ({ text, state, op: text }))
 const told = (all: readonly Item[], ...endangered: readonly string[]) =>
-  bundlesOf(all, new Map(endangered.map((op) => [op, 'atRisk' as const]))).map(
-    ({ text, state }) => `${text} ${state}`,
-  )
+  bundlesOf(all, new Map(endangered.map((op) => [op, 'atRisk' as const]))).map(({ text, state }) => `${text} ${state}`)
 
 test('one write is told whole, a row of them as a range', () => {
   expect(told(things('sure', 'x = 1'))).toEqual(['x = 1 sure'])

@@ -114,8 +114,7 @@ function stateOf({ state = 'plain', op }: Item, endangered: Risks): Bundle['stat
 
 const ASSIGNED = /^([^=]+) = ([^=]+)$/
 
-const isNext = (last: string, value: string): boolean =>
-  /^\d+$/.test(last) && String(Number(last) + 1) === value
+const isNext = (last: string, value: string): boolean => /^\d+$/.test(last) && String(Number(last) + 1) === value
 
 /** To the piece before it, if it goes on there. */
 function add(pieces: Piece[], words: string, op: string | undefined): void {
@@ -129,6 +128,4 @@ function add(pieces: Piece[], words: string, op: string | undefined): void {
 const rangeOf = ({ first, last }: Piece): string => (first === last ? first : strings.range({ first, last }))
 
 const textOf = (piece: Piece, isOnlyKey: boolean): string =>
-  piece.key === '' || (isOnlyKey && piece.first !== piece.last)
-    ? rangeOf(piece)
-    : `${piece.key} = ${rangeOf(piece)}`
+  piece.key === '' || (isOnlyKey && piece.first !== piece.last) ? rangeOf(piece) : `${piece.key} = ${rangeOf(piece)}`

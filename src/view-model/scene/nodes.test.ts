@@ -86,11 +86,10 @@ describe('the ring', () => {
 describe('the clock', () => {
   const clock = (offset: number, driftPpm = 0) => ({ wall: 4_000_000 + offset, mono: 0, offset, driftPpm })
   const textAt = (at: number, view: Partial<NodeView>) =>
-    clockText(
-      looksOf(world([node('n1', {}, view)], { at: 4_000_000 }), protocol, (id) => id, new Map())[0]!,
-      at,
-      { pace: 1000, protocol },
-    )
+    clockText(looksOf(world([node('n1', {}, view)], { at: 4_000_000 }), protocol, (id) => id, new Map())[0]!, at, {
+      pace: 1000,
+      protocol,
+    })
 
   test('is shown where it is not the observer’s, with its offset', () => {
     expect(textAt(4_000_000, { clock: clock(0) })).toBe('')
@@ -121,11 +120,6 @@ test('what is said of writes that are not the newest names them', () => {
   )
   expect(besideDown.map(({ standing: text }) => text)).toEqual(['copies are down', ''])
 
-  const besideAnother = looksOf(
-    world([node('n1'), node('n2')]),
-    keeping,
-    (id) => id,
-    new Map([['y = 3', 'atRisk']]),
-  )
+  const besideAnother = looksOf(world([node('n1'), node('n2')]), keeping, (id) => id, new Map([['y = 3', 'atRisk']]))
   expect(besideAnother.map(({ standing: text }) => text)).toEqual(['', ''])
 })

@@ -64,8 +64,7 @@ const LASTING = [
 /** Do they differ in nothing but what runs: the timer, the clock? Most nodes look as they did a step ago. */
 export const looksAlike = (a: NodeModel, b: NodeModel | undefined): boolean =>
   b !== undefined &&
-  (a === b ||
-    ((a.clock === undefined) === (b.clock === undefined) && LASTING.every((key) => a[key] === b[key])))
+  (a === b || ((a.clock === undefined) === (b.clock === undefined) && LASTING.every((key) => a[key] === b[key])))
 
 export function looksOf(
   world: World,
@@ -78,9 +77,7 @@ export function looksOf(
   const epochs = new Set(
     world.nodes.flatMap(({ now }) => (now.up === 'down' ? [] : (faceOf(protocol, now).epoch ?? []))),
   )
-  const stores = new Map(
-    world.nodes.map((view) => [view, storeOf(placesOf(protocol, view.now), endangered, nameOf)]),
-  )
+  const stores = new Map(world.nodes.map((view) => [view, storeOf(placesOf(protocol, view.now), endangered, nameOf)]))
   const atRiskOn = (isDown: boolean): readonly string[] =>
     world.nodes
       .filter(({ now }) => (now.up === 'down') === isDown)
@@ -90,13 +87,7 @@ export function looksOf(
   const shared = new Set(held.filter((op, i) => held.indexOf(op) < i))
   const common = { leading, hasTerms: epochs.size > 1, at: world.at, nameOf, onDisks, shared, staging }
   return world.nodes.map((view) =>
-    lookOf(
-      view,
-      faceOf(protocol, view.now),
-      stores.get(view) ?? [],
-      dialOf(marksOf(protocol, view.now), view),
-      common,
-    ),
+    lookOf(view, faceOf(protocol, view.now), stores.get(view) ?? [], dialOf(marksOf(protocol, view.now), view), common),
   )
 }
 
@@ -178,10 +169,7 @@ function lookOf(
   // Who has written nothing yet has nothing to lose.
   const hasWritten = view.disk !== undefined || view.noFsync
   const unsaved = !isDown && hasWritten && !isSaved(now, view.disk)
-  const trouble = [
-    ...(stale ? [strings.stale({ leader: nameOf(leading.id) })] : []),
-    ...troublesOf(view),
-  ].join(' · ')
+  const trouble = [...(stale ? [strings.stale({ leader: nameOf(leading.id) })] : []), ...troublesOf(view)].join(' · ')
   const words = [label || roleText(face), term, face.badge ?? '', trouble, unsaved ? strings.unsaved() : '']
   const name = nameOf(now.id)
   return {
@@ -231,16 +219,11 @@ const troubles: Readonly<
   Record<Exclude<keyof NodeView, 'now' | 'client' | 'clock' | 'timers' | 'disk' | 'inbox'>, Trouble>
 > = {
   // Whoever is down or paused does nothing at all.
-  slowUs: ({ now, slowUs }) =>
-    slowUs > 0 && now.up === 'up' ? strings.slowBy({ time: durationText(slowUs) }) : '',
+  slowUs: ({ now, slowUs }) => (slowUs > 0 && now.up === 'up' ? strings.slowBy({ time: durationText(slowUs) }) : ''),
   ...(Object.fromEntries(
-    switchKinds.map((kind): [string, Trouble] => [
-      kind,
-      (view) => (view[kind] ? switches[kind].state() : ''),
-    ]),
+    switchKinds.map((kind): [string, Trouble] => [kind, (view) => (view[kind] ? switches[kind].state() : '')]),
   ) as Record<ToggleFaultKind, Trouble>),
-  waiting: ({ now, waiting }) =>
-    now.up === 'paused' && waiting > 0 ? strings.waiting({ count: waiting }) : '',
+  waiting: ({ now, waiting }) => (now.up === 'paused' && waiting > 0 ? strings.waiting({ count: waiting }) : ''),
 }
 
 /** What is wrong with it: slow, disk full, … */
@@ -253,11 +236,7 @@ const atRiskIn = (store: readonly Pile[]): readonly string[] =>
   store.flatMap(({ bundles }) => bundles.flatMap(({ state, ops }) => (state === 'risk' ? ops : [])))
 
 /** It stands below the newest: what it says of others names them. */
-function standingText(
-  store: readonly Pile[],
-  onDisks: ReadonlySet<string>,
-  shared: ReadonlySet<string>,
-): string {
+function standingText(store: readonly Pile[], onDisks: ReadonlySet<string>, shared: ReadonlySet<string>): string {
   const textOf = (
     wanted: Bundle['state'],
     words: () => string,
@@ -267,9 +246,7 @@ function standingText(
     const pile = piles.find(({ bundles }) => bundles.some(({ state }) => state === wanted))
     if (!pile) return ''
     const meant = pile.bundles.filter(({ state }) => state === wanted)
-    return pile.bundles.at(-1)?.state === wanted
-      ? words()
-      : wordsOf({ what: commas(meant.map(({ text }) => text)) })
+    return pile.bundles.at(-1)?.state === wanted ? words() : wordsOf({ what: commas(meant.map(({ text }) => text)) })
   }
   // A box says itself what it is.
   const rows = store.filter(({ as }) => as === 'row')
@@ -292,8 +269,7 @@ function storeOf(places: readonly Collection[], endangered: Risks, nameOf: NameO
   const known = stores.get(places)
   if (known?.endangered === endangered) return known.piles
   const made = pilesOf(places, endangered, nameOf)
-  const piles =
-    known !== undefined && JSON.stringify(known.piles) === JSON.stringify(made) ? known.piles : made
+  const piles = known !== undefined && JSON.stringify(known.piles) === JSON.stringify(made) ? known.piles : made
   stores.set(places, { endangered, piles })
   return piles
 }

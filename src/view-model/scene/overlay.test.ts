@@ -46,10 +46,7 @@ describe.each(Object.entries(stages))('on a %s', (_, box) => {
   })
 
   test('everything lies within', () => {
-    for (const marks of [
-      [ring('now', 12), ring('before', 3), row],
-      ['a', 'b', 'c'].map((key) => track(key)),
-    ]) {
+    for (const marks of [[ring('now', 12), ring('before', 3), row], ['a', 'b', 'c'].map((key) => track(key))]) {
       for (const { x, y } of pictureIn([figure, ...marks], area, sizes).places) {
         expect(x).toBeGreaterThanOrEqual(area.left)
         expect(x).toBeLessThan(area.right)
@@ -62,11 +59,7 @@ describe.each(Object.entries(stages))('on a %s', (_, box) => {
 
 test('in words what is the same is said once', () => {
   const { picture: area } = halves(stages.laptop)
-  const { says, places } = pictureIn(
-    [figure, track('Rack 1', 'of 87.7 h')],
-    area,
-    sizesFor(40, stages.laptop),
-  )
+  const { says, places } = pictureIn([figure, track('Rack 1', 'of 87.7 h')], area, sizesFor(40, stages.laptop))
   expect([says, ...places.map((place) => place.says)]).toEqual([
     '742 keys must move',
     'Rack 1: up, confirmed; down, set aside: of 87.7 h',

@@ -113,8 +113,7 @@ function tracked(
   const textOf = ({ text }: Collection): string => (isNarrow(area, sizes) ? '' : translate(text ?? ''))
   const head = figure ? small * 7 : 0
   const step = Math.min((bottom - top - head) / Math.max(1, tracks.length), small * 3)
-  const widest = (texts: readonly string[]) =>
-    Math.max(0, ...texts.map(({ length }) => length)) * small * 0.56
+  const widest = (texts: readonly string[]) => Math.max(0, ...texts.map(({ length }) => length)) * small * 0.56
   const [name, text] = [widest(tracks.map((track) => track.name)), widest(tracks.map(textOf))]
   const from = left + name + small * 0.8
   const long = right - from - (text > 0 ? text + small * 0.8 : 0)
@@ -122,9 +121,7 @@ function tracked(
   const first = (top + bottom - head - step * tracks.length) / 2
   const writing = { anchor: 'start', size: small, width: Infinity } as const
   return {
-    words: figure
-      ? figured(figure, { x: left, y: first + small * 1.4, width: right - left }, 'start', sizes)
-      : [],
+    words: figure ? figured(figure, { x: left, y: first + small * 1.4, width: right - left }, 'start', sizes) : [],
     places: tracks.map((track, i) => {
       const y = first + head + step * (i + 0.5)
       const isCrowded = track.things.length > MANY
@@ -241,11 +238,7 @@ const linesIn = (text: string, width: number, small: number): number =>
   Math.ceil((translate(text).length * small * 0.55) / width)
 
 /** As many side by side as find room. */
-function linesOf(
-  things: readonly Item[],
-  width: number,
-  { cell, gap }: Sizes,
-): readonly (readonly Bundle[])[] {
+function linesOf(things: readonly Item[], width: number, { cell, gap }: Sizes): readonly (readonly Bundle[])[] {
   const lines: Bundle[][] = []
   let left = 0
   for (const bundle of bundlesOf(things, new Map())) {

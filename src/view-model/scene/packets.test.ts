@@ -5,10 +5,8 @@ import { packetsOf, progressOf, stillProgress } from './packets.ts'
 import { flight, leader, node, protocol, world } from './testing/stage.ts'
 
 const packets = (flights: readonly InFlightMessage[], sides: readonly (readonly string[])[] = []) =>
-  packetsOf(
-    world([node('n1', leader(1)), node('n2'), node('c1')], { flights, sides }),
-    { protocol } as Plan,
-    (id) => id.replace(/^n(?=\d)/, 'N'),
+  packetsOf(world([node('n1', leader(1)), node('n2'), node('c1')], { flights, sides }), { protocol } as Plan, (id) =>
+    id.replace(/^n(?=\d)/, 'N'),
   )
 
 test('a packet comes along in virtual time, and stands where it is held', () => {
@@ -34,11 +32,7 @@ test('it is barred if its ends are on different sides', () => {
 })
 
 test('packets are numbered as they will arrive, and toned by who sends them', () => {
-  const [late, soon, asked] = packets([
-    flight('n1', 'n2', 0, 30),
-    flight('n2', 'n1', 1, 10),
-    flight('c1', 'n1', 2, 20),
-  ])
+  const [late, soon, asked] = packets([flight('n1', 'n2', 0, 30), flight('n2', 'n1', 1, 10), flight('c1', 'n1', 2, 20)])
   expect([late, soon, asked].map((each) => each?.order)).toEqual([3, 1, 2])
   expect([late, soon, asked].map((each) => each?.tone)).toEqual(['leader', 'follower', 'client'])
 })

@@ -34,8 +34,7 @@ export interface PacketModel {
 export const birthKey = ({ from, to, type, sentAt, k, copy }: MessageId): string =>
   `${from}>${to}:${type}@${sentAt}.${k}.${copy}`
 
-export const isSameBirth = (a: MessageId, b: MessageId): boolean =>
-  a.sentAt === b.sentAt && birthKey(a) === birthKey(b)
+export const isSameBirth = (a: MessageId, b: MessageId): boolean => a.sentAt === b.sentAt && birthKey(a) === birthKey(b)
 
 export function packetsOf(world: World, plan: Plan, nameOf: NameOf): readonly PacketModel[] {
   const { protocol } = plan
@@ -89,8 +88,7 @@ function speakersOf(
     const kind = `${client}: ${pillOf(protocol, flight.message).text}`
     const other = speakers.get(kind)
     const isFirst = !other || sentAt < other.birth.sentAt
-    if (isFirst || (sentAt === other.birth.sentAt && flight.arrivesAt > other.arrivesAt))
-      speakers.set(kind, flight)
+    if (isFirst || (sentAt === other.birth.sentAt && flight.arrivesAt > other.arrivesAt)) speakers.set(kind, flight)
   }
   return new Set(speakers.values())
 }

@@ -35,9 +35,7 @@ export function heldIn(
     const node = nodes.find(({ id }) => id === client)
     if (!node || held.has(client)) continue
     const others = [...taken, ...nodes.map((each) => bodyOf(each, sizes))]
-    const beside = [...RECEIPTS, NARROW, SLIP].map((size) =>
-      roomForReceipt(node, size, nodes, others, box, sizes),
-    )
+    const beside = [...RECEIPTS, NARROW, SLIP].map((size) => roomForReceipt(node, size, nodes, others, box, sizes))
     hold(client, beside.find(isFree) ?? nearestSlip(node, isFree, sizes))
   }
   return held

@@ -36,8 +36,7 @@ export function receiptsOf(
     const whole = shown.map((record) => ({ text: ownWords(record, plan) ?? shortRequest(record.op, plan) }))
     const texts = [...new Set(whole.map(({ text }) => text))]
     const [same = '', ...others] = texts
-    const what =
-      others.length === 0 ? same : commas(bundlesOf(whole, new Map(), true).map(({ text }) => text))
+    const what = others.length === 0 ? same : commas(bundlesOf(whole, new Map(), true).map(({ text }) => text))
     const tally = strings.entries({ count: shown.length })
     const servers = new Set(shown.flatMap((record) => answererOf(record, trace)))
     return [
@@ -67,9 +66,7 @@ export function wordsFor({ op }: Op, { scenario }: Plan): string | undefined {
 /** An answer in the scenario's own words, if it has any. */
 export function ownWords({ op, value }: OperationRecord, plan: Plan): string | undefined {
   const words = wordsFor(op, plan)
-  return words
-    ? fill(words, { key: op.key ?? '', value: valueText(op.value), answer: answerText(value) })
-    : undefined
+  return words ? fill(words, { key: op.key ?? '', value: valueText(op.value), answer: answerText(value) }) : undefined
 }
 
 /** Whose message made the client count it as done. */

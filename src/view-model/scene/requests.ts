@@ -66,13 +66,10 @@ export function requestText({ op, key, value, to }: Request, plan: Plan): string
   const sentence = operation?.says
   // What is left out is for the protocol to choose: nothing is said of it.
   const isWhole =
-    (key !== undefined || !sentence?.includes('{key}')) &&
-    (value !== undefined || !sentence?.includes('{value}'))
+    (key !== undefined || !sentence?.includes('{key}')) && (value !== undefined || !sentence?.includes('{value}'))
   if (sentence !== undefined && isWhole) {
     const given = operation?.names?.in === 'value' ? idsIn(value) : value
-    const values = Array.isArray(given)
-      ? listOf(given.map((each) => name(valueText(each))))
-      : name(valueText(given))
+    const values = Array.isArray(given) ? listOf(given.map((each) => name(valueText(each)))) : name(valueText(given))
     return fill(translate(sentence), {
       key: about,
       value: values === '' ? strings.nothing() : values,
@@ -140,8 +137,7 @@ const deeds: Readonly<Record<string, (values: { readonly rows: string }) => stri
 
 /** What a transaction does, as its history has it: `finds ana = 1 and ben = 1, writes ana = 0`. */
 export function stepsText(steps: Value | undefined): string {
-  const groups: { readonly say: (values: { readonly rows: string }) => string; readonly rows: string[] }[] =
-    []
+  const groups: { readonly say: (values: { readonly rows: string }) => string; readonly rows: string[] }[] = []
   for (const step of rowsIn(steps)) {
     const [does, ...row] = rowsIn(step)
     const say = deeds[String(does)] ?? strings.writes
@@ -151,13 +147,10 @@ export function stepsText(steps: Value | undefined): string {
     if (last?.say === say) last.rows.push(...rows)
     else groups.push({ say, rows })
   }
-  return commas(
-    groups.map(({ say, rows }) => say({ rows: rows.length === 0 ? strings.nothing() : listOf(rows) })),
-  )
+  return commas(groups.map(({ say, rows }) => say({ rows: rows.length === 0 ? strings.nothing() : listOf(rows) })))
 }
 
-const rowsIn = (value: Value | undefined): readonly Value[] =>
-  Array.isArray(value) ? (value as readonly Value[]) : []
+const rowsIn = (value: Value | undefined): readonly Value[] => (Array.isArray(value) ? (value as readonly Value[]) : [])
 
 const rowText = ([key, value]: readonly Value[]): string => `${valueText(key)} = ${valueText(value)}`
 
@@ -166,10 +159,7 @@ export const lateText = (record: OperationRecord, at: Micros, plan: Plan): strin
   strings[wasAwaited(record) ? 'answeredLate' : 'answeredAt']({ time: timeText(at, plan) })
 
 /** Whether the answer says that nothing was done: a compare-and-set that found something else, a lock that is taken. */
-export const isRefused = (
-  { outcome, value }: Pick<OperationRecord, 'outcome' | 'value'>,
-  does?: string,
-): boolean =>
+export const isRefused = ({ outcome, value }: Pick<OperationRecord, 'outcome' | 'value'>, does?: string): boolean =>
   outcome === 'ok' && value === false && (does === 'cas' || does === 'acquire' || does === 'release')
 
 /** An operation of a client, whoever recorded it. */
@@ -200,7 +190,6 @@ function answered(asked: string, answer: Pick<OperationRecord, 'outcome' | 'valu
   if (isRefused(answer, does)) return `${asked} ✗`
   // What is not judged is a question where its answer says something.
   const isRead =
-    ['read', 'dequeue', 'echo', 'generate'].includes(does ?? '') ||
-    (does === undefined && answer.value !== undefined)
+    ['read', 'dequeue', 'echo', 'generate'].includes(does ?? '') || (does === undefined && answer.value !== undefined)
   return isRead && answer.outcome === 'ok' ? `${asked} → ${answerText(answer.value)}` : asked
 }

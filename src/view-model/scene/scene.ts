@@ -14,16 +14,7 @@ import type { WordRoom } from './layout/label-slots.ts'
 import { linksOf, pairKey, partingOf, unhurt, type LinkModel } from './links.ts'
 import { endsOf, type End } from './undelivered-markers.ts'
 import { marksOf } from './node-face.ts'
-import {
-  clockText,
-  clockWords,
-  dialAt,
-  looksOf,
-  ringOf,
-  silent,
-  type DialLook,
-  type NodeModel,
-} from './nodes.ts'
+import { clockText, clockWords, dialAt, looksOf, ringOf, silent, type DialLook, type NodeModel } from './nodes.ts'
 import { isNearlyThere, packetsOf, progressOf, stillProgress, type PacketModel } from './packets.ts'
 import type { Risks } from './node-storage.ts'
 import { receiptsOf, type Receipt } from './receipts.ts'
@@ -199,9 +190,7 @@ function stillOf({ world, plan, trace, traced, endangered, hidden }: SceneInput)
   // Once a cut is healed, nothing tells any more of what it stopped.
   const whole = new Set(links.flatMap(({ a, b, state }) => (state === 'whole' ? [pairKey(a, b)] : [])))
   const isHealed = ({ why, birth }: Ending) => why === 'blocked' && whole.has(pairKey(birth.from, birth.to))
-  const downs = new Set(
-    world.nodes.flatMap(({ now }) => (now.up === 'down' && !hidden?.has(now.id) ? now.id : [])),
-  )
+  const downs = new Set(world.nodes.flatMap(({ now }) => (now.up === 'down' && !hidden?.has(now.id) ? now.id : [])))
   const still: Still = {
     nodes: looksOf(world, plan.protocol, named, endangered, plan.scenario.stage).map((look) =>
       hidden?.has(look.id) ? silent(look, isCovered ? strings.covered() : strings.silent()) : look,
@@ -237,8 +226,7 @@ function tiesOf({ nodes }: World, { protocol }: Plan, hidden: SceneInput['hidden
   const ties = new Map<string, NodeGroup>()
   for (const { now } of nodes) {
     if (now.up !== 'up' || hidden?.has(now.id)) continue
-    for (const mark of marksOf(protocol, now))
-      if (mark.is === 'tie' && !ties.has(mark.key)) ties.set(mark.key, mark)
+    for (const mark of marksOf(protocol, now)) if (mark.is === 'tie' && !ties.has(mark.key)) ties.set(mark.key, mark)
   }
   return [...ties.values()]
 }

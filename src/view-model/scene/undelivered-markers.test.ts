@@ -52,8 +52,7 @@ describe('a message that did not arrive leaves an end', () => {
 })
 
 test('its word stands beyond the crack, or where the farther node is', () => {
-  const side = (why: Ending['why'], progress: number) =>
-    ends([ending('n1', 'n2', 100, why, { progress })])[0]?.side
+  const side = (why: Ending['why'], progress: number) => ends([ending('n1', 'n2', 100, why, { progress })])[0]?.side
   expect(side('blocked', 0.5)).toBe('right')
   expect(side('lost', 0.2)).toBe('right')
   expect(side('dropped', 0.9)).toBe('left')

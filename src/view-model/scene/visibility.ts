@@ -11,8 +11,7 @@ import { roleText } from './nodes.ts'
 const worlds = memoizeWeak((world: World, plan: Plan): World => {
   const without = new Set(plan.scenario.stage?.without)
   const nodes = world.nodes.filter(
-    ({ now, client }) =>
-      !without.has(now.id) && (client || !without.has(roleText(faceOf(plan.protocol, now)))),
+    ({ now, client }) => !without.has(now.id) && (client || !without.has(roleText(faceOf(plan.protocol, now)))),
   )
   const covered = coveredIn(plan)
   if (!covered) return { ...world, nodes }

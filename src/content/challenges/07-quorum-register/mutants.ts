@@ -19,10 +19,7 @@ export const mutants: readonly Mutant[] = [
       ['disk.prices[request.key]', 'best(request.key)'],
       ['disk.prices[key] ??', 'best(key) ??'],
       ['disk.prices[task.request.key]', 'best(task.request.key)'],
-      [
-        'keep(price)',
-        'if (price && isNewer(price, state.copies[price.key])) state.copies[price.key] = price',
-      ],
+      ['keep(price)', 'if (price && isNewer(price, state.copies[price.key])) state.copies[price.key] = price'],
     ],
   },
   {

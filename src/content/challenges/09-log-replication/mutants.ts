@@ -11,18 +11,13 @@ export const mutants: readonly Mutant[] = [
     name: 'appends-blindly',
     flaw: 'A mate puts whatever it hears at the end of its log.',
     story: 'overtaken',
-    changes: [
-      ['entries.forEach((entry, i) => {\n    disk.log[from + i] = entry\n  })', 'disk.log.push(...entries)'],
-    ],
+    changes: [['entries.forEach((entry, i) => {\n    disk.log[from + i] = entry\n  })', 'disk.log.push(...entries)']],
   },
   {
     name: 'log-in-state',
     flaw: 'The logs are only in their heads.',
     story: 'blackout',
-    changes: [
-      ['disk = { log: [] }\nstate = { ', 'state = { log: [], '],
-      { every: 'disk.log', by: 'state.log' },
-    ],
+    changes: [['disk = { log: [] }\nstate = { ', 'state = { log: [], '], { every: 'disk.log', by: 'state.log' }],
   },
   {
     name: 'waits-for-all',
@@ -34,9 +29,7 @@ export const mutants: readonly Mutant[] = [
     name: 'counts-confirmations',
     flaw: 'Each confirmation counts for one more entry, also one that comes twice.',
     story: 'overboard',
-    changes: [
-      ['Math.max(state.has[from] ?? 0, length)', 'Math.min(disk.log.length, (state.has[from] ?? 0) + 1)'],
-    ],
+    changes: [['Math.max(state.has[from] ?? 0, length)', 'Math.min(disk.log.length, (state.has[from] ?? 0) + 1)']],
   },
   {
     name: 'waits-for-one-mate',
@@ -50,10 +43,7 @@ export const mutants: readonly Mutant[] = [
     story: 'captainTrips',
     changes: [
       ['answer(state.done++)', 'answer(state.done++)\ndisk.sure = state.done'],
-      [
-        "on('has',",
-        "on('start', () => { if (me === 'n1') disk.log = disk.log.slice(0, disk.sure ?? 0) })\non('has',",
-      ],
+      ["on('has',", "on('start', () => { if (me === 'n1') disk.log = disk.log.slice(0, disk.sure ?? 0) })\non('has',"],
     ],
   },
   {

@@ -65,10 +65,7 @@ export const mutants: readonly Mutant[] = [
     story: 'lateVotes',
     changes: [
       ['state.votes = [me]', ''],
-      [
-        "state.role = 'candidate'",
-        "if (state.role !== 'candidate') state.votes = [me]\nstate.role = 'candidate'",
-      ],
+      ["state.role = 'candidate'", "if (state.role !== 'candidate') state.votes = [me]\nstate.role = 'candidate'"],
     ],
   },
   {

@@ -46,11 +46,7 @@ export const mutants: readonly Mutant[] = [
     name: 'term-in-state',
     flaw: 'Its term is only in its head.',
     story: 'rivals',
-    changes: [
-      ['term: 0, ', ''],
-      ['state = { ', 'state = { term: 0, '],
-      { every: 'disk.term', by: 'state.term' },
-    ],
+    changes: [['term: 0, ', ''], ['state = { ', 'state = { term: 0, '], { every: 'disk.term', by: 'state.term' }],
   },
   {
     name: 'vote-in-state',

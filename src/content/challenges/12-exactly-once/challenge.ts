@@ -42,13 +42,7 @@ export const challenge: ChallengeData = {
   ],
   ending: 'allAgree',
 
-  promises: [
-    'linearizable',
-    'one-leader-per-term',
-    'sure-entries-agree',
-    'copies-catch-up',
-    'enough-answered',
-  ],
+  promises: ['linearizable', 'one-leader-per-term', 'sure-entries-agree', 'copies-catch-up', 'enough-answered'],
   needs: 'most',
   patienceMs: 3000,
 }

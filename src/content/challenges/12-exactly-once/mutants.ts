@@ -86,8 +86,6 @@ export const mutants: readonly Mutant[] = [
     flaw: 'A leader takes any confirmation for one of the entry that it would send next.',
     story: 'lateConfirmation',
     file: 'right-as-in-the-paper.js',
-    changes: [
-      ['if (match <= state', 'match = Math.min(disk.log.length, state.nextIndex[from])\nif (match <= state'],
-    ],
+    changes: [['if (match <= state', 'match = Math.min(disk.log.length, state.nextIndex[from])\nif (match <= state']],
   },
 ]

@@ -67,16 +67,14 @@ export const generals = protocolSpec({
       choices: ['retreat', 'obey'],
       default: 'retreat',
       label: 'An officer who hears one plan as often as the other will',
-      costs:
-        'Retreat: one lying officer undoes a true order. Obey: a lying commander can divide its officers.',
+      costs: 'Retreat: one lying officer undoes a true order. Obey: a lying commander can divide its officers.',
     },
   },
   safety: {},
   sentences: {
     orders: 'A client asks for it, so {node} orders {officers}: {plan}.',
     passesOn: '{from} orders: {plan}. {node} passes that on to {others}.',
-    follows:
-      '{node} has heard {attack} × “attack” and {retreat} × “retreat”, and does what most say: {plan}.',
+    follows: '{node} has heard {attack} × “attack” and {retreat} × “retreat”, and does what most say: {plan}.',
     cannotTell:
       '{node} has heard “attack” as often as “retreat”, and cannot know who lies. For this case it was agreed to retreat.',
     believes:

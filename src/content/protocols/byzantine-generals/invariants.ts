@@ -43,8 +43,7 @@ function follow(
 
 function hearing(h: Council, id: NodeId, { from, message }: StepInfo): Council {
   const said = message as GeneralsMessage | undefined
-  if (from === undefined || (said?.type !== 'order' && said?.type !== 'report') || said.number !== h.number)
-    return h
+  if (from === undefined || (said?.type !== 'order' && said?.type !== 'report') || said.number !== h.number) return h
   const isOrder = said.type === 'order'
   const plan = planIn(said)
   const isLie = plan !== (isOrder ? h.ordered : h.told[from])
@@ -125,8 +124,7 @@ const astray: Metric<Doings, General> = {
     if (commanderOf(context) === id) return does === h.ordered ? h : { ...h, ordered: does }
     return does === h.did[id] ? h : { ...h, did: { ...h.did, [id]: does } }
   },
-  value: ({ ordered, did }) =>
-    ordered === null ? null : Object.values(did).filter((plan) => plan !== ordered).length,
+  value: ({ ordered, did }) => (ordered === null ? null : Object.values(did).filter((plan) => plan !== ordered).length),
 }
 
 /** Orders and reports that have arrived. */

@@ -55,12 +55,9 @@ describe('one liar', () => {
     expect(brokenAmong(3, 'obey')).toEqual(['officers-agree'])
   })
 
-  test.each(['retreat', 'obey'])(
-    'among four breaks nothing, whoever it is and whatever he says: %s',
-    (tie) => {
-      expect(brokenAmong(4, tie)).toEqual([])
-    },
-  )
+  test.each(['retreat', 'obey'])('among four breaks nothing, whoever it is and whatever he says: %s', (tie) => {
+    expect(brokenAmong(4, tie)).toEqual([])
+  })
 })
 
 test('an officer who still waits has obeyed nobody yet', () => {

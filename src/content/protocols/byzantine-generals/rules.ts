@@ -60,9 +60,7 @@ function hear(general: General, { from, message }: On<'order' | 'report'>): Gene
   const plan = planIn(message)
   if (number < general.number) return general
   if (number > general.number) return { ...general, number, voices: { [from]: plan }, does: null }
-  return general.voices[from] === undefined
-    ? { ...general, voices: { ...general.voices, [from]: plan } }
-    : general
+  return general.voices[from] === undefined ? { ...general, voices: { ...general.voices, [from]: plan } } : general
 }
 
 /** Step 3: once all have spoken it does what most of them say. */

@@ -65,11 +65,7 @@ const updatePropagation: Invariant<Disks, Node> = {
 }
 
 /** The updates for which this step sends an OK: the tail for those that it stores, the head for a repeated request. */
-function acknowledgedIn(
-  { type, message }: StepInfo,
-  { disk: was }: Node,
-  { self, disk }: Node,
-): readonly Update[] {
+function acknowledgedIn({ type, message }: StepInfo, { disk: was }: Node, { self, disk }: Node): readonly Update[] {
   const { chain } = disk.lineup
   if (disk.stored > was.stored && chain.at(-1) === self) {
     const first = disk.hist.findLastIndex(({ index }) => index <= was.stored) + 1

@@ -63,8 +63,7 @@ export function beginUpdate(node: Node, event: On<'request'>): Decision {
   const { id, key = '', value = null } = message
   const { hist, stored } = node.disk
   const known = hist.find((update) => update.id === id)
-  if (known === undefined)
-    return propagate(node, [{ index: lastOf(hist) + 1, id, key, value, client: from }], event)
+  if (known === undefined) return propagate(node, [{ index: lastOf(hist) + 1, id, key, value, client: from }], event)
   if (known.index <= stored) return { effects: [send(from, { type: 'response', id, outcome: 'ok' })] }
   return config.repairedBy === 'client' ? { effects: forward(node, node.sent) } : {}
 }
@@ -250,8 +249,7 @@ export function hear(node: Node, event: On<'beat'>): Decision {
   const { from, message, mono, config } = event
   const { lineup, holder } = node.disk
   const heardAt = { ...node.heardAt, [from]: mono }
-  if (message.epoch !== lineup.epoch)
-    return { patch: { heardAt }, effects: [tell(from, lineup, message.askedAt)] }
+  if (message.epoch !== lineup.epoch) return { patch: { heardAt }, effects: [tell(from, lineup, message.askedAt)] }
   const place = lineup.chain.indexOf(from)
   if (place < 0 && !message.isCurrent) return admit({ ...node, heardAt }, from)
   const full = message.isCurrent && place === lineup.full ? place + 1 : lineup.full
@@ -274,11 +272,7 @@ const tell = (to: NodeId, lineup: Lineup, askedAt: Micros, isLeased = false): En
   send(to, { type: 'lineup', ...lineup, askedAt, isLeased })
 
 /** The master counts from the grant, and longer than the lease lasts. */
-function isOver(
-  { disk, grantedAt }: Node,
-  mono: Micros,
-  { rules, leaseMs, clockMarginPct }: Config,
-): boolean {
+function isOver({ disk, grantedAt }: Node, mono: Micros, { rules, leaseMs, clockMarginPct }: Config): boolean {
   if (disk.holder === null || !rules['tail-has-lease']) return true
   return mono >= grantedAt + Math.ceil((micros(leaseMs) * (100 + clockMarginPct)) / 100)
 }

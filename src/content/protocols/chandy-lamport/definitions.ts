@@ -141,8 +141,7 @@ export const money = protocolSpec({
     getsPaid: '{from} has paid {node} {amount}, so {node} has {balance}.',
     countsArrival:
       '{node} has been counted, and {from} has not told it of the count yet, so the {amount} were on their way: {node} adds them to the count.',
-    begins:
-      '{node} is asked how much money there is. It writes down that it has {balance}, and tells the others.',
+    begins: '{node} is asked how much money there is. It writes down that it has {balance}, and tells the others.',
     isCounted: '{from} has told {node} of a count, so {node} writes down that it has {balance}.',
     waits:
       'Something that {from} sent earlier has not come yet, so {node} sets this aside, and asks for what is missing.',

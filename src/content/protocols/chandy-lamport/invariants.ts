@@ -47,9 +47,7 @@ interface Counting {
 
 /** It may be on its way still, or lost there: that shows in no bank. */
 const awayText = ({ away }: Counting): string =>
-  away.length > 0
-    ? `: ${away.reduce((sum, { amount }) => sum + amount, 0)} had been sent and had not arrived`
-    : ''
+  away.length > 0 ? `: ${away.reduce((sum, { amount }) => sum + amount, 0)} had been sent and had not arrived` : ''
 
 const countsAll: Invariant<Counting, Bank> = {
   id: 'counts-all-money',

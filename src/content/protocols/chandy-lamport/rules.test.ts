@@ -17,14 +17,11 @@ function played(change: Partial<Scenario>) {
 }
 
 describe('§3.2 markers', () => {
-  test.each([1, 2, 3, 5])(
-    '%i banks: one marker on each link each way, and a report of each other',
-    (nodes) => {
-      const { counted, countMessages } = measured({ nodes, ...(nodes === 1 && { workload: [{ atMs: 140, op: 'count' }] }) }) // prettier-ignore
-      expect(counted).toBe(100 * nodes)
-      expect(countMessages).toBe(nodes * (nodes - 1) + nodes - 1)
-    },
-  )
+  test.each([1, 2, 3, 5])('%i banks: one marker on each link each way, and a report of each other', (nodes) => {
+    const { counted, countMessages } = measured({ nodes, ...(nodes === 1 && { workload: [{ atMs: 140, op: 'count' }] }) }) // prettier-ignore
+    expect(counted).toBe(100 * nodes)
+    expect(countMessages).toBe(nodes * (nodes - 1) + nodes - 1)
+  })
 
   test('money that comes after the marker is not counted twice', () => {
     const workload: Scenario['workload'] = [
@@ -57,7 +54,6 @@ test('a bank that crashes during a count goes on with it', () => {
 })
 
 test('a count that is not over has found nothing yet, and missed nothing', () => {
-  const holds = (endMs: number) =>
-    played({ endMs }).verdicts.find(({ check }) => check === 'counts-all-money')?.holds
+  const holds = (endMs: number) => played({ endMs }).verdicts.find(({ check }) => check === 'counts-all-money')?.holds
   expect([holds(200), holds(2000)]).toEqual([null, true])
 })

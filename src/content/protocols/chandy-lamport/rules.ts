@@ -43,9 +43,7 @@ export function receive(bank: Bank, { from, message, config }: On<'payment' | 'm
 }
 
 export const sendAgain = (bank: Bank, { from, message: { nth, until } }: On<'missing'>): Decision => ({
-  effects: (bank.disk.sent[from] ?? [])
-    .slice(nth, until)
-    .map((message, i) => send(from, { ...message, nth: nth + i })),
+  effects: (bank.disk.sent[from] ?? []).slice(nth, until).map((message, i) => send(from, { ...message, nth: nth + i })),
 })
 
 const isSame = (a: Early, b: Early): boolean => a.from === b.from && a.nth === b.nth
@@ -102,11 +100,7 @@ export function beginCount(bank: Bank, { from, message, config }: On<'request'>)
   const id = `${self}/${disk.tallies.length + 1}`
   const tally = { id, client: from, request: message.id, missing: [self, ...others], sum: 0 }
   const open = config.rules.markers ? others : []
-  const turn = does(
-    begun(bank),
-    { tallies: [...disk.tallies, tally] },
-    note('begins', { balance: disk.balance }),
-  )
+  const turn = does(begun(bank), { tallies: [...disk.tallies, tally] }, note('begins', { balance: disk.balance }))
   return decided(writeDown(turn, { id, starter: self, open }, others))
 }
 

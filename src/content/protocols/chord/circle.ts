@@ -19,8 +19,7 @@ export const isUpTo = (point: number, from: number, to: number): boolean =>
   distance(from, point) !== 0 ? distance(from, point) <= (distance(from, to) || POINTS) : from === to
 
 /** `point` ∈ (from, to). */
-export const isBetween = (point: number, from: number, to: number): boolean =>
-  point !== to && isUpTo(point, from, to)
+export const isBetween = (point: number, from: number, to: number): boolean => point !== to && isUpTo(point, from, to)
 
 /** Where the finger with that number should point: 1, 2, 4, … points further on. */
 export const fingerPoint = (from: number, finger: number): number => (from + (1 << finger)) % POINTS

@@ -149,8 +149,7 @@ export const chord = protocolSpec({
     begins: '{client} asks {node} who has {key}. That is point {point} on the circle.',
     has: 'Point {point} is in the part of {node}, so the search ends here, after {steps} steps.',
     passesOver: '{peer} has not answered {node} within {waitedMs} ms, so {node} passes it over.',
-    isStuck:
-      'None of the successors of {node} answers, so the search for point {point} ends without a result.',
+    isStuck: 'None of the successors of {node} answers, so the search for point {point} ends without a result.',
     turnsTo: '{node} now takes {peer} for its successor.',
   },
 })

@@ -31,9 +31,7 @@ survives('once the dead are back, all stand in one circle again', {
     endMs: 12_000,
   }),
   and({ world }) {
-    const peers = world.nodes.flatMap(({ now, client }) =>
-      client || now.up !== 'up' ? [] : [now.context as Peer],
-    )
+    const peers = world.nodes.flatMap(({ now, client }) => (client || now.up !== 'up' ? [] : [now.context as Peer]))
     const following = peers.map((_, i) => peers[(i + 1) % peers.length]?.self)
     if (peers.length > 1) expect(peers.map(successorOf)).toEqual(following)
   },

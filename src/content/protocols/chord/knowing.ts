@@ -24,8 +24,7 @@ function known(self: NodeId, members: readonly NodeId[], config: Config): Known 
   const place = members.indexOf(self)
   const others = [...members.slice(place + 1), ...members.slice(0, place)]
   const here = pointOf(members, self)
-  const after = (point: number): NodeId =>
-    others.find((other) => isUpTo(point, here, pointOf(members, other))) ?? self
+  const after = (point: number): NodeId => others.find((other) => isUpTo(point, here, pointOf(members, other))) ?? self
   const fingers = Array.from({ length: BITS }, (_, finger) => after(fingerPoint(here, finger)))
   return {
     rules: config.rules,
@@ -38,11 +37,9 @@ function known(self: NodeId, members: readonly NodeId[], config: Config): Known 
 export function underRules(peer: Peer, config: Config): Peer {
   const { self, members, rules } = peer
   const isSame =
-    rules.fingers === config.rules.fingers &&
-    rules['several-successors'] === config.rules['several-successors']
+    rules.fingers === config.rules.fingers && rules['several-successors'] === config.rules['several-successors']
   return isSame ? peer : { ...peer, ...known(self, members, config) }
 }
 
 /** How many successors a peer knows. */
-export const countOf = ({ rules, successors }: Config): number =>
-  rules['several-successors'] ? successors : 1
+export const countOf = ({ rules, successors }: Config): number => (rules['several-successors'] ? successors : 1)

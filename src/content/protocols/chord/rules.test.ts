@@ -11,8 +11,7 @@ const named = (count: number) => Array.from({ length: count }, (_, i) => `n${i +
 
 /** One key for each of 64 points. */
 const keys = new Map<number, string>()
-for (let i = 0; keys.size < 64; i++)
-  if (!keys.has(pointOfKey(`k${i}`))) keys.set(pointOfKey(`k${i}`), `k${i}`)
+for (let i = 0; keys.size < 64; i++) if (!keys.has(pointOfKey(`k${i}`))) keys.set(pointOfKey(`k${i}`), `k${i}`)
 
 /** From one peer, for a key on each point. */
 const searches = (nodes: number, change: Partial<Scenario> = {}): Scenario => {

@@ -42,12 +42,8 @@ export function deadCopyset(placement: Placement, dead: Machines): Machines | un
 /** §2.1: the first copy is on any machine, the others on some of the S that follow it. */
 function inWindow({ machines, replicas, scatterWidth }: Placement, dead: Machines): Machines | undefined {
   const round = [...dead, ...dead.slice(0, replicas - 1).map((machine) => machine + machines)]
-  const first = dead.findIndex(
-    (machine, i) => (round[i + replicas - 1] ?? Infinity) - machine <= scatterWidth,
-  )
-  return first < 0
-    ? undefined
-    : ascending(round.slice(first, first + replicas).map((each) => each % machines))
+  const first = dead.findIndex((machine, i) => (round[i + replicas - 1] ?? Infinity) - machine <= scatterWidth)
+  return first < 0 ? undefined : ascending(round.slice(first, first + replicas).map((each) => each % machines))
 }
 
 /** §4: each permutation is cut into sets of R. A last set that is short is filled from the beginning. */

@@ -40,9 +40,7 @@ export function losePower(cluster: Cluster, { config, random }: Event): Decision
   return {
     patch: { disk: { placement, outages, losses: disk.losses + (lost ? 1 : 0) } },
     effects: [
-      lost
-        ? note('loses', { dead, machines, set: named(lost) }, 'surprising')
-        : note('survives', { dead, machines }),
+      lost ? note('loses', { dead, machines, set: named(lost) }, 'surprising') : note('survives', { dead, machines }),
     ],
   }
 }

@@ -74,8 +74,7 @@ export function boot({ self, members, disk: left }: Boot<never>): Replica {
   return { self, members, disk, life: 0, owed: {}, names: {} }
 }
 
-export const othersOf = ({ self, members }: Replica): readonly NodeId[] =>
-  members.filter((member) => member !== self)
+export const othersOf = ({ self, members }: Replica): readonly NodeId[] => members.filter((member) => member !== self)
 
 // ---------------------------------------------------------------- what can be set, and what is told
 
@@ -91,8 +90,7 @@ export const crdt = protocolSpec({
       default: 'delta',
       choices: ['state', 'delta'],
       label: 'Replicas tell each other (state) all that they know, (delta) what the other has not confirmed',
-      costs:
-        'state: every message carries all that is known. delta: each replica remembers what the others lack.',
+      costs: 'state: every message carries all that is known. delta: each replica remembers what the others lack.',
     },
     gossipMs: {
       kind: 'number',
@@ -117,8 +115,7 @@ export const crdt = protocolSpec({
       default: 'last-writer',
       choices: ['last-writer', 'multi-value'],
       label: 'Of two concurrent writes a register keeps (last-writer) the later, (multi-value) both',
-      costs:
-        'last-writer: an acknowledged write disappears. multi-value: the reader has to merge several values.',
+      costs: 'last-writer: an acknowledged write disappears. multi-value: the reader has to merge several values.',
     },
     limit: {
       kind: 'choice',
@@ -136,8 +133,7 @@ export const crdt = protocolSpec({
       max: 3_600_000,
       unit: 'ms',
       label: 'A removal is remembered for (0: for ever)',
-      costs:
-        'Longer: tombstones pile up. Shorter: a replica that was away for longer brings back what was removed.',
+      costs: 'Longer: tombstones pile up. Shorter: a replica that was away for longer brings back what was removed.',
     },
   },
   safety: {

@@ -34,17 +34,14 @@ const weather = ({ one }: KeyedRng): Weather => {
 
 survives('nothing is forgotten, and who has heard of the same shows the same', { protocol, weather })
 
-survives(
-  'once all is well the replicas agree, and but for a register’s earlier write nothing acknowledged is lost',
-  {
-    protocol,
-    checks: ['replicas-converge', 'acked-writes-survive'],
-    weather: (dice) => ({
-      ...weather(dice),
-      kinds: protocol.tolerates.filter((kind) => kind !== 'wipe'),
-      knobs: { ...weather(dice).knobs, register: 'multi-value' },
-      endMs: 5000,
-      quietMs: 100,
-    }),
-  },
-)
+survives('once all is well the replicas agree, and but for a register’s earlier write nothing acknowledged is lost', {
+  protocol,
+  checks: ['replicas-converge', 'acked-writes-survive'],
+  weather: (dice) => ({
+    ...weather(dice),
+    kinds: protocol.tolerates.filter((kind) => kind !== 'wipe'),
+    knobs: { ...weather(dice).knobs, register: 'multi-value' },
+    endMs: 5000,
+    quietMs: 100,
+  }),
+})

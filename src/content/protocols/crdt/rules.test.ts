@@ -198,23 +198,20 @@ describe('gossip', () => {
     expect(entriesWith('state')).toBeGreaterThan(300)
   })
 
-  test.each(['delta', 'state'])(
-    '%s: nobody says that replicas differ while one is still to be told',
-    (mode) => {
-      const change = {
-        seed: 24,
-        knobs: { gossip: mode, gossipMs: 1500, fanout: 1 },
-        workload: [ask(400, 1, 'increment', 5)],
-      }
-      const { verdicts } = finish(replicas(change), protocol)
-      expect(verdicts.find(({ check }) => check === 'replicas-converge')).toMatchObject({
-        holds: null,
-        why: 'The run did not come to rest: n1 still had something to tell n3.',
-      })
-      const later = finish(replicas({ ...change, endMs: 20_000 }), protocol)
-      expect(later.verdicts.find(({ check }) => check === 'replicas-converge')).toMatchObject({ holds: true })
-    },
-  )
+  test.each(['delta', 'state'])('%s: nobody says that replicas differ while one is still to be told', (mode) => {
+    const change = {
+      seed: 24,
+      knobs: { gossip: mode, gossipMs: 1500, fanout: 1 },
+      workload: [ask(400, 1, 'increment', 5)],
+    }
+    const { verdicts } = finish(replicas(change), protocol)
+    expect(verdicts.find(({ check }) => check === 'replicas-converge')).toMatchObject({
+      holds: null,
+      why: 'The run did not come to rest: n1 still had something to tell n3.',
+    })
+    const later = finish(replicas({ ...change, endMs: 20_000 }), protocol)
+    expect(later.verdicts.find(({ check }) => check === 'replicas-converge')).toMatchObject({ holds: true })
+  })
 
   test('whoever adds up nothing forwards what it hears: a chain is enough', () => {
     const run = playReplicas({

@@ -164,8 +164,7 @@ function writeBeside(replica: Replica, event: Request): Decision {
 const siblingsOf = ({ disk }: Replica, event: Request): OrSet => disk.state.siblings[keyOf(event)] ?? emptySet
 
 function readOf(replica: Replica, event: Request): Value {
-  if (event.config.register === 'last-writer')
-    return replica.disk.state.registers[keyOf(event)]?.value ?? null
+  if (event.config.register === 'last-writer') return replica.disk.state.registers[keyOf(event)]?.value ?? null
   return shownAs(siblingsOf(replica, event))
 }
 
@@ -207,10 +206,7 @@ function forgetOld(replica: Replica, { wall, config }: On<'gossipTimeout'>): Req
   const since = wall - micros(keptMs)
   const state = keptMs === 0 ? replica.disk.state : collected(replica.disk.state, since)
   if (state === replica.disk.state) return undefined
-  const owed = Object.entries(replica.owed).map(([id, each]) => [
-    id,
-    { ...each, news: collected(each.news, since) },
-  ])
+  const owed = Object.entries(replica.owed).map(([id, each]) => [id, { ...each, news: collected(each.news, since) }])
   const count = tombstonesOf(replica.disk.state) - tombstonesOf(state)
   return {
     patch: { disk: { ...replica.disk, state }, owed: Object.fromEntries(owed) },
@@ -304,26 +300,18 @@ export function hear(replica: Replica, event: On<'gossip'>): Decision {
 }
 
 /** Who speaks in a new name has lost its disk, with what it had confirmed: it is owed all that there is. */
-function meet(
-  { names, owed, disk }: Replica,
-  { from, message: { entry }, config }: On<'gossip'>,
-): Required<Decision> {
+function meet({ names, owed, disk }: Replica, { from, message: { entry }, config }: On<'gossip'>): Required<Decision> {
   const before = names[from]
   if (before === entry) return { patch: {}, effects: [] }
   const patch = { names: { ...names, [from]: entry } }
-  if (tallyJoin(config) === 'sum' || (before === undefined && !owed[from]?.confirmed))
-    return { patch, effects: [] }
+  if (tallyJoin(config) === 'sum' || (before === undefined && !owed[from]?.confirmed)) return { patch, effects: [] }
   return {
     patch: { ...patch, owed: { ...owed, [from]: oweMore(owed[from], disk.state, config) } },
     effects: before === undefined ? [] : [note('tellsAll', { from, entry })],
   }
 }
 
-function tellMerge(
-  known: State,
-  state: State,
-  { from, message, config }: On<'gossip'>,
-): readonly EngineEffect[] {
+function tellMerge(known: State, state: State, { from, message, config }: On<'gossip'>): readonly EngineEffect[] {
   const losses = config.rules['own-entry'] ? [] : overruled(known, state, message.state, from)
   const [before, after] = [shownText(known), shownText(state)]
   return losses.length > 0 || before === after ? losses : [note('merged', { from, before, after })]

@@ -33,11 +33,7 @@ test('what lies on it: counters by entries, sets by elements, registers by keys'
 test('what is written on a packet', () => {
   const run = playReplicas({
     script: [apart(1000), { atMs: 3000, do: 'heal' }],
-    workload: [
-      ask(100, 1, 'increment', 5),
-      ask(2000, 1, 'increment', 1),
-      ask(2100, 1, 'add', 'tea', { key: 'cart' }),
-    ],
+    workload: [ask(100, 1, 'increment', 5), ask(2000, 1, 'increment', 1), ask(2100, 1, 'add', 'tea', { key: 'cart' })],
   })
   const pills = new Set(run.of('send').map(({ message }) => protocol.label(message).text))
   expect([...pills].toSorted()).toEqual([

@@ -167,8 +167,7 @@ export const swarm = protocolSpec({
   sentences: {
     // In command
     commands: '{node} is in command, so it gives each of the {drones} drones an order every {everyMs} ms.',
-    resigns:
-      'For {silentMs} ms fewer than {needed} of {size} have acknowledged an order, so {node} gives up command.',
+    resigns: 'For {silentMs} ms fewer than {needed} of {size} have acknowledged an order, so {node} gives up command.',
     givesWay: '{from} knows of term {term}, so {node} gives way: term {old} is over.',
 
     // A drone

@@ -18,8 +18,7 @@ describe('a drone that hears nothing stands for controller', () => {
   })
 
   test('three dead of seven are too few to stop the others, four are not', () => {
-    const dead = (...ids: string[]) =>
-      playSwarm({ knobs, script: ids.flatMap((id) => crash(5100, id)) }).labels()
+    const dead = (...ids: string[]) => playSwarm({ knobs, script: ids.flatMap((id) => crash(5100, id)) }).labels()
     expect(dead('n1', 'n2', 'n3').filter((label) => label === 'ACTS')).toHaveLength(3)
     expect(dead('n1', 'n2', 'n3').filter((label) => label.startsWith('LEADS'))).toHaveLength(1)
     expect(dead('n1', 'n2', 'n3', 'n4')).toEqual([...Array<string>(4).fill('-'), 'IDLE', 'IDLE', 'IDLE'])
@@ -34,19 +33,16 @@ describe('a drone that hears nothing stands for controller', () => {
     expect([run.active(8000), run.active(9300)]).toEqual([0, 6])
   })
 
-  test.each([6000, 8000])(
-    'drones whose orders never expire elect a controller once allowed at %i ms',
-    (atMs) => {
-      const run = playSwarm({
-        script: [
-          { atMs: 0, do: 'set', rule: 'orders-expire', on: false },
-          ...crash(5100, 'n1'),
-          { atMs, do: 'set', knob: 'withoutOrders', value: 'elect' },
-        ],
-      })
-      expect(run.labels().filter((label) => label.startsWith('LEADS'))).toHaveLength(1)
-    },
-  )
+  test.each([6000, 8000])('drones whose orders never expire elect a controller once allowed at %i ms', (atMs) => {
+    const run = playSwarm({
+      script: [
+        { atMs: 0, do: 'set', rule: 'orders-expire', on: false },
+        ...crash(5100, 'n1'),
+        { atMs, do: 'set', knob: 'withoutOrders', value: 'elect' },
+      ],
+    })
+    expect(run.labels().filter((label) => label.startsWith('LEADS'))).toHaveLength(1)
+  })
 })
 
 describe('an old controller', () => {

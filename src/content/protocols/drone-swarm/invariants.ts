@@ -122,12 +122,8 @@ const ordersFollowedAtOnce = leads(
 )
 
 /** Until when some drone acted. */
-const activeUntilMs = leads(
-  'activeUntilMs',
-  'Time until the last drone stopped',
-  'ms',
-  (now, { stoppedAt }, at) =>
-    now.some(doesAct) ? millis(at) : stoppedAt === null ? null : millis(stoppedAt),
+const activeUntilMs = leads('activeUntilMs', 'Time until the last drone stopped', 'ms', (now, { stoppedAt }, at) =>
+  now.some(doesAct) ? millis(at) : stoppedAt === null ? null : millis(stoppedAt),
 )
 
 interface Gaps {

@@ -12,16 +12,10 @@ describe('an order is a lease', () => {
     expect(run.notes('stops')).toHaveLength(6)
   })
 
-  test.each([10, 40, 90])(
-    'one way takes %d ms: the last drone stops that much and 2 s after the last order',
-    (d) => {
-      const { measures } = finish(
-        swarm({ network: { delayMs: [d, d] }, script: crash(5300, 'n1') }),
-        protocol,
-      )
-      expect(measures['activeUntilMs']).toBe(5000 + d + 2000)
-    },
-  )
+  test.each([10, 40, 90])('one way takes %d ms: the last drone stops that much and 2 s after the last order', (d) => {
+    const { measures } = finish(swarm({ network: { delayMs: [d, d] }, script: crash(5300, 'n1') }), protocol)
+    expect(measures['activeUntilMs']).toBe(5000 + d + 2000)
+  })
 
   test('it is counted on the drone’s own clock: one that is slow by a tenth acts 2.22 s', () => {
     const script: Intervention[] = [

@@ -60,10 +60,7 @@ export const protocol = defineProtocol(swarm, rules, {
             { guard: 'mayStand', target: '.standing', actions: 'stand' },
             { target: '.deciding', actions: 'askForOrders' },
           ],
-          candidacy: [
-            { guard: 'mayVote', target: '.deciding', actions: 'giveVote' },
-            { actions: 'refuseVote' },
-          ],
+          candidacy: [{ guard: 'mayVote', target: '.deciding', actions: 'giveVote' }, { actions: 'refuseVote' }],
           newerTerm: { guard: 'isNewer', target: '.deciding', actions: 'giveWay' },
           request: { actions: 'answer' },
         },

@@ -6,8 +6,7 @@ import type { Config, Decision, Event, Member, On, Order } from './definitions.t
 
 const { note, send, startTimer, stopTimer } = swarm
 
-const awaitOrders = ({ electionTimeoutMs: [min, max] }: Config): EngineEffect =>
-  startTimer('silence', min, max)
+const awaitOrders = ({ electionTimeoutMs: [min, max] }: Config): EngineEffect => startTimer('silence', min, max)
 
 // ---------------------------------------------------------------- commanding
 
@@ -20,10 +19,7 @@ export function open(member: Member, event: On<'start'>): Decision {
   const { patch, effects } = takeCommand(member, event)
   return {
     patch: { ...patch, ...asItBegins(member) },
-    effects: [
-      ...effects,
-      note('commands', { drones: othersOf(member).length, everyMs: event.config.orderEveryMs }),
-    ],
+    effects: [...effects, note('commands', { drones: othersOf(member).length, everyMs: event.config.orderEveryMs })],
   }
 }
 
@@ -71,10 +67,7 @@ export const giveOrderTo = (member: Member, { from, mono }: On<'ready'>): Decisi
 const awaitMajority = ({ electionTimeoutMs: [, max] }: Config): EngineEffect => startTimer('majority', max)
 
 /** Each counts once for each order. */
-export function countAck(
-  { backers, members, disk }: Member,
-  { from, message, mono, config }: On<'ack'>,
-): Decision {
+export function countAck({ backers, members, disk }: Member, { from, message, mono, config }: On<'ack'>): Decision {
   if (message.term !== disk.term || backers.includes(from)) return {}
   const all = [...backers, from]
   if (all.length !== majorityOf(members.length)) return { patch: { backers: all } }
@@ -231,9 +224,7 @@ export function giveVote({ disk }: Member, { from, message, config }: On<'candid
     effects: [
       send(from, { type: 'vote', term }),
       awaitOrders(config),
-      isSecond
-        ? note('votesAgain', { candidate: from, vote, term })
-        : note('votes', { candidate: from, term }),
+      isSecond ? note('votesAgain', { candidate: from, vote, term }) : note('votes', { candidate: from, term }),
     ],
   }
 }

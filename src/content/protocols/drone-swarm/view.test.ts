@@ -18,13 +18,7 @@ test('who commands, who acts and on which order, and who has none', () => {
 
 test('a candidate shows its votes, and acts as long as its last order lasts', () => {
   const stand = fire(5250, 'n2', 'silence')
-  const script = [
-    ...crash(5100, 'n1'),
-    ...crash(5100, 'n3'),
-    ...crash(5100, 'n4'),
-    ...crash(5100, 'n5'),
-    stand,
-  ]
+  const script = [...crash(5100, 'n1'), ...crash(5100, 'n3'), ...crash(5100, 'n4'), ...crash(5100, 'n5'), stand]
   const run = playSwarm({ knobs: { withoutOrders: 'elect' }, script })
   expect([5251, 5271].map((ms) => shown(run, 'n2', ms))).toEqual(['ACTS 1/4', 'ACTS 3/4'])
   expect(run.view('n2', 5271)).toMatchObject({ kind: 'candidate', epoch: 2 })

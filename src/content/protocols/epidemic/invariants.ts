@@ -82,12 +82,8 @@ export const measures = [
   ofEpidemics('traffic', 'Times that a site has sent a rumour, on average', 'updates', trafficOf, (h) =>
     h.hot > 0 ? trafficOf(h) : null,
   ),
-  ofEpidemics(
-    'meanDelayCycles',
-    'Cycles until a site heard a rumour, on average',
-    'cycles',
-    meanDelayOf,
-    (h) => (isSpreading(h) ? 0 : null),
+  ofEpidemics('meanDelayCycles', 'Cycles until a site heard a rumour, on average', 'cycles', meanDelayOf, (h) =>
+    isSpreading(h) ? 0 : null,
   ),
   ofEpidemics(
     'lastDelayCycles',

@@ -45,9 +45,7 @@ function callOf(site: Site, { config, random }: On<'cycleTimeout'>): Decision {
   if (members.length < 2) return {}
   const drawn = members[between(uniform(random(), 'partner'), 0, members.length - 2)] ?? self
   const partner = drawn === self ? (members.at(-1) ?? self) : drawn
-  return config.exchange === 'push'
-    ? shareWith(site, partner)
-    : { effects: [send(partner, { type: 'pull' })] }
+  return config.exchange === 'push' ? shareWith(site, partner) : { effects: [send(partner, { type: 'pull' })] }
 }
 
 // ---------------------------------------------------------------- §1.4 blind or with feedback, counter or coin

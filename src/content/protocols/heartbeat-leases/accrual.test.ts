@@ -10,16 +10,13 @@ test('§IV-B the window forgets its oldest interval', () => {
   expect(arrivals).toEqual({ intervals: [100, 300], mean: 200, deviation: 100 })
 })
 
-test.each([0.5, 1, 2, 2.25, 8, 16])(
-  '§IV-A at φ = %f, a later heartbeat has a chance of 10^−φ',
-  (threshold) => {
-    const from = silenceAt(threshold, { mean: 0, deviation: 1e6 }) / 1e6
-    const width = 0.001
-    const tail = Array.from({ length: 6000 }, (_, i) => Math.exp(-((from + (i + 0.5) * width) ** 2) / 2))
-    const chance = (tail.reduce((sum, each) => sum + each) * width) / Math.sqrt(2 * Math.PI)
-    expect(-Math.log10(chance)).toBeCloseTo(threshold, 1)
-  },
-)
+test.each([0.5, 1, 2, 2.25, 8, 16])('§IV-A at φ = %f, a later heartbeat has a chance of 10^−φ', (threshold) => {
+  const from = silenceAt(threshold, { mean: 0, deviation: 1e6 }) / 1e6
+  const width = 0.001
+  const tail = Array.from({ length: 6000 }, (_, i) => Math.exp(-((from + (i + 0.5) * width) ** 2) / 2))
+  const chance = (tail.reduce((sum, each) => sum + each) * width) / Math.sqrt(2 * Math.PI)
+  expect(-Math.log10(chance)).toBeCloseTo(threshold, 1)
+})
 
 describe('an accrual detector', () => {
   const measured = (change: Partial<Scenario>) =>

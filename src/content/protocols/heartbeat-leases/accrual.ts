@@ -24,16 +24,12 @@ export function withInterval(before: Arrivals, interval: Micros, window: number)
  * in the last bit of a logarithm.
  */
 const DEVIATIONS = [
-  0.478, 1.282, 1.857, 2.326, 2.73, 3.09, 3.417, 3.719, 4.0, 4.265, 4.515, 4.753, 4.981, 5.199, 5.409, 5.612,
-  5.808, 5.998, 6.182, 6.361, 6.536, 6.706, 6.872, 7.034, 7.193, 7.349, 7.501, 7.651, 7.797, 7.941, 8.083,
-  8.222,
+  0.478, 1.282, 1.857, 2.326, 2.73, 3.09, 3.417, 3.719, 4.0, 4.265, 4.515, 4.753, 4.981, 5.199, 5.409, 5.612, 5.808,
+  5.998, 6.182, 6.361, 6.536, 6.706, 6.872, 7.034, 7.193, 7.349, 7.501, 7.651, 7.797, 7.941, 8.083, 8.222,
 ]
 
 /** Equation 2 the other way round: the silence at which φ reaches the threshold, which is from 0.5 to 16. */
-export function silenceAt(
-  threshold: number,
-  { mean, deviation }: Pick<Arrivals, 'mean' | 'deviation'>,
-): Micros {
+export function silenceAt(threshold: number, { mean, deviation }: Pick<Arrivals, 'mean' | 'deviation'>): Micros {
   const place = 2 * threshold - 1
   const below = DEVIATIONS[Math.floor(place)] ?? 0
   const above = DEVIATIONS[Math.ceil(place)] ?? below

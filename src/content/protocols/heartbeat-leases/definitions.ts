@@ -119,14 +119,11 @@ export function boot({ self, members, disk: left }: Boot<never>): Node {
   }
 }
 
-export const othersOf = ({ self, members }: Node): readonly NodeId[] =>
-  members.filter((member) => member !== self)
+export const othersOf = ({ self, members }: Node): readonly NodeId[] => members.filter((member) => member !== self)
 
 /** What an accrual detector goes by, once its window is full; undefined where the fixed timeout holds. */
 export const learntOf = ({ arrivals }: Peer, { detector, phiWindow }: Config): Arrivals | undefined =>
-  detector === 'accrual' && arrivals && arrivals.intervals.length >= Math.floor(phiWindow)
-    ? arrivals
-    : undefined
+  detector === 'accrual' && arrivals && arrivals.intervals.length >= Math.floor(phiWindow) ? arrivals : undefined
 
 // ---------------------------------------------------------------- what can be set, and what is told
 
@@ -142,8 +139,7 @@ export const heartbeat = protocolSpec({
       default: 'everyone',
       choices: ['everyone', 'first'],
       label: 'Who watches: everyone all the others, or the first node alone, which hands out work',
-      costs:
-        'everyone: messages grow with the square of the number of nodes. first: one node decides for all.',
+      costs: 'everyone: messages grow with the square of the number of nodes. first: one node decides for all.',
     },
     beatMs: {
       ...duration,
@@ -163,8 +159,7 @@ export const heartbeat = protocolSpec({
       choices: ['timeout', 'accrual'],
       label:
         'A silence is too long (timeout) after that fixed time, (accrual) once earlier heartbeats make it unlikely enough',
-      costs:
-        'accrual: it goes by the fixed time until its window is full, and takes delays for normally distributed.',
+      costs: 'accrual: it goes by the fixed time until its window is full, and takes delays for normally distributed.',
     },
     phiThreshold: {
       kind: 'number',

@@ -54,8 +54,7 @@ const oneOwner: Invariant<Latest, Node> = {
     const news = works.map(([task, term]) => [task, { node: after.id, term }] as const)
     return { h: { ...h, ...Object.fromEntries(news) } }
   },
-  isOver: ({ entries }, before, after) =>
-    entries?.some((task) => has(before, task) && !has(after, task)) ?? false,
+  isOver: ({ entries }, before, after) => entries?.some((task) => has(before, task) && !has(after, task)) ?? false,
 }
 
 export const invariants = [oneOwner]
@@ -112,8 +111,7 @@ const probeMsgs: Metric<number, Node> = {
   title: 'Probe messages',
   unit: 'messages',
   start: () => 0,
-  step: (count, _event, before, after) =>
-    count + Math.max(0, probeMessagesOf(after) - probeMessagesOf(before)),
+  step: (count, _event, before, after) => count + Math.max(0, probeMessagesOf(after) - probeMessagesOf(before)),
   value: (count) => count,
 }
 
@@ -133,9 +131,7 @@ function withStep(h: AtWork, before: NodeState<Node>, after: NodeState<Node>): A
     if (is === was) return nodes
     return is ? [...nodes, after.id] : nodes.filter((id) => id !== after.id)
   }
-  const next = Object.fromEntries(
-    [...new Set([...Object.keys(h), ...worked])].map((task) => [task, atWorkOn(task)]),
-  )
+  const next = Object.fromEntries([...new Set([...Object.keys(h), ...worked])].map((task) => [task, atWorkOn(task)]))
   return Object.entries(next).every(([task, nodes]) => nodes === h[task]) ? h : next
 }
 

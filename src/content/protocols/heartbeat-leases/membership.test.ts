@@ -81,17 +81,14 @@ describe('a node that is dead', () => {
     [200, 400],
     [200, 600],
     [500, 1500],
-  ])(
-    'beats each %i ms, patience %i ms: it is missed after the patience, less up to one beat',
-    (beatMs, timeoutMs) => {
-      for (const atMs of [1011, 1234, 1500, 1777]) {
-        const script: Intervention[] = [{ atMs, do: 'crash', node: 'n3' }]
-        const took = measured({ knobs: { helpers: 0, beatMs, timeoutMs }, script })['crashDetectedMs'] ?? 0
-        expect(took).toBeGreaterThanOrEqual(timeoutMs - beatMs)
-        expect(took).toBeLessThanOrEqual(timeoutMs + 10)
-      }
-    },
-  )
+  ])('beats each %i ms, patience %i ms: it is missed after the patience, less up to one beat', (beatMs, timeoutMs) => {
+    for (const atMs of [1011, 1234, 1500, 1777]) {
+      const script: Intervention[] = [{ atMs, do: 'crash', node: 'n3' }]
+      const took = measured({ knobs: { helpers: 0, beatMs, timeoutMs }, script })['crashDetectedMs'] ?? 0
+      expect(took).toBeGreaterThanOrEqual(timeoutMs - beatMs)
+      expect(took).toBeLessThanOrEqual(timeoutMs + 10)
+    }
+  })
 
   test('a pause longer than the patience looks like death; a shorter one does not', () => {
     const pause = (forMs: number): Intervention[] => [

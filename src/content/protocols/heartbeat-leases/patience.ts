@@ -17,15 +17,9 @@ function patienceWith(peer: Peer, config: Config): Micros {
 type Due = readonly [id: NodeId, at: Micros]
 
 /** Those of that standing, each with the time at which it is given up; the earliest first. */
-export function dueFirst(
-  peers: Node['peers'],
-  standing: 'trusted' | 'probed',
-  config: Config,
-): readonly Due[] {
+export function dueFirst(peers: Node['peers'], standing: 'trusted' | 'probed', config: Config): readonly Due[] {
   const dueAt = (peer: Peer): Micros =>
-    standing === 'trusted'
-      ? peer.heardAt + patienceWith(peer, config)
-      : peer.probedAt + micros(config.probeTimeoutMs)
+    standing === 'trusted' ? peer.heardAt + patienceWith(peer, config) : peer.probedAt + micros(config.probeTimeoutMs)
   return Object.entries(peers)
     .filter(([, peer]) => peer.standing === standing)
     .map(([id, peer]): Due => [id, dueAt(peer)])
@@ -33,11 +27,7 @@ export function dueFirst(
 }
 
 /** Fired before its time, it means the one that is due first. */
-export function overdue(
-  { peers }: Node,
-  standing: 'trusted' | 'probed',
-  { mono, config }: Event,
-): readonly NodeId[] {
+export function overdue({ peers }: Node, standing: 'trusted' | 'probed', { mono, config }: Event): readonly NodeId[] {
   const waiting = dueFirst(peers, standing, config)
   const late = waiting.filter(([, at]) => at <= mono)
   return (late.length > 0 ? late : waiting.slice(0, 1)).map(([id]) => id)

@@ -322,14 +322,10 @@ export function ownerOf(key: string, members: readonly NodeId[]): NodeId {
 export function serve(context: Node, { from, message }: On<'request'>): Decision {
   const { id, key = '' } = message
   const owner = ownerOf(key, context.members)
-  if (owner === context.self)
-    return { effects: [send(from, { type: 'response', id, outcome: 'ok', value: owner })] }
+  if (owner === context.self) return { effects: [send(from, { type: 'response', id, outcome: 'ok', value: owner })] }
   if (context.peers[owner]?.standing === 'dropped') {
     return {
-      effects: [
-        send(from, { type: 'response', id, outcome: 'failed' }),
-        note('refuses', { client: from, owner }),
-      ],
+      effects: [send(from, { type: 'response', id, outcome: 'failed' }), note('refuses', { client: from, owner })],
     }
   }
   return { effects: [forward(context, owner, id, [from])] }
@@ -357,9 +353,7 @@ export function passBack(_context: Node, { message }: On<'answer'>): Decision {
   if (client === undefined) return {}
   return {
     effects: [
-      nodes.length === 0
-        ? send(client, { type: 'response', id, outcome: 'ok', value })
-        : back(path, id, String(value)),
+      nodes.length === 0 ? send(client, { type: 'response', id, outcome: 'ok', value }) : back(path, id, String(value)),
     ],
   }
 }

@@ -8,8 +8,7 @@ import { cut } from '../testing/script.ts'
 import { protocol } from './protocol.ts'
 import { ask, shop } from './testing/cluster.ts'
 
-const playCluster = (...changes: readonly Partial<Scenario>[]) =>
-  play(cluster(protocol, ...changes), protocol)
+const playCluster = (...changes: readonly Partial<Scenario>[]) => play(cluster(protocol, ...changes), protocol)
 
 test('a member shows whom it sees: who is out leaves a hole, who is asked about is in doubt', () => {
   const script = [cut(1050, 'n1', 'n3')]
@@ -62,25 +61,8 @@ test('what is written on a packet', () => {
     [...new Set(run.of('send').map(({ message }) => protocol.label(message).text))].toSorted()
   const workload = [ask(2000, 'n3', { to: 'n1' })]
   expect(pillsOf(playCluster({ script: [cut(1050, 'n1', 'n3')], workload }))).toEqual(
-    [
-      'answer',
-      'ask n3',
-      'beat',
-      'n1 lives',
-      'n3 lives',
-      'ok n3',
-      'ping',
-      'pong',
-      'try n1',
-      'try n3',
-    ].toSorted(),
+    ['answer', 'ask n3', 'beat', 'n1 lives', 'n3 lives', 'ok n3', 'ping', 'pong', 'try n1', 'try n3'].toSorted(),
   )
   const script: Intervention[] = [{ atMs: 1051, do: 'crash', node: 'n2' }]
-  expect(pillsOf(playCluster(shop, { script }))).toEqual([
-    'ask me',
-    'beat',
-    'lease T1',
-    'lease T2',
-    'no task',
-  ])
+  expect(pillsOf(playCluster(shop, { script }))).toEqual(['ask me', 'beat', 'lease T1', 'lease T2', 'no task'])
 })

@@ -63,9 +63,7 @@ export function marks({ leaf, context }: NodeState<Node>): readonly Visual[] {
       'reached',
       'Reached through',
       Object.entries(peers).flatMap(([id, { via }]): readonly Item[] =>
-        via === null
-          ? []
-          : [{ at: id, text: via, state: 'open', says: `${id} is not heard; ${via} has reached it.` }],
+        via === null ? [] : [{ at: id, text: via, state: 'open', says: `${id} is not heard; ${via} has reached it.` }],
       ),
     ),
   ]
@@ -104,8 +102,7 @@ export function label(sent: HeartbeatMessage | ClientMessage): Label | undefined
       return { text: 'beat', routine: true }
     case 'grant':
       return {
-        text:
-          sent.loans.length === 0 ? 'no task' : `lease ${sent.loans.map(({ task }) => `T${task}`).join(' ')}`,
+        text: sent.loans.length === 0 ? 'no task' : `lease ${sent.loans.map(({ task }) => `T${task}`).join(' ')}`,
         routine: true,
       }
     case 'invite':

@@ -196,8 +196,7 @@ export const lockService = protocolSpec({
       ...duration,
       default: 500,
       label: 'A lease on a lock lasts',
-      costs:
-        'Shorter: a holder that works for longer loses it. Longer: others wait for longer when a holder dies.',
+      costs: 'Shorter: a holder that works for longer loses it. Longer: others wait for longer when a holder dies.',
     },
     lockDelayMs: {
       ...duration,
@@ -210,8 +209,7 @@ export const lockService = protocolSpec({
       kind: 'choice',
       default: 'next',
       choices: ['next', 'all'],
-      label:
-        'When a lock is free, the service tells (next) who has waited longest, (all) everybody who waits',
+      label: 'When a lock is free, the service tells (next) who has waited longest, (all) everybody who waits',
       costs: 'all: everybody asks again, for one lock. next: the service keeps a line.',
     },
     askAgainMs: {
@@ -266,8 +264,7 @@ export const lockService = protocolSpec({
   },
   sentences: {
     // The lock service
-    granted:
-      'The lock on {key} is free, so {node} lends it to {client} for {leaseMs} ms, with token {token}.',
+    granted: 'The lock on {key} is free, so {node} lends it to {client} for {leaseMs} ms, with token {token}.',
     released: '{client} is done, so {node} takes back the lock on {key}, token {token}.',
     ranOut: '{client} has not given back the lock on {key} in time, so for {node} token {token} has run out.',
     missedTurn: '{client} does not come for the lock on {key}, so {node} goes on to the next in line.',
@@ -275,8 +272,7 @@ export const lockService = protocolSpec({
     // The storage
     wrote: '{client} shows token {token} and nothing higher has been seen, so {node} writes {key}.',
     wroteUnchecked: '{client} shows token {token}, and nobody compares: {node} writes {key}.',
-    wroteLate:
-      '{client} shows token {token} although {seen} has been seen, and nobody compares: {node} writes {key}.',
+    wroteLate: '{client} shows token {token} although {seen} has been seen, and nobody compares: {node} writes {key}.',
     wroteStale:
       '{client} shows token {token} although {seen} has been seen, and nobody compares: {node} writes {key}, and what {forgotten} wrote is gone.',
     wroteOver:
@@ -294,8 +290,7 @@ export const lockService = protocolSpec({
     clientRefused: '{storage} has seen token {seen}, so the write of {node} was not done: it failed.',
     clientGaveUp:
       'After {waitedMs} ms {node} has no answer to its write, so it cannot tell whether that was done: the outcome is unknown.',
-    clientStopped:
-      '{node} has waited for {waitedMs} ms and written nothing, so it gives up: the operation failed.',
+    clientStopped: '{node} has waited for {waitedMs} ms and written nothing, so it gives up: the operation failed.',
   },
 })
 

@@ -50,8 +50,7 @@ export const protocol = defineProtocol(
 
     start: boot,
     diskSchema,
-    persistent: (server, { disk }, { rules }) =>
-      keepsLocks(server) && !rules['grants-on-disk'] ? undefined : disk,
+    persistent: (server, { disk }, { rules }) => (keepsLocks(server) && !rules['grants-on-disk'] ? undefined : disk),
     chart: {
       initial: 'booting',
       states: {

@@ -52,9 +52,7 @@ describe('alone: AFR × TTR', () => {
   test('of a hundred machines at 5 % at least one breaks within a year in 99.3 % of all years', () => {
     const years = 1000
     const without = Array.from({ length: years }, (_, i) => i + 1).filter(
-      (seed) =>
-        finish(cluster(protocol, racks, { knobs: { machines: 1 }, seed }), protocol).measures['failures'] ===
-        0,
+      (seed) => finish(cluster(protocol, racks, { knobs: { machines: 1 }, seed }), protocol).measures['failures'] === 0,
     )
     const share = 1 - without.length / years
     // e⁻⁵ of them are without, 6.7, give or take 7.8.
@@ -88,8 +86,7 @@ describe('with a spare: two terms', () => {
 
   test('a machine more is a machine more: 8,766 hours a year', () => {
     const hours = [1, 2, 3].map(
-      (machines) =>
-        finish(cluster(protocol, racks, { knobs: { machines } }), protocol).measures['serverHoursPerYear'],
+      (machines) => finish(cluster(protocol, racks, { knobs: { machines } }), protocol).measures['serverHoursPerYear'],
     )
     expect(hours).toEqual([8766, 17_532, 26_298])
   })

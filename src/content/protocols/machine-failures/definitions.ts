@@ -128,8 +128,7 @@ export const fleet = protocolSpec({
     hasMoved: 'The spare has taken over, so service {service} in {node} is up again.',
     losesAll:
       'The last machine of service {service} in {node} breaks while the others are broken, so the service is down until one is rebuilt.',
-    isBack:
-      'A machine of service {service} in {node} is rebuilt after {days} days, so the service is up again.',
+    isBack: 'A machine of service {service} in {node} is rebuilt after {days} days, so the service is up again.',
     spareBreaks:
       'A spare of service {service} in {node} breaks. Nobody who uses it notices, and it is rebuilt in {hours} h.',
     spareBreaksUnseen: 'A spare of service {service} in {node} breaks. Nobody looks at it, so nobody knows.',

@@ -18,9 +18,7 @@ const always = (
     if (before.context === after.context) return { h }
     const s = servicesOf(after.context).findIndex(isBroken)
     const was = servicesOf(before.context)[s]
-    return s < 0 || (was && isBroken(was))
-      ? { h }
-      : { h, violation: { why: why(after.id, s + 1), nodes: [after.id] } }
+    return s < 0 || (was && isBroken(was)) ? { h } : { h, violation: { why: why(after.id, s + 1), nodes: [after.id] } }
   },
 })
 
@@ -86,13 +84,7 @@ interface Share {
 }
 
 /** The share of all services' time for which `count` of them were so, times `times`. Null before there is any. */
-const shareOf = (
-  id: string,
-  title: string,
-  unit: string,
-  count: Count,
-  times: number,
-): Metric<Share, Rack> => ({
+const shareOf = (id: string, title: string, unit: string, count: Count, times: number): Metric<Share, Rack> => ({
   id,
   title,
   unit,
@@ -159,10 +151,9 @@ export const downtimes: Metric<Downtimes, Rack> = {
 
 /** In the order in which they began. */
 export const spansOf = ({ over, since }: Downtimes): readonly Downtime[] =>
-  [
-    ...slice(over),
-    ...Object.entries(since).map(([rack, from]): Downtime => ({ rack, from, until: null })),
-  ].toSorted((a, b) => a.from - b.from)
+  [...slice(over), ...Object.entries(since).map(([rack, from]): Downtime => ({ rack, from, until: null }))].toSorted(
+    (a, b) => a.from - b.from,
+  )
 
 const brokenIn = (rack: Rack): number =>
   servicesOf(rack).reduce((sum, { machines }) => sum + machines.filter(({ works }) => !works).length, 0)

@@ -29,10 +29,7 @@ export function begin(rack: Rack, event: On<'start'>): Decision {
 }
 
 /** A new or rebuilt machine: as likely to break on any day as on any other. */
-function fresh(
-  { random, lives }: Pick<Machine, 'random' | 'lives'>,
-  { mono, config }: Start | Next,
-): Machine {
+function fresh({ random, lives }: Pick<Machine, 'random' | 'lives'>, { mono, config }: Start | Next): Machine {
   const life = (exponential(random, `life/${lives}`) * YEAR * 100) / config.afrPct
   return { works: true, since: mono, dueAt: mono + Math.round(life), random, lives: lives + 1 }
 }
@@ -65,8 +62,7 @@ function nextOf(services: readonly Service[]): Earliest | undefined {
   let earliest: Earliest | undefined
   for (const [s, service] of services.entries()) {
     const { movedAt, machines } = service
-    if (movedAt !== null && movedAt < (earliest?.at ?? Infinity))
-      earliest = { at: movedAt, s, service, m: null }
+    if (movedAt !== null && movedAt < (earliest?.at ?? Infinity)) earliest = { at: movedAt, s, service, m: null }
     for (const [m, { dueAt }] of machines.entries()) {
       if (dueAt !== null && dueAt < (earliest?.at ?? Infinity)) earliest = { at: dueAt, s, service, m }
     }
@@ -201,9 +197,7 @@ function noted(
     const nth = (outages.at(-1)?.nth ?? 0) + 1
     return [...outages, { nth, service, from: now, until: null }].slice(-OUTAGES)
   }
-  return outages.map((each) =>
-    each.service === service && each.until === null ? { ...each, until: now } : each,
-  )
+  return outages.map((each) => (each.service === service && each.until === null ? { ...each, until: now } : each))
 }
 
 export const hasServiceDown = (rack: Rack): boolean => !servicesOf(rack).every(isUp)

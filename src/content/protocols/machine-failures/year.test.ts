@@ -46,9 +46,7 @@ describe('A year of a hundred servers', () => {
     ['fixed', [99, 99.9, 99.99]],
     ['same-rack', [99, 99.9]],
   ])('variant %s keeps the promises %j', (variant, promises) => {
-    expect(kept(yearTo(366, variant === undefined ? scenario : applyVariant(scenario, variant)))).toEqual(
-      promises,
-    )
+    expect(kept(yearTo(366, variant === undefined ? scenario : applyVariant(scenario, variant)))).toEqual(promises)
   })
 
   test('a bar stands where some service of the rack is down, and nowhere else, whatever faults there are', () => {

@@ -182,8 +182,7 @@ export const channel = protocolSpec({
       kind: 'choice',
       default: 'show',
       choices: ['show', 'wait'],
-      label:
-        'A message that overtakes an earlier one is (show) shown at once, (wait) kept until that one has come',
+      label: 'A message that overtakes an earlier one is (show) shown at once, (wait) kept until that one has come',
       costs: 'wait: one lost message delays all that come after it.',
     },
     clientTimeoutMs: {
@@ -216,8 +215,7 @@ export const channel = protocolSpec({
       choices: ['after', 'before'],
       label:
         'Where the key is not stored with the charge, it comes (after) after it, and only into memory, (before) half a second before it, onto the disk',
-      costs:
-        'after: a crash in between can charge twice. before: it may never charge, yet the client is told OK.',
+      costs: 'after: a crash in between can charge twice. before: it may never charge, yet the client is told OK.',
     },
     recountEveryMs: {
       kind: 'number',
@@ -225,10 +223,8 @@ export const channel = protocolSpec({
       min: 0,
       max: DAY_MS,
       unit: 'ms',
-      label:
-        'A server counts charges in memory as they come, and again from its disk every (0: it does not count)',
-      costs:
-        'Longer: what a crash has taken out of the quick count is missing for longer. Shorter: more work.',
+      label: 'A server counts charges in memory as they come, and again from its disk every (0: it does not count)',
+      costs: 'Longer: what a crash has taken out of the quick count is missing for longer. Shorter: more work.',
     },
     signed: {
       kind: 'flag',
@@ -267,20 +263,16 @@ export const channel = protocolSpec({
     resent: 'No acknowledgement of {what} has come for {waitedMs} ms, so {node} sends it to {to} again.',
     acknowledged: '{from} has acknowledged {what}, so {node} need not send it again.',
     shown: '{what} has come from {from}, so {node} shows it.',
-    gapSeen:
-      '{what} has come, but {missing} has not, so {node} knows that something is missing: lost or late.',
+    gapSeen: '{what} has come, but {missing} has not, so {node} knows that something is missing: lost or late.',
     heldBack: '{what} has come before what was sent earlier, so {node} keeps it until {missing} has come.',
     gapFilled: '{what} has come late, so {node} shows {shown}.',
     repetition: '{what} has come from {from} again, and {node} has it already, so it is not shown twice.',
 
     // Requests with an answer
     charged: 'A request from {from} has come, so {node} takes {amount} from {account}: {balance} is left.',
-    forged:
-      'The request from {from} does not match its signature: it was changed on its way, so {node} ignores it.',
-    recognised:
-      '{node} knows the key of this request from {from}, so it gives the same answer and takes nothing.',
-    keyFirst:
-      'A request from {from} has come, so {node} stores its key; taking {amount} from {account} comes next.',
+    forged: 'The request from {from} does not match its signature: it was changed on its way, so {node} ignores it.',
+    recognised: '{node} knows the key of this request from {from}, so it gives the same answer and takes nothing.',
+    keyFirst: 'A request from {from} has come, so {node} stores its key; taking {amount} from {account} comes next.',
     stillAtIt:
       'The request from {from} has come again, but {node} is still working on it, so it does not begin a second time.',
     takenForDone:
@@ -290,8 +282,7 @@ export const channel = protocolSpec({
     askedAgain: '{node} has no answer from {to} after {waitedMs} ms, so it asks for the same again.',
     gaveUp:
       '{node} has no answer from {to} after {waitedMs} ms, so it gives up and cannot tell whether it was done: the outcome is unknown.',
-    resumed:
-      '{node} finds on its disk a request without an answer, so it asks {to} again, under the same key.',
+    resumed: '{node} finds on its disk a request without an answer, so it asks {to} again, under the same key.',
   },
 })
 
@@ -305,8 +296,7 @@ export type ClientDecision = DecisionOf<Client>
 export const sealOf = ({ id, account, amount, key = '' }: Omit<Charge, 'type' | 'seal'>): number =>
   hashId([id, account, amount, key].join())
 
-export const text = (value: Value): string =>
-  Array.isArray(value) ? value.map(text).join(',') : String(value)
+export const text = (value: Value): string => (Array.isArray(value) ? value.map(text).join(',') : String(value))
 
 /** `a`, `a and b`, `a, b and c` */
 export const listed = (items: readonly string[]): string =>

@@ -135,10 +135,7 @@ const shownInOrderWhereEarlyWait = whenever(
   shownInOrder,
   () => 'No message has been shown where early ones wait.',
   (_h, _event, before, after, config) =>
-    config['early'] === 'wait' &&
-    isServer(before) &&
-    isServer(after) &&
-    newMessages(before, after).length > 0,
+    config['early'] === 'wait' && isServer(before) && isServer(after) && newMessages(before, after).length > 0,
 )
 
 export const invariants = [noSilentGaps, shownInOrderWhereEarlyWait]
@@ -176,9 +173,7 @@ const delivered = counting<Server>('delivered', 'Messages delivered', 'messages'
   happened('message', before, after),
 )
 
-const charges = counting<Server>('charges', 'Charges', 'charges', (before, after) =>
-  happened('charge', before, after),
-)
+const charges = counting<Server>('charges', 'Charges', 'charges', (before, after) => happened('charge', before, after))
 
 /** Whoever pays twice on purpose is charged twice, and each payment once. */
 const chargesOfOne: Metric<Readonly<Record<string, number>>, Server> = {
@@ -224,8 +219,7 @@ const overpaid: Metric<Paid, Server | Client> = {
     const add = (effects: Chunks<Effect>, from: number, sign: number) => {
       for (let i = from; i < effects.length; i++) {
         const effect = at(effects, i)
-        if (effect?.does === 'charge')
-          taken[effect.id] = (taken[effect.id] ?? 0) + sign * Number(effect.value)
+        if (effect?.does === 'charge') taken[effect.id] = (taken[effect.id] ?? 0) + sign * Number(effect.value)
       }
     }
     add(now, old.length, 1)

@@ -29,10 +29,7 @@ describe('numbered: a gap shows once something comes after it', () => {
     const run = playPair({ ...numbered, script: [lose(2)] })
     expect(run.effects()).toEqual(['m1', 'm3'])
     expect(run.notes('gapSeen')).toEqual(['gapSeen n1@50'])
-    expect([run.server(49).disk.streams['c1']?.missing, run.server(50).disk.streams['c1']?.missing]).toEqual([
-      [],
-      [2],
-    ])
+    expect([run.server(49).disk.streams['c1']?.missing, run.server(50).disk.streams['c1']?.missing]).toEqual([[], [2]])
   })
 
   test('the loss of the last one shows nowhere, ever', () => {

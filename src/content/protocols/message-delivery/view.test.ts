@@ -8,10 +8,7 @@ const three = [send(0, 'm1'), send(20, 'm2'), send(40, 'm3')]
 const effectsOf = (run: Pair): readonly string[] => run.lies('n1', 'effects')
 
 test('without numbers the screen looks complete; with numbers there is a gap', () => {
-  expect(effectsOf(playPair({ rulesOff: ['numbers'], workload: three, script: [lose(2)] }))).toEqual([
-    'm1',
-    'm3',
-  ])
+  expect(effectsOf(playPair({ rulesOff: ['numbers'], workload: three, script: [lose(2)] }))).toEqual(['m1', 'm3'])
   const numbered = playPair({ workload: three, script: [lose(2)] })
   expect(effectsOf(numbered)).toEqual(['m1', '2, empty', 'm3'])
   expect(numbered.view('n1')).toEqual({ kind: 'other', label: '2 shown' })
@@ -44,9 +41,7 @@ test('a key that comes first is stored while its charge waits', () => {
     workload: [charge(100)],
   })
   const drawn = (ms: number) =>
-    ['keys', 'waiting', 'effects'].map((place) =>
-      run.lies('n1', place, ms).map((each) => each.replace(/^.*: /, '')),
-    )
+    ['keys', 'waiting', 'effects'].map((place) => run.lies('n1', place, ms).map((each) => each.replace(/^.*: /, '')))
   expect([drawn(300), drawn(700)]).toEqual([
     [['900'], ['−100, open'], []],
     [['900'], [], ['−100']],
@@ -70,9 +65,5 @@ test('what is written on a packet', () => {
   const pills = new Set(run.of('send').map(({ message }) => protocol.label(message).text))
   expect([...pills].toSorted()).toEqual(['1 · m1', '2 · m2', '3 · m3', 'ack', 'ana − 100 · key', 'ok 900'])
   const plain = playPair({ rulesOff: ['numbers', 'keys'], workload: [send(0, 'm1'), charge(100)] })
-  expect(plain.of('send').map(({ message }) => protocol.label(message).text)).toEqual([
-    'm1',
-    'ana − 100',
-    'ok 900',
-  ])
+  expect(plain.of('send').map(({ message }) => protocol.label(message).text)).toEqual(['m1', 'ana − 100', 'ok 900'])
 })

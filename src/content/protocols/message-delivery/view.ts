@@ -68,9 +68,7 @@ export function marks({ context: { disk, keys, begun, live } }: NodeState<Server
     rowOf(
       'live',
       'Counted as they came',
-      live === null
-        ? []
-        : [{ at: 'charges', text: String(live), says: `Charges counted in memory: ${live}.` }],
+      live === null ? [] : [{ at: 'charges', text: String(live), says: `Charges counted in memory: ${live}.` }],
     ),
     rowOf(
       'keys',

@@ -9,11 +9,8 @@ const historyOf = (some: readonly Dot[]): History => some.reduce<History>(withDo
 
 /** The definition: a set of writes. */
 const listed = (history: History): readonly string[] =>
-  ['A', 'B'].flatMap((by) =>
-    [1, 2, 3, 4, 5, 6].filter((n) => includes(history, { by, n })).map((n) => `${by}${n}`),
-  )
-const setOf = (some: readonly Dot[]): readonly string[] =>
-  [...new Set(some.map(({ by, n }) => `${by}${n}`))].toSorted()
+  ['A', 'B'].flatMap((by) => [1, 2, 3, 4, 5, 6].filter((n) => includes(history, { by, n })).map((n) => `${by}${n}`))
+const setOf = (some: readonly Dot[]): readonly string[] => [...new Set(some.map(({ by, n }) => `${by}${n}`))].toSorted()
 
 describe('a history is a set of writes, however it is packed', () => {
   test('it holds what was put in, and nothing else', () => {

@@ -48,8 +48,7 @@ export function vectorOf({ vector, dots }: History): Vector {
 }
 
 /** Every entry of `a` is at most that of `b`: `a` happened before `b`, or is the same (Fidge 1988, Mattern 1989). */
-export const isWithin = (a: Vector, b: Vector): boolean =>
-  Object.entries(a).every(([by, n]) => n <= (b[by] ?? 0))
+export const isWithin = (a: Vector, b: Vector): boolean => Object.entries(a).every(([by, n]) => n <= (b[by] ?? 0))
 
 /** `{S1:2, S2:1}`, by name, so that equal histories look equal; `{S1:2} + S2:3`: without the first two of S2. */
 export function historyText({ vector, dots }: History): string {

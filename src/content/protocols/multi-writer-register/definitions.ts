@@ -52,8 +52,7 @@ export function boot({ self, members, disk: left }: Boot<never>): Server {
   return { self, members, disk, asking: [], waiting: [] }
 }
 
-export const othersOf = ({ self, members }: Server): readonly NodeId[] =>
-  members.filter((member) => member !== self)
+export const othersOf = ({ self, members }: Server): readonly NodeId[] => members.filter((member) => member !== self)
 
 export const DEFAULT_KEY = 'x'
 
@@ -115,15 +114,7 @@ export const register = protocolSpec({
     order: {
       kind: 'choice',
       default: 'server clock',
-      choices: [
-        'server clock',
-        'client clock',
-        'client counter',
-        'lamport',
-        'hybrid',
-        'sequencer',
-        'version vector',
-      ],
+      choices: ['server clock', 'client clock', 'client counter', 'lamport', 'hybrid', 'sequencer', 'version vector'],
       label:
         'The newer of two writes is told by (server clock) a server’s clock, (client clock) a client’s clock, (client counter) a client’s count, (lamport) (hybrid) clocks of that kind, (sequencer) the number that the first server gives, (version vector) what each knew of the other: there may be none',
       costs:
@@ -219,8 +210,7 @@ export const register = protocolSpec({
     tieByValueLost:
       '{what} and {held} are both stamped {stamp}; the value that sorts last as text wins, so {node} keeps {held}.',
     tieByLotWon: '{what} and {held} are both stamped {stamp}; the lot falls on {what}, so {node} takes that.',
-    tieByLotLost:
-      '{what} and {held} are both stamped {stamp}; the lot falls on {held}, so {node} keeps that.',
+    tieByLotLost: '{what} and {held} are both stamped {stamp}; the lot falls on {held}, so {node} keeps that.',
     takesLast: '{what} comes after {held}, so {node} replaces that without a look at the stamps.',
     supersedes: 'The writer of {what} {stamp} had seen {gone}, so {node} replaces that.',
     seemsNewer: 'By its vector {what} {stamp} comes after {gone}, so {node} replaces that.',

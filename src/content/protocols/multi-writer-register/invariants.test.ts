@@ -39,9 +39,7 @@ test('a version beside one that has seen it', () => {
   expect(violationOf('siblings-are-concurrent', 'version vector', server(old), server(old, both))).toBe(
     'n1 still held x = old (1 ms) beside x = both (2 ms).',
   )
-  expect(
-    violationOf('siblings-are-concurrent', 'version vector', server(old), server(old, young)),
-  ).toBeUndefined()
+  expect(violationOf('siblings-are-concurrent', 'version vector', server(old), server(old, young))).toBeUndefined()
 })
 
 test('an older version in the place of a newer one, or nothing at all', () => {

@@ -1,11 +1,4 @@
-import type {
-  StepInfo,
-  Invariant,
-  Metric,
-  NodeId,
-  NodeState,
-  Violation,
-} from '../../../core/engine/protocol.ts'
+import type { StepInfo, Invariant, Metric, NodeId, NodeState, Violation } from '../../../core/engine/protocol.ts'
 import type { ClientContext } from '../../../core/protocol-kit/client.ts'
 import { whenever } from '../../../core/protocol-kit/conditional-invariant.ts'
 import { vectorOf } from './causality.ts'
@@ -23,12 +16,7 @@ const isServer = (node: NodeState): node is NodeState<Server> => node.role === '
 function ofServers(
   id: string,
   title: string,
-  look: (
-    event: StepInfo,
-    before: NodeState<Server>,
-    after: NodeState<Server>,
-    config: Config,
-  ) => string | undefined,
+  look: (event: StepInfo, before: NodeState<Server>, after: NodeState<Server>, config: Config) => string | undefined,
 ): Invariant<null> {
   return {
     id,
@@ -58,8 +46,7 @@ function changedKeys(before: NodeState<Server>, after: NodeState<Server>): reado
     .filter(({ was, is }) => was !== is)
 }
 
-const spoken = (key: string, version: Version): string =>
-  `${key} = ${valueText(version.value)} (${orderText(version)})`
+const spoken = (key: string, version: Version): string => `${key} = ${valueText(version.value)} (${orderText(version)})`
 
 const onlyNewerReplaces = ofServers(
   'only-newer-replaces',
@@ -99,11 +86,7 @@ const siblingsAreConcurrent = ofServers(
 )
 
 /** The stamp that a server gave in this step. */
-const givenIn = (
-  { type }: StepInfo,
-  before: NodeState<Server>,
-  after: NodeState<Server>,
-): Stamp | undefined =>
+const givenIn = ({ type }: StepInfo, before: NodeState<Server>, after: NodeState<Server>): Stamp | undefined =>
   (type === 'request' || type === 'tell') && after.context.disk.last !== before.context.disk.last
     ? (after.context.disk.last ?? undefined)
     : undefined
@@ -159,12 +142,7 @@ const causesComeFirstByLogicalClocks = whenever(
     givenIn(event, before, after) !== undefined,
 )
 
-export const invariants = [
-  onlyNewerReplaces,
-  siblingsAreConcurrent,
-  causesComeFirstByLogicalClocks,
-  stampsRise,
-]
+export const invariants = [onlyNewerReplaces, siblingsAreConcurrent, causesComeFirstByLogicalClocks, stampsRise]
 
 // ---------------------------------------------------------------- which of two writes is there in the end
 
@@ -181,12 +159,7 @@ interface Ledger {
 
 const noLedger = (): Ledger => ({ acked: {}, stores: {} })
 
-function record(
-  h: Ledger,
-  before: NodeState,
-  after: NodeState,
-  response: RegisterResponse | undefined,
-): Ledger {
+function record(h: Ledger, before: NodeState, after: NodeState, response: RegisterResponse | undefined): Ledger {
   if (isServer(after)) {
     const { store } = after.context.disk
     return h.stores[after.id] === store ? h : { ...h, stores: { ...h.stores, [after.id]: store } }

@@ -46,13 +46,10 @@ describe('last write wins', () => {
     ['keep', ['red', 'blue']],
     ['take', ['blue', 'red']],
     ['value', ['red', 'red']],
-  ] as const)(
-    'equal stamps, `%s`: of red then blue, and of blue then red, they hold %j',
-    (ties, expected) => {
-      const both = [hold([red, blue], config({ ties })), hold([blue, red], config({ ties }))]
-      expect(both.flatMap(values)).toEqual(expected)
-    },
-  )
+  ] as const)('equal stamps, `%s`: of red then blue, and of blue then red, they hold %j', (ties, expected) => {
+    const both = [hold([red, blue], config({ ties })), hold([blue, red], config({ ties }))]
+    expect(both.flatMap(values)).toEqual(expected)
+  })
 
   test('equal stamps, `lot`: the one that drew the higher', () => {
     const lucky = { ...blue, lot: 0.7 }

@@ -4,9 +4,7 @@ import { clockStamp, compareStamps, counterStamp, risingStamp, stampText } from 
 import type { Stamp } from './stamps.ts'
 
 test('a clock’s stamp is its whole milliseconds: what happens in one is stamped alike', () => {
-  expect([5_001_999, 5_002_000, 5_002_999, -1].map((wall) => clockStamp(wall).time)).toEqual([
-    5001, 5002, 5002, -1,
-  ])
+  expect([5_001_999, 5_002_000, 5_002_999, -1].map((wall) => clockStamp(wall).time)).toEqual([5001, 5002, 5002, -1])
 })
 
 test('rising stamps rise whatever the clock does, and are the clock’s own wherever that is ahead', () => {

@@ -40,9 +40,7 @@ test('siblings stand beside each other under one key; beside it stands what each
 })
 
 test('on the packets stands what they bring, and with what stamp', () => {
-  const texts = [...clocks.of('send'), ...vectors.of('send')].map(
-    ({ message }) => protocol.label(message).text,
-  )
+  const texts = [...clocks.of('send'), ...vectors.of('send')].map(({ message }) => protocol.label(message).text)
   expect(texts).toContain('x = red·5.102 s')
   expect(texts).toContain('x = tea·{n1:1}')
   expect(texts).toContain('sync red·5.102 s | green·102 ms')

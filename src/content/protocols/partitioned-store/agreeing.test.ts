@@ -42,9 +42,7 @@ describe('however the network falls apart', () => {
         const sides = groups.map((side) => [...side])
         const states = after(count, [{ atMs: 105, do: 'partition', sides }], { endMs: 700 }).states()
         const goesOn = heir(count, groups) ?? []
-        const expected = hosts(count).map((host) =>
-          goesOn.includes(host) ? `serving ${goesOn.length}` : 'stopped',
-        )
+        const expected = hosts(count).map((host) => (goesOn.includes(host) ? `serving ${goesOn.length}` : 'stopped'))
         expect([groups, states]).toEqual([groups, expected])
       }
     },

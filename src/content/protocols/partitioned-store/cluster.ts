@@ -45,10 +45,7 @@ export interface Founding {
  * Each partition is on K + 1 machines that stand side by side in a ring: the next one begins with the next machine, or, in groups, behind
  * the last (Cidon et al. 2013, Copysets).
  */
-export function homesOf(
-  nodes: readonly NodeId[],
-  { partitions, kSafety, placement }: Founding,
-): Catalog['homes'] {
+export function homesOf(nodes: readonly NodeId[], { partitions, kSafety, placement }: Founding): Catalog['homes'] {
   const copies = Math.min(kSafety + 1, nodes.length)
   const groups = Math.ceil(nodes.length / copies)
   const firstOf = (partition: number) => (placement === 'ring' ? partition : (partition % groups) * copies)

@@ -115,8 +115,7 @@ export const peersOf = ({ self, next, cluster }: Host): readonly NodeId[] =>
 export const replicasOf = ({ self, cluster }: Host, partition: number): readonly NodeId[] =>
   holdersOf(cluster, partition).filter((node) => node !== self)
 
-export const leads = ({ self, cluster }: Host, partition: number): boolean =>
-  holdersOf(cluster, partition)[0] === self
+export const leads = ({ self, cluster }: Host, partition: number): boolean => holdersOf(cluster, partition)[0] === self
 
 /** The partitions that this host is to have. */
 export const partitionsOf = ({ self, cluster: { catalog } }: Host): readonly number[] =>
@@ -205,8 +204,7 @@ export const partitionedStore = protocolSpec({
       default: 'whole',
       choices: ['whole', 'pieces'],
       label: 'A report is run (whole) in one go, (pieces) in twenty, with other calls in between',
-      costs:
-        'whole: other calls wait until it is over. pieces: it takes longer, and mixes rows of different moments.',
+      costs: 'whole: other calls wait until it is over. pieces: it takes longer, and mixes rows of different moments.',
     },
     reads: {
       kind: 'choice',
@@ -229,15 +227,13 @@ export const partitionedStore = protocolSpec({
       choices: ['off', 'async', 'sync'],
       label:
         'Calls are logged on disk (off) never, (async) some time after the client was answered, (sync) before that',
-      costs:
-        'async: the last calls can be lost if all hosts fail at once. sync: each answer waits for the disks.',
+      costs: 'async: the last calls can be lost if all hosts fail at once. sync: each answer waits for the disks.',
     },
     flushEveryMs: {
       ...duration,
       default: 5,
       label: 'Calls are gathered and written to the log together after',
-      costs:
-        'Shorter: more work for the disks. Longer: async can lose more, and with sync answers take longer.',
+      costs: 'Shorter: more work for the disks. Longer: async can lose more, and with sync answers take longer.',
     },
     heartbeatMs: {
       ...duration,
@@ -288,8 +284,7 @@ export const partitionedStore = protocolSpec({
     // Calls
     runs: '{client} calls {procedure}: {node} runs it as call {number}: {what}.',
     waits: '{node} is busy with another call, so that of {client} waits in line.',
-    stopsAll:
-      '{client} needs all partitions, so {node} has each of them stand still until all have run the call.',
+    stopsAll: '{client} needs all partitions, so {node} has each of them stand still until all have run the call.',
     overlaps: '{node} has not finished the last call when {client} calls, and finds {row} free.',
     runsToo: '{leader} has sent the call, not its result, so {node} runs {procedure} by itself: {what}.',
     copies: '{from} has sent {node} a copy that is ahead of its own.',
@@ -323,8 +318,7 @@ export const partitionedStore = protocolSpec({
     isTakenIn: 'All agree, so {node} is one of {hosts} hosts in epoch {epoch}, and waits for its data.',
 
     // Clients
-    clientTurnedAway:
-      'The database on {server} takes no calls, so the {op} of {node} was not done: it failed.',
+    clientTurnedAway: 'The database on {server} takes no calls, so the {op} of {node} was not done: it failed.',
     clientFollows: '{server} does not lead this partition, so {node} asks {leader}.',
   },
 })

@@ -105,9 +105,7 @@ const takenBack = ({ shown, led }: Reads): readonly Shown[] =>
 const start = (): Reads => ({ shown: {}, led: {} })
 
 const step: Metric<Reads, Host>['step'] = (h, event, before, after, config) =>
-  isServing(after)
-    ? withLed(withShown(h, readsAnswered(event, before, after, config), after), before, after)
-    : h
+  isServing(after) ? withLed(withShown(h, readsAnswered(event, before, after, config), after), before, after) : h
 
 export const noDirtyReads: Invariant<Reads, Host> = {
   id: 'no-dirty-reads',

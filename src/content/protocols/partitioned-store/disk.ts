@@ -24,17 +24,14 @@ interface Saved {
 export type Copies = Readonly<Record<number, Copy>>
 export type Unlogged = Readonly<Record<number, readonly Call[]>>
 
-export const snapshotsOf = (copies: Copies): Disk['saved'] =>
-  mapped(copies, (snapshot) => ({ snapshot, log: [] }))
+export const snapshotsOf = (copies: Copies): Disk['saved'] => mapped(copies, (snapshot) => ({ snapshot, log: [] }))
 
 /** Where the log does not lead to a copy, which has come whole from another host, that is saved as it is. */
 export const logged = (saved: Disk['saved'], copies: Copies, unlogged: Unlogged): Disk['saved'] =>
   mapped(copies, (copy, partition) => {
     const { snapshot, log } = saved[partition] ?? { snapshot: copy, log: [] }
     const calls = [...log, ...(unlogged[partition] ?? [])]
-    return snapshot.calls + calls.length === copy.calls
-      ? { snapshot, log: calls }
-      : { snapshot: copy, log: [] }
+    return snapshot.calls + calls.length === copy.calls ? { snapshot, log: calls } : { snapshot: copy, log: [] }
   })
 
 /** From the snapshot on each call is run again. What the call does not decide, this host does anew. */
@@ -50,6 +47,4 @@ const mapped = <From, To>(
   record: Readonly<Record<number, From>>,
   change: (each: From, partition: number) => To,
 ): Readonly<Record<number, To>> =>
-  Object.fromEntries(
-    Object.entries(record).map(([partition, each]) => [partition, change(each, Number(partition))]),
-  )
+  Object.fromEntries(Object.entries(record).map(([partition, each]) => [partition, change(each, Number(partition))]))

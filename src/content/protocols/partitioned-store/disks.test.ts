@@ -72,11 +72,7 @@ test('what only a host ran that the others went on without does not come back', 
     ],
   })
   expect(run.rows('n1', 'seat', 2900)).toBe('1·Ana 2·Ghost')
-  expect(['n1', 'n2', 'n3'].map((id) => run.rows(id, 'seat'))).toEqual([
-    '1·Ana 2·Ben',
-    '1·Ana 2·Ben',
-    '1·Ana 2·Ben',
-  ])
+  expect(['n1', 'n2', 'n3'].map((id) => run.rows(id, 'seat'))).toEqual(['1·Ana 2·Ben', '1·Ana 2·Ben', '1·Ana 2·Ben'])
 })
 
 test('who comes back while others serve takes their data, whatever is on its disk', () => {

@@ -65,15 +65,11 @@ const hostsOf = ({ world }: Survived) =>
 survives('through whatever faults there is one database, and its copies are equal', {
   ...storms,
   pinned: {
-    1797811788:
-      'n1 lost its disk, and that of n2 had stored nothing: they began anew, and a row was given once more',
+    1797811788: 'n1 lost its disk, and that of n2 had stored nothing: they began anew, and a row was given once more',
   },
   // It is no proof if all had stopped, or nobody had ever been missed.
   often: {
-    'changes of membership': [
-      1,
-      (run) => Math.max(...hostsOf(run).map(({ context }) => context.cluster.epoch)) - 1,
-    ],
+    'changes of membership': [1, (run) => Math.max(...hostsOf(run).map(({ context }) => context.cluster.epoch)) - 1],
     'ms that reads wait for the other copies': [5, ({ measure }) => measure('readWaitMs') || 0],
     'a database that serves': [0.5, (run) => (hostsOf(run).some(isServing) ? 1 : 0)],
   },

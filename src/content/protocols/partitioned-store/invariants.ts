@@ -81,8 +81,7 @@ const onlyIn = ({ node, copy }: Seen, other: Copy): readonly string[] =>
   Object.entries(copy.tables).flatMap(([key, table]) =>
     rowsIn(table)
       .filter(
-        ({ number, value }) =>
-          !tableOf(other, key).taken.some((row) => row.number === number && row.value === value),
+        ({ number, value }) => !tableOf(other, key).taken.some((row) => row.number === number && row.value === value),
       )
       .map(({ number, value }) => `${node} ${key} ${number} = ${String(value)}`),
   )
@@ -254,11 +253,7 @@ const rowsReadPerCall: Metric<Reading, Host> = {
   value: ({ calls, rows }) => (calls === 0 ? null : Math.round((10 * rows) / calls) / 10),
 }
 
-const ofPartings = (
-  id: string,
-  title: string,
-  value: (h: Partings) => number | null,
-): Metric<Partings, Host> => ({
+const ofPartings = (id: string, title: string, value: (h: Partings) => number | null): Metric<Partings, Host> => ({
   id,
   title,
   unit: 'calls',

@@ -113,10 +113,7 @@ export const rowsReadBy = (copy: Copy, key: string, config: Rules): number =>
 export const copied = (copy: Copy): Copy => ({
   ...copy,
   tables: Object.fromEntries(
-    Object.entries(copy.tables).map(([key, table]) => [
-      key,
-      { ...table, waiting: table.waiting.toReversed() },
-    ]),
+    Object.entries(copy.tables).map(([key, table]) => [key, { ...table, waiting: table.waiting.toReversed() }]),
   ),
 })
 

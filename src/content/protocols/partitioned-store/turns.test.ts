@@ -42,10 +42,7 @@ describe('where calls take time', () => {
 
   test('a read waits for nobody', () => {
     const read: OpSpec = { atMs: 110, client: 'c2', op: 'read', key: 'seat', to: 'n1' }
-    expect(playStores({ ...alone, workload: [...orders('seat'), read] }).outcomes()).toEqual([
-      'ok@104',
-      'ok@4',
-    ])
+    expect(playStores({ ...alone, workload: [...orders('seat'), read] }).outcomes()).toEqual(['ok@104', 'ok@4'])
   })
 
   test('a report is as long as twenty, and holds up whoever comes after it', () => {

@@ -23,13 +23,7 @@ export function view(node: NodeState<Host>): View {
   }
   const { epoch } = cluster
   const wasFoundedAlone = isAlone(node.context) && epoch === 1
-  const does = wasFoundedAlone
-    ? line.length > 0
-      ? 'WORKS'
-      : 'FREE'
-    : isAlone(node.context)
-      ? 'ALONE'
-      : 'LEADS'
+  const does = wasFoundedAlone ? (line.length > 0 ? 'WORKS' : 'FREE') : isAlone(node.context) ? 'ALONE' : 'LEADS'
   return { kind: 'leader', epoch, label: `${stands ? 'STANDS' : does} E${epoch}` }
 }
 

@@ -116,8 +116,7 @@ export const paxos = protocolSpec({
       max: 60_000,
       unit: 'ms',
       label: 'A proposer that hears of no decision tries again, with a higher number, after',
-      costs:
-        'Shorter than two round trips: two proposers can outbid each other for ever. Longer: clients wait longer.',
+      costs: 'Shorter than two round trips: two proposers can outbid each other for ever. Longer: clients wait longer.',
     },
   },
   safety: {
@@ -166,5 +165,4 @@ export type Event = EventOf<typeof paxos>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
 export type Decision = DecisionOf<Server>
 
-export const othersOf = ({ self, members }: Server): readonly NodeId[] =>
-  members.filter((member) => member !== self)
+export const othersOf = ({ self, members }: Server): readonly NodeId[] => members.filter((member) => member !== self)

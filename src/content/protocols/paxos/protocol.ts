@@ -22,8 +22,7 @@ export const protocol = defineProtocol(paxos, rules, {
   marks,
   replicates: false,
   start: boot,
-  persistent: (_server, { disk }, { rules: { 'promise-is-durable': isDurable } }) =>
-    isDurable ? disk : undefined,
+  persistent: (_server, { disk }, { rules: { 'promise-is-durable': isDurable } }) => (isDurable ? disk : undefined),
   chart: {
     initial: 'idle',
     on: {

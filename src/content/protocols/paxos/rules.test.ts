@@ -103,8 +103,7 @@ describe('without a rule two values are chosen', () => {
     expect(broken(scenario(change), protocol, rule)).toEqual(['one-value'])
   }
 
-  test('`adopt-accepted`', () =>
-    expectTwoValues('adopt-accepted', { workload: redThenBlue, script: [apart] }))
+  test('`adopt-accepted`', () => expectTwoValues('adopt-accepted', { workload: redThenBlue, script: [apart] }))
 
   test('`keep-promises`', () =>
     expectTwoValues('keep-promises', {

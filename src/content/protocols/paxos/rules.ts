@@ -57,9 +57,7 @@ export function prepare(server: Server, event: Event): Decision {
     effects: [
       startTimer('retry', min, max),
       ...tell(server, { type: 'prepare', n }),
-      event.type === 'retryTimeout'
-        ? note('triesAgain', { n })
-        : note('prepares', { wish: textOf(wanted), n }),
+      event.type === 'retryTimeout' ? note('triesAgain', { n }) : note('prepares', { wish: textOf(wanted), n }),
     ],
   }
 }
@@ -99,8 +97,7 @@ export function countPromise(server: Server, event: On<'promise'>): Decision {
 const needed = ({ members }: Server, { rules }: Config): number =>
   rules['ask-a-majority'] ? majorityOf(members.length) : 1
 
-export const isHeeded = (server: Server, { config }: Event): boolean =>
-  server.promises.length >= needed(server, config)
+export const isHeeded = (server: Server, { config }: Event): boolean => server.promises.length >= needed(server, config)
 
 // ---------------------------------------------------------------- Phase 2 (§2.2)
 
@@ -127,15 +124,9 @@ export function propose(server: Server, { config }: Event): Decision {
   }
 }
 
-const highestOf = (proposals: readonly Proposal[]): Proposal | undefined =>
-  proposals.toSorted((a, b) => b.n - a.n)[0]
+const highestOf = (proposals: readonly Proposal[]): Proposal | undefined => proposals.toSorted((a, b) => b.n - a.n)[0]
 
-function tellWhy(
-  own: Proposal,
-  accepted: Proposal | undefined,
-  wanted: Value,
-  isFree: boolean,
-): EngineEffect {
+function tellWhy(own: Proposal, accepted: Proposal | undefined, wanted: Value, isFree: boolean): EngineEffect {
   const [value, n] = [textOf(own.value), own.n]
   if (!accepted) return note('proposes', { value, n })
   if (!isFree) return note('adopts', { value, n, wish: textOf(wanted) })

@@ -26,9 +26,7 @@ export const marks = ({ context: { self, disk, chosen } }: NodeState<Server>): r
   rowOf(
     'promised',
     'Heeds nothing below',
-    disk.promised > 0
-      ? [{ text: `#${disk.promised}`, says: `${self} heeds nothing below ${disk.promised}.` }]
-      : [],
+    disk.promised > 0 ? [{ text: `#${disk.promised}`, says: `${self} heeds nothing below ${disk.promised}.` }] : [],
   ),
 ]
 

@@ -31,9 +31,9 @@ describe('when a client hears OK', () => {
     const run = playCluster({ knobs: { ack: 'majority' }, script, workload: [write(100, 1)] })
     expect(run.outcomes()).toEqual(['ok@24'])
     script.push({ atMs: 50, do: 'crash', node: 'n2' })
-    expect(playCluster({ knobs: { ack: 'majority' }, script, workload: [write(100, 1)] }).outcomes()).toEqual(
-      ['unknown@1000'],
-    )
+    expect(playCluster({ knobs: { ack: 'majority' }, script, workload: [write(100, 1)] }).outcomes()).toEqual([
+      'unknown@1000',
+    ])
   })
 
   test('a primary alone in the world is its own majority', () => {
@@ -89,9 +89,7 @@ describe('shipping', () => {
       workload: [write(50, 1), write(60, 2), write(110, 3)],
     })
     const ships = run.of('send').filter(({ birth }) => birth.type === 'ship' && birth.to === 'n2')
-    expect(
-      ships.map(({ at, message }) => [at / 1000, 'entries' in message && message.entries]),
-    ).toMatchObject([
+    expect(ships.map(({ at, message }) => [at / 1000, 'entries' in message && message.entries])).toMatchObject([
       [100, [{ write: { value: 1 } }, { write: { value: 2 } }]],
       [200, [{ write: { value: 3 } }]],
     ])
@@ -127,9 +125,7 @@ describe('shipping', () => {
     ]
     const run = playCluster({ script, workload: [write(100, 1)], endMs: 2000 })
     expect(
-      run
-        .of('deliver')
-        .filter(({ birth, at }) => birth.type === 'shipAck' && birth.from === 'n2' && at > 1e6),
+      run.of('deliver').filter(({ birth, at }) => birth.type === 'shipAck' && birth.from === 'n2' && at > 1e6),
     ).toHaveLength(1)
     expect(run.server('n1').office?.peers['n2']?.acked).toBe(0)
   })
@@ -176,10 +172,7 @@ describe('semi-sync, as MySQL has it', () => {
     const workload = [write(100, 1), write(600, 2), write(2000, 3)]
     const run = playCluster({ knobs, script: cut, workload })
     expect(run.outcomes()).toEqual(['ok@304', 'ok@4', 'ok@24'])
-    expect(run.notes('fellBack', 'waitsAgain')).toEqual([
-      'fellBack n1@402',
-      expect.stringContaining('waitsAgain n1@1'),
-    ])
+    expect(run.notes('fellBack', 'waitsAgain')).toEqual(['fellBack n1@402', expect.stringContaining('waitsAgain n1@1')])
   })
 })
 

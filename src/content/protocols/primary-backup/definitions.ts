@@ -139,8 +139,7 @@ export function boot({ self, members, disk: left }: Boot<never>): Server {
   return { self, members, disk, leader: null, heardAt: 0, safe: 0, votes: [], office: null }
 }
 
-export const othersOf = ({ self, members }: Server): readonly NodeId[] =>
-  members.filter((member) => member !== self)
+export const othersOf = ({ self, members }: Server): readonly NodeId[] => members.filter((member) => member !== self)
 
 // ---------------------------------------------------------------- what can be set, and what is told
 
@@ -196,8 +195,7 @@ export const primaryBackup = protocolSpec({
       ...duration,
       default: 10_000,
       label: 'semi-sync stops waiting for a replica after',
-      costs:
-        'Shorter: it falls back to async sooner. Longer: writes hang for longer when no replica answers.',
+      costs: 'Shorter: it falls back to async sooner. Longer: writes hang for longer when no replica answers.',
     },
     snapshotEveryMs: {
       ...duration,
@@ -253,8 +251,7 @@ export const primaryBackup = protocolSpec({
     refusesOld: '{candidate} asks for term {asked}, but {node} is in term {epoch} already, so it refuses.',
     refusesNeedless: '{node} has not given up on the primary {leader}, so it would not vote for {candidate}.',
     refusesAsPrimary: '{node} is the primary of term {epoch} itself, so it would not vote for {candidate}.',
-    refusesRival:
-      '{node} asks for the same and comes before {candidate} in the list of members, so it refuses.',
+    refusesRival: '{node} asks for the same and comes before {candidate} in the list of members, so it refuses.',
     standsBack: '{candidate} asks for the same and comes first, so {node} stands back.',
     elected:
       '{votes} of {members} voted for {node}, so it applies its log of {entries} and is the primary of term {epoch}.',

@@ -67,18 +67,12 @@ describe('rollback', () => {
 
   test('where the logs part is found epoch by epoch, not entry by entry', () => {
     const workload = [write(100, 1), { ...write(600, 2, { to: 'n1' }), every: 10, untilMs: 1900 }]
-    const script: Intervention[] = [
-      split(500, 'n1 c1', 'n2 n3'),
-      promote(700, 'n2'),
-      { atMs: 2000, do: 'heal' },
-    ]
+    const script: Intervention[] = [split(500, 'n1 c1', 'n2 n3'), promote(700, 'n2'), { atMs: 2000, do: 'heal' }]
     const run = playCluster({ script, workload })
     expect(run.rollback('n1')).toHaveLength(130)
     const refused = run
       .of('send')
-      .filter(
-        ({ birth, message }) => birth.from === 'n1' && 'answer' in message && message.answer === 'differs',
-      )
+      .filter(({ birth, message }) => birth.from === 'n1' && 'answer' in message && message.answer === 'differs')
     expect(refused).toHaveLength(1)
   })
 })

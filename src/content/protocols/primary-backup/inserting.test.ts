@@ -53,19 +53,11 @@ describe('the next free id', () => {
   test('whoever takes over counts on from what has reached it: what has not, it gives away again', () => {
     const late = { knobs: { shipEveryMs: 1000 }, clients: 2 }
     const script = [{ atMs: 1500, do: 'crash', node: 'n1' } as const, promote(1600, 'n2')]
-    const workload = [
-      insert(100, 'Ana'),
-      insert(1100, 'Ana'),
-      insert(1700, 'Ben', { client: 'c2', to: 'n2' }),
-    ]
+    const workload = [insert(100, 'Ana'), insert(1100, 'Ana'), insert(1700, 'Ben', { client: 'c2', to: 'n2' })]
     const run = playCluster({ ...late, script, workload })
     expect(rowsOf(run, 'n1')).toEqual(['1 Ana', '2 Ana'])
     expect(rowsOf(run, 'n2')).toEqual(['1 Ana', '2 Ben'])
-    expect(run.notes('firstRow', 'nextRow')).toEqual([
-      'firstRow n1@102',
-      'nextRow n1@1102',
-      'nextRow n2@1702',
-    ])
+    expect(run.notes('firstRow', 'nextRow')).toEqual(['firstRow n1@102', 'nextRow n1@1102', 'nextRow n2@1702'])
   })
 })
 
@@ -99,11 +91,7 @@ test('a log shows rows by their ids, and a client what it was last shown of its 
   const run = playCluster({
     workload: [write(50, 1), insert(100, 'Ana'), read(200), write(300, 7, { key: '1' }), read(400)],
   })
-  expect(run.lies('n1', 'log')).toEqual([
-    'x = 1 · epoch 1, sure',
-    '1 Ana · epoch 1, sure',
-    '1 7 · epoch 1, sure',
-  ])
+  expect(run.lies('n1', 'log')).toEqual(['x = 1 · epoch 1, sure', '1 Ana · epoch 1, sure', '1 7 · epoch 1, sure'])
   expect(run.view('c1', 99)).not.toHaveProperty('badge')
   expect(run.view('c1', 204)).toMatchObject({ badge: '1 Ana', amiss: false })
   expect(run.view('c1', 404)).toMatchObject({ badge: '1 7', amiss: true })

@@ -8,8 +8,7 @@ export const isPrimary = ({ leaf }: NodeState): boolean => leaf.path === 'primar
 const onePrimaryPerEpoch = oneLeaderATerm<Server>({
   id: 'one-primary-per-epoch',
   title: 'Each term has at most one primary',
-  claimed: (before, after) =>
-    after.leaf !== before.leaf && isPrimary(after) ? after.context.disk.epoch : undefined,
+  claimed: (before, after) => (after.leaf !== before.leaf && isPrimary(after) ? after.context.disk.epoch : undefined),
   deed: 'been primary of term',
   prefix: 'E',
   isOver: ({ entries }, before, after) =>
@@ -23,8 +22,7 @@ export const invariants = [onePrimaryPerEpoch]
 /** How many writes lie in each server's rollback. */
 type Rollbacks = Readonly<Record<NodeId, number>>
 
-const rollbackOf = ({ context }: NodeState): number =>
-  (context as Partial<Server>).disk?.rollback?.length ?? 0
+const rollbackOf = ({ context }: NodeState): number => (context as Partial<Server>).disk?.rollback?.length ?? 0
 
 const rolledBack: Metric<Rollbacks> = {
   id: 'rolledBack',

@@ -35,11 +35,7 @@ describe('manual failover', () => {
     const run = playCluster({ script: [crash(1000, 'n1'), promote(1050, 'n2')], workload })
     expect(run.answers()).toEqual([undefined, undefined, 1, 2])
     expect(run.log('n2')).toEqual(['1·1', '2·1', '–·2'])
-    expect([run.role('n2'), run.role('n3'), run.server('n3').leader]).toEqual([
-      'primary E2',
-      'backup E2',
-      'n2',
-    ])
+    expect([run.role('n2'), run.role('n3'), run.server('n3').leader]).toEqual(['primary E2', 'backup E2', 'n2'])
   })
 
   test('the primary comes back as such, since nobody has told it otherwise', () => {
@@ -68,13 +64,7 @@ describe('manual failover', () => {
   })
 
   test('two operators with two favourites do not begin the same epoch', () => {
-    const script = [
-      alone(1000, 'n3'),
-      crash(1000, 'n1'),
-      promote(1100, 'n2'),
-      promote(1100, 'n3'),
-      heal(2000),
-    ]
+    const script = [alone(1000, 'n3'), crash(1000, 'n1'), promote(1100, 'n2'), promote(1100, 'n3'), heal(2000)]
     const run = playCluster({ script })
     expect([run.role('n2', 1500), run.role('n3', 1500)]).toEqual(['primary E2', 'primary E3'])
     expect([run.role('n2'), run.role('n3')]).toEqual(['backup E3', 'primary E3'])
@@ -174,19 +164,13 @@ describe('automatic failover', () => {
       detect(1420, 'n2'),
     ]
     const run = playCluster({ nodes: 5, knobs, script, endMs: 1450 })
-    expect(
-      run.of('deliver').filter(({ birth, node }) => birth.type === 'vote' && node === 'n2'),
-    ).toHaveLength(2)
+    expect(run.of('deliver').filter(({ birth, node }) => birth.type === 'vote' && node === 'n2')).toHaveLength(2)
     expect(run.notes('stands', 'elected')).toEqual([])
   })
 
   test('a primary that hears from no majority steps down, and answers nobody any more', () => {
     const script = [alone(1000, 'n1'), heal(4000)]
-    const workload = [
-      write(1500, 1, { to: 'n1' }),
-      write(2500, 2, { to: 'n1' }),
-      write(4500, 3, { to: 'n1' }),
-    ]
+    const workload = [write(1500, 1, { to: 'n1' }), write(2500, 2, { to: 'n1' }), write(4500, 3, { to: 'n1' })]
     const run = playCluster({ knobs, script, workload })
     expect(run.notes('steppedDown')).toEqual(['steppedDown n1@1920'])
     expect(run.server('n1', 1920).office).toBeNull()

@@ -116,10 +116,7 @@ export const protocol = defineProtocol(primaryBackup, rules, {
             { guard: 'isFenced', actions: 'refuse' },
             { target: 'backup', actions: 'follow' },
           ],
-          requestVote: [
-            { guard: 'isLater', target: 'backup', actions: 'considerVote' },
-            { actions: 'considerVote' },
-          ],
+          requestVote: [{ guard: 'isLater', target: 'backup', actions: 'considerVote' }, { actions: 'considerVote' }],
           vote: { guard: 'isLater', target: 'backup', actions: 'enterLater' },
           detectTimeout: onSilence,
           request: { actions: 'redirect' },
@@ -153,10 +150,7 @@ export const protocol = defineProtocol(primaryBackup, rules, {
             { guard: 'isLater', target: 'backup', actions: ['giveWay', 'follow'] },
             { guard: 'isFenced', actions: 'refuse' },
           ],
-          shipAck: [
-            { guard: 'isLater', target: 'backup', actions: ['giveWay', 'enterLater'] },
-            { actions: 'hearAck' },
-          ],
+          shipAck: [{ guard: 'isLater', target: 'backup', actions: ['giveWay', 'enterLater'] }, { actions: 'hearAck' }],
           requestVote: [
             { guard: 'isLater', target: 'backup', actions: ['giveWay', 'considerVote'] },
             { actions: 'considerVote' },

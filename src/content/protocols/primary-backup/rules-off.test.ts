@@ -56,10 +56,7 @@ describe('`majority-to-promote`', () => {
       script: [{ atMs: 500, do: 'crash', node: 'n1' }, cut(500, 'n2', 'n3')],
     })
     expect(judge(scenario)).toEqual(nothingLost)
-    expect(judge(scenario, 'majority-to-promote').broken).toEqual([
-      'one-primary-per-epoch',
-      'one-writer-at-once',
-    ])
+    expect(judge(scenario, 'majority-to-promote').broken).toEqual(['one-primary-per-epoch', 'one-writer-at-once'])
   })
 })
 

@@ -40,8 +40,7 @@ describe('who asks the replicas (DeCandia et al. 2007, §6.4)', () => {
   })
 
   test('whoever is asked: no server is special', () => {
-    const asked = (to: string) =>
-      playCluster({ workload: [write(100, 1, { to }), read(200, { to })] }).outcomes()
+    const asked = (to: string) => playCluster({ workload: [write(100, 1, { to }), read(200, { to })] }).outcomes()
     expect([asked('n1'), asked('n2'), asked('n3')]).toEqual([
       ['ok@44', 'ok 1@24'],
       ['ok@44', 'ok 1@24'],

@@ -274,16 +274,14 @@ export const quorum = protocolSpec({
     isRepaired: '{from} sends {key} = {value}, which {node} lacks, and {node} keeps it in place of {own}.',
     catchesUp: '{node} had missed {key} = {value}; now {from} hands it over, and {node} keeps it.',
     joins: '{from} sends {key} = {value}, so {node} joins it with what it has: {all}.',
-    isNewer:
-      '{from} sends {key} = {value}, which is no newer than {own} on {node}, so {node} keeps what it has.',
+    isNewer: '{from} sends {key} = {value}, which is no newer than {own} on {node}, so {node} keeps what it has.',
 
     // What a coordinator does
     acknowledges:
       '{node} counts {copies} of {members} confirmations for {key} = {value} and needs no more: the write is OK.',
     writesBack:
       '{node} knows too few replicas that hold {key} = {value}, so it sends it to the others before it answers.',
-    asksAgain:
-      '{node} still lacks answers for the {op} of {key}, so it asks again those that have not answered.',
+    asksAgain: '{node} still lacks answers for the {op} of {key}, so it asks again those that have not answered.',
     refuses:
       '{node} got only {count} of the {needed} copies that it needs within {waitedMs} ms, so it refuses the {op} of {key}: it failed.',
     goesOnAlone:
@@ -292,10 +290,8 @@ export const quorum = protocolSpec({
       '{key} got only {count} of the {needed} confirmations that it needs within {waitedMs} ms, and {node} says OK to the {op} all the same.',
     leavesOpen:
       '{key} got only {count} of the {needed} confirmations that it needs within {waitedMs} ms, so {node} does not say OK. It cannot call the {op} off either: its outcome is unknown.',
-    handedOff:
-      '{to} has confirmed the write of {key} that it had missed, so {node} need not remember it any more.',
-    recognises:
-      '{node} has already served this {op} of {from}, or a later one, so it does not serve it again.',
+    handedOff: '{to} has confirmed the write of {key} that it had missed, so {node} need not remember it any more.',
+    recognises: '{node} has already served this {op} of {from}, or a later one, so it does not serve it again.',
     clientGaveUp:
       'No answer came for {waitedMs} ms, so {node} cannot tell what became of its {op}: the outcome is unknown.',
   },

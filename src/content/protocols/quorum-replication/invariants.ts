@@ -129,9 +129,7 @@ const quorumsMeet: Invariant<Overlap, Node> = {
     const ended = endedBy(before, after).filter(({ answered, kept }) => answered.length + kept.length > 0)
     const noted = noteBegun(h, before, after)
     if (ended.length === 0) return { h: noted }
-    const missed = ended.find((ending) =>
-      dueTo(h, ending).some((due) => isNewer(due, ending.version ?? undefined)),
-    )
+    const missed = ended.find((ending) => dueTo(h, ending).some((due) => isNewer(due, ending.version ?? undefined)))
     const isTested = h.isTested || ended.some((ending) => dueTo(h, ending).length > 0)
     const next = { ...ended.reduce(acknowledge, forget(noted, ended)), isTested }
     return missed ? { h: next, violation: missedText(missed, event) } : { h: next }
@@ -142,9 +140,7 @@ const quorumsMeet: Invariant<Overlap, Node> = {
 function noteBegun(h: Overlap, before: NodeState<Node>, after: NodeState<Node>): Overlap {
   const [had, has] = [before.context.tasks, after.context.tasks]
   if (had === has) return h
-  const fresh = Object.values(has).filter(
-    ({ id, op, phase }) => op === 'read' && phase !== 'delegated' && !(id in had),
-  )
+  const fresh = Object.values(has).filter(({ id, op, phase }) => op === 'read' && phase !== 'delegated' && !(id in had))
   if (fresh.length === 0) return h
   const begun = Object.fromEntries(fresh.map(({ id }) => [id, h.acknowledged]))
   return { ...h, begun: { ...h.begun, ...begun } }
@@ -161,9 +157,7 @@ function dueTo({ replicas, acknowledged, begun }: Overlap, ending: Ending): read
   const { id, op, key, outcome, answered } = ending
   if (op !== 'read' || outcome !== 'ok') return []
   const floors = (begun[id] ?? acknowledged)[key] ?? []
-  return floors.flatMap((floor, copies) =>
-    floor !== undefined && copies + answered.length > replicas ? [floor] : [],
-  )
+  return floors.flatMap((floor, copies) => (floor !== undefined && copies + answered.length > replicas ? [floor] : []))
 }
 
 function acknowledge(h: Overlap, { key, outcome, version, kept }: Ending): Overlap {
@@ -374,8 +368,7 @@ const casWinners: Metric<Winners, Node> = {
 const isCasWon = ({ op, outcome, value, kept }: Ending): boolean =>
   op === 'cas' && outcome === 'ok' && value === true && kept.length > 0
 
-const nameOfReplaced = ({ key, replaced }: Ending): string =>
-  `${key} ${replaced?.number ?? 0} ${replaced?.by ?? ''}`
+const nameOfReplaced = ({ key, replaced }: Ending): string => `${key} ${replaced?.number ?? 0} ${replaced?.by ?? ''}`
 
 const countOne = (h: Winners, name: string): Winners => ({ ...h, [name]: (h[name] ?? 0) + 1 })
 

@@ -25,8 +25,7 @@ const entriesOf = ({ value, addedBy = [] }: Stored): readonly Entry[] =>
   addedBy.map((by, i) => [by, (value as readonly Value[])[i] ?? null])
 
 /** One that does not depend on which came first. */
-const inOrder = (entries: Iterable<Entry>): readonly Entry[] =>
-  [...entries].toSorted(([a], [b]) => (a < b ? -1 : 1))
+const inOrder = (entries: Iterable<Entry>): readonly Entry[] => [...entries].toSorted(([a], [b]) => (a < b ? -1 : 1))
 
 const listOf = (entries: readonly Entry[]): Required<Pick<Stored, 'value' | 'addedBy'>> => ({
   value: entries.map(([, value]) => value),

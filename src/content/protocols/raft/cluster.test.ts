@@ -43,13 +43,7 @@ describe('§5.2 elections', () => {
       { preVote: false, servers: [deposed, deposed, deposed, deposed, { ...deposed, lastIndex: 0 }] },
       {
         preVote: true,
-        servers: [
-          { ...follower, state: 'leader' },
-          follower,
-          follower,
-          follower,
-          { ...follower, lastIndex: 0 },
-        ],
+        servers: [{ ...follower, state: 'leader' }, follower, follower, follower, { ...follower, lastIndex: 0 }],
       },
     ],
     () => [
@@ -129,16 +123,10 @@ describe('§5.3 a new leader repairs a follower’s log (Figure 7)', () => {
   }
 
   /** n1 becomes the leader, n2 is the follower, and n3 only votes. */
-  const scenarioOf = (
-    { leader, follower, leaderTerm }: (typeof own)[number],
-    change: Partial<Scenario> = {},
-  ) =>
+  const scenarioOf = ({ leader, follower, leaderTerm }: (typeof own)[number], change: Partial<Scenario> = {}) =>
     raft({
       nodes: nodes(disk(leader, leaderTerm - 1), disk(follower, leaderTerm - 1), undefined),
-      script: [
-        { atMs: 5, do: 'cut', from: 'n1', to: 'n3', oneWay: true, type: 'appendEntries' },
-        campaign(10, 'n1'),
-      ],
+      script: [{ atMs: 5, do: 'cut', from: 'n1', to: 'n3', oneWay: true, type: 'appendEntries' }, campaign(10, 'n1')],
       endMs: 1000,
       ...change,
     })
@@ -185,11 +173,7 @@ test('§5.4.2 what a new leader finds is committed only along with an entry of i
       campaign(405, 'n2'),
       { atMs: 600, do: 'heal' },
     ],
-    workload: [
-      append(150, 'x'),
-      append(155, 'y', { client: 'c2' }),
-      append(610, 'z', { client: 'c2', to: 'n2' }),
-    ],
+    workload: [append(150, 'x'), append(155, 'y', { client: 'c2' }), append(610, 'z', { client: 'c2', to: 'n2' })],
     endMs: 1000,
     knobs: { clientTimeoutMs: 300 },
   })
@@ -207,10 +191,7 @@ test('§5.5 what was acknowledged is there after all servers crashed at once', (
   const scenario = raft({
     nodes: 5,
     knobs: { electionTimeoutMs: [150, 300], clientRetries: 5, clientTimeoutMs: 200 },
-    workload: [
-      ...Array.from({ length: 20 }, (_, i) => append(600 + i, i)),
-      { atMs: 4000, op: 'read', key: 'list' },
-    ],
+    workload: [...Array.from({ length: 20 }, (_, i) => append(600 + i, i)), { atMs: 4000, op: 'read', key: 'list' }],
     script: [
       ...all.map((node) => ({ atMs: 900, do: 'crash' as const, node })),
       ...all.map((node) => ({ atMs: 1100, do: 'restart' as const, node })),

@@ -128,8 +128,7 @@ export const raft = protocolSpec({
       max: 60_000,
       label: 'election timeout',
       unit: 'ms',
-      costs:
-        'Longer: a dead leader is noticed later. Narrower: more servers time out together and split the vote.',
+      costs: 'Longer: a dead leader is noticed later. Narrower: more servers time out together and split the vote.',
     },
     heartbeatMs: {
       kind: 'number',
@@ -138,8 +137,7 @@ export const raft = protocolSpec({
       max: 10_000,
       label: 'heartbeat every',
       unit: 'ms',
-      costs:
-        'Shorter: more messages. Longer than the election timeout: followers give up on a healthy leader.',
+      costs: 'Shorter: more messages. Longer than the election timeout: followers give up on a healthy leader.',
     },
     preVote: {
       kind: 'flag',
@@ -224,33 +222,26 @@ export const raft = protocolSpec({
     recovered: '{node} starts again with what its disk kept: term {term} and {entries} entries.',
 
     // Elections
-    electionStarted:
-      '{node} did not hear from a leader for {silentMs} ms, so it asks for votes in term {term}.',
+    electionStarted: '{node} did not hear from a leader for {silentMs} ms, so it asks for votes in term {term}.',
     electionForced: 'The election timer of {node} ran out early, so it asks for votes in term {term}.',
     preVoteStarted:
       '{node} did not hear from a leader for {silentMs} ms, so it first asks whether it could win term {term}.',
-    preVoteForced:
-      'The election timer of {node} ran out early, so it first asks whether it could win term {term}.',
+    preVoteForced: 'The election timer of {node} ran out early, so it first asks whether it could win term {term}.',
     preVoteWon: '{granted} of {size} would vote for {node}, so it asks for votes in term {term}.',
-    noMajority:
-      '{node} has only {granted} of {size} votes in term {term} when its time is up, so it tries again.',
-    preVoteLost:
-      '{refused} of {size} would not vote for {node} in term {term}, so it does not stand for election.',
+    noMajority: '{node} has only {granted} of {size} votes in term {term} when its time is up, so it tries again.',
+    preVoteLost: '{refused} of {size} would not vote for {node} in term {term}, so it does not stand for election.',
     electionLost: '{refused} of {size} refused {node} in term {term}, so it cannot win and waits.',
     voteGranted:
       '{node} has voted for nobody else in term {term}, and the log of {candidate} is at least as up-to-date as its own, so it votes for {candidate}.',
     votedTwice: '{node} has already voted in term {term}, yet it votes for {candidate} as well.',
-    votedForOlderLog:
-      '{node} does not compare logs, so it votes for {candidate} in term {term}, whose log is older.',
+    votedForOlderLog: '{node} does not compare logs, so it votes for {candidate} in term {term}, whose log is older.',
     preVoteGranted: '{node} hears no leader either, so it would vote for {candidate} in term {term}.',
-    oldTermRefused:
-      '{candidate} asks for votes in term {asked}, but {node} is in term {term} already, so it refuses.',
+    oldTermRefused: '{candidate} asks for votes in term {asked}, but {node} is in term {term} already, so it refuses.',
     secondVoteRefused: '{node} has already voted for {vote} in term {term}, so it refuses {candidate}.',
     rivalRefused: '{node} has voted for itself in term {term}, so it refuses {candidate}.',
     olderLogRefused:
       'The log of {candidate} ends at entry {theirIndex} of term {theirTerm}, older than entry {index} of term {lastTerm}, so {node} does not vote for it.',
-    leaderAliveRefused:
-      '{node} heard from the leader {silentMs} ms ago, so it does not vote for {candidate}.',
+    leaderAliveRefused: '{node} heard from the leader {silentMs} ms ago, so it does not vote for {candidate}.',
     candidateIgnored:
       '{node} heard from the leader {silentMs} ms ago, so it ignores {candidate}, which asks for votes.',
     leaderNotUnseated:
@@ -267,10 +258,8 @@ export const raft = protocolSpec({
     stored: '{leader} sent what {node} lacked, so {node} stores {what}.',
     entriesRefused:
       '{node} has no entry {index} of term {term} to continue from, so it refuses: {leader} has to go back by one entry.',
-    oldLeaderRefused:
-      '{from} speaks as the leader of term {old}, but {node} is in term {term}, so it refuses.',
-    secondLeaderRefused:
-      '{from} speaks as the leader of term {term}, which {node} leads itself, so it refuses.',
+    oldLeaderRefused: '{from} speaks as the leader of term {old}, but {node} is in term {term}, so it refuses.',
+    secondLeaderRefused: '{from} speaks as the leader of term {term}, which {node} leads itself, so it refuses.',
     conflictErased:
       'Entry {index} of {leader} is of term {term}, not of term {own}, so {node} erases its entries from {index} on, {standing}.',
     committed:
@@ -287,22 +276,18 @@ export const raft = protocolSpec({
       '{from} is no member any more, so it gets no heartbeats and asks for votes in the newer term {term}: {node} stops leading term {old}. Servers that ask before they stand for election prevent this.',
     reconfigureAsked: 'An operator asks {node} for these members: {members}.',
     reconfigureRefused: '{node} does not lead, so it cannot change the members.',
-    leaderMustStay:
-      'The list lacks {node}, which leads, so nothing changes: another server has to lead first.',
+    leaderMustStay: 'The list lacks {node}, which leads, so nothing changes: another server has to lead first.',
     membersChanged:
       '{node} writes the new list of {size} members to its log as entry {index}, and uses it at once: {members}.',
 
     // Clients
     redirected: '{node} does not lead, so it sends {client} to {leader}.',
     leaderUnknown: '{node} knows no leader, so it sends {client} away.',
-    answeredAgain:
-      '{client} repeats an operation that was applied before, so {node} gives the same answer again.',
+    answeredAgain: '{client} repeats an operation that was applied before, so {node} gives the same answer again.',
     appliedOnce: '{client} repeats an operation in entry {index}, so {node} does not apply it a second time.',
     appliedAgain: '{client} repeats an operation in entry {index}, and {node} applies it a second time.',
-    readHeld:
-      'Another leader may have taken over, so {node} holds the read of {client} until a majority answers.',
-    readHeldForTerm:
-      '{node} has not committed an entry of its own term {term} yet, so it holds the read of {client}.',
+    readHeld: 'Another leader may have taken over, so {node} holds the read of {client} until a majority answers.',
+    readHeldForTerm: '{node} has not committed an entry of its own term {term} yet, so it holds the read of {client}.',
     readConfirmed: 'A majority still follows {node}, so it answers the read of {client} as of entry {index}.',
     readUnderLease:
       'A majority answered {node} {silentMs} ms ago, so by its clock nobody else can lead yet, and {node} answers the read of {client}.',
@@ -325,11 +310,7 @@ function diskFrom(disk: Disk | GivenDisk): Disk {
   return { currentTerm: disk.term, votedFor: disk.vote ?? null, log: fromArray(disk.log.map(givenEntry)) }
 }
 
-export function boot({
-  self,
-  members: present,
-  disk: left,
-}: Pick<Boot, 'self' | 'members' | 'disk'>): Server {
+export function boot({ self, members: present, disk: left }: Pick<Boot, 'self' | 'members' | 'disk'>): Server {
   const disk = left === undefined ? newDisk : diskFrom(left as Disk | GivenDisk)
   const members = membersIn(disk.log, 1) ?? present
   return {
@@ -359,8 +340,7 @@ export function boot({
 /** What must be on disk then, as far as the rules about durability are on. */
 export function persistent(server: Server, patch: Partial<Server>, { rules }: Config): Disk | undefined {
   const { disk } = server
-  if (patch.log === undefined && patch.currentTerm === undefined && patch.votedFor === undefined)
-    return undefined
+  if (patch.log === undefined && patch.currentTerm === undefined && patch.votedFor === undefined) return undefined
   const isVoteDurable = rules['vote-is-durable']
   const currentTerm = isVoteDurable ? (patch.currentTerm ?? server.currentTerm) : disk.currentTerm
   const vote = patch.votedFor === undefined ? server.votedFor : patch.votedFor

@@ -30,11 +30,7 @@ test.each([
   ['a candidate has no entry of its term', 0, [disk(5, { term: 1 }), disk(1), disk(1)]],
   ['a voter has no disk', 0, [disk(5, { term: 5 }), undefined, disk(1)]],
   ['a voter has an empty disk', 0, [disk(5, { term: 5 }), disk(0), disk(1)]],
-  [
-    'the leader was the only member',
-    0,
-    [disk(5, { term: 1, members: ['n1'] }, { term: 5 }), disk(1), disk(1)],
-  ],
+  ['the leader was the only member', 0, [disk(5, { term: 1, members: ['n1'] }, { term: 5 }), disk(1), disk(1)]],
   ['the earlier members are unknown', 0, [disk(5, { ...all, term: 5 }, { term: 5 }), disk(1), disk(1)]],
   ['a majority of the members is behind', 1, [disk(5, all, { term: 5 }), disk(1), disk(1)]],
 ])('initial disks where %s get %i warnings', (_name, count, given) => {

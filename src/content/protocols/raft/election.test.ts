@@ -156,20 +156,14 @@ describe('thesis §9.6 pre-vote', () => {
   test('a voter that hears the leader refuses', () => {
     const server = new Server({ config, term: 1 }).hear('n3', new Server({ term: 1 }).append(0, 0, []))
     server.mono = 100_000
-    expect(server.hear(...vote('n2', 2, 0, 0, true)).sent('requestVoteReply')).toMatchObject([
-      { granted: false },
-    ])
+    expect(server.hear(...vote('n2', 2, 0, 0, true)).sent('requestVoteReply')).toMatchObject([{ granted: false }])
     server.mono = 200_000
-    expect(server.hear(...vote('n2', 2, 0, 0, true)).sent('requestVoteReply')).toMatchObject([
-      { granted: true },
-    ])
+    expect(server.hear(...vote('n2', 2, 0, 0, true)).sent('requestVoteReply')).toMatchObject([{ granted: true }])
   })
 
   test('a leader refuses', () => {
     const server = new Server({ config: configOf() }).win()
-    expect(server.hear(...vote('n2', 2, 9, 9, true)).sent('requestVoteReply')).toMatchObject([
-      { granted: false },
-    ])
+    expect(server.hear(...vote('n2', 2, 9, 9, true)).sent('requestVoteReply')).toMatchObject([{ granted: false }])
   })
 })
 

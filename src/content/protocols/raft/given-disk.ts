@@ -17,10 +17,7 @@ const entrySchema = (serverId: v.GenericSchema<string>) =>
       members: v.optional(
         v.pipe(
           v.array(serverId),
-          v.check(
-            (ids) => ids.length > 0 && new Set(ids).size === ids.length,
-            'one or more servers, each once',
-          ),
+          v.check((ids) => ids.length > 0 && new Set(ids).size === ids.length, 'one or more servers, each once'),
         ),
       ),
     }),
@@ -54,10 +51,7 @@ export const diskSchema = (serverId: v.GenericSchema<string>) =>
 export type GivenDisk = v.InferOutput<ReturnType<typeof diskSchema>>
 
 /** Entries with the same term and index get the same id on every disk. */
-export const givenEntry = (
-  { term, key, value, members }: GivenDisk['log'][number],
-  position: number,
-): Entry => {
+export const givenEntry = ({ term, key, value, members }: GivenDisk['log'][number], position: number): Entry => {
   if (members) return { term, command: null, members }
   const id = `disk-${term}-${position + 1}`
   const command = { id, client: null, session: id, serial: 1, op: 'write', value: value ?? null }
@@ -69,9 +63,7 @@ export const givenEntry = (
  * entry's term (§5.2). A server with no disk or in term 0 may have been wiped after it voted, so it counts as a voter.
  * This finds only some of the impossible states.
  */
-export function unelectedLeaderWarnings(
-  disks: ReadonlyMap<string, GivenDisk | undefined>,
-): readonly string[] {
+export function unelectedLeaderWarnings(disks: ReadonlyMap<string, GivenDisk | undefined>): readonly string[] {
   const logs = [...disks.values()].map((disk) => disk?.log ?? [])
   // If the membership has changed, the configuration before the first configuration entry is unknown.
   const initial = logs.flat().some(({ members }) => members) ? undefined : [...disks.keys()]

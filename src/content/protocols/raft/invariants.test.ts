@@ -30,10 +30,7 @@ const entry = (text: string, index: number) => {
   return { term, command: value === '' ? null : command }
 }
 
-function node(
-  id: string,
-  { leaf = 'follower', term = 1, log = '', commitIndex = 0 }: Told = {},
-): NodeState<Server> {
+function node(id: string, { leaf = 'follower', term = 1, log = '', commitIndex = 0 }: Told = {}): NodeState<Server> {
   const entries = fromArray(log === '' ? [] : log.split(' ').map(entry))
   const context = {
     ...boot({ self: id, members: members(3), disk: undefined }),
@@ -139,9 +136,7 @@ describe('leader-completeness', () => {
 
   test('what is applied again after a restart is committed in its first term', () => {
     const again = ['n1', { term: 5, log: 'w1 x2' }, { term: 5, log: 'w1 x2', commitIndex: 2 }] as const
-    expect(
-      violationOf('leader-completeness', [committed, again, ['n2', {}, leads(4, 'w1 x2')]]),
-    ).toBeUndefined()
+    expect(violationOf('leader-completeness', [committed, again, ['n2', {}, leads(4, 'w1 x2')]])).toBeUndefined()
   })
 })
 

@@ -147,8 +147,7 @@ const leaderCompleteness: Invariant<Committed, Server> = {
   start: () => ({ entries: empty(), latest: null }),
   step(h, _event, before, after) {
     const { h: elected, violation } = tookOffice(before, after) ? seated(h, after) : { h }
-    const next =
-      after.context.commitIndex > before.context.commitIndex ? committed(elected, after) : { h: elected }
+    const next = after.context.commitIndex > before.context.commitIndex ? committed(elected, after) : { h: elected }
     const first = violation ?? next.violation
     return first ? { h: next.h, violation: first } : { h: next.h }
   },
@@ -161,10 +160,7 @@ function seated(h: Committed, leader: Shown): Verdict<Committed> {
   return violation ? { h: { ...h, latest }, violation } : { h: { ...h, latest } }
 }
 
-function committed(
-  h: Committed,
-  { context: { log, commitIndex, currentTerm: term } }: Shown,
-): Verdict<Committed> {
+function committed(h: Committed, { context: { log, commitIndex, currentTerm: term } }: Shown): Verdict<Committed> {
   let { entries } = h
   for (let index = entries.length + 1; index <= commitIndex; index++) {
     const entry = entryAt(log, index)
@@ -225,13 +221,7 @@ const stateMachineSafety: Invariant<AppliedFirst, Server> = {
   isOver: isErased,
 }
 
-export const invariants = [
-  oneLeaderPerTerm,
-  leaderAppendOnly,
-  logMatching,
-  leaderCompleteness,
-  stateMachineSafety,
-]
+export const invariants = [oneLeaderPerTerm, leaderAppendOnly, logMatching, leaderCompleteness, stateMachineSafety]
 
 // ------------------------------------------------------------- elections
 
@@ -259,9 +249,7 @@ function electionStep(h: Elections, _event: StepInfo, before: Shown, after: Show
   if (!wins && after.leaf.path !== 'candidate') return h
   const { currentTerm: term } = after.context
   const stood = term > h.term ? nextTerm(h, term) : h
-  return wins
-    ? { ...stood, won: stood.won || term === stood.term, rounds: 0, decidedAfter: stood.rounds }
-    : stood
+  return wins ? { ...stood, won: stood.won || term === stood.term, rounds: 0, decidedAfter: stood.rounds } : stood
 }
 
 const nextTerm = (h: Elections, term: number): Elections => ({
@@ -309,8 +297,7 @@ const rejections: Metric<number, Server> = {
 }
 
 const wentBack = (before: Server, after: Server): boolean =>
-  before.nextIndex !== after.nextIndex &&
-  after.nextIndex.some((next, member) => next < (before.nextIndex[member] ?? 0))
+  before.nextIndex !== after.nextIndex && after.nextIndex.some((next, member) => next < (before.nextIndex[member] ?? 0))
 
 /** What leaders appended that no client asked for: their no-ops, and lists of members. */
 const entriesWithoutClient: Metric<number, Server> = {
@@ -356,11 +343,4 @@ const oldEntryCommitMs: Metric<OldEntries, Server> = {
   soFar: ({ waiting }, at) => waiting && millis(at - waiting.since),
 }
 
-export const measures = [
-  termsSeen,
-  splitVotes,
-  electionRounds,
-  rejections,
-  entriesWithoutClient,
-  oldEntryCommitMs,
-]
+export const measures = [termsSeen, splitVotes, electionRounds, rejections, entriesWithoutClient, oldEntryCommitMs]

@@ -157,10 +157,7 @@ export const protocol = defineProtocol(
           entry: 'becomeLeader',
           exit: 'leaveOffice',
           on: {
-            heartbeatTimeout: [
-              { guard: 'lostTouchWithMajority', target: 'follower' },
-              { actions: 'sendHeartbeats' },
-            ],
+            heartbeatTimeout: [{ guard: 'lostTouchWithMajority', target: 'follower' }, { actions: 'sendHeartbeats' }],
             requestVote: [discoversHigherTerm.requestVote, { actions: 'answerRequestVote' }],
             requestVoteReply: discoversHigherTerm.requestVoteReply,
             appendEntries: [discoversHigherTerm.appendEntries, { actions: 'refuseEntries' }],

@@ -4,12 +4,7 @@ import { read } from './store.ts'
 import { Server, configOf, logOf } from './testing/server.ts'
 
 /** A leader of `term` whose log and whose knowledge of the others' logs are as given. */
-function leaderWith(
-  terms: readonly number[],
-  term: number,
-  matchIndex: readonly number[],
-  off: string[] = [],
-): Server {
+function leaderWith(terms: readonly number[], term: number, matchIndex: readonly number[], off: string[] = []): Server {
   const server = new Server({ size: matchIndex.length, term: term - 1, config: configOf({ off }) }).win()
   const nextIndex = matchIndex.map((match) => match + 1)
   server.state = {
@@ -21,8 +16,7 @@ function leaderWith(
 
 /** The initial term and log of a server. Three of etcd's tables assume a log with the terms 1 and 2. */
 const start = { term: 5, terms: [1, 3, 3] }
-const etcdRows = (table: string) =>
-  raftTable(table).rows.map((row: object) => ({ term: 2, terms: [1, 2], ...row }))
+const etcdRows = (table: string) => raftTable(table).rows.map((row: object) => ({ term: 2, terms: [1, 2], ...row }))
 
 // Figure 2, AppendEntries rule 2: the log must have an entry at prevIndex whose term is prevTerm.
 testCases(
@@ -127,13 +121,9 @@ describe('§5.3 a leader', () => {
   test('goes back by one entry for each refusal, and heeds each refusal once', () => {
     const server = new Server({ term: 3, terms: [1, 1, 2, 3] }).win()
     const refusal = (index: number) => ({ ...server.stored(index), success: false }) as never
-    expect(server.hear('n2', refusal(4)).sent('appendEntries')).toMatchObject([
-      { prevLogIndex: 3, prevLogTerm: 2 },
-    ])
+    expect(server.hear('n2', refusal(4)).sent('appendEntries')).toMatchObject([{ prevLogIndex: 3, prevLogTerm: 2 }])
     expect(server.hear('n2', refusal(4)).sent('appendEntries')).toEqual([])
-    expect(server.hear('n2', refusal(3)).sent('appendEntries')).toMatchObject([
-      { prevLogIndex: 2, prevLogTerm: 1 },
-    ])
+    expect(server.hear('n2', refusal(3)).sent('appendEntries')).toMatchObject([{ prevLogIndex: 2, prevLogTerm: 1 }])
   })
 
   test('never goes back for an answer of an earlier term', () => {
@@ -200,10 +190,7 @@ describe('rules that are off', () => {
   test('vote-is-durable, log-is-durable: nothing of it is on disk', () => {
     const voter = new Server(off('vote-is-durable'))
     voter.hear('n2', { type: 'requestVote', term: 1, lastLogIndex: 0, lastLogTerm: 0, preVote: false })
-    expect([voter.context.votedFor, voter.context.disk]).toMatchObject([
-      'n2',
-      { currentTerm: 0, votedFor: null },
-    ])
+    expect([voter.context.votedFor, voter.context.disk]).toMatchObject(['n2', { currentTerm: 0, votedFor: null }])
     const follower = new Server(off('log-is-durable', { term: 1 }))
     follower.hear('n2', follower.append(0, 0, [1]))
     expect([follower.context.log.length, follower.context.disk.log.length]).toEqual([1, 0])

@@ -72,12 +72,7 @@ test('`up-to-date-log-wins`: a server without the committed entry is elected', (
 
 test('`majority-to-commit`: what a leader acknowledged alone is erased', () => {
   const scenario = raft({
-    script: [
-      campaign(10, 'n1'),
-      split(100, 'n1 c1', 'n2 n3'),
-      campaign(200, 'n2'),
-      { atMs: 400, do: 'heal' },
-    ],
+    script: [campaign(10, 'n1'), split(100, 'n1 c1', 'n2 n3'), campaign(200, 'n2'), { atMs: 400, do: 'heal' }],
     workload: [append(110, 'x')],
   })
   expect(without(scenario)).toEqual([])
@@ -110,10 +105,7 @@ test('`count-only-current-term`: entries of an older term are applied, then over
     ],
   })
   expect(without(scenario)).toEqual([])
-  expect(without(scenario, 'count-only-current-term')).toEqual([
-    'leader-completeness',
-    'state-machine-safety',
-  ])
+  expect(without(scenario, 'count-only-current-term')).toEqual(['leader-completeness', 'state-machine-safety'])
   expectFound(scenario, protocol, { 'count-only-current-term': 'leader-completeness' })
 })
 
@@ -141,20 +133,11 @@ test('`step-down-on-higher-term`: an old leader takes the new number and leads o
 
 test('`consistency-check`: who missed an entry puts later ones in its place', () => {
   const scenario = raft({
-    script: [
-      campaign(10, 'n1'),
-      split(100, 'n1 n2 c1', 'n3'),
-      { atMs: 200, do: 'heal' },
-      campaign(200, 'n2'),
-    ],
+    script: [campaign(10, 'n1'), split(100, 'n1 n2 c1', 'n3'), { atMs: 200, do: 'heal' }, campaign(200, 'n2')],
     workload: [append(101, 'x'), append(300, 'y', { to: 'n2' })],
   })
   expect(without(scenario)).toEqual([])
-  expect(without(scenario, 'consistency-check')).toEqual([
-    'log-matching',
-    'state-machine-safety',
-    'replicas-converge',
-  ])
+  expect(without(scenario, 'consistency-check')).toEqual(['log-matching', 'state-machine-safety', 'replicas-converge'])
 })
 
 test('`apply-once`: a retry whose answer was lost takes effect twice', () => {

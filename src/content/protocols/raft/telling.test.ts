@@ -27,10 +27,7 @@ test('a server that is added belongs to nothing, and does not stand for election
 })
 
 test('thesis §4.2.3: a server that was taken out unseats leaders, unless servers ask before they stand', () => {
-  const script = [
-    campaign(5, 'n1'),
-    { atMs: 500, do: 'op', node: 'n1', op: 'reconfigure', value: 'n1 n2' } as const,
-  ]
+  const script = [campaign(5, 'n1'), { atMs: 500, do: 'op', node: 'n1', op: 'reconfigure', value: 'n1 n2' } as const]
   const unseated = (preVote: boolean) =>
     toldIn({ nodes: 3, clients: 0, knobs: { electionTimeoutMs, preVote }, script }, 'unseatedFromOutside')
   expect(unseated(false)[0]).toBe(

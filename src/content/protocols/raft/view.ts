@@ -3,16 +3,7 @@ import { rowOf, type Visual, type Item } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { viewOfNewcomer } from '../../../core/protocol-kit/unjoined-node.ts'
 import { ballotsCast, majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import {
-  entryAt,
-  expectedAndNext,
-  isUpToDate,
-  spoken,
-  spokenValue,
-  termAt,
-  type Command,
-  type Entry,
-} from './log.ts'
+import { entryAt, expectedAndNext, isUpToDate, spoken, spokenValue, termAt, type Command, type Entry } from './log.ts'
 import { isOutsider } from './rules/servers.ts'
 import { read } from './store.ts'
 import type { Rpc, Server } from './definitions.ts'
@@ -29,15 +20,12 @@ export function view({ leaf, context }: NodeState<Server>): View {
     case 'preCandidate':
       return { kind: 'candidate', epoch: term, label: `pre-candidate T${term}`, badge: votes(context) }
     default:
-      return isOutsider(context)
-        ? viewOfNewcomer
-        : { kind: 'follower', epoch: term, label: `follower T${term}` }
+      return isOutsider(context) ? viewOfNewcomer : { kind: 'follower', epoch: term, label: `follower T${term}` }
   }
 }
 
 /** `2/3`: two of the three votes that it takes. */
-const votes = ({ ballots, members }: Server): string =>
-  `${ballotsCast(ballots, true)}/${majorityOf(members.length)}`
+const votes = ({ ballots, members }: Server): string => `${ballotsCast(ballots, true)}/${majorityOf(members.length)}`
 
 /** The log, and the state machine that the committed entries have come to. Only a leader answers reads from it. */
 export const marks = ({ context }: NodeState<Server>): readonly Visual[] => [
@@ -55,11 +43,7 @@ function thing({ term, command, members }: Entry, index: number, isCommitted: bo
       : `the no-op of the leader of term ${term}`
   return {
     at: index,
-    text: members
-      ? `${members.length} members`
-      : command === null || command.op === 'read'
-        ? ''
-        : deed(command),
+    text: members ? `${members.length} members` : command === null || command.op === 'read' ? '' : deed(command),
     version: `term ${term}`,
     stamp: `T${term}`,
     state: isCommitted ? 'sure' : 'open',
@@ -69,8 +53,7 @@ function thing({ term, command, members }: Entry, index: number, isCommitted: bo
 }
 
 /** What stands in the box: what is written, or of a read the key. */
-const shown = ({ op, key, value }: Command): string =>
-  op === 'read' ? key : spokenValue(written({ op, value }))
+const shown = ({ op, key, value }: Command): string => (op === 'read' ? key : spokenValue(written({ op, value })))
 
 const written = ({ op, value }: Pick<Command, 'op' | 'value'>): Value =>
   op === 'cas' ? expectedAndNext(value)[1] : value
@@ -121,11 +104,7 @@ const changes = (op: Command['op'], isList: boolean): boolean =>
   isList ? op === 'append' : op === 'write' || op === 'cas'
 
 /** By the newest log that there is: nobody tells a server that it was taken out. */
-export function keepsCopies(
-  { id, context }: NodeState<Server>,
-  _key?: string,
-  servers: Servers = [],
-): boolean {
+export function keepsCopies({ id, context }: NodeState<Server>, _key?: string, servers: Servers = []): boolean {
   const newest = servers.reduce(
     (one, { context: other }) =>
       isUpToDate(one.log, termAt(other.log, other.log.length), other.log.length) ? other : one,
@@ -187,9 +166,7 @@ function viewEntries<T>(
   const parts: (readonly T[])[] = []
   let before = 0
   const made = (piece: readonly Entry[]): readonly T[] =>
-    piece
-      .map((entry, i) => make(entry, before + i + 1, before + i + 1 <= commitIndex))
-      .filter((item) => item !== null)
+    piece.map((entry, i) => make(entry, before + i + 1, before + i + 1 <= commitIndex)).filter((item) => item !== null)
   for (const piece of log.full) {
     const until = before + piece.length
     const isSettled = until <= commitIndex && !store.idle.some((index) => index > before && index <= until)

@@ -85,8 +85,7 @@ export const recordAppend = protocolSpec({
   sentences: {
     places: '{client} wants {value} in the file, so {node} gives it the next place, {place}, in all copies.',
     leavesGap: 'Nothing has come for place {place}, so {node} leaves it empty.',
-    doesNotWait:
-      '{node} has {value} at place {place}, and does not wait for the other copies: it tells {client} OK.',
+    doesNotWait: '{node} has {value} at place {place}, and does not wait for the other copies: it tells {client} OK.',
     done: 'All copies have {value} at place {place}, so {node} tells {client} OK.',
   },
 })

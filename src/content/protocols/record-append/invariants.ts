@@ -1,12 +1,4 @@
-import type {
-  Invariant,
-  Metric,
-  NodeId,
-  NodeState,
-  Violation,
-  StepInfo,
-  Value,
-} from '../../../core/engine/protocol.ts'
+import type { Invariant, Metric, NodeId, NodeState, Violation, StepInfo, Value } from '../../../core/engine/protocol.ts'
 import type { ResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { ClientContext } from '../../../core/protocol-kit/client.ts'
 import { measuredAmongServers } from '../../../core/protocol-kit/define.ts'
@@ -71,9 +63,7 @@ const acknowledgedEverywhere: Invariant<Copies> = {
     heard: nothingHeard,
   }),
   step(before, event, last, now) {
-    const h = isServer(now)
-      ? withFile(before, now)
-      : withHeard(before, listen(before.heard, event, last, now))
+    const h = isServer(now) ? withFile(before, now) : withHeard(before, listen(before.heard, event, last, now))
     const { told } = h.heard
     if (told !== before.heard.told) return { h, ...withoutCopy(h, told.at(-1)) }
     if (h.files === before.files) return { h }
@@ -85,8 +75,7 @@ const acknowledgedEverywhere: Invariant<Copies> = {
     const lost = told.find(({ id }) => has(before.files[now.id], id) && !has(h.files[now.id], id))
     return { h, ...(lost && lackOf(lost, now.id, 'lost it')) }
   },
-  isOver: ({ nodes: [node = ''], entries: [id = ''] = [] }, _before, _after, { files }) =>
-    has(files[node], id),
+  isOver: ({ nodes: [node = ''], entries: [id = ''] = [] }, _before, _after, { files }) => has(files[node], id),
 }
 
 const withHeard = (h: Copies, heard: Hearsay): Copies => (heard === h.heard ? h : { ...h, heard })
@@ -138,12 +127,7 @@ const countedOnce: Invariant<Hearsay> = {
 
 export const invariants = [acknowledgedEverywhere, countedOnce]
 
-const ofLastCount = (
-  id: string,
-  title: string,
-  unit: string,
-  number: (count: Count) => number,
-): Metric<Hearsay> => ({
+const ofLastCount = (id: string, title: string, unit: string, number: (count: Count) => number): Metric<Hearsay> => ({
   id,
   title,
   unit,

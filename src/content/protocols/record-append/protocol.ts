@@ -33,11 +33,7 @@ export const protocol = defineProtocol(recordAppend, rules, {
     on: {
       put: { actions: 'put' },
       stored: { actions: 'hearStored' },
-      request: [
-        { guard: 'isRead', actions: 'read' },
-        { guard: 'isPrimary', actions: 'append' },
-        { actions: 'sendOn' },
-      ],
+      request: [{ guard: 'isRead', actions: 'read' }, { guard: 'isPrimary', actions: 'append' }, { actions: 'sendOn' }],
     },
     states: { serving: {} },
   },

@@ -23,9 +23,7 @@ export function append(server: Server, { from, message, config }: On<'request'>)
   const others = members.filter((member) => member !== self)
   const record = { place, id, client: from, missing: others }
   const begun = { ...server, disk: { file: [...disk.file, entry] } }
-  const { patch, effects = [] } = config.rules['all-copies-first']
-    ? goOn(begun, record)
-    : finish(begun, record)
+  const { patch, effects = [] } = config.rules['all-copies-first'] ? goOn(begun, record) : finish(begun, record)
   return {
     patch: { disk: begun.disk, ...patch },
     effects: [

@@ -86,8 +86,7 @@ export function diskSchema(serverId: v.GenericSchema<string>, { self }: Pick<Boo
       keeps: v.optional(v.record(v.string(), v.union([serverId, v.string()]))),
     }),
     v.check(
-      ({ directory, asks, rounds }) =>
-        directory === undefined || (asks === undefined && rounds === undefined),
+      ({ directory, asks, rounds }) => directory === undefined || (asks === undefined && rounds === undefined),
       'no "asks" or "rounds" beside "directory": the directory decides which server is called',
     ),
   )
@@ -274,8 +273,7 @@ export const services = protocolSpec({
       max: 10,
       step: 1,
       label: 'Servers that are drawn, where it goes by chance',
-      costs:
-        'One: chance alone, and long lines beside idle servers. More: more servers whose load must be known.',
+      costs: 'One: chance alone, and long lines beside idle servers. More: more servers whose load must be known.',
     },
     queue: {
       kind: 'choice',

@@ -45,9 +45,7 @@ const paidTwice: Metric<{ readonly made: Made; readonly again: number }, Service
   step(h, _event, before, after) {
     const paid = paidIn(before, after)
     if (!paid) return h
-    return paid.id in h.made
-      ? { ...h, again: h.again + 1 }
-      : { ...h, made: { ...h.made, [paid.id]: after.id } }
+    return paid.id in h.made ? { ...h, again: h.again + 1 } : { ...h, made: { ...h.made, [paid.id]: after.id } }
   },
   value: ({ again }) => again,
 }

@@ -18,10 +18,7 @@ export function marks({ context }: NodeState<Service>): readonly Visual[] {
   const { addresses, atWork, disk, open } = context
   const customers = ownCustomers(context)
   const isBox = disk.part.splitsTo !== null || (disk.part.asks.length === 0 && customers.length > 0)
-  const remembered = [
-    ...Object.entries(disk.kept),
-    ...addresses.map(({ key, node }): [string, Value] => [key, node]),
-  ]
+  const remembered = [...Object.entries(disk.kept), ...addresses.map(({ key, node }): [string, Value] => [key, node])]
   const asked = open.flatMap(({ questions }) => questions.filter((each) => each.asked !== null))
   return [
     {
@@ -29,10 +26,7 @@ export function marks({ context }: NodeState<Service>): readonly Visual[] {
       key: 'line',
       as: 'queue',
       name: 'In line',
-      things: [
-        ...(atWork ? [{ ...thingOf(atWork), state: 'open' as const }] : []),
-        ...inLine(context).map(thingOf),
-      ],
+      things: [...(atWork ? [{ ...thingOf(atWork), state: 'open' as const }] : []), ...inLine(context).map(thingOf)],
     },
     ...(isBox
       ? [
@@ -100,9 +94,7 @@ export function label(sent: ServiceMessage | ClientMessage): Label | undefined {
       return { text: asked(sent), routine: false }
     case 'answer':
       // An address is what was asked for; an amount is known to whoever paid it.
-      return typeof sent.value === 'string'
-        ? { text: sent.value, routine: false }
-        : { text: 'done', routine: true }
+      return typeof sent.value === 'string' ? { text: sent.value, routine: false } : { text: 'done', routine: true }
     case 'redirect':
     case 'refuse':
       return { text: 'line is full', routine: false }

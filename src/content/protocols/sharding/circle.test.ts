@@ -7,10 +7,7 @@ import type { Arc, Circle, Move } from './circle.ts'
 import { protocol } from './protocol.ts'
 
 function circleAt(ms: number, variant?: string): Circle {
-  const { timeline } = Run.create(
-    variant === undefined ? scenario : applyVariant(scenario, variant),
-    protocol,
-  )
+  const { timeline } = Run.create(variant === undefined ? scenario : applyVariant(scenario, variant), protocol)
   timeline.advanceTo(ms * 1000)
   const { nodes } = timeline.worldAt(timeline.frontier)
   const circle = circleOf(nodes.flatMap(({ now, client }) => (client ? [] : [now])))
@@ -38,9 +35,7 @@ describe('Three shards become four', () => {
     expect((['stays', 'needed', 'idle'] as const).map((move) => turnsOf(circle.now, move) * 12)).toEqual(
       [3, 3, 6].map((twelfths) => expect.closeTo(twelfths)),
     )
-    expect((['stays', 'needed', 'idle'] as const).map((move) => countOf(circle, move))).toEqual([
-      258, 242, 500,
-    ])
+    expect((['stays', 'needed', 'idle'] as const).map((move) => countOf(circle, move))).toEqual([258, 242, 500])
   })
 
   test('on the ring what moves goes to the new shard, and lies on its arcs', () => {
@@ -52,9 +47,7 @@ describe('Three shards become four', () => {
   })
 
   test('keys are on their way from the new map until they have come', () => {
-    const onTheirWay = [100, 118, 320].map(
-      (ms) => circleAt(ms).keys.filter(({ isOnItsWay }) => isOnItsWay).length,
-    )
+    const onTheirWay = [100, 118, 320].map((ms) => circleAt(ms).keys.filter(({ isOnItsWay }) => isOnItsWay).length)
     expect(onTheirWay).toEqual([0, 742, 0])
   })
 

@@ -64,8 +64,7 @@ function homesOf(
 ): ReadonlyMap<string, NodeId | undefined> {
   const homes = new Map<string, NodeId | undefined>()
   for (const { disk } of shards) {
-    for (const part of Object.values(disk.outgoing))
-      for (const key of Object.keys(part)) homes.set(key, undefined)
+    for (const part of Object.values(disk.outgoing)) for (const key of Object.keys(part)) homes.set(key, undefined)
   }
   for (const { id, disk } of shards) for (const key of Object.keys(disk.rows)) homes.set(key, id)
   return homes

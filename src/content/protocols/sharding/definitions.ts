@@ -99,8 +99,7 @@ export const sharding = protocolSpec({
       default: 'ring',
       choices: placements,
       label: 'Keys are placed by',
-      costs:
-        'Modulo needs no map and moves most keys when the number of shards changes; the others need a map.',
+      costs: 'Modulo needs no map and moves most keys when the number of shards changes; the others need a map.',
     },
     tokens: {
       kind: 'number',
@@ -169,8 +168,7 @@ export const sharding = protocolSpec({
     remaps: 'The operator asks for it, so {node} lays out the {shards} shards anew ({placement}).',
     refuses:
       '{node} does not carry out {op} of {shard}: a change is under way, or the map would not change, or no shard would be left.',
-    settled:
-      'All have what is theirs, so {node} closes the change: map {epoch} is carried out on {shards} shards.',
+    settled: 'All have what is theirs, so {node} closes the change: map {epoch} is carried out on {shards} shards.',
 
     // A shard
     adopts:

@@ -56,22 +56,19 @@ const storms: Storms = {
 const disksOf = ({ world }: Survived) =>
   world.nodes.flatMap(({ now, client }) => (client ? [] : [(now.context as Server).disk]))
 
-survives(
-  'each key stays in one place, written and read as if there were one server, and every change is carried out',
-  {
-    ...storms,
-    and(run) {
-      const disks = disksOf(run)
-      expect(disks.reduce((sum, { rows }) => sum + countOf(rows), 0)).toBe(12)
-      expect(disks.flatMap(({ unsettled, awaited }) => [...unsettled, ...awaited])).toEqual([])
-    },
-    pinned: {
-      1797811473: 'a client still had requests in line when the run ended',
-      1797811808: 'the same, behind a slow link',
-    },
-    often: { changes: [3, (run) => (disksOf(run)[0]?.map.epoch ?? 1) - 1] },
+survives('each key stays in one place, written and read as if there were one server, and every change is carried out', {
+  ...storms,
+  and(run) {
+    const disks = disksOf(run)
+    expect(disks.reduce((sum, { rows }) => sum + countOf(rows), 0)).toBe(12)
+    expect(disks.flatMap(({ unsettled, awaited }) => [...unsettled, ...awaited])).toEqual([])
   },
-)
+  pinned: {
+    1797811473: 'a client still had requests in line when the run ended',
+    1797811808: 'the same, behind a slow link',
+  },
+  often: { changes: [3, (run) => (disksOf(run)[0]?.map.epoch ?? 1) - 1] },
+})
 
 breaks(storms, {
   'owner-answers': { seed: 1, by: 'one-home' },

@@ -28,8 +28,7 @@ const followed = (
   title,
   start(nodes) {
     const places: Record<string, NodeId[]> = {}
-    for (const { id: node, context } of nodes)
-      for (const key of keysOf(context.disk)) (places[key] ??= []).push(node)
+    for (const { id: node, context } of nodes) for (const key of keysOf(context.disk)) (places[key] ??= []).push(node)
     return places
   },
   step(h, _event, { context: { disk: was } }, { id: node, context: { disk: is } }) {
@@ -78,9 +77,7 @@ const newestStays: Invariant<Readonly<Record<string, number>>, Server> = {
     }
     if (type !== 'move') return { h }
     const stepOf = (row: Row | undefined): number => h[row?.op ?? ''] ?? -1
-    const replaced = Object.entries(before.context.disk.rows).find(
-      ([key, row]) => stepOf(row) > stepOf(rows[key]),
-    )
+    const replaced = Object.entries(before.context.disk.rows).find(([key, row]) => stepOf(row) > stepOf(rows[key]))
     if (!replaced) return { h }
     const [key, { value }] = replaced
     const why = `${key} = ${String(value)} was written on ${after.id}, and what ${from} had of ${key} has replaced it.`
@@ -118,9 +115,7 @@ const measured = (
   title,
   unit,
   start(nodes) {
-    const counts = Object.fromEntries(
-      nodes.map(({ id: node, context }) => [node, countOf(context.disk.rows)]),
-    )
+    const counts = Object.fromEntries(nodes.map(({ id: node, context }) => [node, countOf(context.disk.rows)]))
     const [first] = nodes
     return first ? { ...NONE, ...partsOf(first.context.disk.map), counts } : NONE
   },

@@ -21,10 +21,7 @@ export function overlay({ servers, nameOf }: OverlayInput): readonly Visual[] {
     })),
   })
   const rings = previous
-    ? [
-        ring('now', `outside: ${rule(map)}`, now, true),
-        ring('before', `inside: ${rule(previous)}`, before, false),
-      ]
+    ? [ring('now', `outside: ${rule(map)}`, now, true), ring('before', `inside: ${rule(previous)}`, before, false)]
     : [ring('now', rule(map), now, false)]
   if (!previous) {
     const says = `keys on ${map.shards.length} shards`

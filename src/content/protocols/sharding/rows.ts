@@ -22,10 +22,7 @@ export const rowsAtStart = (count: number): Rows =>
 export const countOf = (rows: Rows): number => Object.keys(rows).length
 
 /** What each shard gets of the rows. */
-export function byOwner(
-  rows: Rows,
-  ownerOf: (key: string) => NodeId | undefined,
-): Readonly<Record<NodeId, Rows>> {
+export function byOwner(rows: Rows, ownerOf: (key: string) => NodeId | undefined): Readonly<Record<NodeId, Rows>> {
   const parts: Record<NodeId, Record<string, Row>> = {}
   for (const [key, row] of Object.entries(rows)) {
     const owner = ownerOf(key)

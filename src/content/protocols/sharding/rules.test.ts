@@ -60,11 +60,7 @@ describe('a shard joins', () => {
   test('a value goes with its key, and is found wherever one asks', () => {
     const run = playShards({
       knobs: ranges,
-      workload: [
-        asks(1, 'write', 'k1', 'n2', 7),
-        asks(300, 'read', 'k1', 'n2'),
-        asks(400, 'read', 'k1', 'n1'),
-      ],
+      workload: [asks(1, 'write', 'k1', 'n2', 7), asks(300, 'read', 'k1', 'n2'), asks(400, 'read', 'k1', 'n1')],
       script: [order(101, 'join', 'n5')],
     })
     expect(run.answers()).toEqual(['ok', 7, 7])
@@ -75,10 +71,7 @@ describe('a shard joins', () => {
     const run = playShards({
       knobs: { ...ranges, resendMs: 500 },
       workload: [asks(1, 'write', 'k1', 'n2', 7), asks(130, 'read', 'k1', 'n5')],
-      script: [
-        order(101, 'join', 'n5'),
-        { atMs: 105, do: 'drop', from: 'n2', to: 'n5', type: 'move', nth: 1 },
-      ],
+      script: [order(101, 'join', 'n5'), { atMs: 105, do: 'drop', from: 'n2', to: 'n5', type: 'move', nth: 1 }],
     })
     expect(run.notes('waitsForKey', 'takes')).toEqual(['waitsForKey n5@132', 'takes n5@621'])
     expect(run.answers()).toEqual(['ok', 7])
@@ -92,12 +85,7 @@ describe('a shard joins', () => {
           { atMs: 1000, do: 'restart', node },
         ]
         const run = playShards({ knobs: ranges, script: [order(101, 'join', 'n5'), ...dead] })
-        expect([node, atMs, run.counts(), run.server('n1').disk.unsettled]).toEqual([
-          node,
-          atMs,
-          [2, 4, 4, 2],
-          [],
-        ])
+        expect([node, atMs, run.counts(), run.server('n1').disk.unsettled]).toEqual([node, atMs, [2, 4, 4, 2], []])
       }
     }
   })
@@ -218,9 +206,7 @@ describe('tokens that are drawn', () => {
     finish(shards({ seed, knobs: { tokens: 1, drawsTokens } }), protocol).measures['ringPartP99']
 
   test('give each seed a ring of its own; the largest of three parts is from one to three times the mean', () => {
-    const [named = [], drawn = []] = [false, true].map((draws) =>
-      [1, 2, 3].map((seed) => largest(seed, draws) ?? 0),
-    )
+    const [named = [], drawn = []] = [false, true].map((draws) => [1, 2, 3].map((seed) => largest(seed, draws) ?? 0))
     expect([new Set(named).size, new Set(drawn).size]).toEqual([1, 3])
     expect(drawn.filter((part) => part <= 1 || part >= 3)).toEqual([])
   })

@@ -85,8 +85,7 @@ export function finish({ disk }: Server): Decision {
   }
 }
 
-export const isKeeperChanging = (server: Server): boolean =>
-  isKeeper(server) && server.disk.unsettled.length > 0
+export const isKeeperChanging = (server: Server): boolean => isKeeper(server) && server.disk.unsettled.length > 0
 
 export const tellAgain = ({ disk }: Server, { config }: On<'resendTimeout' | 'start'>): Decision => ({
   effects: [...announce(disk), startTimer('resend', config.resendMs)],
@@ -103,8 +102,7 @@ export function direct({ disk }: Server, { from, message }: On<'request'>): Deci
 
 /** A shard carries out a change of the map: it gives away what is others’ now, and gets what is its own. */
 
-export const isNews = ({ disk }: Server, { message }: On<'map'>): boolean =>
-  message.map.epoch > disk.map.epoch
+export const isNews = ({ disk }: Server, { message }: On<'map'>): boolean => message.map.epoch > disk.map.epoch
 
 export function adopt({ self, disk }: Server, { message, config }: On<'map'>): Decision {
   const { map, previous } = message
@@ -167,8 +165,7 @@ const isBetweenOld = ({ map, previous }: Disk, from: NodeId, to: NodeId): boolea
   map.shards.includes(from) && previous !== null && previous.shards.includes(to)
 
 /** It has been taken before: only the confirmation was lost. */
-export const isKnown = ({ disk }: Server, { message }: On<'move'>): boolean =>
-  message.epoch === disk.map.epoch
+export const isKnown = ({ disk }: Server, { message }: On<'move'>): boolean => message.epoch === disk.map.epoch
 
 export const confirmAgain = (_server: Server, { from, message }: On<'move'>): Decision => ({
   effects: [send(from, { type: 'moved', epoch: message.epoch })],
@@ -195,8 +192,7 @@ export const settle = (server: Server): Decision => ({
 })
 
 /** The keeper asks again about a change that is carried out. */
-export const isCurrent = ({ disk }: Server, { message }: On<'map'>): boolean =>
-  message.map.epoch === disk.map.epoch
+export const isCurrent = ({ disk }: Server, { message }: On<'map'>): boolean => message.map.epoch === disk.map.epoch
 
 export const settleAgain = (server: Server): Decision => ({ effects: report(server) })
 

@@ -73,10 +73,7 @@ function originsOf({ self, disk: { previous, rows } }: Server): readonly Item[] 
   return Object.entries(counts).map(([at, count]) => ({
     at,
     text: String(count),
-    says:
-      at === self
-        ? `${keysText(count)} stayed on ${self}.`
-        : `${keysText(count)} came to ${self} from ${at}.`,
+    says: at === self ? `${keysText(count)} stayed on ${self}.` : `${keysText(count)} came to ${self} from ${at}.`,
   }))
 }
 

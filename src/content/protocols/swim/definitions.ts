@@ -139,8 +139,7 @@ export const swim = protocolSpec({
       kind: 'flag',
       default: false,
       label: 'Whoever is taken for dead stays out for good',
-      costs:
-        'On: as in the paper, and each mistake makes the group smaller. Off: the dead are probed now and then.',
+      costs: 'On: as in the paper, and each mistake makes the group smaller. Off: the dead are probed now and then.',
     },
   },
   safety: {

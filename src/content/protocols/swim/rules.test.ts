@@ -80,9 +80,7 @@ describe('§3.2 a group that grows from one member', () => {
   })
 
   test('and within two rounds all count it', () => {
-    expect(measured({ nodes: 1, script: joins, knobs: { listOnJoin: true }, endMs: 32_000 }).groupSize).toBe(
-      7,
-    )
+    expect(measured({ nodes: 1, script: joins, knobs: { listOnJoin: true }, endMs: 32_000 }).groupSize).toBe(7)
   })
 })
 

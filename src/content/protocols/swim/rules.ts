@@ -2,17 +2,7 @@ import { micros } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, NodeId } from '../../../core/engine/protocol.ts'
 import { uniform } from '../../../core/engine/random.ts'
 import { livingOf, swim } from './definitions.ts'
-import type {
-  Decision,
-  Event,
-  Known,
-  Member,
-  News,
-  On,
-  Rumour,
-  Standing,
-  SwimMessage,
-} from './definitions.ts'
+import type { Decision, Event, Known, Member, News, On, Rumour, Standing, SwimMessage } from './definitions.ts'
 
 const { note, send, startTimer, startTimerUntil, stopTimer } = swim
 
@@ -96,9 +86,7 @@ export function hearAck(member: Member, event: On<'ack'>): Decision {
   const { of, asker } = event.message
   const isAnswer = isOfTarget(member, event)
   const heard = takeList(learn(member, event), event)
-  const turn = isAnswer
-    ? does({ ...heard, member: { ...heard.member, target: null } }, stopTimer('ack'))
-    : heard
+  const turn = isAnswer ? does({ ...heard, member: { ...heard.member, target: null } }, stopTimer('ack')) : heard
   if (asker === null || asker === member.self) return decided(turn)
   return decided(tell(turn, asker, (news) => ({ type: 'ack', of, asker, news })))
 }
@@ -116,9 +104,7 @@ function greet(member: Member, { from, message, mono }: On<'ping' | 'pingReq' | 
 
 /** Without its suspicions: whoever joins will come to its own. */
 const listOf = ({ known }: Member): readonly News[] =>
-  Object.entries(known).flatMap(([about, { is, life }]) =>
-    is === 'dead' ? [] : [{ about, is: 'alive', life }],
-  )
+  Object.entries(known).flatMap(([about, { is, life }]) => (is === 'dead' ? [] : [{ about, is: 'alive', life }]))
 
 /** That is no news to the others, so it is not passed on. */
 function takeList(turn: Turn, { from, message: { list }, mono }: On<'ack'>): Turn {
@@ -131,10 +117,7 @@ function takeList(turn: Turn, { from, message: { list }, mono }: On<'ack'>): Tur
     known: { ...known, ...Object.fromEntries(entries) },
     hasList: true,
   }
-  return does(
-    { ...turn, member },
-    ...(more.length > 0 ? [note('getsList', { from, count: more.length })] : []),
-  )
+  return does({ ...turn, member }, ...(more.length > 0 ? [note('getsList', { from, count: more.length })] : []))
 }
 
 // ---------------------------------------------------------------- §4.2 suspicion
@@ -149,10 +132,7 @@ export function missTarget(member: Member, event: On<'periodTimeout'>): Decision
   const after = believe(member, { about: target, is, life: standing.life }, mono)
   return {
     patch: after,
-    effects: [
-      note(is === 'suspect' ? 'suspects' : 'buries', { peer: target }),
-      ...awaitObjections(after, event),
-    ],
+    effects: [note(is === 'suspect' ? 'suspects' : 'buries', { peer: target }), ...awaitObjections(after, event)],
   }
 }
 
@@ -162,16 +142,11 @@ export function giveUp(member: Member, event: On<'suspicionTimeout'>): Decision 
   const overdue = suspects.filter(([, { since }]) => since + micros(config.suspicionMs) <= mono)
   // Set off before its time, it means the one that is due first.
   const dead = overdue.length > 0 ? overdue : suspects.slice(0, 1)
-  const after = dead.reduce(
-    (now, [about, { life }]) => believe(now, { about, is: 'dead', life }, mono),
-    member,
-  )
+  const after = dead.reduce((now, [about, { life }]) => believe(now, { about, is: 'dead', life }, mono), member)
   return {
     patch: after,
     effects: [
-      ...dead.map(([peer, { since }]) =>
-        note('gaveUp', { peer, waitedMs: Math.round((mono - since) / 1000) }),
-      ),
+      ...dead.map(([peer, { since }]) => note('gaveUp', { peer, waitedMs: Math.round((mono - since) / 1000) })),
       ...awaitObjections(after, event),
     ],
   }
@@ -223,10 +198,7 @@ function hear(turn: Turn, news: News, { from, mono, config }: On<'ping' | 'pingR
     }
     const objection = { about: peer, is: 'alive', life: life + 1 } as const
     const reborn = believe({ ...member, life: objection.life }, objection, mono)
-    return does(
-      { ...turn, member: reborn },
-      note('objects', { what: is === 'dead' ? 'taken for dead' : 'suspected' }),
-    )
+    return does({ ...turn, member: reborn }, note('objects', { what: is === 'dead' ? 'taken for dead' : 'suspected' }))
   }
   const known = member.known[peer]
   const isOfJoin = !known && is === 'alive' && life === 0
@@ -250,11 +222,7 @@ const ON_ONE_MESSAGE = 5
 const timesToTell = ({ members }: Member): number => 3 * (32 - Math.clz32(members.length))
 
 /** Sends a message with the news that were told least, and to one that is taken for dead that very thing, so that it can object. */
-function tell(
-  { member, effects }: Turn,
-  to: NodeId,
-  messageWith: (news: readonly News[]) => SwimMessage,
-): Turn {
+function tell({ member, effects }: Turn, to: NodeId, messageWith: (news: readonly News[]) => SwimMessage): Turn {
   const chosen = member.rumours.toSorted((a, b) => a.told - b.told).slice(0, ON_ONE_MESSAGE)
   const known = member.known[to]
   const accusation: readonly News[] =

@@ -25,9 +25,7 @@ export function breaks({ protocol, weather }: Storms, pinned: Readonly<Record<st
       const flawOf = (seed: number) => {
         const faults = storm(protocol, seed, weather)
         const changed = cluster(protocol, faults, change)
-        return isRule
-          ? flaw(protocol, changed, without(changed, name), by)
-          : flaw(protocol, faults, changed, by)
+        return isRule ? flaw(protocol, changed, without(changed, name), by) : flaw(protocol, faults, changed, by)
       }
       const found = flawOf(first)
       const other = found && Array.from({ length: SEARCHED }, (_, i) => i + 1).find((seed) => !flawOf(seed))
@@ -37,11 +35,7 @@ export function breaks({ protocol, weather }: Storms, pinned: Readonly<Record<st
 }
 
 /** The same of a run with a script of its own: a rule, and the check that finds that it is off. */
-export function expectFound(
-  scenario: Scenario,
-  protocol: Protocol,
-  found: Readonly<Record<string, string>>,
-): void {
+export function expectFound(scenario: Scenario, protocol: Protocol, found: Readonly<Record<string, string>>): void {
   for (const [rule, by] of Object.entries(found)) {
     expect(flaw(protocol, scenario, without(scenario, rule), by), rule).toBeUndefined()
   }

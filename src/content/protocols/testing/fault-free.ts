@@ -65,8 +65,7 @@ function asked(
 ): Pick<OpSpec, 'op' | 'key' | 'value' | 'txn'> {
   const [first = '', list = ''] = [KEYS[0], KEYS.at(-1)]
   const isOfList = drawn === list
-  const key =
-    !isMixed || does === 'read' || isOfList === (does === 'append') ? drawn : isOfList ? first : list
+  const key = !isMixed || does === 'read' || isOfList === (does === 'append') ? drawn : isOfList ? first : list
   if (does === 'txn' && takes.length === 0) {
     const steps = [{ do: 'read', key } as const, { do: 'write', key, value } as const]
     return { op, txn: [{ do: 'begin' }, ...steps, { do: 'commit' }] }

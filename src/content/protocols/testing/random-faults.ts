@@ -21,11 +21,7 @@ const ASKS_PER_SECOND = 60
  * Faults of all kinds that the protocol tolerates, over settings at random and all that clients can ask; then there is time to settle.
  * The same for the same seed.
  */
-export function storm(
-  protocol: Protocol,
-  seed: number,
-  changeOf: (dice: KeyedRng) => Weather = () => ({}),
-): Scenario {
+export function storm(protocol: Protocol, seed: number, changeOf: (dice: KeyedRng) => Weather = () => ({})): Scenario {
   const dice = createKeyedRng(seed)
   const { kinds = protocol.tolerates, faults = 20, untilMs = 2000, script = [], ...change } = changeOf(dice)
   const scenario = cluster(
@@ -58,9 +54,7 @@ export function storm(
 }
 
 const namesOf = (letter: string, nodes: Scenario['nodes']): readonly string[] =>
-  typeof nodes === 'number'
-    ? Array.from({ length: nodes }, (_, i) => `${letter}${i + 1}`)
-    : nodes.map(({ id }) => id)
+  typeof nodes === 'number' ? Array.from({ length: nodes }, (_, i) => `${letter}${i + 1}`) : nodes.map(({ id }) => id)
 
 /** Choices and flags at random, clients that ask again; the rest as it comes. */
 function settings({ knobs }: Protocol, dice: KeyedRng): Record<string, unknown> {
@@ -81,8 +75,7 @@ function requests(protocol: Protocol, clients: readonly string[], untilMs: numbe
       .filter(({ by }) => by === 'client')
       .flatMap(({ op, does, takes }): OpSpec[] => {
         if (does === 'read') return ['register', 'list'].map((key) => ({ op, key }))
-        if (does === 'txn')
-          return [{ op, key: 'register', ...(takes.length === 0 && { txn: stepsOf(client) }) }]
+        if (does === 'txn') return [{ op, key: 'register', ...(takes.length === 0 && { txn: stepsOf(client) }) }]
         if (does === 'cas') return [{ op, key: 'register', value: [null, 1] }]
         return [{ op, key: does === 'write' ? 'register' : 'list' }]
       })

@@ -52,10 +52,7 @@ interface Expected extends Storms {
 }
 
 /** Under all that is tolerated nothing breaks. A seed that fails says how to open its run on the page, shrunk to what it takes, and how to pin it. */
-export function survives(
-  title: string,
-  { share = 1, pinned = {}, and, often = {}, ...storms }: Expected,
-): void {
+export function survives(title: string, { share = 1, pinned = {}, and, often = {}, ...storms }: Expected): void {
   const expectToHold = (seed: number): Survived => {
     const { run, broken, undecided, link } = weather(storms, seed)
     const problems = [...broken, ...undecided, ...(and ? complaintsOf(() => and(run)) : [])]
@@ -72,8 +69,7 @@ export function survives(
         failures.push(
           ...complaintsOf(() => {
             const run = expectToHold(seed)
-            for (const [i, [, count]] of Object.values(counts).entries())
-              sums[i] = (sums[i] ?? 0) + count(run)
+            for (const [i, [, count]] of Object.values(counts).entries()) sums[i] = (sums[i] ?? 0) + count(run)
           }),
         )
       }
@@ -99,9 +95,7 @@ function weather({ protocol, weather: changeOf, checks = [], mayBeOpen, givenUp 
   const broken = failed.filter(({ check }) => !notPromised.includes(check))
   // Of all checks some never apply, and an invariant may be open when a run ends in a storm; one that was asked for must come to an answer.
   const undecided =
-    checks === 'all' || mayBeOpen
-      ? []
-      : verdicts.filter(({ check, holds }) => holds === null && checks.includes(check))
+    checks === 'all' || mayBeOpen ? [] : verdicts.filter(({ check, holds }) => holds === null && checks.includes(check))
   const [first] = broken
   const told = (found: typeof verdicts) => found.map(({ check, why }) => `${check}: ${why}`)
   return {
@@ -114,11 +108,7 @@ function weather({ protocol, weather: changeOf, checks = [], mayBeOpen, givenUp 
     broken: told(broken),
     undecided: told(undecided),
     link: () =>
-      linkTo(
-        first ? shrunk(plan.scenario, protocol, first.check, givenUp) : plan.scenario,
-        protocol,
-        first?.check,
-      ),
+      linkTo(first ? shrunk(plan.scenario, protocol, first.check, givenUp) : plan.scenario, protocol, first?.check),
   }
 }
 

@@ -74,13 +74,7 @@ export const valueText = (value: Value): string =>
 
 // ---------------------------------------------------------------- what a database knows
 
-export const levels = [
-  'read uncommitted',
-  'read committed',
-  'repeatable read',
-  'snapshot',
-  'serializable',
-] as const
+export const levels = ['read uncommitted', 'read committed', 'repeatable read', 'snapshot', 'serializable'] as const
 export type Level = (typeof levels)[number]
 
 /** Each server is a database of its own: rows in versions, as PostgreSQL and InnoDB keep them, and the transactions on them. */
@@ -214,8 +208,7 @@ export function boot({ self, disk: left, before }: Boot<never>): Server {
 export const isOpen = ({ committedAt }: Txn): boolean => committedAt === null
 
 /** The newest committed version of a row. */
-export const committedOf = (row: readonly Version[]): Version | undefined =>
-  row.findLast(({ at }) => at !== null)
+export const committedOf = (row: readonly Version[]): Version | undefined => row.findLast(({ at }) => at !== null)
 
 // ---------------------------------------------------------------- what a session knows
 
@@ -259,8 +252,7 @@ export const transactions = protocolSpec({
       default: 'read committed',
       choices: levels,
       label: 'Isolation level',
-      costs:
-        'Higher: more transactions wait for each other or are rolled back. Lower: they disturb each other more.',
+      costs: 'Higher: more transactions wait for each other or are rolled back. Lower: they disturb each other more.',
     },
     sentAs: {
       kind: 'choice',

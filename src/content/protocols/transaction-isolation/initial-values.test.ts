@@ -27,11 +27,7 @@ test('a write skew does not pass if a row gets its initial value again', () => {
 test('an anomaly in other rows does not make a weaker level pass', () => {
   const txns = [
     readThenWrite('1', '1', 11),
-    [
-      { do: 'read', key: '3' },
-      ...readThenWrite('1', '2', 21),
-      { do: 'write', key: '1', value: 12, atMs: 600 },
-    ],
+    [{ do: 'read', key: '3' }, ...readThenWrite('1', '2', 21), { do: 'write', key: '1', value: 12, atMs: 600 }],
     readThenWrite('2', '3', 31),
   ] as const
   expect(holdsAfterReset('serializable', ...txns)).toBe(false)
@@ -52,7 +48,6 @@ test('a lost update leaves the weaker levels undecided if the repeated value is 
       { atMs: 2000, client: 'c1', op: 'txn', txn: [{ do: 'read', key: '2' }] },
     ],
   })
-  const holds = (check: string) =>
-    finish(scenario, protocol).verdicts.find((each) => each.check === check)?.holds
+  const holds = (check: string) => finish(scenario, protocol).verdicts.find((each) => each.check === check)?.holds
   expect([holds('serializable'), holds('read-committed')]).toEqual([false, null])
 })

@@ -127,8 +127,7 @@ const seenTotal: Metric<number | null, Session> = {
   value: (h) => h,
 }
 
-const rowsIn = ([does, ...row]: Told): readonly Told[] =>
-  does === 'select' ? (row[1] as readonly Told[]) : [row]
+const rowsIn = ([does, ...row]: Told): readonly Told[] => (does === 'select' ? (row[1] as readonly Told[]) : [row])
 
 export const measures = [
   measuredAmongServers(total),

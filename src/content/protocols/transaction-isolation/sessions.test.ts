@@ -28,11 +28,7 @@ describe('a transaction', () => {
   })
 
   test('sees what it has written itself, and an abort undoes it', () => {
-    const run = playTxns({}, [
-      { do: 'write', key: '1', value: 11 },
-      { do: 'read', key: '1' },
-      { do: 'abort' },
-    ])
+    const run = playTxns({}, [{ do: 'write', key: '1', value: 11 }, { do: 'read', key: '1' }, { do: 'abort' }])
     expect(values(run)).toEqual([
       [
         ['write', '1', 11],
@@ -126,11 +122,7 @@ describe('locks', () => {
   })
 
   test('PostgreSQL 13.2.2: a row that was only locked for update does not stop a snapshot, one that was changed does', () => {
-    const guarded = (guard: Steps[number]): Steps => [
-      guard,
-      { do: 'read', key: '1' },
-      { do: 'commit', atMs: 300 },
-    ]
+    const guarded = (guard: Steps[number]): Steps => [guard, { do: 'read', key: '1' }, { do: 'commit', atMs: 300 }]
     const locked = guarded({ do: 'read', key: '2', value: 'for update' })
     const written = guarded({ do: 'write', key: '2', value: ['+', 1] })
     expect(playTxns({ knobs: { level: 'snapshot' } }, locked, locked).outcomes()).toEqual(['ok', 'ok'])
@@ -150,11 +142,7 @@ describe('locks', () => {
       ],
       [{ do: 'write', key: '1', value: 12 }],
     )
-    expect(run.notes('waits', 'abortsIdle', 'goesOn')).toEqual([
-      'waits T2@104',
-      'abortsIdle T1@603',
-      'goesOn T2@603',
-    ])
+    expect(run.notes('waits', 'abortsIdle', 'goesOn')).toEqual(['waits T2@104', 'abortsIdle T1@603', 'goesOn T2@603'])
     expect(run.rows()).toEqual({ 1: 12, 2: 20 })
   })
 })
@@ -163,8 +151,7 @@ describe('who gets no answer', () => {
   const write: Steps = [{ do: 'write', key: '1', value: 11 }]
 
   test('to a commit cannot tell; to anything else knows that nothing has happened', () => {
-    const lost = (nth: number) =>
-      playTxns({ script: [{ atMs: 50, do: 'drop', from: 'n1', to: 'c1', nth }] }, write)
+    const lost = (nth: number) => playTxns({ script: [{ atMs: 50, do: 'drop', from: 'n1', to: 'c1', nth }] }, write)
     expect([lost(3).outcomes(), lost(3).rows()]).toEqual([['unknown'], { 1: 11, 2: 20 }])
     expect([lost(2).outcomes(), lost(2).rows()]).toEqual([['failed'], { 1: 10, 2: 20 }])
   })
@@ -227,10 +214,6 @@ describe('who gets no answer', () => {
 
   test('a disk that is full stops the database, and nothing is half done', () => {
     const run = playTxns({ script: [{ atMs: 103, do: 'diskFull', node: 'n1', on: true }] }, write)
-    expect([run.node('n1').now.up, run.rows(), run.outcomes()]).toEqual([
-      'down',
-      { 1: 10, 2: 20 },
-      ['unknown'],
-    ])
+    expect([run.node('n1').now.up, run.rows(), run.outcomes()]).toEqual(['down', { 1: 10, 2: 20 }, ['unknown']])
   })
 })

@@ -99,8 +99,7 @@ const wholeText = (op: Op): string =>
     .join(', ')
 
 function statementText({ do: what, key, value }: Pick<Statement, 'do' | 'key' | 'value'>): string {
-  if (key === undefined)
-    return what === 'select' && value !== undefined ? `select ${predicateText(value)}` : what
+  if (key === undefined) return what === 'select' && value !== undefined ? `select ${predicateText(value)}` : what
   if (what !== 'write') return `${what} ${key}`
   const [sign, more] = Array.isArray(value) ? (value as readonly Value[]) : []
   if (sign !== '+' || typeof more !== 'number') return `${key} = ${valueText(value ?? null)}`

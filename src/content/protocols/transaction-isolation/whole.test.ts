@@ -82,8 +82,7 @@ describe('a transaction that is sent whole', () => {
   })
 
   test('is done once, though the network brings it again: later than others, or after a crash', () => {
-    const write = (atMs: number, value: number) =>
-      ({ atMs, client: 'c1', op: 'write', key: '1', value }) as const
+    const write = (atMs: number, value: number) => ({ atMs, client: 'c1', op: 'write', key: '1', value }) as const
     const later = Array.from({ length: 20 }, (_, i) => write(200 + 10 * i, 12 + i))
     const brought = (change: Partial<Scenario>) =>
       playDatabase({

@@ -121,8 +121,7 @@ export interface Reader {
  */
 const NUMBERS_AT_ONCE = 100
 
-export const nextNumbers = (begun: number): number =>
-  (Math.floor(begun / NUMBERS_AT_ONCE) + 1) * NUMBERS_AT_ONCE
+export const nextNumbers = (begun: number): number => (Math.floor(begun / NUMBERS_AT_ONCE) + 1) * NUMBERS_AT_ONCE
 
 /** The numbers up to `begun` since it last did so. */
 export function numbersInUse(begun: number): readonly number[] {
@@ -152,8 +151,7 @@ export const banksOf = ({ members }: Server): readonly NodeId[] => members.slice
 // ---------------------------------------------------------------- what can be set, and what is told
 
 const duration = { kind: 'number', min: 1, max: 60_000, unit: 'ms' } as const
-const bernstein =
-  'Bernstein, Hadzilacos & Goodman 1987, Concurrency Control and Recovery in Database Systems, §7.4'
+const bernstein = 'Bernstein, Hadzilacos & Goodman 1987, Concurrency Control and Recovery in Database Systems, §7.4'
 
 export const twoPhaseCommit = protocolSpec({
   types: {} as { state: Server; messages: CommitMessage },
@@ -163,8 +161,7 @@ export const twoPhaseCommit = protocolSpec({
       ...duration,
       default: 1000,
       label: 'The coordinator aborts if votes are still missing after',
-      costs:
-        'Shorter: a bank that is only slow makes transfers fail. Longer: the other banks hold their locks.',
+      costs: 'Shorter: a bank that is only slow makes transfers fail. Longer: the other banks hold their locks.',
     },
     inDoubtMs: {
       ...duration,
@@ -215,19 +212,16 @@ export const twoPhaseCommit = protocolSpec({
     // A bank
     promises:
       '{coordinator} asks, and {node} can: it votes yes on T{txn}. From now on its account is locked, and the decision is no longer its own.',
-    promisesLightly:
-      '{coordinator} asks, and {node} can: it votes yes on T{txn}. From now on its account is locked.',
+    promisesLightly: '{coordinator} asks, and {node} can: it votes yes on T{txn}. From now on its account is locked.',
     refusesLocked: '{node} has promised T{promised} and its account is locked, so it votes no on T{txn}.',
     refusesUncovered: '{node} has only {balance}, so it votes no on T{txn}.',
-    obeysCommit:
-      '{from} says commit, so {node} carries out T{txn} and unlocks its account after {waitedMs} ms.',
+    obeysCommit: '{from} says commit, so {node} carries out T{txn} and unlocks its account after {waitedMs} ms.',
     obeysAbort: '{from} says abort, so {node} forgets T{txn} and unlocks its account after {waitedMs} ms.',
     wonders:
       '{node} voted yes on T{txn} {waitedMs} ms ago and has heard nothing since. It cannot know what the others were told, so it waits, and asks {coordinator}.',
     givesUp:
       '{node} has waited {waitedMs} ms for {coordinator} and nothing keeps it from deciding alone: it aborts T{txn}, to which it had voted yes.',
-    tooLate:
-      '{from} says that T{txn} is committed. {node} has aborted it, so its half of the transfer is missing.',
+    tooLate: '{from} says that T{txn} is committed. {node} has aborted it, so its half of the transfer is missing.',
     forgotten:
       '{from} says that T{txn} is committed. {node} knows of no such promise, so its half of the transfer is missing.',
     stillOwes: '{node} is back and finds on its disk that it has promised T{txn}, so it asks how that ended.',
@@ -240,11 +234,7 @@ export type On<Type extends Event['type']> = Extract<Event, { readonly type: Typ
 export type Decision = DecisionOf<Server>
 
 /** Of the records only a new commit is written at once: what banks have confirmed can wait for the next one. */
-export function persistent(
-  { disk: old }: Server,
-  { disk }: Partial<Server>,
-  { rules }: Config,
-): Disk | undefined {
+export function persistent({ disk: old }: Server, { disk }: Partial<Server>, { rules }: Config): Disk | undefined {
   if (!disk) return undefined
   if (disk.commits !== old.commits) {
     const isVerdict = old.commits[disk.begun] === undefined && disk.commits[disk.begun] !== undefined

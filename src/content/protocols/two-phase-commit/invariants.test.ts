@@ -7,9 +7,7 @@ import { banks } from './testing/banks.ts'
 /** Both banks have voted yes at 112 ms, the coordinator commits at 122, and they hear of it at 132. */
 const judged = (script: readonly Intervention[], rulesOff: readonly string[] = []) => {
   const { verdicts } = finish(banks({ script, rulesOff: [...rulesOff] }), protocol)
-  return ['all-or-nothing', 'acked-transfers-survive'].map(
-    (id) => verdicts.find(({ check }) => check === id)?.holds,
-  )
+  return ['all-or-nothing', 'acked-transfers-survive'].map((id) => verdicts.find(({ check }) => check === id)?.holds)
 }
 const lost = (to: string): Intervention => ({
   atMs: 115,

@@ -100,12 +100,7 @@ export const invariants = [
     'committed',
   ),
   // Durability: a client is told OK as soon as the coordinator has committed, and may rely on it.
-  keeps(
-    'acked-transfers-survive',
-    'Acknowledged transfers survive',
-    ({ answeredBy }) => answeredBy,
-    'answered OK to',
-  ),
+  keeps('acked-transfers-survive', 'Acknowledged transfers survive', ({ answeredBy }) => answeredBy, 'answered OK to'),
 ]
 
 // ---------------------------------------------------------------- measures

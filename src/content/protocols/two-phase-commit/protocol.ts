@@ -82,10 +82,7 @@ export const protocol = defineProtocol(twoPhaseCommit, rules, {
         states: {
           free: {
             on: {
-              prepare: [
-                { guard: 'canPromise', target: 'inDoubt', actions: 'promise' },
-                { actions: 'refuse' },
-              ],
+              prepare: [{ guard: 'canPromise', target: 'inDoubt', actions: 'promise' }, { actions: 'refuse' }],
               verdict: { actions: 'hearTooLate' },
               request: { actions: 'serve' },
             },
@@ -94,10 +91,7 @@ export const protocol = defineProtocol(twoPhaseCommit, rules, {
             on: {
               prepare: { actions: 'refuse' },
               verdict: [{ guard: 'isAwaited', target: 'free', actions: 'obey' }, { actions: 'hearTooLate' }],
-              doubtTimeout: [
-                { guard: 'mayGiveUp', target: 'free', actions: 'giveUp' },
-                { actions: 'wonder' },
-              ],
+              doubtTimeout: [{ guard: 'mayGiveUp', target: 'free', actions: 'giveUp' }, { actions: 'wonder' }],
               request: { actions: 'keepWaiting' },
             },
           },

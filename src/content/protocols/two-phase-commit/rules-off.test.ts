@@ -15,12 +15,7 @@ const lost: Intervention = { atMs: 115, do: 'drop', from: 'n1', to: 'n3', type: 
 test.each([
   ['yes-is-binding', [lost, ...crash(200, 'n1', 9000)], 'n2 has committed T1, and n3 has aborted it.', 1900],
   // The coordinator’s memory has gone; n3 asks it.
-  [
-    'verdict-is-durable',
-    [lost, ...crash(200, 'n1', 3000)],
-    'n2 has committed T1, and n3 has aborted it.',
-    1900,
-  ],
+  ['verdict-is-durable', [lost, ...crash(200, 'n1', 3000)], 'n2 has committed T1, and n3 has aborted it.', 1900],
 ] as const)('`%s`', (rule, script, why, total) => {
   const scenario = banks({ script })
   const on = finish(scenario, protocol)

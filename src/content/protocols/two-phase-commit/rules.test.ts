@@ -51,10 +51,7 @@ describe('phase one, phase two', () => {
 
   test('a vote that does not come is a no', () => {
     const run = playBanks({ script: [{ atMs: 50, do: 'crash', node: 'n3' }] })
-    expect(run.notes('abortsUnanswered', 'obeysAbort')).toEqual([
-      'abortsUnanswered n1@1102',
-      'obeysAbort n2@1112',
-    ])
+    expect(run.notes('abortsUnanswered', 'obeysAbort')).toEqual(['abortsUnanswered n1@1102', 'obeysAbort n2@1112'])
     expect(run.balances()).toEqual([1000, 1000])
   })
 
@@ -149,10 +146,7 @@ describe('Gray 1978 §5.8.3: whoever crashes', () => {
     const run = playBanks({
       script: [{ atMs: 115, do: 'drop', from: 'n2', to: 'n1', type: 'done', nth: 1 }],
     })
-    expect(run.notes('obeysCommit', 'tooLate', 'forgotten')).toEqual([
-      'obeysCommit n2@132',
-      'obeysCommit n3@132',
-    ])
+    expect(run.notes('obeysCommit', 'tooLate', 'forgotten')).toEqual(['obeysCommit n2@132', 'obeysCommit n3@132'])
     expect(run.arrivals('n2').filter((arrival) => arrival.startsWith('verdict'))).toEqual([
       'verdict@132',
       'verdict@1132',
@@ -193,9 +187,12 @@ describe('Gray 1978 §5.8.3: whoever crashes', () => {
         { atMs: 600, do: 'restart', node: 'n1' },
       ],
     })
-    expect(
-      run.notes('outOfDisk', 'asks', 'commits', 'presumesAbort').map((note) => note.split('@')[0]),
-    ).toEqual(['asks n1', 'outOfDisk n1', 'presumesAbort n1', 'presumesAbort n1'])
+    expect(run.notes('outOfDisk', 'asks', 'commits', 'presumesAbort').map((note) => note.split('@')[0])).toEqual([
+      'asks n1',
+      'outOfDisk n1',
+      'presumesAbort n1',
+      'presumesAbort n1',
+    ])
     expect(run.balances()).toEqual([1000, 1000])
   })
 })

@@ -2,18 +2,7 @@ import { millis } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
 import type { RequestMessage, ResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { banksOf, coordinatorOf, nextNumbers, twoPhaseCommit } from './definitions.ts'
-import type {
-  Commit,
-  Config,
-  Decision,
-  Disk,
-  Event,
-  On,
-  Part,
-  Reader,
-  Server,
-  Voting,
-} from './definitions.ts'
+import type { Commit, Config, Decision, Disk, Event, On, Part, Reader, Server, Voting } from './definitions.ts'
 
 const { note, send, startTimer, stopTimer } = twoPhaseCommit
 
@@ -45,9 +34,7 @@ export function take(server: Server, { from, message }: On<'request'>): Decision
 function sendOn(server: Server, { id, key }: RequestMessage, client: NodeId): EngineEffect {
   const banks = banksOf(server)
   const leader = banks.find((bank) => bank === key) ?? banks[0]
-  return leader === undefined
-    ? respond({ id, client }, 'failed')
-    : send(client, { type: 'redirect', id, leader })
+  return leader === undefined ? respond({ id, client }, 'failed') : send(client, { type: 'redirect', id, leader })
 }
 
 /** `n2>n3` in the key, or the first bank pays the second; 1, if no amount is named. */
@@ -111,9 +98,7 @@ export function refuse({ disk }: Server, { from, message }: On<'prepare'>): Deci
 }
 
 const reasonOf = ({ promised, balance }: Disk, txn: number): EngineEffect =>
-  promised
-    ? note('refusesLocked', { txn, promised: promised.txn })
-    : note('refusesUncovered', { txn, balance })
+  promised ? note('refusesLocked', { txn, promised: promised.txn }) : note('refusesUncovered', { txn, balance })
 
 const over = (disk: Disk, txn: number, change: number, committed: boolean): Disk => ({
   ...disk,
@@ -124,8 +109,7 @@ const over = (disk: Disk, txn: number, change: number, committed: boolean): Disk
 
 export const isOfThis = ({ voting }: Server, { message }: On<'vote'>): boolean => voting?.txn === message.txn
 
-export const isRefusal = (server: Server, event: On<'vote'>): boolean =>
-  isOfThis(server, event) && !event.message.yes
+export const isRefusal = (server: Server, event: On<'vote'>): boolean => isOfThis(server, event) && !event.message.yes
 
 export const isLastYes = (server: Server, event: On<'vote'>): boolean =>
   server.voting !== null &&
@@ -134,8 +118,7 @@ export const isLastYes = (server: Server, event: On<'vote'>): boolean =>
   counted(server.voting, event.from).length === server.voting.parts.length
 
 /** Each bank's vote counts once. */
-const counted = ({ yes }: Voting, bank: NodeId): readonly NodeId[] =>
-  yes.includes(bank) ? yes : [...yes, bank]
+const counted = ({ yes }: Voting, bank: NodeId): readonly NodeId[] => (yes.includes(bank) ? yes : [...yes, bank])
 
 export function countYes({ voting }: Server, { from }: On<'vote'>): Decision {
   return { patch: { voting: voting && { ...voting, yes: counted(voting, from) } } }
@@ -185,8 +168,7 @@ export function abortUnanswered(server: Server): Decision {
   return abort(server, note('abortsUnanswered', { txn: voting?.txn ?? 0, banks: missing.join(' and ') }))
 }
 
-export const isAwaited = ({ disk }: Server, { message }: On<'verdict'>): boolean =>
-  disk.promised?.txn === message.txn
+export const isAwaited = ({ disk }: Server, { message }: On<'verdict'>): boolean => disk.promised?.txn === message.txn
 
 export function obey(server: Server, { from, message, mono }: On<'verdict'>): Decision {
   const { txn, commit: isCommit } = message
@@ -248,17 +230,13 @@ function toldAgain({ commits }: Disk, { resendMs }: Config): readonly EngineEffe
 
 /** A bank that has voted yes and hears nothing. */
 
-const waitedMs = ({ disk }: Server, mono: Micros): number =>
-  Math.round(millis(mono - (disk.promised?.since ?? mono)))
+const waitedMs = ({ disk }: Server, mono: Micros): number => Math.round(millis(mono - (disk.promised?.since ?? mono)))
 
 export function wonder(server: Server, { mono, config }: On<'doubtTimeout'>): Decision {
   const txn = server.disk.promised?.txn ?? 0
   const coordinator = coordinatorOf(server)
   return {
-    effects: [
-      ...inquire(server, config),
-      note('wonders', { txn, waitedMs: waitedMs(server, mono), coordinator }),
-    ],
+    effects: [...inquire(server, config), note('wonders', { txn, waitedMs: waitedMs(server, mono), coordinator })],
   }
 }
 
@@ -279,10 +257,7 @@ export function giveUp(server: Server, { mono }: On<'doubtTimeout'>): Decision {
   const coordinator = coordinatorOf(server)
   return {
     patch,
-    effects: [
-      ...effects,
-      note('givesUp', { txn, waitedMs: waitedMs(server, mono), coordinator }, 'surprising'),
-    ],
+    effects: [...effects, note('givesUp', { txn, waitedMs: waitedMs(server, mono), coordinator }, 'surprising')],
   }
 }
 

@@ -38,11 +38,7 @@ export const marks = ({ context: server }: NodeState<Server>): readonly Visual[]
 
 /** What the coordinator knows of each transaction: of what it began before a crash only the commits are on record. */
 function decisions({ disk, voting }: Server): readonly Item[] {
-  const known = [
-    ...Object.keys(disk.commits).map(Number),
-    ...numbersInUse(disk.begun),
-    ...(voting ? [voting.txn] : []),
-  ]
+  const known = [...Object.keys(disk.commits).map(Number), ...numbersInUse(disk.begun), ...(voting ? [voting.txn] : [])]
   return [...new Set(known)]
     .toSorted((a, b) => a - b)
     .map((txn) => {

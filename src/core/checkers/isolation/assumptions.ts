@@ -7,19 +7,14 @@ import type { Survey } from './survey.ts'
 export function describeInitialAssumptions(anomalies: readonly Anomaly[], survey: Survey): readonly string[] {
   const { isLists, looks, initial, writers } = survey
   const [worst] = anomalies
-  if (isLists)
-    return worst?.type === 'unwritten-read' ? [`This assumes that ${worst.key} started empty.`] : []
+  if (isLists) return worst?.type === 'unwritten-read' ? [`This assumes that ${worst.key} started empty.`] : []
   const keys = worst ? keysOf(worst) : []
-  const [guessed, ...others] = [...new Set([...keys, ...survey.keys])].filter(
-    (key) => (initial(key) ?? null) !== null,
-  )
+  const [guessed, ...others] = [...new Set([...keys, ...survey.keys])].filter((key) => (initial(key) ?? null) !== null)
   const more = others.length === 0 ? '' : ` The same applies to ${counted(others.length, 'other key')}.`
   const readsOfWrites = (anomaly: Anomaly, own: readonly string[]) =>
     own
       .flatMap((key) => looks.get(key) ?? [])
-      .filter(
-        ({ txn, key, saw }) => anomaly.transactions.includes(txn.id) && writers.all(key, saw).length > 0,
-      )
+      .filter(({ txn, key, saw }) => anomaly.transactions.includes(txn.id) && writers.all(key, saw).length > 0)
   // If a key has a guessed value, any other initial value adds a garbage read. Only a write cycle rules out more than that.
   const writeCycle = anomalies.find(({ type }) => type.startsWith('G0') || type === 'cyclic-versions')
   const [read] = [

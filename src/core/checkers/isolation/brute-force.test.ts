@@ -26,8 +26,7 @@ const hidden = (model: 'list-append' | 'rw-register', each = plan) =>
     .map(([plans, changes]) => played(model, plans, changes))
 
 const inTime = (first: Call, second: Call): boolean => second.end > first.start
-const inSession = (first: Call, second: Call): boolean =>
-  second.process !== first.process || inTime(first, second)
+const inSession = (first: Call, second: Call): boolean => second.process !== first.process || inTime(first, second)
 const runs = { numRuns: 500 }
 vi.setConfig({ testTimeout: 60_000 })
 
@@ -39,9 +38,7 @@ describe('against every serial order', () => {
         expect(allowsLevel(isolation, 'serializable')).toBe(hasSerialOrder(history))
         const strong = hasSerialOrder(history, { mayPrecede: inSession })
         expect(allowsLevel(isolation, 'strong-session-serializable')).toBe(strong)
-        expect(allowsLevel(isolation, 'strict-serializable')).toBe(
-          hasSerialOrder(history, { mayPrecede: inTime }),
-        )
+        expect(allowsLevel(isolation, 'strict-serializable')).toBe(hasSerialOrder(history, { mayPrecede: inTime }))
       }),
       runs,
     )
@@ -66,9 +63,7 @@ describe('against every serial order', () => {
         expect(allowsLevel(isolation, 'serializable')).toBe(hasSerialOrder(history))
         const session = hasSerialOrder(history, { mayPrecede: inSession })
         expect(allowsLevel(isolation, 'strong-session-serializable')).toBe(session)
-        expect(allowsLevel(isolation, 'strict-serializable')).toBe(
-          hasSerialOrder(history, { mayPrecede: inTime }),
-        )
+        expect(allowsLevel(isolation, 'strict-serializable')).toBe(hasSerialOrder(history, { mayPrecede: inTime }))
       }),
       runs,
     )
@@ -82,9 +77,7 @@ describe('against every serial order', () => {
         fc.property(hidden(model, committed), ({ history, versions }) => {
           fc.pre([...versions.values()].every(({ length }) => length < 5))
           const isolation = checkIsolation(history)
-          const orders = ordersOf([...versions]).filter(
-            (order) => model === 'rw-register' || fits(history, order),
-          )
+          const orders = ordersOf([...versions]).filter((order) => model === 'rw-register' || fits(history, order))
           const judged = orders.map((order) => checkIsolation(history, { versions: order }))
           for (const level of ['consistent-view', 'snapshot-isolation', 'repeatable-read'] as const)
             expect(allowsLevel(isolation, level)).toBe(judged.some((one) => allowsLevel(one, level)))
@@ -101,24 +94,19 @@ type Versions = ReadonlyMap<string, readonly Value[]>
 function ordersOf([first, ...others]: readonly (readonly [string, readonly Value[]])[]): readonly Versions[] {
   if (!first) return [new Map()]
   const [key, values] = first
-  return permutations(values).flatMap((order) =>
-    ordersOf(others).map((rest) => new Map([[key, order], ...rest])),
-  )
+  return permutations(values).flatMap((order) => ordersOf(others).map((rest) => new Map([[key, order], ...rest])))
 }
 
 const permutations = (values: readonly Value[]): readonly (readonly Value[])[] =>
   values.length < 2
     ? [values]
-    : values.flatMap((value, place) =>
-        permutations(values.toSpliced(place, 1)).map((rest) => [value, ...rest]),
-      )
+    : values.flatMap((value, place) => permutations(values.toSpliced(place, 1)).map((rest) => [value, ...rest]))
 
 /** Every list that was read begins the order. */
 const fits = ({ calls }: History, versions: Versions): boolean =>
   calls.every(({ output }) =>
     (output as readonly (readonly [string, string, Value])[]).every(
       ([does, key, value]) =>
-        does !== 'read' ||
-        (value as readonly Value[]).every((one, place) => versions.get(key)?.[place] === one),
+        does !== 'read' || (value as readonly Value[]).every((one, place) => versions.get(key)?.[place] === one),
     ),
   )

@@ -5,8 +5,7 @@ import { allowsLevel, checkIsolation } from './check.ts'
 import { historyOf, inTurn } from './testing/notation.ts'
 import type { Told } from './testing/notation.ts'
 
-const typesOf = (history: History): readonly string[] =>
-  checkIsolation(history).anomalies.map(({ type }) => type)
+const typesOf = (history: History): readonly string[] => checkIsolation(history).anomalies.map(({ type }) => type)
 const lists = (...told: readonly (string | Told)[]) => historyOf('list-append', told)
 const registers = (...told: readonly (string | Told)[]) => historyOf('rw-register', told)
 /** Rows 1 and 2 of Hermitage: x is 1 and y is 2 at first. */
@@ -197,10 +196,7 @@ describe('Elle (Kingsbury & Alvaro, VLDB 2020)', () => {
 
   it('dirty update: on top of what was rolled back, whatever lies between', () => {
     const failed = { ops: 'ax1', outcome: 'failed' } as const
-    expect(typesOf(lists(failed, { ops: 'ax2', outcome: 'unknown' }, 'ax3', 'rx123'))).toEqual([
-      'G1a',
-      'dirty-update',
-    ])
+    expect(typesOf(lists(failed, { ops: 'ax2', outcome: 'unknown' }, 'ax3', 'rx123'))).toEqual(['G1a', 'dirty-update'])
     expect(typesOf(lists(failed, { ops: 'ax2', outcome: 'unknown' }, 'rx12'))).toEqual(['G1a'])
     expect(typesOf(registers({ ops: 'wx1', outcome: 'failed' }, 'rx1wx2'))).toEqual(['G1a', 'dirty-update'])
   })
@@ -262,9 +258,7 @@ describe('sessions and real time', () => {
   it('another’s finished write: only strong snapshot isolation', () => {
     const isolation = checkIsolation(lists(...writes, stale('p3'), last))
     expect(isolation).toMatchObject({
-      anomalies: [
-        { type: 'G-single-item-realtime', cycle: [{ kind: 'realtime' }, { kind: 'rw', key: 'x' }] },
-      ],
+      anomalies: [{ type: 'G-single-item-realtime', cycle: [{ kind: 'realtime' }, { kind: 'rw', key: 'x' }] }],
       rulesOut: ['strong-snapshot-isolation'],
     })
     expect(allowsLevel(isolation, 'strong-session-serializable')).toBe(true)
@@ -276,9 +270,7 @@ describe('sessions and real time', () => {
       { ...writes[1], ops: 'wx2' },
     ] as [Told, Told]
     expect(typesOf(registers(first, second, stale('p3')))).toEqual(['G-single-item-realtime'])
-    expect(typesOf(registers(first, { ...second, process: 'p1' }, stale('p1')))).toEqual([
-      'G-single-item-process',
-    ])
+    expect(typesOf(registers(first, { ...second, process: 'p1' }, stale('p1')))).toEqual(['G-single-item-process'])
     expect(typesOf(registers(first, { ...second, start: 0.5 }, stale('p3')))).toEqual([])
   })
 
@@ -313,9 +305,7 @@ describe('where the versions are known', () => {
   it('blind writes have an order too', () => {
     const history = registers('wx1wy2', 'wx2wy1')
     expect(checkIsolation(history).holds).toBe(true)
-    expect(checkIsolation(history, versions({ x: [1, 2], y: [1, 2] })).anomalies).toMatchObject([
-      { type: 'G0' },
-    ])
+    expect(checkIsolation(history, versions({ x: [1, 2], y: [1, 2] })).anomalies).toMatchObject([{ type: 'G0' }])
     expect(checkIsolation(history, versions({ x: [1, 2], y: [2, 1] })).holds).toBe(true)
   })
 

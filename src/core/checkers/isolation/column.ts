@@ -65,17 +65,13 @@ interface Compared {
 }
 
 const longest = (looks: readonly Look[]): readonly Value[] =>
-  looks.reduce<readonly Value[]>(
-    (most, look) => (listOf(look).length > most.length ? listOf(look) : most),
-    [],
-  )
+  looks.reduce<readonly Value[]>((most, look) => (listOf(look).length > most.length ? listOf(look) : most), [])
 
 /** With how many equal elements two lists begin. */
 function shared(one: readonly Value[], other: readonly Value[]): number {
   const end = Math.min(one.length, other.length)
   let at = 0
-  while (at < end && (one[at] === other[at] || tokenOf(one[at] as Value) === tokenOf(other[at] as Value)))
-    at++
+  while (at < end && (one[at] === other[at] || tokenOf(one[at] as Value) === tokenOf(other[at] as Value))) at++
   return at
 }
 
@@ -111,8 +107,7 @@ function repeatedIn(candidates: readonly Compared[], placeOf: Column['placeOf'])
     const seen = new Set<Token>()
     for (const value of listOf(look).slice(fitting)) {
       const token = tokenOf(value)
-      if (seen.has(token) || (placeOf.get(token) ?? fitting) < fitting)
-        return { key: look.key, value, by: look }
+      if (seen.has(token) || (placeOf.get(token) ?? fitting) < fitting) return { key: look.key, value, by: look }
       seen.add(token)
     }
   }

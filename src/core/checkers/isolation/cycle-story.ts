@@ -43,9 +43,7 @@ export function cycleAnomaly(
 
 /** Of a long cycle the beginning. */
 const toldShortly = (whys: readonly string[]): string =>
-  whys.length <= 6
-    ? whys.join('; ')
-    : `${whys.slice(0, 4).join('; ')}; and so on, ${whys.length - 4} more times`
+  whys.length <= 6 ? whys.join('; ') : `${whys.slice(0, 4).join('; ')}; and so on, ${whys.length - 4} more times`
 
 function kindOf({ kind }: Arc): Dependency['kind'] {
   if ((kind & missed) !== 0) return 'rw'

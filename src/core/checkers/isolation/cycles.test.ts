@@ -47,9 +47,7 @@ const edgesOf = ({ links, gates }: Drawn): readonly Edge[] =>
   [
     ...links,
     ...gates.flatMap((gate) =>
-      gate.entries.flatMap(({ from, place }) =>
-        gate.members.slice(place).map((to) => ({ from, to, kind: gate.kind })),
-      ),
+      gate.entries.flatMap(({ from, place }) => gate.members.slice(place).map((to) => ({ from, to, kind: gate.kind }))),
     ),
   ].filter(({ from, to }) => from !== to)
 
@@ -107,8 +105,7 @@ describe('the shortest cycle', () => {
   it('is made of links that are there, end to end', () => {
     fc.assert(
       fc.property(drawn, (one) => {
-        const cycle =
-          shortestCycle(graphOf(one), { first: rw, rules: { kinds: ww | wr | rw, apart: false } }) ?? []
+        const cycle = shortestCycle(graphOf(one), { first: rw, rules: { kinds: ww | wr | rw, apart: false } }) ?? []
         const edges = edgesOf(one)
         for (const [place, { from, to, kind: own }] of cycle.entries()) {
           expect(edges).toContainEqual({ from, to, kind: own })

@@ -30,8 +30,7 @@ export function dependenciesOf(survey: Survey, versions: Versions | undefined): 
   const lineages: Lineage[] = []
   for (const key of survey.keys) {
     const given = versions?.get(key)
-    if (survey.selections.length > 0)
-      lineages.push(given ? lineageGiven(key, given, survey) : lineageRead(key, survey))
+    if (survey.selections.length > 0) lineages.push(given ? lineageGiven(key, given, survey) : lineageRead(key, survey))
     if (given) drawGiven(key, given, survey, drawing)
     else if (survey.isLists) drawColumn(survey.columns.get(key) ?? columnOf(key, []), survey, drawing)
     else {

@@ -4,8 +4,7 @@ import { checkIsolation } from './check.ts'
 import { historyOf } from './testing/notation.ts'
 import type { Told } from './testing/notation.ts'
 
-const typesOf = (history: History): readonly string[] =>
-  checkIsolation(history).anomalies.map(({ type }) => type)
+const typesOf = (history: History): readonly string[] => checkIsolation(history).anomalies.map(({ type }) => type)
 const lists = (...told: readonly (string | Told)[]) => historyOf('list-append', told)
 const registers = (...told: readonly (string | Told)[]) => historyOf('rw-register', told)
 
@@ -14,11 +13,7 @@ it('whichever of two writes came first, a cycle closes: nobody need have seen wh
   // A transaction saw one write of each of two.
   expect(typesOf(registers('wx1wy1', 'wx2wy2', 'rx1ry2'))).toEqual(['G-single-item'])
   expect(typesOf(registers('wx1', 'wx2', 'rx1rx2'))).toEqual(['internal', 'G-single-item'])
-  expect(ruledOut(registers('wx1', 'wx2', 'rx1rx2'))).toEqual([
-    'read-atomic',
-    'consistent-view',
-    'repeatable-read',
-  ])
+  expect(ruledOut(registers('wx1', 'wx2', 'rx1rx2'))).toEqual(['read-atomic', 'consistent-view', 'repeatable-read'])
   // Write skew, but both wrote one list: under snapshots one of them would have been rolled back.
   expect(typesOf(lists('rxay1', 'ryay2ax1'))).toEqual(['G-single-item', 'G2-item'])
   expect(ruledOut(lists('rxay1', 'ryay2ax1'))).toEqual(['consistent-view', 'repeatable-read'])

@@ -43,9 +43,7 @@ export function eitherOrder(
   unordered: readonly (readonly Version[])[],
   sort: Sort,
 ): Anomaly | undefined {
-  const groups = unordered.flatMap((versions) =>
-    sort.suffix === '-realtime' ? overlapping(versions) : [versions],
-  )
+  const groups = unordered.flatMap((versions) => (sort.suffix === '-realtime' ? overlapping(versions) : [versions]))
   if (groups.length === 0) return undefined
   const cutter = new Cutter(graph)
   const tied = stronglyConnectedComponents(tiedIn(graph, groups), kindsOf(sort))
@@ -103,11 +101,7 @@ function placedIn({ nodes }: Graph, groups: readonly (readonly Version[])[]): ty
 }
 
 /** Orders that cannot all be; undefined: as far as this tells, there are some in which no cycle closes. */
-function settledIn(
-  graph: Graph,
-  groups: readonly (readonly Version[])[],
-  sort: Sort,
-): readonly Settled[] | undefined {
+function settledIn(graph: Graph, groups: readonly (readonly Version[])[], sort: Sort): readonly Settled[] | undefined {
   const rules: Rules = {
     kinds: kindsOf(sort),
     apart: sort.name === 'G-nonadjacent-item',
@@ -150,10 +144,7 @@ function closesIn(
   )
 }
 
-function pairsOf(
-  groups: readonly (readonly Version[])[],
-  { suffix }: Sort,
-): readonly (readonly [Version, Version])[] {
+function pairsOf(groups: readonly (readonly Version[])[], { suffix }: Sort): readonly (readonly [Version, Version])[] {
   const pairs: (readonly [Version, Version])[] = []
   for (const versions of groups) {
     for (const [place, one] of versions.entries()) {

@@ -125,9 +125,7 @@ export class Cutter {
       ({ gate }) => gate,
     )
     const numbers = new Map([...seats.keys()].map((gate, at) => [gate, at]))
-    const places = new Map(
-      [...seats].map(([gate, own]) => [gate, own.map(({ place }) => place).sort((a, b) => a - b)]),
-    )
+    const places = new Map([...seats].map(([gate, own]) => [gate, own.map(({ place }) => place).sort((a, b) => a - b)]))
     const rename = <T extends { readonly to: number }>(item: T): readonly T[] => {
       const to = renamed.get(item.to)
       return to === undefined ? [] : [{ ...item, to }]

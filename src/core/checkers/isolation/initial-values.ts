@@ -32,9 +32,7 @@ export function describeRewrittenInitial(
   if (isLists) return undefined
   const rewrite = [...writers.byKey.values()]
     .flat()
-    .find(
-      ({ txn, key, value }) => mayHaveCommitted(txn) && !versions?.has(key) && writers.mayBeFirst(key, value),
-    )
+    .find(({ txn, key, value }) => mayHaveCommitted(txn) && !versions?.has(key) && writers.mayBeFirst(key, value))
   return (
     rewrite &&
     `${rewrite.txn.id} wrote the initial value ${showValue(rewrite.value)} to ${rewrite.key} again, so the order of its versions is unknown. Write only values that differ from the initial value.`
@@ -65,9 +63,7 @@ export function missingInitialElements({ isLists, looks, initial }: Survey): rea
   return [...looks].flatMap(([key, own]) => {
     const first = elementsOf(initial(key) ?? null)
     const read = own.find((look) =>
-      first.some(
-        (element, i) => i >= listOf(look).length || tokenOf(element) !== tokenOf(listOf(look)[i] ?? null),
-      ),
+      first.some((element, i) => i >= listOf(look).length || tokenOf(element) !== tokenOf(listOf(look)[i] ?? null)),
     )
     if (!read) return []
     return {

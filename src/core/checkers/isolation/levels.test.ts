@@ -49,8 +49,7 @@ describe('the levels', () => {
         forbiddenBy[`${name}-realtime`],
       ]
       return (
-        !process.every((level) => isRuledOut(level, plain)) ||
-        !realtime.every((level) => isRuledOut(level, process))
+        !process.every((level) => isRuledOut(level, plain)) || !realtime.every((level) => isRuledOut(level, process))
       )
     })
     expect(weaker).toEqual([])

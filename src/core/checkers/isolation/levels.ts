@@ -19,12 +19,7 @@ const below = {
   'consistent-view': ['cursor-stability', 'monotonic-view'],
   'forward-consistent-view': ['consistent-view'],
   'parallel-snapshot-isolation': ['causal', 'update-atomic'],
-  'snapshot-isolation': [
-    'forward-consistent-view',
-    'monotonic-snapshot-read',
-    'parallel-snapshot-isolation',
-    'prefix',
-  ],
+  'snapshot-isolation': ['forward-consistent-view', 'monotonic-snapshot-read', 'parallel-snapshot-isolation', 'prefix'],
   'strong-session-snapshot-isolation': ['snapshot-isolation', 'strong-session-read-committed'],
   'strong-snapshot-isolation': ['strong-session-snapshot-isolation', 'strong-read-committed'],
   'repeatable-read': ['cursor-stability', 'monotonic-atomic-view'],

@@ -68,8 +68,7 @@ export function looksAtRegisters(txn: Txn, isOnlyIts: (key: string, value: Value
     const settled = new Set(found.map(([key]) => key))
     for (const [key, { value, wrote }] of known) {
       if (settled.has(key) || !matches(predicate, value)) settled.add(key)
-      else
-        contradictions.push({ type: 'internal', txn, key, saw: found, select: step, expected: value, wrote })
+      else contradictions.push({ type: 'internal', txn, key, saw: found, select: step, expected: value, wrote })
     }
     selections.push({ ...step, txn, settled })
   }

@@ -13,10 +13,7 @@ import type { Written } from './writers.ts'
 /** What is wrong with the order of a key's versions, or with how one came of another. */
 export function orderAnomalies(survey: Survey): readonly Anomaly[] {
   return [
-    ...[...survey.columns.values()].flatMap((column) => [
-      ...incompatible(column),
-      ...dirtyAppends(column, survey),
-    ]),
+    ...[...survey.columns.values()].flatMap((column) => [...incompatible(column), ...dirtyAppends(column, survey)]),
     ...(survey.isLists ? [] : dirtyWrites(survey)),
     ...lostUpdates(survey),
   ]
@@ -97,9 +94,7 @@ function versionsSeen(key: string, { columns, looks, writers }: Survey) {
 function lostUpdate({ key, saw }: Look, txns: readonly Txn[]): Anomaly {
   const [, second = Infinity] = txns.map(({ end }) => end).sort((a, b) => a - b)
   const [all, unseen] =
-    txns.length === 2
-      ? ['both', "neither having seen the other's write"]
-      : ['all', "none having seen another's write"]
+    txns.length === 2 ? ['both', "neither having seen the other's write"] : ['all', "none having seen another's write"]
   return {
     type: 'lost-update',
     called: 'lost update',

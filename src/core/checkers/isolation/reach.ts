@@ -23,14 +23,12 @@ export function reachIn(graph: Graph, rules: Rules): ((from: number, to: number)
     const row = (component[state] as number) * words
     for (let at = 0, next = step(state, at); next !== undefined; next = step(state, ++at)) {
       if (next < 0) continue
-      if (next < seen)
-        reached[row + (next >> 5)] = (reached[row + (next >> 5)] as number) | (1 << (next & 31))
+      if (next < seen) reached[row + (next >> 5)] = (reached[row + (next >> 5)] as number) | (1 << (next & 31))
       const from = (component[next] as number) * words
       if (from !== row)
         for (let word = 0; word < words; word++)
           reached[row + word] = (reached[row + word] as number) | (reached[from + word] as number)
     }
   }
-  return (from, to) =>
-    ((reached[(component[from] as number) * words + (to >> 5)] as number) & (1 << (to & 31))) !== 0
+  return (from, to) => ((reached[(component[from] as number) * words + (to >> 5)] as number) & (1 << (to & 31))) !== 0
 }

@@ -63,8 +63,7 @@ function intermediateReads({ isLists, looks, writers }: Survey): readonly Anomal
   })
   return firsts(tops).flatMap(({ key, value, by }) => {
     const written = writers.sole(key, value)
-    if (written === undefined || written.isLast || written.txn === by.txn || written.txn.outcome === 'failed')
-      return []
+    if (written === undefined || written.isLast || written.txn === by.txn || written.txn.outcome === 'failed') return []
     const last = writers.lastOf(written.txn, key)
     return {
       type: 'G1b',

@@ -45,8 +45,7 @@ export function versionsOf(key: string, survey: Survey): Versions {
   )
   const written = new Map(all.map((one) => [tokenOf(one.value), one]))
   const looks = (survey.looks.get(key) ?? []).filter(({ saw }) => survey.writers.isClear(key, saw))
-  const isKnown = (token: Token): boolean =>
-    written.has(token) || (initial !== undefined && token === tokenOf(initial))
+  const isKnown = (token: Token): boolean => written.has(token) || (initial !== undefined && token === tokenOf(initial))
   const read = new Map(
     looks.filter(({ fits, saw }) => fits && isKnown(tokenOf(saw))).map(({ txn, saw }) => [txn, tokenOf(saw)]),
   )

@@ -36,8 +36,6 @@ export function allowForRollbacks(
     return [{ ...rest, type: 'G1a', called: 'dirty read', levels: [level], why }]
   })
   if (unproven.length === 0) return qualified
-  const calls = history.calls.map((call) =>
-    unknown.has(call.id) ? { ...call, outcome: 'failed' as const } : call,
-  )
+  const calls = history.calls.map((call) => (unknown.has(call.id) ? { ...call, outcome: 'failed' as const } : call))
   return [...findAnomalies({ ...history, calls }).filter(levelOf), ...qualified]
 }

@@ -25,11 +25,7 @@ const plans = (does: readonly Does[]): fc.Arbitrary<readonly Plan[]> =>
   )
 const predicates: readonly Predicate[] = [true, ['=', 1], ['=', 2], ['mod', 2, 0], ['>', 2], ['>', 4]]
 const anything = plans(['read', 'write', 'write', 'delete', ...predicates])
-const first = fc.constantFrom<ReadonlyMap<string, Value>[]>(
-  new Map(),
-  new Map([['x', 50]]),
-  new Map([['y', 51]]),
-)
+const first = fc.constantFrom<ReadonlyMap<string, Value>[]>(new Map(), new Map([['x', 50]]), new Map([['y', 51]]))
 const runs = { numRuns: 1500 }
 
 describe('selections against every serial order', () => {

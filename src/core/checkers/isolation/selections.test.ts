@@ -27,14 +27,11 @@ const table = (...told: readonly (readonly Step[] | Told)[]): History =>
 /** Hermitage: `create table test (id int primary key, value int); insert into test values (1, 10), (2, 20)`. */
 const hermitage = (...told: readonly (readonly Step[] | Told)[]): History =>
   table([write('1', 10), write('2', 20)], ...told)
-const typesOf = (history: History): readonly string[] =>
-  checkIsolation(history).anomalies.map(({ type }) => type)
+const typesOf = (history: History): readonly string[] => checkIsolation(history).anomalies.map(({ type }) => type)
 
 describe('I3: a phantom', () => {
   it('read committed: a row appears within one transaction', () => {
-    const isolation = checkIsolation(
-      hermitage([select(thirty), select(byThree, ['3', 30])], [write('3', 30)]),
-    )
+    const isolation = checkIsolation(hermitage([select(thirty), select(byThree, ['3', 30])], [write('3', 30)]))
     expect(isolation).toMatchObject({
       anomalies: [
         {
@@ -157,9 +154,9 @@ describe('what a row that was not found tells', () => {
     })
     const loose = [write('x', 11)]
     expect(checkIsolation(table(...told, loose)).holds).toBe(true)
-    expect(
-      checkIsolation(table(...told, loose), versions({ x: [11, 10, 40, 50], y: [1] })).anomalies,
-    ).toMatchObject([{ type: 'G-single' }])
+    expect(checkIsolation(table(...told, loose), versions({ x: [11, 10, 40, 50], y: [1] })).anomalies).toMatchObject([
+      { type: 'G-single' },
+    ])
     expect(checkIsolation(table(...told, loose), versions({ x: [10, 40, 50, 11], y: [1] })).holds).toBe(true)
   })
 
@@ -206,9 +203,7 @@ describe('what a row that was not found tells', () => {
       [select(['>', 10]), read('y', 1)],
     )
     expect(checkIsolation(history, { given }).holds).toBe(false)
-    expect(
-      checkIsolation(history, { given, ...versions({ x: [40, 50, null], y: [2] }) }).anomalies,
-    ).toMatchObject([
+    expect(checkIsolation(history, { given, ...versions({ x: [40, 50, null], y: [2] }) }).anomalies).toMatchObject([
       {
         type: 'G-single-item',
         cycle: [
@@ -262,20 +257,12 @@ describe('what a row that was not found tells', () => {
   })
 
   it('a deleted row may come back: then nobody can tell what was missed', () => {
-    const history = table(
-      [write('x', 30)],
-      [read('x', 30), write('x', null)],
-      [select(true)],
-      [select(thirty)],
-    )
+    const history = table([write('x', 30)], [read('x', 30), write('x', null)], [select(true)], [select(thirty)])
     expect(typesOf(history)).toEqual([])
   })
 
   it('missed in real time', () => {
-    const history = table(
-      { ops: [write('3', 30)], start: 0, end: 1 },
-      { ops: [select(true)], start: 2, end: 3 },
-    )
+    const history = table({ ops: [write('3', 30)], start: 0, end: 1 }, { ops: [select(true)], start: 2, end: 3 })
     expect(checkIsolation(history)).toMatchObject({
       anomalies: [{ type: 'G-single-realtime', called: 'stale read' }],
       rulesOut: ['strong-snapshot-isolation'],
@@ -307,9 +294,7 @@ describe('a selection within its transaction', () => {
         why: 'T1 selected rows with value 30 and found none although by its own earlier steps 3 was 30.',
       },
     ])
-    expect(typesOf(table([write('3', 31), select(thirty, ['3', 30])], [write('3', 30)]))).toContain(
-      'internal',
-    )
+    expect(typesOf(table([write('3', 31), select(thirty, ['3', 30])], [write('3', 30)]))).toContain('internal')
   })
 
   it('shows again what was read: each row found is a read of it', () => {
@@ -318,10 +303,7 @@ describe('a selection within its transaction', () => {
       { type: 'internal', called: 'non-repeatable read' },
       { type: 'G-single-item' },
     ])
-    expect(typesOf(table([read('3', 30), select(thirty)], [write('3', 30)]))).toEqual([
-      'internal',
-      'G-single',
-    ])
+    expect(typesOf(table([read('3', 30), select(thirty)], [write('3', 30)]))).toEqual(['internal', 'G-single'])
   })
 
   it('updates that follow it are lost like others', () => {

@@ -82,11 +82,7 @@ function clueOf({ initial, roots, all }: Lineage, predicate: Predicate, reader: 
   return { missed, source: isCertain ? earliest[0]?.written : undefined, isLost: false }
 }
 
-const lostRow = (
-  { initial }: Lineage,
-  { id, end }: Txn,
-  { key = '', predicate = true, seen }: Fact,
-): Anomaly => ({
+const lostRow = ({ initial }: Lineage, { id, end }: Txn, { key = '', predicate = true, seen }: Fact): Anomaly => ({
   type: 'unwritten-read',
   called: 'missing row',
   transactions: [id],

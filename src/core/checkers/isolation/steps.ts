@@ -50,15 +50,12 @@ const spelled: Readonly<Record<Model, Readonly<Record<string, Step['does']>>>> =
 /** Throws an error in words where a call is no transaction of the history's model. */
 export function transactionsOf({ model, calls }: History): readonly Txn[] {
   if (model !== 'list-append' && model !== 'rw-register') {
-    throw new Error(
-      `Isolation is judged of list-append and rw-register histories; this is one of a ${model}.`,
-    )
+    throw new Error(`Isolation is judged of list-append and rw-register histories; this is one of a ${model}.`)
   }
   return calls.map((call, index) => {
     const { id, process, outcome, start, end } = call
     const steps = stepsOf(call, model)
-    const isSomewhere = (step: Step): boolean =>
-      outcome !== 'ok' && step.does === 'write' && step.key === nameOf(null)
+    const isSomewhere = (step: Step): boolean => outcome !== 'ok' && step.does === 'write' && step.key === nameOf(null)
     return {
       index,
       id,

@@ -24,12 +24,7 @@ export function listed(names: readonly string[], most = 4): string {
 }
 
 /** Why `from` comes before `to`. */
-export function whyBefore(
-  from: Txn,
-  to: Txn,
-  { kind, fact }: Pick<Link, 'kind' | 'fact'>,
-  isLists: boolean,
-): string {
+export function whyBefore(from: Txn, to: Txn, { kind, fact }: Pick<Link, 'kind' | 'fact'>, isLists: boolean): string {
   const { key = '', predicate, seen, prior, wrote } = fact
   const write = isLists ? 'append' : 'write'
   const looked = (by: Txn): string =>

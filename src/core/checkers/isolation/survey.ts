@@ -28,11 +28,7 @@ export interface Survey {
 }
 
 /** `known`: what each key held at first, where a simulator knows it. Throws an error in words where the history cannot be read. */
-export function surveyOf(
-  history: History,
-  known?: ReadonlyMap<string, Value>,
-  isInitialAssumed = false,
-): Survey {
+export function surveyOf(history: History, known?: ReadonlyMap<string, Value>, isInitialAssumed = false): Survey {
   const isLists = history.model === 'list-append'
   const txns = transactionsOf(history)
   const nothing = isLists ? [] : null
@@ -57,9 +53,7 @@ export function surveyOf(
   const sightings = isLists
     ? [...columns.values()].flatMap(elementsSeen)
     : [...looks.values()].flat().map((by) => ({ key: by.key, value: by.saw, by }))
-  const initials = new Map(
-    [...looks].map(([key, own]) => [key, initialOf(own, writers, isLists, isInitialAssumed)]),
-  )
+  const initials = new Map([...looks].map(([key, own]) => [key, initialOf(own, writers, isLists, isInitialAssumed)]))
   return {
     isLists,
     txns,
@@ -103,8 +97,6 @@ function initialOf(
     return written < 0 ? telling.saw : listOf(telling).slice(0, written)
   }
   if (acceptsLateRead || telling.saw === null) return telling.saw
-  const isOver = (writers.byKey.get(key) ?? []).some(
-    ({ txn }) => txn.outcome === 'ok' && txn.end < telling.txn.start,
-  )
+  const isOver = (writers.byKey.get(key) ?? []).some(({ txn }) => txn.outcome === 'ok' && txn.end < telling.txn.start)
   return isOver ? undefined : telling.saw
 }

@@ -47,18 +47,12 @@ export function statesOf(graph: Graph, rules: Rules): States {
     if (gateState === undefined) {
       const links = graph.links[state >> 1] ?? []
       const link = links[at]
-      if (link)
-        return mayFollow(link.kind, state & 1, rules)
-          ? link.to * 2 + layerOf(link.kind, rules, state & 1)
-          : -1
+      if (link) return mayFollow(link.kind, state & 1, rules) ? link.to * 2 + layerOf(link.kind, rules, state & 1) : -1
       const entry = graph.entries[state >> 1]?.[at - links.length]
       if (entry === undefined) return undefined
       const gate = graph.gates[entry.gate]
-      const isOpen =
-        gate !== undefined && entry.place < gate.members.length && mayFollow(gate.kind, state & 1, rules)
-      return isOpen
-        ? (firstOfGate[entry.gate] ?? 0) + entry.place * layers + (layers === 2 ? state & 1 : 0)
-        : -1
+      const isOpen = gate !== undefined && entry.place < gate.members.length && mayFollow(gate.kind, state & 1, rules)
+      return isOpen ? (firstOfGate[entry.gate] ?? 0) + entry.place * layers + (layers === 2 ? state & 1 : 0) : -1
     }
     const gate = graph.gates[gateState.gate]
     const member = gate?.members[gateState.place]
@@ -110,8 +104,7 @@ function tarjan(count: number, step: (state: number, at: number) => number | und
           found++
         }
       } else if (to >= 0 && order[to] === 0) path.push(to)
-      else if (to >= 0 && component[to] === -1)
-        low[state] = Math.min(low[state] as number, order[to] as number)
+      else if (to >= 0 && component[to] === -1) low[state] = Math.min(low[state] as number, order[to] as number)
     }
   }
   return component

@@ -28,13 +28,9 @@ export class Writers {
   constructor(txns: readonly Txn[], given: (key: string) => Value | undefined) {
     this.mayBeFirst = (key, value) => tokenOf(given(key) ?? null) === tokenOf(value)
     this.byKey = groupBy(txns.flatMap(writesOf), ({ key }) => key)
-    this.#byValue = new Map(
-      [...this.byKey].map(([key, all]) => [key, groupBy(all, ({ value }) => tokenOf(value))]),
-    )
+    this.#byValue = new Map([...this.byKey].map(([key, all]) => [key, groupBy(all, ({ value }) => tokenOf(value))]))
     this.#somewhere = new Set(txns.flatMap(({ somewhere }) => somewhere.map(tokenOf)))
-    const sums = [...this.byKey.values()]
-      .flat()
-      .filter(({ txn, value }) => txn.outcome !== 'ok' && isSum(value))
+    const sums = [...this.byKey.values()].flat().filter(({ txn, value }) => txn.outcome !== 'ok' && isSum(value))
     this.increments = new Map(sums.map((written) => [written.key, written]))
   }
 

@@ -4,14 +4,7 @@ import type { Call, History, ModelName } from '../history.ts'
 import { judgeCalls, judgeLinearizable } from './check.ts'
 import { smallRegister, synthetic } from './testing/synthetic.ts'
 
-type Said = readonly [
-  key: string,
-  does: Call['does'],
-  input: Value,
-  output: Value,
-  start: number,
-  end: number,
-]
+type Said = readonly [key: string, does: Call['does'], input: Value, output: Value, start: number, end: number]
 
 const history = (model: ModelName, said: readonly Said[]): History => ({
   model,
@@ -99,9 +92,7 @@ it('progress is told, and never falls', () => {
 it('a call without an answer is in order or left out, a failed one is left out', () => {
   const { initial, calls } = synthetic(smallRegister, { count: 300, clients: 5, seed: 3, lostEvery: 5 })
   const failed = calls.map((call): Call =>
-    call.does === 'read' && call.outcome === 'unknown'
-      ? { ...call, does: 'write', input: 5, outcome: 'failed' }
-      : call,
+    call.does === 'read' && call.outcome === 'unknown' ? { ...call, does: 'write', input: 5, outcome: 'failed' } : call,
   )
   const found = judgeCalls('register', initial, failed)
   const order = found.holds === true ? found.order : []

@@ -25,8 +25,7 @@ export function judgeLinearizable(history: History, options: Options = {}): Line
   const objects = model === 'multi-register' ? [calls] : [...byKey(calls).values()]
   let done = 0
   const verdicts = objects.map((object) => {
-    const onProgress = (share: number): void =>
-      options.onProgress?.((done + share * object.length) / calls.length)
+    const onProgress = (share: number): void => options.onProgress?.((done + share * object.length) / calls.length)
     const verdict = settle(problemOf(model, initial, object), { ...options, onProgress })
     done += object.length
     return verdict
@@ -43,10 +42,7 @@ export const judgeCalls = (
 ): Linearizability => sum([settle(problemOf(model, initial, calls), options)])
 
 /** Of several objects what failed first; else what is undecided; undefined where they all hold. */
-export function firstFailed(
-  found: readonly Linearizability[],
-  calls: readonly Call[],
-): Linearizability | undefined {
+export function firstFailed(found: readonly Linearizability[], calls: readonly Call[]): Linearizability | undefined {
   const ends = new Map(calls.map(({ id, end }) => [id, end]))
   const endOf = ({ culprit }: Refuted) => ends.get(culprit) ?? Infinity
   const refuted = found.filter((each) => each.holds === false)

@@ -32,13 +32,9 @@ export function blameFailedWrite({ model, initial, calls }: History, refuted: Re
   }
   // The history as it stood when the culprit completed.
   const pending = (call: Call): Call => ({ ...call, outcome: 'unknown', output: null, end: Infinity })
-  const prefix = earlier.map((call) =>
-    call.outcome === 'ok' && call.end > culprit.end ? pending(call) : call,
-  )
+  const prefix = earlier.map((call) => (call.outcome === 'ok' && call.end > culprit.end ? pending(call) : call))
   // A compare-and-set fails in normal operation, so it is suspect only if nothing else writes the value.
-  const isOnlySource = !earlier.some(
-    (call) => call !== culprit && call.outcome !== 'failed' && isRelevant(call),
-  )
+  const isOnlySource = !earlier.some((call) => call !== culprit && call.outcome !== 'failed' && isRelevant(call))
   const suspect = earlier
     .filter((call) => call.outcome === 'failed' && isRelevant(call) && (call.does !== 'cas' || isOnlySource))
     .slice(-MAX_SUSPECTS)
@@ -54,15 +50,13 @@ export function blameFailedWrite({ model, initial, calls }: History, refuted: Re
 }
 
 function seenBy(call: Call): readonly Value[] {
-  if (call.does === 'txn')
-    return txnSteps(call).flatMap((step) => (step.isRead ? [[step.key, step.value]] : []))
+  if (call.does === 'txn') return txnSteps(call).flatMap((step) => (step.isRead ? [[step.key, step.value]] : []))
   if (call.does === 'cas') return wasRefused(call) ? [] : [casOf(call)[0]]
   return [call.output, ...elementsOf(call.output)]
 }
 
 function writtenBy(call: Call): readonly Value[] {
-  if (call.does === 'txn')
-    return txnSteps(call).flatMap((step) => (step.isRead ? [] : [[step.key, step.value]]))
+  if (call.does === 'txn') return txnSteps(call).flatMap((step) => (step.isRead ? [] : [[step.key, step.value]]))
   if (call.does === 'cas') return [casOf(call)[1]]
   return isRead(call) ? [] : [call.input]
 }

@@ -74,11 +74,7 @@ export function firstRefuted(
   while (low < high) {
     const middle = (low + high) >>> 1
     const guess =
-      stride === 0
-        ? middle
-        : isFromBelow
-          ? Math.min(low + stride - 1, high - 1)
-          : Math.max(high - stride, low)
+      stride === 0 ? middle : isFromBelow ? Math.min(low + stride - 1, high - 1) : Math.max(high - stride, low)
     const next = judge(ends[guess] as number)
     if (next.holds === null) return null
     stride = next.holds === isFromBelow ? stride * 2 : 0

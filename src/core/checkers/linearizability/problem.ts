@@ -43,8 +43,7 @@ function nullsOf(call: Call): readonly string[] {
     .map(({ key }) => key)
 }
 
-const leavesTrace = ({ outcome, does }: Call): boolean =>
-  outcome !== 'failed' && (outcome === 'ok' || does !== 'read')
+const leavesTrace = ({ outcome, does }: Call): boolean => outcome !== 'failed' && (outcome === 'ok' || does !== 'read')
 
 /** Why the calls cannot be judged, in a sentence; null if they can. */
 export function objection({ model, initial, calls }: Problem): string | null {

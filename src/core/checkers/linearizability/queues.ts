@@ -32,8 +32,7 @@ export function judgeQueue(problem: Problem): Judge | null {
   const { model, initial, calls } = problem
   const first = initial === 'any' ? [] : elementsOf(initial.value)
   const puts = calls.flatMap(({ does, input }) => (does === 'enqueue' ? [input] : []))
-  if (new Set([...first, ...puts].map((each) => JSON.stringify(each))).size < first.length + puts.length)
-    return null
+  if (new Set([...first, ...puts].map((each) => JSON.stringify(each))).size < first.length + puts.length) return null
   return (until): Finding => {
     const seen = calls.filter(({ start }) => start <= until)
     const spans = spansOf(seen, until)
@@ -42,8 +41,7 @@ export function judgeQueue(problem: Problem): Judge | null {
       spans,
       first.map((each) => JSON.stringify(each)),
     )
-    const found =
-      'wrong' in elements ? elements : orderOf(elements, emptiesIn(seen, spans), model === 'fifo-queue')
+    const found = 'wrong' in elements ? elements : orderOf(elements, emptiesIn(seen, spans), model === 'fifo-queue')
     if (!('wrong' in found)) return { holds: true, order: found }
     const ends = found.wrong.map((place) => seen[place]?.end ?? Infinity).filter((end) => end <= until)
     return {
@@ -57,14 +55,9 @@ export function judgeQueue(problem: Problem): Judge | null {
 
 /** Of each call, in even numbers, so that there is room between any two events. */
 function spansOf(calls: readonly Call[], until: number): readonly Span[] {
-  const moments = calls.flatMap(({ start, end }) =>
-    end <= until && end !== Infinity ? [start, end] : [start],
-  )
+  const moments = calls.flatMap(({ start, end }) => (end <= until && end !== Infinity ? [start, end] : [start]))
   const ranks = new Map(moments.toSorted((a, b) => a - b).map((moment, rank) => [moment, 2 * rank]))
-  return calls.map(({ start, end }) => [
-    ranks.get(start) ?? 0,
-    (end <= until ? ranks.get(end) : undefined) ?? Infinity,
-  ])
+  return calls.map(({ start, end }) => [ranks.get(start) ?? 0, (end <= until ? ranks.get(end) : undefined) ?? Infinity])
 }
 
 /** Dequeues that found nothing. */
@@ -154,11 +147,9 @@ function orderOf(
       turn++
       put = Math.max(isOrdered ? put : begin, element.in[0])
       // Whatever comes out unseen is what must be gone in the end.
-      taken =
-        element.isUnseen && !isOrdered ? end - 0.5 : Math.max(isOrdered ? taken : begin, element.out[0], put)
+      taken = element.isUnseen && !isOrdered ? end - 0.5 : Math.max(isOrdered ? taken : begin, element.out[0], put)
       if (element.put >= 0) points.push({ at: put, kind: 1, turn, place: element.put })
-      if (element.taken >= 0 && taken < Infinity)
-        points.push({ at: taken, kind: 2, turn, place: element.taken })
+      if (element.taken >= 0 && taken < Infinity) points.push({ at: taken, kind: 2, turn, place: element.taken })
     }
   }
   return points.sort((a, b) => a.at - b.at || a.kind - b.kind || a.turn - b.turn).map(({ place }) => place)

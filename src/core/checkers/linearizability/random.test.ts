@@ -70,11 +70,7 @@ const histories = (kinds: (place: number) => fc.Arbitrary<Asked>): fc.Arbitrary<
         .sort((a, b) => a.start - b.start),
     )
 
-const ask = (
-  does: Call['does'],
-  inputs: readonly Value[],
-  outputs: readonly Value[] = [null],
-): fc.Arbitrary<Asked> =>
+const ask = (does: Call['does'], inputs: readonly Value[], outputs: readonly Value[] = [null]): fc.Arbitrary<Asked> =>
   fc.record({
     does: fc.constant(does),
     input: fc.constantFrom(...inputs),
@@ -180,8 +176,7 @@ const cases: readonly (readonly [
     'sets',
     'set',
     initials(null, [1]),
-    () =>
-      fc.oneof(ask('read', [null], [null, [], [1], [2], [2, 1], [1, 3], [1, 2, 3]]), ask('add', [1, 2, 3])),
+    () => fc.oneof(ask('read', [null], [null, [], [1], [2], [2, 1], [1, 3], [1, 2, 3]]), ask('add', [1, 2, 3])),
   ],
   [
     'counters that only grow',
@@ -223,11 +218,7 @@ const cases: readonly (readonly [
     'locks',
     'mutex',
     initials(null),
-    () =>
-      fc.oneof(
-        ask('acquire', [null], [null, null, false]),
-        ask('release', [null], [null, null, null, false]),
-      ),
+    () => fc.oneof(ask('acquire', [null], [null, null, false]), ask('release', [null], [null, null, null, false])),
   ],
   [
     'several registers',

@@ -50,9 +50,7 @@ export function checkWorkload({ model, initial, calls }: History): WorkloadResul
 
 /** Maelstrom also counts a request that failed or timed out as an error. */
 function checkEcho(calls: readonly Call[]): Finding {
-  const wrong = calls.filter(
-    ({ outcome, input, output }) => outcome !== 'ok' || jsonText(input) !== jsonText(output),
-  )
+  const wrong = calls.filter(({ outcome, input, output }) => outcome !== 'ok' || jsonText(input) !== jsonText(output))
   const [first] = wrong
   if (!first)
     return {
@@ -61,8 +59,7 @@ function checkEcho(calls: readonly Call[]): Finding {
       operations: [],
     }
   const [sent, received] = contrast(first.input, first.output)
-  const result =
-    first.outcome === 'ok' ? `returned ${received} ${whenAnswered(first)}` : 'got no successful response'
+  const result = first.outcome === 'ok' ? `returned ${received} ${whenAnswered(first)}` : 'got no successful response'
   return {
     holds: false,
     why: `${callText(first)} sent ${sent} ${whenCalled(first)}, but ${result}. Errors: ${wrong.length} of ${counted(calls.length, 'request')}.`,

@@ -25,8 +25,7 @@ export function checkEventualCounter(calls: readonly Call[], initial: number): F
   const sum = adds.reduce((total, add) => total + (add.outcome === 'ok' ? numberOf(add.input) : 0), initial)
   const unknown = adds.filter(({ outcome }) => outcome === 'unknown').map(({ input }) => numberOf(input))
   const ranges = possibleSums(sum, unknown)
-  if (!ranges)
-    return undecided(`The ${unknown.length} adds with an unknown outcome have too many possible sums.`)
+  if (!ranges) return undecided(`The ${unknown.length} adds with an unknown outcome have too many possible sums.`)
   const allowed =
     unknown.length === 0
       ? `the acknowledged adds sum to ${sum}`
@@ -35,8 +34,7 @@ export function checkEventualCounter(calls: readonly Call[], initial: number): F
     ? ''
     : ' No read is marked :final?, so the last read of each process counts as final if it started after the last add.'
   const wrong = reads.filter(
-    ({ output }) =>
-      typeof output !== 'number' || !ranges.some(([from, to]) => from <= output && output <= to),
+    ({ output }) => typeof output !== 'number' || !ranges.some(([from, to]) => from <= output && output <= to),
   )
   const [first] = wrong
   if (!first) {

@@ -11,9 +11,7 @@ export interface Duplicates {
  * key that it writes, and may write several.
  */
 export function duplicatesFold(changeOf: ReplicaChanges, hasTransactions: boolean): Reducer<Duplicates> {
-  const firstTwice = watchCommitted(({ op, key }) =>
-    hasTransactions && op !== undefined ? `${op} ${key}` : op,
-  )
+  const firstTwice = watchCommitted(({ op, key }) => (hasTransactions && op !== undefined ? `${op} ${key}` : op))
   return {
     id: 'checks/duplicates',
     start: () => ({}),

@@ -18,8 +18,7 @@ export interface Logs {
 }
 
 /** What a server has set aside is in its log no more. */
-export const opsIn = (copies: readonly Copy[]): readonly string[] =>
-  copies.map(liveOp).filter((op) => op !== undefined)
+export const opsIn = (copies: readonly Copy[]): readonly string[] => copies.map(liveOp).filter((op) => op !== undefined)
 
 const heldIn = memoizeWeak((copies: readonly Copy[]) => ({
   all: opsIn(copies),

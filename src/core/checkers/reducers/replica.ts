@@ -79,10 +79,7 @@ const joined = (pieces: Pieces): readonly Copy[] =>
   pieces.length === 1 ? (pieces[0] ?? []) : ([] as readonly Copy[]).concat(...pieces)
 
 /** Registers change in one place: what lies between equal ends differs. */
-function differenceOf(
-  before: readonly Copy[],
-  after: readonly Copy[],
-): Pick<ReplicaChange, 'gone' | 'fresh'> {
+function differenceOf(before: readonly Copy[], after: readonly Copy[]): Pick<ReplicaChange, 'gone' | 'fresh'> {
   const shorter = Math.min(before.length, after.length)
   let head = 0
   while (head < shorter && isSame(before[head], after[head])) head++

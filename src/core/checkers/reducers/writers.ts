@@ -28,8 +28,7 @@ export interface Clash {
 
 /** Watches who takes writes on its own authority. */
 export function writersFold(protocol: Protocol): Reducer<Writers> {
-  const writtenBy = (node: NodeState): string | boolean =>
-    node.up === 'up' && (protocol.takesWrites?.(node) ?? false)
+  const writtenBy = (node: NodeState): string | boolean => node.up === 'up' && (protocol.takesWrites?.(node) ?? false)
   const mayDiffer = (before: NodeState, after: NodeState): boolean =>
     before.up !== after.up || before.leaf !== after.leaf || before.context !== after.context
   return {
@@ -64,13 +63,10 @@ export function writersFold(protocol: Protocol): Reducer<Writers> {
 /** Whoever was the last to write what others do, and these. */
 function clashAmong(now: Writers['now']): Clash | undefined {
   for (const [id, { what, at, trace }] of [...now].toReversed()) {
-    const rivals = [...now].flatMap(([other, writer]) =>
-      other !== id && areSame(writer.what, what) ? [other] : [],
-    )
+    const rivals = [...now].flatMap(([other, writer]) => (other !== id && areSame(writer.what, what) ? [other] : []))
     if (rivals.length > 0) return { nodes: [...rivals, id], at, trace }
   }
   return undefined
 }
 
-const areSame = (one: string | true, other: string | true): boolean =>
-  one === true || other === true || one === other
+const areSame = (one: string | true, other: string | true): boolean => one === true || other === true || one === other

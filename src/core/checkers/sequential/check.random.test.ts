@@ -65,11 +65,7 @@ const kinds = {
     null,
     [reads([null, 1, 2, 3, 4, 5]), asks('write', [1, 2, 3, 4, 5], [null], keys)],
   ],
-  'registers, values written again': [
-    'register',
-    1,
-    [reads([1, 2, 3]), asks('write', [1, 2, 3], [null], keys)],
-  ],
+  'registers, values written again': ['register', 1, [reads([1, 2, 3]), asks('write', [1, 2, 3], [null], keys)]],
   'compare and set': [
     'cas-register',
     null,

@@ -77,12 +77,7 @@ describe('one order of all calls that keeps each client’s own', () => {
   it('a call that was not answered may have happened, after what its process did before', () => {
     expect(judgeSequential(telling([unanswered(ana.writes('x', 1)), ben.reads('x', 1)])).holds).toBe(true)
     expect(judgeSequential(telling([unanswered(ana.writes('x', 1)), ben.reads('x', null)])).holds).toBe(true)
-    const told = telling([
-      ana.writes('y', 1),
-      unanswered(ana.writes('x', 1)),
-      ben.reads('x', 1),
-      ben.reads('y', null),
-    ])
+    const told = telling([ana.writes('y', 1), unanswered(ana.writes('x', 1)), ben.reads('x', 1), ben.reads('y', null)])
     expect(judgeSequential(told)).toMatchObject({ holds: false, culprit: { id: '4' } })
   })
 
@@ -131,10 +126,10 @@ describe('one order of all calls that keeps each client’s own', () => {
   })
 
   it('what was shown before it was asked for binds only once it is known to have happened', () => {
-    const told = telling(
-      [ben.reads('l', [2]), ana.appends('l', 1), ana.appends('l', 2), chi.reads('l', [1])],
-      { model: 'list', initial: { value: [] } },
-    )
+    const told = telling([ben.reads('l', [2]), ana.appends('l', 1), ana.appends('l', 2), chi.reads('l', [1])], {
+      model: 'list',
+      initial: { value: [] },
+    })
     expect(judgeSequential(told)).toMatchObject({ holds: false, culprit: { id: '2' } })
   })
 

@@ -60,8 +60,7 @@ function tryWith(
   return found === null ? 'unknown' : found ? 'order' : 'no order'
 }
 
-const isObstacle = (found: ReturnType<typeof tryWith>): found is Obstacle =>
-  found !== 'order' && found !== 'unknown'
+const isObstacle = (found: ReturnType<typeof tryWith>): found is Obstacle => found !== 'order' && found !== 'unknown'
 
 /**
  * The first answer that leaves no order, found by halving: the answers up to it cannot be explained, whatever all others may be. It

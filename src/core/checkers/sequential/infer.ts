@@ -73,8 +73,7 @@ function missingIn(own: readonly Step[], { whole }: Target): (read: Step) => Ste
   for (const { call } of own) reach.push(Math.max(reach.at(-1) ?? -1, whole.placeInLongest(writtenBy(call))))
   return ({ call }) => {
     const agreed = whole.agreed(call)
-    if (elementsOf(call).length > agreed)
-      return own.find((each) => whole.placeOf(writtenBy(each.call), call) < 0)
+    if (elementsOf(call).length > agreed) return own.find((each) => whole.placeOf(writtenBy(each.call), call) < 0)
     return own[countInFront(reach, (each) => each < agreed)]
   }
 }

@@ -22,9 +22,7 @@ export function hasOrder(task: Task, before: Before, limit: number): boolean | n
     (all, { machine }) => all.flatMap((states) => machine.roots.map((root) => [...states, root])),
     [[]],
   )
-  const stack: Configuration[] = roots
-    .map((states) => ({ passed: new Int32Array(lanes.length), states }))
-    .toReversed()
+  const stack: Configuration[] = roots.map((states) => ({ passed: new Int32Array(lanes.length), states })).toReversed()
   const seen = new Set<string>()
   for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
     const at = observe(next, task, before)
@@ -69,13 +67,11 @@ function successors(at: Configuration, { lanes, targets }: Task, before: Before)
     const { target, op, isAnswered, place, call } = step
     const passed = at.passed.with(lane, place + 1)
     // Without an answer it may never have happened, which matters only to what its process asked afterwards.
-    if (!isAnswered && place + 1 < own.length)
-      found.push({ start: Infinity, next: { passed, states: at.states } })
+    if (!isAnswered && place + 1 < own.length) found.push({ start: Infinity, next: { passed, states: at.states } })
     if (!isReady(step, at.passed, before)) continue
     const { machine } = targets[target] as Task['targets'][number]
     const state = machine.step(at.states[target] as number, op)
-    if (state !== IMPOSSIBLE)
-      found.push({ start: call.start, next: { passed, states: at.states.with(target, state) } })
+    if (state !== IMPOSSIBLE) found.push({ start: call.start, next: { passed, states: at.states.with(target, state) } })
   }
   return found.sort((a, b) => b.start - a.start).map(({ next }) => next)
 }

@@ -46,9 +46,7 @@ export function sightingsOf(target: Target, place: number, { lanes, steps }: Tas
   return {
     target,
     reads,
-    writes: lanes.map((lane) =>
-      lane.filter((step) => step.target === place && !isRead(step.call) && isSure(step)),
-    ),
+    writes: lanes.map((lane) => lane.filter((step) => step.target === place && !isRead(step.call) && isSure(step))),
     writerOf: (value) => stepOf.get(writerOf(value) as Call),
     isFirst: (value) => isAtFirst(value) && !writers.has(nameOf(value)),
     ghost,

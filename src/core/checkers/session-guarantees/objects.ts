@@ -35,8 +35,7 @@ export function objectOf(key: string, calls: readonly Call[], history: History):
         initial,
         changes.some((call) => writtenBy(call) === null),
       )
-  const tells = ({ outcome, output }: Call): boolean =>
-    outcome === 'ok' && (output !== null || !nullTellsNothing)
+  const tells = ({ outcome, output }: Call): boolean => outcome === 'ok' && (output !== null || !nullTellsNothing)
   const reads = calls.filter((call) => isRead(call) && tells(call))
   return { key, kind, initial, changes: changes.sort(byStart), reads: reads.sort(byEnd) }
 }

@@ -10,8 +10,7 @@ import { versionsOf, type Versions } from './versions.ts'
 export const judgeReadYourWrites = showing(
   'ownWrites',
   'Nobody was shown anything that must be older than their own writes.',
-  (write) =>
-    ` although ${clientText(write)}'s own ${deedText(write)} had been acknowledged ${whenAnswered(write)}.`,
+  (write) => ` although ${clientText(write)}'s own ${deedText(write)} had been acknowledged ${whenAnswered(write)}.`,
 )
 
 /** The same, §3.2: a read shows what its own session has read before, or something newer. */

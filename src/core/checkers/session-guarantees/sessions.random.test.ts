@@ -58,9 +58,7 @@ function plainly(history: History, isList: boolean): readonly boolean[] {
   const isIn = (read: Call, value: Value, limit: number): boolean =>
     place(read, value) >= 0 && (!isList || place(read, value) <= limit)
   const holdsBehind = (earlier: Call, later: Call): boolean =>
-    elements(earlier).every((value, i) =>
-      isList ? elements(later)[i] === value : elements(later).includes(value),
-    )
+    elements(earlier).every((value, i) => (isList ? elements(later)[i] === value : elements(later).includes(value)))
   const none = (violations: readonly boolean[]): boolean => !violations.includes(true)
   const pairs = <A, B>(as: readonly A[], bs: readonly B[], judge: (a: A, b: B) => boolean): boolean =>
     none(as.flatMap((a) => bs.map((b) => judge(a, b))))
@@ -70,14 +68,11 @@ function plainly(history: History, isList: boolean): readonly boolean[] {
     pairs(reads, reads, (read, earlier) => before(earlier, read) && !holdsBehind(earlier, read)),
     pairs(reads, reads, (read, seen) =>
       shown(read).some(
-        (write) =>
-          before(seen, write) && elements(seen).some((value) => !isIn(read, value, place(read, write.input))),
+        (write) => before(seen, write) && elements(seen).some((value) => !isIn(read, value, place(read, write.input))),
       ),
     ),
     pairs(reads, acked, (read, earlier) =>
-      shown(read).some(
-        (write) => before(earlier, write) && !isIn(read, earlier.input, place(read, write.input)),
-      ),
+      shown(read).some((write) => before(earlier, write) && !isIn(read, earlier.input, place(read, write.input))),
     ),
   ]
 }
@@ -157,21 +152,13 @@ describe('what is sequentially consistent breaks none of them', () => {
   const keys = ['x', 'y']
   const cas = asks('cas', [[1, 2], [null, 1]], [null, false], keys) // prettier-ignore
   it.each([
-    [
-      'registers',
-      'register',
-      [asks('read', [null], [null, 1, 2, 3], keys), asks('write', [1, 2, 3], [null], keys)],
-    ],
+    ['registers', 'register', [asks('read', [null], [null, 1, 2, 3], keys), asks('write', [1, 2, 3], [null], keys)]],
     [
       'compare and set',
       'cas-register',
       [asks('read', [null], [null, 1, 2], keys), asks('write', [1, 2], [null], keys), cas],
     ],
-    [
-      'lists',
-      'list',
-      [asks('read', [null], [...lists, 1, 2, 3], keys), asks('append', values, [null], keys)],
-    ],
+    ['lists', 'list', [asks('read', [null], [...lists, 1, 2, 3], keys), asks('append', values, [null], keys)]],
     ['sets', 'set', [asks('read', [null], lists, keys), asks('add', values, [null], keys)]],
   ] as const)('%s', (_, model, kinds) => {
     const seen = { true: 0, false: 0 }

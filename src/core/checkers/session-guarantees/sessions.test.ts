@@ -17,11 +17,7 @@ describe('a post and three refreshes, from followers that lag', () => {
     ana.reads('wall', ['post']),
   ])
   const sticky = telling([ana.appends('wall', 'post'), ana.reads('wall', []), ana.reads('wall', ['post'])])
-  const byToken = telling([
-    ana.appends('wall', 'post'),
-    ana.reads('wall', ['post']),
-    ana.reads('wall', ['post']),
-  ])
+  const byToken = telling([ana.appends('wall', 'post'), ana.reads('wall', ['post']), ana.reads('wall', ['post'])])
 
   it('rotating: it appears, disappears, appears', () => {
     expect(judgeReadYourWrites(rotating)).toMatchObject({
@@ -44,10 +40,7 @@ describe('a post and three refreshes, from followers that lag', () => {
   })
 
   it('a token of her write: the first refresh waits for it', () => {
-    expect([judgeReadYourWrites(byToken), judgeMonotonicReads(byToken)].map(({ holds }) => holds)).toEqual([
-      true,
-      true,
-    ])
+    expect([judgeReadYourWrites(byToken), judgeMonotonicReads(byToken)].map(({ holds }) => holds)).toEqual([true, true])
   })
 })
 
@@ -82,20 +75,14 @@ describe('§3.1 Read Your Writes', () => {
   })
 
   it('a write that was not acknowledged promises nothing, nor does another’s', () => {
-    expect(judgeReadYourWrites(telling([unanswered(ana.writes('x', 2)), ana.reads('x', null)])).holds).toBe(
-      true,
-    )
+    expect(judgeReadYourWrites(telling([unanswered(ana.writes('x', 2)), ana.reads('x', null)])).holds).toBe(true)
     expect(judgeReadYourWrites(telling([failed(ana.writes('x', 2)), ana.reads('x', null)])).holds).toBe(true)
     expect(judgeReadYourWrites(telling([ben.writes('x', 2), ana.reads('x', null)])).holds).toBe(true)
     expect(judgeReadYourWrites(telling([ana.cas('x', [1, 2], false), ana.reads('x', null)])).holds).toBe(true)
   })
 
   it('after an unknown outcome the client goes on as another process, in the same session', () => {
-    const told = telling([
-      ana.writes('x', 1),
-      unanswered(ana.writes('y', 1)),
-      client('ana (2)').reads('x', null),
-    ])
+    const told = telling([ana.writes('x', 1), unanswered(ana.writes('y', 1)), client('ana (2)').reads('x', null)])
     expect(judgeReadYourWrites(told)).toMatchObject({ holds: false, operations: ['1', '3'] })
   })
 
@@ -276,11 +263,7 @@ describe('§3.4 Monotonic Writes', () => {
   })
 
   it('a value that two wrote is nobody’s', () => {
-    const told = telling([
-      ana.appends('l', 1),
-      [ana.appends('l', 2), chi.appends('l', 2)],
-      ben.reads('l', [2]),
-    ])
+    const told = telling([ana.appends('l', 1), [ana.appends('l', 2), chi.appends('l', 2)], ben.reads('l', [2])])
     expect(judgeMonotonicWrites(told).holds).toBe(true)
   })
 })

@@ -26,9 +26,8 @@ function follows(calls: readonly Call[], first: typeof isRead, then: typeof isRe
   return calls.some((call) => then(call) && call.start >= (since.get(sessionOf(call)) ?? Infinity))
 }
 
-export const noOwnWriteRead = unlessAny(
-  'Nobody has read where a write of their own had been acknowledged.',
-  (calls) => follows(calls, isWrite, isRead),
+export const noOwnWriteRead = unlessAny('Nobody has read where a write of their own had been acknowledged.', (calls) =>
+  follows(calls, isWrite, isRead),
 )
 
 export const nothingReadTwice = unlessAny('Nobody has read the same thing twice.', (calls) =>

@@ -23,9 +23,7 @@ export class WholeReads {
 
   constructor({ kind, reads }: ObjectHistory) {
     this.#isList = kind === 'list'
-    this.#longest = reads
-      .map(elementsOf)
-      .reduce((longest, each) => (each.length > longest.length ? each : longest), [])
+    this.#longest = reads.map(elementsOf).reduce((longest, each) => (each.length > longest.length ? each : longest), [])
     for (const [place, value] of this.#longest.entries()) {
       if (!this.#places.has(nameOf(value))) this.#places.set(nameOf(value), place)
     }
@@ -41,9 +39,7 @@ export class WholeReads {
   placeOf(value: Value, read: Call): number {
     const place = this.#places.get(nameOf(value)) ?? Infinity
     const agreed = this.agreed(read)
-    return place < agreed
-      ? place
-      : elementsOf(read).findIndex((each, i) => i >= agreed && isSame(each, value))
+    return place < agreed ? place : elementsOf(read).findIndex((each, i) => i >= agreed && isSame(each, value))
   }
 
   /** Where it stands first in the longest: a read that agrees further than that shows it. */

@@ -104,9 +104,7 @@ export function answeredByOneCopy(history: History, effects: readonly number[]):
   }
   return {
     ...history,
-    calls: history.calls.map((call) =>
-      call.outcome === 'ok' ? { ...call, output: outputs.get(call) ?? null } : call,
-    ),
+    calls: history.calls.map((call) => (call.outcome === 'ok' ? { ...call, output: outputs.get(call) ?? null } : call)),
   }
 }
 

@@ -1,9 +1,4 @@
-import {
-  interventionKinds,
-  isToggleFaultKind,
-  type Intervention,
-  type InterventionKind,
-} from '../interventions.ts'
+import { interventionKinds, isToggleFaultKind, type Intervention, type InterventionKind } from '../interventions.ts'
 
 /**
  * Any line of a script of `lively`, made of numbers: so a property test can draw it and make it simpler. Some name n4, whom somebody
@@ -50,11 +45,7 @@ export function anyLine(
         return { node: oneOf('n1', 'n2', 'n4') }
       case 'partition':
         return {
-          sides: oneOf(
-            [['n1'], ['n2', 'n3', 'c1']],
-            [['@leader', 'c1'], ['n3'], []],
-            [['n2'], ['n1', '@leader']],
-          ),
+          sides: oneOf([['n1'], ['n2', 'n3', 'c1']], [['@leader', 'c1'], ['n3'], []], [['n2'], ['n1', '@leader']]),
         }
       case 'cut':
         return fault()

@@ -209,12 +209,7 @@ export const counter: Protocol = {
   ],
   measures: [],
   view: (node) => ({
-    kind:
-      node.role === 'client'
-        ? 'client'
-        : (node.context as ServerContext).others.length > 0
-          ? 'leader'
-          : 'follower',
+    kind: node.role === 'client' ? 'client' : (node.context as ServerContext).others.length > 0 ? 'leader' : 'follower',
     label: node.leaf.path,
   }),
   replica: (node) => [{ key: 'count', value: countOf(node), fate: 'stored' }],

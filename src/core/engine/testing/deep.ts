@@ -35,9 +35,7 @@ export const deep = machineOf(
     },
   }),
   Object.fromEntries(
-    ['enter', 'leave'].flatMap((what) =>
-      names.map((name) => [`${what} ${name}`, (context: object) => context]),
-    ),
+    ['enter', 'leave'].flatMap((what) => names.map((name) => [`${what} ${name}`, (context: object) => context])),
   ),
   { isDue: () => true },
 )

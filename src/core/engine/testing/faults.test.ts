@@ -32,9 +32,7 @@ describe('random faults', () => {
     const ends = ['restart', 'resume', 'heal']
     expect(kinds.filter((kind) => !done.has(kind))).toEqual([])
     expect(
-      interventionKinds.filter(
-        (kind) => done.has(kind) && ![...kinds, ...ends].some((each) => each === kind),
-      ),
+      interventionKinds.filter((kind) => done.has(kind) && ![...kinds, ...ends].some((each) => each === kind)),
     ).toEqual([])
     expect(new Set(randomFaults({ ...weather, seed: 1, kinds: ['drop'] }).map((line) => line.do))).toEqual(
       new Set(['drop']),

@@ -127,9 +127,7 @@ function hasOrder(step: Step, left: readonly Call[], state: string): boolean {
 /** Is the history linearizable to Knossos, whose model begins as it does by default? */
 export function isValidToKnossos(text: string, model: KnossosModel, isOfManyKeys: boolean): boolean {
   const ops = opsIn(text)
-  return (isOfManyKeys ? subhistories(ops) : [ops]).every((each) =>
-    hasOrder(models[model], callsIn(each), 'nil'),
-  )
+  return (isOfManyKeys ? subhistories(ops) : [ops]).every((each) => hasOrder(models[model], callsIn(each), 'nil'))
 }
 
 /** jepsen.checker/counter: each read by itself lies between what was acknowledged and what was asked for. */
@@ -142,7 +140,6 @@ export function isValidCounter(text: string): boolean {
     .filter(({ f, end }) => f === 'read' && end !== Infinity)
     .every(
       (read) =>
-        sum((add) => add.end < read.start) <= number(read) &&
-        number(read) <= sum((add) => add.start < read.end),
+        sum((add) => add.end < read.start) <= number(read) && number(read) <= sum((add) => add.start < read.end),
     )
 }

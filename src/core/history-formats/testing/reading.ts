@@ -33,11 +33,9 @@ export const brief = ({ process, does, key, input, output, outcome }: Call) => [
 export function sequentialEdn(...operations: readonly string[]): string {
   return operations
     .map((operation) => {
-      const [, process = '0', f, input, output = input] =
-        /^(?:(\d+) )?(\S+) (.*?)(?: -> (.*))?$/.exec(operation) ?? []
+      const [, process = '0', f, input, output = input] = /^(?:(\d+) )?(\S+) (.*?)(?: -> (.*))?$/.exec(operation) ?? []
       const [type, value] = output === ':fail' || output === ':info' ? [output, input] : [':ok', output]
-      const event = (kind: string, held = 'nil') =>
-        `{:process ${process}, :type ${kind}, :f :${f}, :value ${held}}`
+      const event = (kind: string, held = 'nil') => `{:process ${process}, :type ${kind}, :f :${f}, :value ${held}}`
       return `${event(':invoke', input)}\n${event(type, value)}`
     })
     .join('\n')

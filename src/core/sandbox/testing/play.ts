@@ -21,8 +21,6 @@ export async function play(text: string, more: Partial<Scenario> = {}) {
     simulation,
     trace,
     mistakes: mistakesIn(trace).map(({ line, text: what }) => `${line}: ${what}`),
-    notes: trace.flatMap((each) =>
-      each.kind === 'note' && each.note === 'said' ? [each.values['text']] : [],
-    ),
+    notes: trace.flatMap((each) => (each.kind === 'note' && each.note === 'said' ? [each.values['text']] : [])),
   }
 }

@@ -25,11 +25,7 @@ export function Article({ essay, number, tellings }: ArticleProps) {
   return (
     <article data-chapter={number}>
       <Head
-        kicker={
-          number === undefined
-            ? strings.fromFile({ minutes })
-            : strings.chapterAndMinutes({ number, minutes })
-        }
+        kicker={number === undefined ? strings.fromFile({ minutes }) : strings.chapterAndMinutes({ number, minutes })}
         title={title}
         question={question}
       />
@@ -67,11 +63,7 @@ export function Article({ essay, number, tellings }: ArticleProps) {
   )
 }
 
-export const Head = ({
-  kicker,
-  title,
-  question,
-}: Readonly<Record<'kicker' | 'title' | 'question', string>>) => (
+export const Head = ({ kicker, title, question }: Readonly<Record<'kicker' | 'title' | 'question', string>>) => (
   <div className="essay-head">
     <p className="essay-kicker">{kicker}</p>
     <h1>{title}</h1>

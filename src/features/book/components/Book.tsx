@@ -35,8 +35,8 @@ export function Contents({ lead = strings.bookQuestion() }: { lead?: string | un
         {covers.map((cover) => (
           <li key={cover.number}>
             <a href={addresses.chapter(cover)}>
-              <span>{cover.number}</span> <b>{cover.title}</b>{' '}
-              <small>{strings.min({ count: cover.minutes })}</small> <span>{cover.question}</span>
+              <span>{cover.number}</span> <b>{cover.title}</b> <small>{strings.min({ count: cover.minutes })}</small>{' '}
+              <span>{cover.question}</span>
             </a>
           </li>
         ))}

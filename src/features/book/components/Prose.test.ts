@@ -21,12 +21,9 @@ test.each([
   expect(/<\/a> \(<bdi dir="ltr"[^>]*>(.*?)<\/bdi>\)/.exec(renderLink(url))?.[1]).toBe(host)
 })
 
-test.each([
-  '//evil.example',
-  '/\\evil.example',
-  'https:evil.example',
-  'https:///evil.example',
-  'https://a%b',
-])('a link to %s is rejected', (url) => {
-  expect(() => renderLink(url)).toThrow('leads nowhere')
-})
+test.each(['//evil.example', '/\\evil.example', 'https:evil.example', 'https:///evil.example', 'https://a%b'])(
+  'a link to %s is rejected',
+  (url) => {
+    expect(() => renderLink(url)).toThrow('leads nowhere')
+  },
+)

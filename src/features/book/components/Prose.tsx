@@ -48,8 +48,7 @@ function OneBlock({ block }: { block: Block }) {
   )
 }
 
-export const Said = ({ words }: { words: Words }): ReactNode =>
-  words.map((each, i) => <Marked key={i} inline={each} />)
+export const Said = ({ words }: { words: Words }): ReactNode => words.map((each, i) => <Marked key={i} inline={each} />)
 
 function Marked({ inline }: { inline: Inline }): ReactNode {
   const around = use(AroundContext)
@@ -67,8 +66,7 @@ function Marked({ inline }: { inline: Inline }): ReactNode {
       </span>
     )
   }
-  if (inline.is === 'essay' || inline.is === 'scenario')
-    return <a href={addressOf(inline, around)}>{words}</a>
+  if (inline.is === 'essay' || inline.is === 'scenario') return <a href={addressOf(inline, around)}>{words}</a>
   return <inline.is>{words}</inline.is>
 }
 

@@ -29,9 +29,7 @@ test('each of two figures under one heading is held for its own words, and for o
     figures: [],
     sections: [{ blocks }],
   })
-  expect(
-    scenes.map(({ before, figure, held, after }) => [before.length, figure, held.length, after.length]),
-  ).toEqual([
+  expect(scenes.map(({ before, figure, held, after }) => [before.length, figure, held.length, after.length])).toEqual([
     [1, 'a', 3, 1],
     [1, 'b', 1, 1],
   ])

@@ -14,9 +14,7 @@ export function scenesOf({ sections }: Essay): { scenes: readonly Scene[]; rule:
   const last = sections.at(-1)?.blocks.at(-1)
   const rule = last?.is === 'rule' ? last : undefined
   const scenes = sections.flatMap(({ heading, blocks }) =>
-    byFigure(blocks.filter((block) => block !== rule)).map((part, i) =>
-      sceneOf(i === 0 ? heading : undefined, part),
-    ),
+    byFigure(blocks.filter((block) => block !== rule)).map((part, i) => sceneOf(i === 0 ? heading : undefined, part)),
   )
   return { scenes, rule: rule?.words }
 }

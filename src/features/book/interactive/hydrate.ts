@@ -86,10 +86,9 @@ function watch({ box, running }: FigureView, signal: AbortSignal): void {
     },
     { rootMargin: '100% 0px' },
   )
-  const seen = new IntersectionObserver(
-    (entries) => running.see((entries.at(-1)?.intersectionRatio ?? 0) >= SEEN),
-    { threshold: SEEN },
-  )
+  const seen = new IntersectionObserver((entries) => running.see((entries.at(-1)?.intersectionRatio ?? 0) >= SEEN), {
+    threshold: SEEN,
+  })
   for (const observer of [near, seen]) {
     observer.observe(box)
     signal.addEventListener('abort', () => observer.disconnect())

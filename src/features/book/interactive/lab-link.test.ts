@@ -29,8 +29,7 @@ test.each(chapters)(
         at: opened.moment?.at,
         isSame: isSameRun(opened.scenario, player.run().plan.scenario),
         isOurs:
-          !bringsWords(opened) ||
-          [opened.origin, opened.scenario].every((each) => saysOnly(each, [origin, figures])),
+          !bringsWords(opened) || [opened.origin, opened.scenario].every((each) => saysOnly(each, [origin, figures])),
       }).toEqual({ name: figure.name, at: AT_US, isSame: true, isOurs: true })
     }
   },

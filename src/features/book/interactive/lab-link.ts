@@ -14,15 +14,13 @@ export function leadToLab(
     const player = running.shown?.player
     if (!player) return
     try {
-      link.href =
-        lab + (await linkAtOnce({ origin, isPreset: true, protocol: player.run().plan.protocol, player }))
+      link.href = lab + (await linkAtOnce({ origin, isPreset: true, protocol: player.run().plan.protocol, player }))
     } catch (error) {
       if (!(error instanceof LinkError)) throw error
     }
   }
   // For those who copy it, or open it in another tab.
-  for (const type of ['pointerenter', 'pointerdown', 'focus'])
-    link.addEventListener(type, () => void aim(), { signal })
+  for (const type of ['pointerenter', 'pointerdown', 'focus']) link.addEventListener(type, () => void aim(), { signal })
   const go = (event: MouseEvent) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return
     event.preventDefault()

@@ -50,10 +50,8 @@ export function handleNumber(handle: Handle, name: string, dial: Dial): () => vo
     return Math.round((to - x) / Math.min(stepPx, Math.max(1, roomPx - EDGE_PX) / steps))
   }
   let drag: { readonly x: number; readonly from: number; isTap: boolean; hasSet: boolean } | undefined
-  const on = <Type extends keyof HTMLElementEventMap>(
-    type: Type,
-    hear: (event: HTMLElementEventMap[Type]) => void,
-  ) => element.addEventListener(type, hear, { signal })
+  const on = <Type extends keyof HTMLElementEventMap>(type: Type, hear: (event: HTMLElementEventMap[Type]) => void) =>
+    element.addEventListener(type, hear, { signal })
   on('pointerdown', ({ button, pointerId, clientX }) => {
     if (button !== 0) return
     element.setPointerCapture(pointerId)

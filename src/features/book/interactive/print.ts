@@ -6,8 +6,7 @@ export function fitForPrint(article: HTMLElement, signal: AbortSignal): void {
     for (const { target, contentRect } of entries) sizes.set(target, contentRect)
   })
   for (const stage of stages) observer.observe(stage)
-  const fit = () =>
-    sizes.forEach(({ width, height }, stage) => stage.setAttribute('viewBox', `0 0 ${width} ${height}`))
+  const fit = () => sizes.forEach(({ width, height }, stage) => stage.setAttribute('viewBox', `0 0 ${width} ${height}`))
   addEventListener('beforeprint', fit, { signal })
   addEventListener('afterprint', () => stages.forEach((stage) => stage.removeAttribute('viewBox')), {
     signal,

@@ -21,9 +21,7 @@ export async function tellingOf(figure: Figure, origin: Scenario, { sections }: 
   })
   if (figure.runs === 'live') {
     const marks = sections.flatMap(wordsIn).flatMap(marksIn)
-    const [first] = marks.flatMap((mark) =>
-      mark.is === 'act' && mark.figure === figure.name ? [mark.act] : [],
-    )
+    const [first] = marks.flatMap((mark) => (mark.is === 'act' && mark.figure === figure.name ? [mark.act] : []))
     warmUp(player)
     if (first !== undefined) player.act(...(figure.acts[first] ?? []))
     settle(figure, {}, player)

@@ -23,12 +23,7 @@ export function Grades() {
       title={strings.marks()}
       onClose={close}
       actions={
-        <Button
-          className="ms-auto"
-          aria-label={strings.closeMarks()}
-          aria-keyshortcuts="Escape"
-          onClick={close}
-        >
+        <Button className="ms-auto" aria-label={strings.closeMarks()} aria-keyshortcuts="Escape" onClick={close}>
           <Icon name="close" />
         </Button>
       }

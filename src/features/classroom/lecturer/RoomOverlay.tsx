@@ -32,10 +32,8 @@ export function RoomOverlay() {
   useEffect(() => showToRoom(work), [work])
 
   const isOn = lecturer !== null || isCountingHands
-  const { asked, isOpen = false } =
-    (isOn && status !== 'playing' && stop?.at === at && questionOf(work)) || {}
-  const goOn = () =>
-    status === 'asking' ? void turn(work, putInto(work, opener), 1) : work.player.continueFromStop()
+  const { asked, isOpen = false } = (isOn && status !== 'playing' && stop?.at === at && questionOf(work)) || {}
+  const goOn = () => (status === 'asking' ? void turn(work, putInto(work, opener), 1) : work.player.continueFromStop())
   useEnter(asked && goOn)
   // Whoever begins to play wants the whole stage.
   useEffect(() => {
@@ -81,12 +79,7 @@ export function RoomOverlay() {
     <>
       {goal && isTaskSaid && (
         <div className="hall-task contents">
-          <CaptionBox
-            tone="plain"
-            over={strings.exercise()}
-            text={translate(goal.say)}
-            action={<BigPlayButton />}
-          />
+          <CaptionBox tone="plain" over={strings.exercise()} text={translate(goal.say)} action={<BigPlayButton />} />
         </div>
       )}
       <aside aria-label={strings.wall()} className="wall" data-voting={open && ''}>
@@ -105,8 +98,7 @@ export function RoomOverlay() {
   )
 }
 
-const CONTROLS =
-  'button, a, input, select, textarea, summary, dialog, [role=button], [role=menu], [contenteditable]'
+const CONTROLS = 'button, a, input, select, textarea, summary, dialog, [role=button], [role=menu], [contenteditable]'
 
 /** Enter does that, unless something has the focus that has its own use for it. */
 function useEnter(go: (() => void) | undefined): void {

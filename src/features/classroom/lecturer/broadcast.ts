@@ -18,9 +18,7 @@ import { changeAsked, countsAt, useRoom } from './store.ts'
 
 /** What the page shows, as the room is told it. The room steers nothing: keys, clicker and speaker's window do, as they do without one. */
 
-export const numberOfLecture = memoizeWeak((lecture: Lecture) =>
-  numberOf(JSON.stringify(withoutVotes(lecture))),
-)
+export const numberOfLecture = memoizeWeak((lecture: Lecture) => numberOf(JSON.stringify(withoutVotes(lecture))))
 
 /** The question with answers to choose from that the run stands at, or has just come from. */
 export function questionOf(work: Workspace): { readonly asked: Asked; readonly isOpen: boolean } | undefined {
@@ -50,8 +48,7 @@ function sendable(make: () => string): string | undefined {
 }
 
 const exerciseOf = memoizeWeak((part: Part): Shown['exercise'] => {
-  const link =
-    part.goal && sendable(() => encodeLecture(forAudience({ lecture: 1, title: '', parts: [part] })))
+  const link = part.goal && sendable(() => encodeLecture(forAudience({ lecture: 1, title: '', parts: [part] })))
   return link === undefined ? undefined : { id: numberOf(link), link }
 })
 
@@ -134,11 +131,7 @@ export function showToRoom(work: Workspace): () => void {
     player.subscribe(show),
     useLecturePosition.subscribe(show),
     useRoom.subscribe((now, before) => {
-      if (
-        now.host !== before.host ||
-        now.asked !== before.asked ||
-        now.isCountingHands !== before.isCountingHands
-      )
+      if (now.host !== before.host || now.asked !== before.asked || now.isCountingHands !== before.isCountingHands)
         show()
     }),
   ]

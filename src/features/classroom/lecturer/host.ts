@@ -39,18 +39,13 @@ const TAKEN = 2
 const NOT_LET_IN = [4, 5]
 
 /** Carries out the lecturer's side of a room, until it is closed, taken or moved. */
-export function host(
-  first: Lecturer,
-  broker: Broker,
-  onChange: (state: Lecturer, trouble?: Trouble) => void,
-): Host {
+export function host(first: Lecturer, broker: Broker, onChange: (state: Lecturer, trouble?: Trouble) => void): Host {
   const { code, secret } = first
   let state = first
   let trouble: Trouble | undefined
   let gathered: Message[] = []
   const id = idIn(code, newSecret())
-  const login =
-    broker.login === 'key' ? { username: 'lecturer', password: proofFor(secret, id) } : broker.login
+  const login = broker.login === 'key' ? { username: 'lecturer', password: proofFor(secret, id) } : broker.login
   const topicsOf = (phones: readonly string[] | 'all') => [
     sayTopic(code),
     ...(phones === 'all' ? [voteTopic(code)] : phones.map((phone) => voteTopic(code, phone))),

@@ -18,18 +18,14 @@ export const isAskedIn = (lecture: Lecture | null, asked: Asked): lecture is Lec
 /** What the last hall before this one answered, as the lecture had it when it began. */
 export function votesBefore(asked: Asked): Votes | undefined {
   const { lecture } = useLecturePosition.getState()
-  return isAskedIn(lecture, asked)
-    ? votesOn(lecture.parts[asked.part], numberOfQuestion(asked.stop))[0]
-    : undefined
+  return isAskedIn(lecture, asked) ? votesOn(lecture.parts[asked.part], numberOfQuestion(asked.stop))[0] : undefined
 }
 
 /** Into the lecture as this browser keeps it; one that it does not keep yet is kept from now on. */
 export async function saveVotes(given: Lecture): Promise<void> {
   await refreshLectures()
   const { id = newId(), lecture = given } =
-    useLectures
-      .getState()
-      .kept.find((each) => isSameLecture(withoutVotes(each.lecture), withoutVotes(given))) ?? {}
+    useLectures.getState().kept.find((each) => isSameLecture(withoutVotes(each.lecture), withoutVotes(given))) ?? {}
   const { asked, box } = useRoom.getState()
   const votesIn = (place: number) =>
     asked

@@ -39,8 +39,7 @@ const keptSchema = v.strictObject({
 export type Kept = Frozen<v.InferOutput<typeof keptSchema>>
 export type Asked = Kept['asked'][number]
 
-export const readKept = (text: string | null): Kept | undefined =>
-  parsed(keptSchema, text ?? '', inputLimits.workBytes)
+export const readKept = (text: string | null): Kept | undefined => parsed(keptSchema, text ?? '', inputLimits.workBytes)
 
 export const entriesOf = <Value>(all: ReadonlyMap<number, ReadonlyMap<string, Value>>) =>
   [...all].map(([id, phones]): [number, [string, Value][]] => [id, [...phones]])

@@ -43,17 +43,13 @@ export function openRoom(login?: Login, kept?: Kept['room']): void {
   if (!kept && old.votes.size > 0) useRoom.setState({ asked: [], box: { ...old, votes: new Map() } })
   const { secret = newSecret(), turn = 0, isOwn = false } = kept ?? {}
   const first = lecturerOf(secret, { turn, isOwn, box: useRoom.getState().box })
-  const opened = host(
-    first,
-    { url: broker.url, login: broker.isEmbedded ? 'key' : login },
-    (lecturer, trouble) => {
-      if (useRoom.getState().host !== opened) return
-      const { status, box } = lecturer
-      if (!isEnded(lecturer)) return useRoom.setState({ lecturer, trouble, box })
-      useRoom.setState({ lecturer: null, host: null, box, trouble: status === 'moved' ? 'moved' : undefined })
-      if (status === 'taken') openRoom(login)
-    },
-  )
+  const opened = host(first, { url: broker.url, login: broker.isEmbedded ? 'key' : login }, (lecturer, trouble) => {
+    if (useRoom.getState().host !== opened) return
+    const { status, box } = lecturer
+    if (!isEnded(lecturer)) return useRoom.setState({ lecturer, trouble, box })
+    useRoom.setState({ lecturer: null, host: null, box, trouble: status === 'moved' ? 'moved' : undefined })
+    if (status === 'taken') openRoom(login)
+  })
   useRoom.setState({ lecturer: first, host: opened, trouble: undefined, isCodeUp: !kept })
 }
 
@@ -81,9 +77,7 @@ let keeping: ReturnType<typeof setTimeout> | undefined
 
 function shortestOf(handIns: Inbox['handIns']): Kept['handIns'] {
   const all = entriesOf(handIns)
-  const lengths = all
-    .flatMap(([, links]) => links.map(([, { link }]) => link.length))
-    .toSorted((a, b) => a - b)
+  const lengths = all.flatMap(([, links]) => links.map(([, { link }]) => link.length)).toSorted((a, b) => a - b)
   let sum = 0
   const tooLong = lengths.find((length) => (sum += length) > KEPT_LONGEST) ?? Infinity
   return all.map(([id, links]) => [id, links.filter(([, { link }]) => link.length < tooLong)])

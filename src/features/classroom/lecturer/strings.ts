@@ -26,12 +26,10 @@ export const strings = defineStrings('lectern', {
     'The broker does not answer, and the page keeps trying. If it is running, this network may block WebSockets: try another network, or count hands.',
   lost: 'The broker does not answer. The page keeps trying; phones send their votes again when it is back.',
   refused: 'The broker does not take this name and password.',
-  notThisMachine:
-    'Only the computer that runs “npm start -- --classroom” can open a room. Present from there.',
+  notThisMachine: 'Only the computer that runs “npm start -- --classroom” can open a room. Present from there.',
   mute: 'The broker does not pass on what you say. It may want a name and a password.',
   moved: 'The room has moved to another tab of this browser.',
-  notForPhones:
-    'No phone can reach this page: it is on this machine only. Join a network, then load it again.',
+  notForPhones: 'No phone can reach this page: it is on this machine only. Join a network, then load it again.',
   nobodyYet: 'No phone has come yet. If they cannot open the page, the network may keep devices apart.',
   waysOut:
     'Guest networks often keep devices apart, and some block WebSockets. Use a hotspot or a router of your own, put page and broker on a server of the university, or count hands.',

@@ -39,9 +39,7 @@ export function Outcome({ stop, votes, choice }: BallotProps & { readonly votes:
     <>
       <p role="alert" className="text-20 font-bold">
         {verdict}{' '}
-        {sumOf(votes) > 0 && (
-          <span className="inline-block font-normal text-muted">{scoreText(options, votes)}</span>
-        )}
+        {sumOf(votes) > 0 && <span className="inline-block font-normal text-muted">{scoreText(options, votes)}</span>}
       </p>
       <Bars options={options} counts={votes} own={choice} />
       {because !== undefined && <p>{translate(because)}</p>}

@@ -47,9 +47,7 @@ export function JoinForm({ phone }: { phone: Phone | null }) {
           <Button type="submit" look="filled" className="min-h-12">
             {strings.enter()}
           </Button>
-          <output className="font-semibold">
-            {isNoCode ? strings.noCode() : phone && statusText(phone)}
-          </output>
+          <output className="font-semibold">{isNoCode ? strings.noCode() : phone && statusText(phone)}</output>
           <p className="text-14 text-muted">{strings.private()}</p>
           {!isScanned && !broker.isEmbedded && <p className="text-14 text-muted">{strings.typed()}</p>}
         </>
@@ -62,7 +60,5 @@ export function JoinForm({ phone }: { phone: Phone | null }) {
 
 function statusText({ status, seat }: Phone): string {
   if (status === 'unreachable') return strings.unreachable()
-  return status === 'nobody' || status === 'away'
-    ? strings.nobody({ code: typedOf(seat.code) })
-    : strings.looking()
+  return status === 'nobody' || status === 'away' ? strings.nobody({ code: typedOf(seat.code) }) : strings.looking()
 }

@@ -114,11 +114,7 @@ function putAside(work: Workspace): void {
   markKept(work)
 }
 
-export async function doExercise(
-  exercise: NonNullable<Broadcast['exercise']>,
-  present: Workspace,
-  opener: Opener,
-) {
+export async function doExercise(exercise: NonNullable<Broadcast['exercise']>, present: Workspace, opener: Opener) {
   useView.setState({ lab: 'own', exercise })
   const open = async () => {
     if (doing?.id !== exercise.id) doing = { id: exercise.id, work: await openLinked(exercise.link) }

@@ -11,8 +11,7 @@ export const strings = defineStrings('phone', {
     'Typed letters only find the room. This phone believes the first lecturer that it hears there, and an open broker cannot keep out a false one. Scanning the QR code is safe from that.',
   private: 'Nothing personal is asked or sent, unless you put your name under an exercise.',
   looking: 'Looking for the room …',
-  nobody:
-    'No room has the code {code}. Compare it with the wall; if it is right, the room is not open at the moment.',
+  nobody: 'No room has the code {code}. Compare it with the wall; if it is right, the room is not open at the moment.',
   unreachable:
     'This phone cannot reach the room, and keeps trying. Some guest networks block the connection that it needs (WebSockets). Try the university’s own network or your lecturer’s hotspot, turn off a VPN, or raise your hand.',
   lost: 'The connection is lost. This phone keeps trying, and sends what you answer meanwhile when it is back.',

@@ -40,10 +40,7 @@ function toldAt(player: Player, most: number) {
   const clients = [...new Set(all.map(({ who }) => who))]
   const grave = all.filter(({ fate }) => fate !== undefined).slice(-most)
   const rest = most - grave.length
-  const recent = new Set([
-    ...grave,
-    ...(rest > 0 ? all.filter((group) => !grave.includes(group)).slice(-rest) : []),
-  ])
+  const recent = new Set([...grave, ...(rest > 0 ? all.filter((group) => !grave.includes(group)).slice(-rest) : [])])
   return { groups: all.filter((group) => recent.has(group)), total: all.length, clients }
 }
 

@@ -8,9 +8,7 @@ import { strings } from './strings.ts'
 
 /** After one's own act: only what it has changed, beside the story's run at the same moment. */
 export function Differences() {
-  const isActedUpon = useView(
-    (player) => getUserEditsUpTo(player.run().plan, player.getState().at).length > 0,
-  )
+  const isActedUpon = useView((player) => getUserEditsUpTo(player.run().plan, player.getState().at).length > 0)
   return isActedUpon && <Table />
 }
 

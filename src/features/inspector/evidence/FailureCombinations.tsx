@@ -2,11 +2,7 @@ import { micros } from '../../../core/engine/protocol.ts'
 import { listOf, nameOf } from '../../../view-model/scene/display-names.ts'
 import { isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
 import { countText } from '../../../view-model/narration/counterfactual/phrases.ts'
-import {
-  scriptWith,
-  waysOf,
-  type FailureCombination,
-} from '../../../view-model/narration/failure-combinations.ts'
+import { scriptWith, waysOf, type FailureCombination } from '../../../view-model/narration/failure-combinations.ts'
 import { Section } from '../../../ui/components/Section.tsx'
 import { usePlayer, usePlayerState, useView } from '../../../ui/state/usePlayer.ts'
 import { strings } from './strings.ts'
@@ -38,14 +34,8 @@ export function FailureCombinations() {
   }
   return (
     <Section title={title}>
-      <p className="mb-2 text-14">
-        {strings.fatalWays({ count: ways.filter(({ isFatal }) => isFatal).length })}
-      </p>
-      <div
-        role="radiogroup"
-        aria-label={title}
-        className="grid grid-cols-[repeat(auto-fill,minmax(2.75rem,1fr))]"
-      >
+      <p className="mb-2 text-14">{strings.fatalWays({ count: ways.filter(({ isFatal }) => isFatal).length })}</p>
+      <div role="radiogroup" aria-label={title} className="grid grid-cols-[repeat(auto-fill,minmax(2.75rem,1fr))]">
         {ways.map((way) => (
           <label
             key={way.dead.join()}

@@ -19,9 +19,7 @@ export function Guarantees() {
   const { first, rest, isBegun, isJudged, isOver } = useView(pledgesAt)
   if (first.length + rest.length === 0) return null
   return (
-    <Section
-      title={isJudged || first.length === 0 ? strings.promises() : strings.atStake({ count: first.length })}
-    >
+    <Section title={isJudged || first.length === 0 ? strings.promises() : strings.atStake({ count: first.length })}>
       <List pledges={first} isJudged={isJudged} isOver={isOver} />
       {!isBegun && <p className="border-t border-line pt-4 text-muted">{strings.begin()}</p>}
       {isJudged && rest.length > 0 && (
@@ -92,9 +90,7 @@ function Standing({ pledge, isOver }: { pledge: GuaranteeStatus; isOver: boolean
         </span>
       )
     case 'undecided':
-      return (
-        <span className={`${look} text-muted`}>{isOver ? strings.neverDecided() : strings.undecided()}</span>
-      )
+      return <span className={`${look} text-muted`}>{isOver ? strings.neverDecided() : strings.undecided()}</span>
     case 'untested':
       return <span className={`${look} text-muted`}>{strings.notJudged()}</span>
   }
@@ -170,10 +166,7 @@ function NoOrder() {
   return (
     <>
       <p className="my-2 font-semibold">{strings.longestOrder({ call: callText(culprit) })}</p>
-      <OrderWithPlaces
-        {...{ order, places, calls, selected }}
-        onSelect={(id) => select({ kind: 'op', id })}
-      />
+      <OrderWithPlaces {...{ order, places, calls, selected }} onSelect={(id) => select({ kind: 'op', id })} />
     </>
   )
 }

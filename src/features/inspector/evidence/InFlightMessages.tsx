@@ -52,10 +52,7 @@ function OneFlight({ birth, when, pill }: Shown) {
       <span className="min-w-0 flex-1">
         {way} <span className="text-muted">{when}</span>
       </span>
-      <Button
-        aria-label={strings.dropMessage({ message })}
-        onClick={() => intervene(player, dropLine(birth))}
-      >
+      <Button aria-label={strings.dropMessage({ message })} onClick={() => intervene(player, dropLine(birth))}>
         {strings.drop()}
       </Button>
       <Button

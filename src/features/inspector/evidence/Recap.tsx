@@ -50,9 +50,7 @@ function endOf(player: Player) {
 
 function guessIn(player: Player) {
   const { answers } = player.session()
-  const stop = stopsOf(player.run().plan).find(
-    (each) => each.options && typeof answers.get(keyOf(each)) === 'number',
-  )
+  const stop = stopsOf(player.run().plan).find((each) => each.options && typeof answers.get(keyOf(each)) === 'number')
   const answer = stop && answers.get(keyOf(stop))
   if (!stop || answer === undefined) return undefined
   const { said, right } = outcomeOf({ stop, answer })

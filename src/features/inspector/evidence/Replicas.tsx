@@ -74,13 +74,7 @@ function Bar({ span, holder, has }: { span: Span; holder: Holder; has: Holder['h
   }
   const isBad = fate === 'atRisk' || fate === 'lost'
   const words =
-    has === 'out'
-      ? strings.setAside
-      : holder.isDown
-        ? strings.hasItOnDisk
-        : isBad
-          ? strings.hasItAlone
-          : strings.hasIt
+    has === 'out' ? strings.setAside : holder.isDown ? strings.hasItOnDisk : isBad ? strings.hasItAlone : strings.hasIt
   return (
     <button
       type="button"

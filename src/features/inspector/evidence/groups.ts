@@ -46,8 +46,7 @@ export function groupsOf(rows: readonly LedgerRow[]): readonly Group[] {
   })
 }
 
-export const endOf = ({ told, fate, words, where }: LedgerRow): string =>
-  [told, fate, words, where].join('\n')
+export const endOf = ({ told, fate, words, where }: LedgerRow): string => [told, fate, words, where].join('\n')
 
 const NAMED = 3
 

@@ -18,8 +18,7 @@ const stood = new WeakMap<Player, Micros>()
 export function isFresh(calledAt: Micros, player: Player): boolean {
   const { status, at: now } = player.getState()
   if (status !== 'playing') stood.set(player, now)
-  const isNew =
-    calledAt > (stood.get(player) ?? 0) && now - calledAt < micros(player.run().plan.pace * FRESH_SECONDS)
+  const isNew = calledAt > (stood.get(player) ?? 0) && now - calledAt < micros(player.run().plan.pace * FRESH_SECONDS)
   return status === 'playing' && isNew
 }
 

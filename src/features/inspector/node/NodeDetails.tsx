@@ -103,9 +103,7 @@ function BreakIt({ node, name }: { node: string; name: string }) {
   const player = usePlayer()
   const openMenu = useUi((ui) => ui.openMenu)
   const target = { kind: 'node', id: node } as const
-  const actions = useView(() =>
-    actionsFor(target, player.world(), player.run().plan).filter(({ id }) => OFTEN.has(id)),
-  )
+  const actions = useView(() => actionsFor(target, player.world(), player.run().plan).filter(({ id }) => OFTEN.has(id)))
   return (
     <Section title={strings.breakIt()}>
       <div className="grid grid-cols-2 gap-2">

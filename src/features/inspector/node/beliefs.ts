@@ -22,9 +22,7 @@ export function beliefsOf(player: Player, id: NodeId): readonly Belief[] {
   if (!view || view.client || view.now.up === 'down') return []
   const names = (nodes: readonly NodeView[]) => listOf(nodes.map(({ now }) => nameOf(plan, now.id)))
   const servers = world.nodes.filter(({ now, client }) => !client && now.id !== id)
-  const leaders = servers.filter(
-    ({ now }) => now.up !== 'down' && faceOf(plan.protocol, now).kind === 'leader',
-  )
+  const leaders = servers.filter(({ now }) => now.up !== 'down' && faceOf(plan.protocol, now).kind === 'leader')
   const beliefs: Belief[] = []
 
   // Whoever was appointed leads nobody whom others could lead too.

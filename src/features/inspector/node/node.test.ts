@@ -23,24 +23,19 @@ async function playerOf(id: string, change: Partial<Scenario> = {}) {
   return createPlayer({ run: Run.create(cluster(protocol, change), protocol), at: 1_000_000 })
 }
 
-test.each(protocolIds)(
-  '%s: each field is listed once, and a healthy node has nothing unsaved',
-  async (id) => {
-    const player = await playerOf(id)
-    for (const node of ['n1', 'n2', 'c1']) {
-      const rows = summaryOf(player, node)?.rows ?? []
-      const names = rows.map(({ name }) => name)
-      expect(names).toEqual([...new Set(names)])
-      expect(rows.filter(({ differs }) => differs)).toEqual([])
-    }
-  },
-)
+test.each(protocolIds)('%s: each field is listed once, and a healthy node has nothing unsaved', async (id) => {
+  const player = await playerOf(id)
+  for (const node of ['n1', 'n2', 'c1']) {
+    const rows = summaryOf(player, node)?.rows ?? []
+    const names = rows.map(({ name }) => name)
+    expect(names).toEqual([...new Set(names)])
+    expect(rows.filter(({ differs }) => differs)).toEqual([])
+  }
+})
 
 test('a persistent field shows its value in memory beside its value on disk', async () => {
   const termWith = async (rulesOff: string[]) =>
-    summaryOf(await playerOf('raft', { rulesOff }), 'n1')?.rows.filter(({ name }) =>
-      /current term/i.test(name),
-    )
+    summaryOf(await playerOf('raft', { rulesOff }), 'n1')?.rows.filter(({ name }) => /current term/i.test(name))
   expect(await termWith([])).toMatchObject([{ memory: '1', disk: '1', differs: false }])
   expect(await termWith(['vote-is-durable'])).toMatchObject([{ memory: '1', disk: '0', differs: true }])
 })

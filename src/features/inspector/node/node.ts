@@ -95,8 +95,7 @@ const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
 /** The persistent fields of a node that boots from an empty disk. A crash restores them until the node first writes to its disk. */
 function initialDisk({ id, role }: NodeState, plan: Plan, { config }: World): unknown {
   if (plan.protocol.source !== undefined) return undefined
-  const idsOf = (areClients: boolean) =>
-    plan.nodes.flatMap((node) => (node.client === areClients ? node.id : []))
+  const idsOf = (areClients: boolean) => plan.nodes.flatMap((node) => (node.client === areClients ? node.id : []))
   const boot = { self: id, members: idsOf(false), clients: idsOf(true), disk: undefined, run: plan, config }
   const context = plan.protocol.roles[role]?.start(boot as never)
   return isRecord(context) ? context['disk'] : undefined

@@ -50,8 +50,7 @@ function Grid({ label, matrix, nodes, dangers }: GridProps) {
   const { body, active, walk } = useGridWalk(
     drawn.map(({ id }) => id),
     columns.map(({ name }) => name),
-    ({ row, column }) =>
-      column < 0 ? toggle('node', drawn[row]?.id) : toggle('op', drawn[row]?.cells[column]?.op),
+    ({ row, column }) => (column < 0 ? toggle('node', drawn[row]?.id) : toggle('op', drawn[row]?.cells[column]?.op)),
     look,
   )
 
@@ -93,9 +92,7 @@ function Grid({ label, matrix, nodes, dangers }: GridProps) {
                 dangers={dangers}
                 nameIn={nameIn}
                 selection={selection}
-                active={
-                  active ? (active.row === row ? active.column : undefined) : row === 0 ? -1 : undefined
-                }
+                active={active ? (active.row === row ? active.column : undefined) : row === 0 ? -1 : undefined}
               />
             ))}
           </tbody>
@@ -217,11 +214,7 @@ function GridRow(props: GridRowProps) {
             key={name}
             tabIndex={tabIndexOf(column)}
             aria-label={
-              cell
-                ? cellText(cell, dangers, nameIn)
-                : isHeld && !isOwn
-                  ? strings.nothingYet()
-                  : strings.nothing()
+              cell ? cellText(cell, dangers, nameIn) : isHeld && !isOwn ? strings.nothingYet() : strings.nothing()
             }
             title={cell ? cellText(cell, dangers, nameIn) : undefined}
             aria-selected={cell?.op === undefined ? undefined : isChosen}
@@ -232,8 +225,7 @@ function GridRow(props: GridRowProps) {
                 <span>{cellBrief(cell, nameIn) || '–'}</span>
               </span>
             ) : (
-              isHeld &&
-              !isOwn && <span className="inline-block w-4 border-t-[1.5px] border-border align-middle" />
+              isHeld && !isOwn && <span className="inline-block w-4 border-t-[1.5px] border-border align-middle" />
             )}
           </td>
         )

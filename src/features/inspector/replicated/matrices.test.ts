@@ -41,9 +41,7 @@ test('E3: what S1 alone has is at risk while its store differs, and lost once it
   expect(texts(placeOf(lost, 'Store'))).toEqual(['7', '7', '7'])
   expect(placeOf(lost, 'Store')?.columns[0]?.differs).toBe(false)
   const [aside] = placeOf(lost, 'Rollback file, read by nobody')?.rows[0]?.cells ?? []
-  expect(aside && cellText(aside, lost.dangers, (id) => id)).toMatch(
-    /^x = 2, .* acknowledged, and is lost\.$/,
-  )
+  expect(aside && cellText(aside, lost.dangers, (id) => id)).toMatch(/^x = 2, .* acknowledged, and is lost\.$/)
 })
 
 test('servers stand by name, with their term', () => {

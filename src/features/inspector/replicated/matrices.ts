@@ -47,9 +47,7 @@ export function replicatedAt(player: Player): Replicated {
       id: state.id,
       isDown: state.up === 'down',
       isOwn:
-        as !== 'row' ||
-        protocol.replicates === false ||
-        protocol.keepsCopies?.(state, undefined, states) === false,
+        as !== 'row' || protocol.replicates === false || protocol.keepsCopies?.(state, undefined, states) === false,
       things: placesOf(protocol, state).find((place) => place.key === key)?.things ?? [],
     })
   return {

@@ -12,8 +12,7 @@ function log(id: string, entries: readonly string[], isDown = false) {
   }))
   return { id, isDown, isOwn: false, things }
 }
-const stateOf = (entry: string): State =>
-  entry.endsWith('x') ? 'out' : entry.endsWith('?') ? 'open' : 'sure'
+const stateOf = (entry: string): State => (entry.endsWith('x') ? 'out' : entry.endsWith('?') ? 'open' : 'sure')
 
 /** What a node of some protocol holds: a store, a set, or what it has seen of each node. */
 function held(id: string, columns: Readonly<Record<string, string | number>>, isDown = false) {
@@ -92,11 +91,7 @@ describe('what is each node’s own', () => {
     const parts = [own(log('n1', ['−100'])), own(log('n2', ['+100x', '+5x'])), own(log('n3', []))]
     expect(drawn(matrixOf(parts))).toEqual(['1 | 2', 'n1 | −100 |  ', 'n2 | +100 | +5', 'n3 |   |  '])
     expect(matrixOf(parts).columns.map(({ isHeld }) => isHeld)).toEqual([true, true])
-    const accounts = [
-      own(held('n1', { balance: 900 })),
-      own(held('n2', { balance: 1000 })),
-      own(held('n3', {})),
-    ]
+    const accounts = [own(held('n1', { balance: 900 })), own(held('n2', { balance: 1000 })), own(held('n3', {}))]
     expect(drawn(matrixOf(accounts))).toEqual(['balance', 'n1 | 900', 'n2 | 1000', 'n3 |  '])
   })
 

@@ -109,9 +109,7 @@ function align<At extends number | string>(
     return {
       name: String(place),
       isHeld: served.some(({ content }) => content !== undefined),
-      differs: disagree(
-        served.filter(({ isDown, isOwn }) => !isDown && !isOwn).map(({ content }) => content),
-      ),
+      differs: disagree(served.filter(({ isDown, isOwn }) => !isDown && !isOwn).map(({ content }) => content)),
     }
   })
   return { columns, rows: rows.map(({ id, isOwn, cells }) => ({ id, isOwn, cells })) }

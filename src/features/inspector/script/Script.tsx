@@ -59,8 +59,7 @@ function ScriptPanel() {
   const { plan } = run
   const states = useView(() => player.world().script)
   const keys = keysOf(plan.script.map((line) => JSON.stringify(line)))
-  const edit = (lines: readonly Intervention[]) =>
-    isTaken(() => player.editScript(lines)) && tellOfDoubt(player, run)
+  const edit = (lines: readonly Intervention[]) => isTaken(() => player.editScript(lines)) && tellOfDoubt(player, run)
   return (
     <Section title={strings.script()}>
       <div className="mb-2">

@@ -33,9 +33,7 @@ export function KnobsPanel() {
       <Knobs protocol={protocol} config={config} onSet={(setting) => change(player, setting)} below={below}>
         <ConfigWarnings plan={plan} config={config} servers={servers} />
       </Knobs>
-      {protocol.rules.every(({ id }) => config.rules[id] !== false) && (
-        <FindAWay key={run} scenario={scenario} />
-      )}
+      {protocol.rules.every(({ id }) => config.rules[id] !== false) && <FindAWay key={run} scenario={scenario} />}
     </>
   )
 }
@@ -48,9 +46,7 @@ function suspectOf(
 ): { suspect: Suspect; name: string } | undefined {
   const rule = protocol.rules.find(({ id }) => id === name)
   if (rule)
-    return config.rules[name] === false
-      ? { suspect: withoutRule(name), name: translate(rule.title) }
-      : undefined
+    return config.rules[name] === false ? { suspect: withoutRule(name), name: translate(rule.title) } : undefined
   const knob = protocol.knobs[name]
   const [value, before] = [config[name], story.knobs?.[name] ?? knob?.default]
   if (!knob || isSame(value, before)) return undefined

@@ -44,9 +44,7 @@ export function LecturePage({ onStart }: LecturePageProps) {
   const unfolded = useUnfolded((state) => state.work)
   const places = useMaking((making) => making.places)
   const isEmpty = places.length === 0
-  const judging = useHandIns(({ key }) =>
-    places.some((place) => place.key === key && place.part.goal) ? key : null,
-  )
+  const judging = useHandIns(({ key }) => (places.some((place) => place.key === key && place.part.goal) ? key : null))
   const [isSharing, setSharing] = useState(false)
   const field = useRef<HTMLInputElement>(null)
   useEffect(() => work.player.pause(), [work])

@@ -39,10 +39,7 @@ export function Parts() {
     onInsert: ({ items, target }) => void take(items, spotOf(target)),
     onRootDrop: ({ items }) => void take(items),
     renderDropIndicator: (target) => (
-      <DropIndicator
-        target={target}
-        className="-mt-2.5 mb-1.5 h-1 rounded-pill outline-none data-drop-target:bg-ink"
-      />
+      <DropIndicator target={target} className="-mt-2.5 mb-1.5 h-1 rounded-pill outline-none data-drop-target:bg-ink" />
     ),
   })
   return (
@@ -61,13 +58,7 @@ export function Parts() {
         )}
       >
         {places.map((place, at) => (
-          <Item
-            key={place.key}
-            id={place.key}
-            place={place}
-            number={at + 1}
-            isLast={at === places.length - 1}
-          />
+          <Item key={place.key} id={place.key} place={place} number={at + 1} isLast={at === places.length - 1} />
         ))}
       </GridList>
       {isKept && (

@@ -35,8 +35,7 @@ const placeOf = (part: Part): PlacedPart => ({ key: newId(), part })
 export function showLecture({ title, parts }: Lecture, id = newId()): void {
   const there = useMaking.getState()
   // What is being written in one of its stops is there still.
-  const isThere =
-    there.id === id && JSON.stringify(lectureOf(there)) === JSON.stringify({ lecture: 1, title, parts })
+  const isThere = there.id === id && JSON.stringify(lectureOf(there)) === JSON.stringify({ lecture: 1, title, parts })
   if (!isThere) useMaking.setState({ id, title, places: parts.map(placeOf) })
   useUi.getState().openDrawer('lecture')
 }
@@ -138,22 +137,14 @@ export interface Spot {
 }
 
 /** Without a spot: at the end, and so where the spot is gone. */
-export function put(
-  places: readonly PlacedPart[],
-  more: readonly PlacedPart[],
-  spot?: Spot,
-): readonly PlacedPart[] {
+export function put(places: readonly PlacedPart[], more: readonly PlacedPart[], spot?: Spot): readonly PlacedPart[] {
   const at = spot ? places.findIndex(({ key }) => key === spot.key) : -1
   if (!spot || at < 0) return [...places, ...more]
   return places.toSpliced(spot.side === 'before' ? at : at + 1, 0, ...more)
 }
 
 /** Nothing can be moved to before or after itself. */
-export function move(
-  places: readonly PlacedPart[],
-  keys: ReadonlySet<unknown>,
-  spot: Spot,
-): readonly PlacedPart[] {
+export function move(places: readonly PlacedPart[], keys: ReadonlySet<unknown>, spot: Spot): readonly PlacedPart[] {
   if (keys.has(spot.key)) return places
   const moved = places.filter(({ key }) => keys.has(key))
   return put(

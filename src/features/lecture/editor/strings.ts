@@ -12,8 +12,7 @@ export const strings = defineStrings('lecturePage', {
   size: '{scenarios} · {minutes}',
   parts: 'What comes, in order',
   empty: 'Choose the first picture',
-  emptyHint:
-    'Press + on a picture, or drag it here. What you add stands here in the order in which you give it.',
+  emptyHint: 'Press + on a picture, or drag it here. What you add stands here in the order in which you give it.',
   deleteLecture: 'Delete this lecture',
   lectureRemoved: 'The lecture is deleted.',
   keepThis: 'Keep this lecture',

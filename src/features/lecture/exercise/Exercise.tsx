@@ -27,8 +27,7 @@ export function Exercise({ place }: { place: PlacedPart }) {
   const end = momentAt(run.timeline, run.plan.endsAt)
   const { protocol } = work
   const judges: Judges = { verdicts: verdictsAt(run, end), measures: measuresAt(run, end), protocol }
-  const set = (goal?: Goal) =>
-    changePart(key, ({ goal: _goal, ...before }) => ({ ...before, ...(goal && { goal }) }))
+  const set = (goal?: Goal) => changePart(key, ({ goal: _goal, ...before }) => ({ ...before, ...(goal && { goal }) }))
   const { goal } = part
   const own = goalOfScenario(work)
   const begin = () => {
@@ -58,11 +57,7 @@ export function Exercise({ place }: { place: PlacedPart }) {
             <Button look="link" className="text-14" onClick={() => set()}>
               {strings.remove()}
             </Button>
-            <Button
-              look="outline"
-              className="text-14"
-              onClick={() => void openHandIns(place).catch(complain)}
-            >
+            <Button look="outline" className="text-14" onClick={() => void openHandIns(place).catch(complain)}>
               {strings.handIns()}
             </Button>
           </div>

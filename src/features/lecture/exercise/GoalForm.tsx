@@ -25,8 +25,7 @@ interface GoalFormProps {
 
 const LONGEST = inputLimits.line
 const FAULTS = [0, 1, 2, 3, 4, 5]
-const select =
-  'h-11 min-w-0 max-w-full rounded-cell border-[1.5px] border-border bg-bg px-2 text-16 font-normal'
+const select = 'h-11 min-w-0 max-w-full rounded-cell border-[1.5px] border-border bg-bg px-2 text-16 font-normal'
 
 /** The sentence, what must come about, and with how many faults. Each change is kept at once. */
 export function GoalForm({ goal, judges, onChange }: GoalFormProps) {
@@ -118,8 +117,7 @@ export function GoalForm({ goal, judges, onChange }: GoalFormProps) {
 /** Undefined where nothing of the kind is said of this run, too. */
 function wishAmong({ verdicts, measures }: Judges, reached: Goal['reached']): Wish | undefined {
   const wish = wishOf(reached)
-  const isThere =
-    wish && (isMeasured(wish) ? wish.id in measures : verdicts.some(({ check }) => check === wish.id))
+  const isThere = wish && (isMeasured(wish) ? wish.id in measures : verdicts.some(({ check }) => check === wish.id))
   return isThere ? wish : undefined
 }
 

@@ -133,9 +133,7 @@ const HandInRow = memo(function HandInRow(props: HandInRowProps) {
         <p className="flex flex-wrap items-baseline gap-x-3">
           {judgement && <span className="font-bold wrap-anywhere">{name}</span>}
           {judgement?.kind === 'judged' && (
-            <span className="text-14 text-muted">
-              {strings.faultsAdded({ count: judgement.effort.faults })}
-            </span>
+            <span className="text-14 text-muted">{strings.faultsAdded({ count: judgement.effort.faults })}</span>
           )}
         </p>
         <p className={isDone ? 'font-semibold' : ''}>
@@ -151,12 +149,7 @@ const HandInRow = memo(function HandInRow(props: HandInRowProps) {
         {why !== '' && <p className="mt-1 wrap-anywhere">{why}</p>}
       </div>
       {judgement && judgement.kind !== 'broken' && (
-        <Button
-          look="outline"
-          className="text-14"
-          aria-label={strings.playOf({ name })}
-          onClick={() => void play()}
-        >
+        <Button look="outline" className="text-14" aria-label={strings.playOf({ name })} onClick={() => void play()}>
           <Icon name="play" size={16} /> {strings.play()}
         </Button>
       )}

@@ -32,11 +32,7 @@ export function Submissions({ of: key }: { of: string }) {
   if (!handIns || !goal || !isSameExercise(handIns.part, place.part)) return null
   const { rows, given, isReachedAtOnce } = handIns
   return (
-    <section
-      ref={section}
-      aria-label={strings.handIns()}
-      className="min-w-0 flex-1 px-4 pt-4 pb-6 laptop:px-6"
-    >
+    <section ref={section} aria-label={strings.handIns()} className="min-w-0 flex-1 px-4 pt-4 pb-6 laptop:px-6">
       <div className="flex flex-wrap items-center justify-between gap-x-4">
         <h2 className="text-20 font-bold">{strings.handIns()}</h2>
         <Button look="link" className="text-14" onClick={closeHandIns}>
@@ -94,13 +90,7 @@ function Take({ of: key }: { of: string }) {
         take(...['text/plain', 'text/html'].map((type) => event.clipboardData.getData(type)))
       }}
     >
-      <TextArea
-        label={strings.paste()}
-        hint={strings.pasteHint()}
-        problem={problem}
-        value={text}
-        onChange={setText}
-      />
+      <TextArea label={strings.paste()} hint={strings.pasteHint()} problem={problem} value={text} onChange={setText} />
       {text !== '' && (
         <Button type="submit" look="outline" className="mt-2">
           <Icon name="play" size={16} /> {strings.judge()}

@@ -21,10 +21,7 @@ const goal = { say: 'Lose nothing.', reached: { expect: [{ measure: 'ackedLost',
 test.each<[string, Part]>([
   ['a scenario of the library', { scenario: 'E3' }],
   ['a variant', { scenario: 'E3', variant: 'fixed' }],
-  [
-    'a scenario with a question changed',
-    { run: linkOf({ stops: [{ when: 3000, say: 'Look.', ask: 'Why?' }] }) },
-  ],
+  ['a scenario with a question changed', { run: linkOf({ stops: [{ when: 3000, say: 'Look.', ask: 'Why?' }] }) }],
   [
     'a run under another seed, with a fault more',
     { run: linkOf({ seed: 9, script: [...origin.script, { atMs: 9000, do: 'pause', node: 'n1' }] }) },

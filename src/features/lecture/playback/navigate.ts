@@ -55,8 +55,7 @@ export async function turn(work: Workspace, put: Put, by: 1 | -1): Promise<void>
     },
     by,
   )
-  if (next.to === 'nowhere')
-    useUi.getState().showToast({ text: by === 1 ? strings.isOver() : strings.isBeginning() })
+  if (next.to === 'nowhere') useUi.getState().showToast({ text: by === 1 ? strings.isOver() : strings.isBeginning() })
   else if (next.to === 'play') player.continueFromStop()
   else if (next.to === 'scene') {
     showScene(work, scenes[next.scene])

@@ -121,8 +121,7 @@ function Expectation() {
   const player = usePlayer()
   const { expected } = useExpected()
   const isOpen = useView(canExpect)
-  if (expected?.run === player.run())
-    return <p className="said-why">{strings.youSay({ answer: expected.answer })}</p>
+  if (expected?.run === player.run()) return <p className="said-why">{strings.youSay({ answer: expected.answer })}</p>
   return (
     isOpen && (
       <Button look="link" className="said-link" onClick={() => askWhatWillHappen(player)}>

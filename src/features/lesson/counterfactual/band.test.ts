@@ -109,11 +109,7 @@ test.each<[string, Partial<Known>, Partial<Band>]>([
 })
 
 test('once another leads, the bare act holds back nobody who says what it has changed', () => {
-  expect([undefined, finding('nothing'), finding('otherwise', 'leads')].map(saysWhatCame)).toEqual([
-    false,
-    false,
-    true,
-  ])
+  expect([undefined, finding('nothing'), finding('otherwise', 'leads')].map(saysWhatCame)).toEqual([false, false, true])
 })
 
 const cuts = (['n2', 'n3'] as const).map((to) => ({ atMs: 2000, do: 'cut', from: 'n1', to }) as const)
@@ -122,13 +118,7 @@ const edits = { atMs: 12_000, do: 'op', client: 'c1', op: 'edit', key: 'file', v
 
 test.each<[string, string, number, readonly Intervention[], boolean]>([
   ['Token 33: a promise breaks that the story keeps', 'E11', 17, [fills, edits], false],
-  [
-    'Safe mode isn’t: two lead, others than there',
-    'E3 opening',
-    5.2,
-    [...cuts, { atMs: 2600, do: 'heal' }],
-    false,
-  ],
+  ['Safe mode isn’t: two lead, others than there', 'E3 opening', 5.2, [...cuts, { atMs: 2600, do: 'heal' }], false],
   [
     'Safe mode isn’t: a disk that is not needed',
     'E3 opening',

@@ -6,20 +6,11 @@ import { Run } from '../../../runtime/run.ts'
 import { cameSo, guessText } from './expected.ts'
 
 const answer = 'my guess'
-const [right, wrong] = [
-  `You said “${answer}”, and you were right.`,
-  `You said “${answer}”. It turned out otherwise.`,
-]
+const [right, wrong] = [`You said “${answer}”, and you were right.`, `You said “${answer}”. It turned out otherwise.`]
 const open = `You said “${answer}”. That was still undecided when the run ended.`
 
 /** Of a guess after an act in that scenario: what is said of it at these moments. */
-async function toldOf(
-  id: string,
-  atMs: number,
-  node: string,
-  check: string | null,
-  moments: readonly number[],
-) {
+async function toldOf(id: string, atMs: number, node: string, check: string | null, moments: readonly number[]) {
   const scenario = await loadScenario(id)
   const player = createPlayer({ run: Run.create(scenario, await loadProtocol(scenario.protocol)), at: 0 })
   player.narrate('none')

@@ -8,8 +8,7 @@ import { isFixed } from '../../../ui/state/variant.ts'
 import { strings } from './strings.ts'
 
 /** A fix may have words of its own; it is the story's, and not the story. */
-const isStory = ({ run }: RunEntry, work: Workspace): boolean =>
-  isAuthoredRun(run.plan) && !isFixed(run, work)
+const isStory = ({ run }: RunEntry, work: Workspace): boolean => isAuthoredRun(run.plan) && !isFixed(run, work)
 
 /** The story that a run belongs to: that of a fix is the one that it was made of. */
 function toldOf(entry: RunEntry, work: Workspace): string {
@@ -32,9 +31,7 @@ export function placesIn(work: Workspace): Places {
   const placeOf = (isIt: (entry: RunEntry) => boolean): number | undefined => {
     if (isIt(present)) return shown
     const told = toldOf(present, work)
-    const place = runs.findLastIndex(
-      (entry) => !entry.isPruned && isIt(entry) && toldOf(entry, work) === told,
-    )
+    const place = runs.findLastIndex((entry) => !entry.isPruned && isIt(entry) && toldOf(entry, work) === told)
     return place < 0 ? undefined : place
   }
   return { story: placeOf((entry) => isStory(entry, work)), other: placeOf((entry) => !isStory(entry, work)) }
@@ -45,8 +42,7 @@ export function showStory(work: Workspace): void {
   const { player } = work
   const { story } = placesIn(work)
   if (story !== undefined) showAt(player, story)
-  else
-    addStory(player, isFixed(player.run(), work) ? player.run().derive(work.origin) : toldRun(player.run()))
+  else addStory(player, isFixed(player.run(), work) ? player.run().derive(work.origin) : toldRun(player.run()))
 }
 
 /** That for which the words of a run were written, with all that somebody has written since. */

@@ -47,8 +47,7 @@ export const strings = defineStrings('terms', {
   dependency: 'something that a part needs before it can do its own work',
   determinism: 'the same steps on the same data always give the same result',
   'dirty read': 'somebody is shown what is not committed, and may still be taken back',
-  'distributed hash table':
-    'many machines share one table, and each can find every entry with the help of others',
+  'distributed hash table': 'many machines share one table, and each can find every entry with the help of others',
   'distributed snapshot': 'what all servers had, and what was on its way between them',
   durability: 'what was answered with OK is still there after a crash',
   'election timeout': 'how long a server waits for its leader before it stands for election',
@@ -88,16 +87,14 @@ export const strings = defineStrings('terms', {
   'leader completeness': 'every new leader has all entries that count',
   'leader election': 'the servers agree on the one that leads',
   lease: 'a lock that runs out by itself after a set time',
-  linearizability:
-    'as if there were one copy, and each request took effect at one instant between question and answer',
+  linearizability: 'as if there were one copy, and each request took effect at one instant between question and answer',
   liveness: 'something good happens in the end',
   load: 'how much there is to do, beside how much can be done',
   'load balancing': 'requests are shared out among servers that can all answer them',
   lock: 'only one at a time may have it',
   log: 'what a server has written down, in its order',
   'log compaction': 'old entries of a log are replaced by a snapshot of what came of them',
-  'log matching':
-    'if two logs have an entry with the same index and term, they are identical up to that entry',
+  'log matching': 'if two logs have an entry with the same index and term, they are identical up to that entry',
   'lost update': 'two read the same and write it back changed: one change is gone',
   'lost write': 'a write that was answered OK, and is gone for good',
   majority: 'more than half of all servers, counting those that cannot be heard',
@@ -129,8 +126,7 @@ export const strings = defineStrings('terms', {
   'partition detection': 'noticing that a part of the servers is cut off',
   Paxos: 'servers agree on one value, though some may fail and messages be lost',
   'peer-to-peer': 'all machines do the same work, and none is in charge',
-  phantom:
-    'a row that one transaction adds or removes, and that changes the result of another transaction’s search',
+  phantom: 'a row that one transaction adds or removes, and that changes the result of another transaction’s search',
   'pre-vote': 'a server asks whether it could win before it stands for election',
   prepare: 'the question whether a server can commit; with its yes it promises to',
   primary: 'the server that takes the writes and passes them on',
@@ -193,8 +189,7 @@ export const strings = defineStrings('terms', {
   transaction: 'several steps that take effect together, or not at all',
   'two generals': 'over messages that may be lost, two can never both be sure that they agree',
   'two-phase commit': 'first all are asked whether they can, then all are told what was decided',
-  'two-phase locking':
-    'a transaction that has let go of a lock takes no new one, and mostly keeps all to its end',
+  'two-phase locking': 'a transaction that has let go of a lock takes no new one, and mostly keeps all to its end',
   utilisation: 'the share of its time that a server is busy',
   'vector clock': 'a count of events for each server, which shows what could have influenced what',
   'version vector': 'a count of changes for each replica, which shows whether one version has seen the other',

@@ -43,9 +43,7 @@ function read(): Progress {
   const { scenarios, telling } = isRecord(json) ? json : {}
   return {
     scenarios: isRecord(scenarios)
-      ? Object.fromEntries(
-          Object.entries(scenarios).flatMap(([id, done]) => (isRecord(done) ? [[id, done]] : [])),
-        )
+      ? Object.fromEntries(Object.entries(scenarios).flatMap(([id, done]) => (isRecord(done) ? [[id, done]] : [])))
       : {},
     telling: telling === 'full' || telling === 'half' || telling === 'none' ? telling : 'fading',
   }

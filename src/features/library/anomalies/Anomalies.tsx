@@ -38,10 +38,7 @@ function Grid() {
           <caption className="pb-3 text-start">{strings.question()}</caption>
           <thead>
             <tr>
-              <th
-                scope="col"
-                className="w-[5.85em] pb-1 text-start align-bottom text-13 font-normal text-muted"
-              >
+              <th scope="col" className="w-[5.85em] pb-1 text-start align-bottom text-13 font-normal text-muted">
                 {strings.anomaly()}
               </th>
               {levels.map((level) => (

@@ -18,9 +18,7 @@ const named = cells.map((cell) => [`${cell.anomaly.id} at ${cell.level.level}`, 
 
 // The columns are read uncommitted, read committed, MySQL's repeatable read, snapshot and serializable (Berenson et al. 1995).
 test('the grid', () => {
-  const lines = played.map((row, at) =>
-    [anomalies[at]?.id, ...row.map((is) => (is ? 'yes' : 'no'))].join(' '),
-  )
+  const lines = played.map((row, at) => [anomalies[at]?.id, ...row.map((is) => (is ? 'yes' : 'no'))].join(' '))
   expect(lines).toEqual([
     // Dirty read: only read uncommitted returns uncommitted versions.
     'I1 yes no no no no',

@@ -34,8 +34,7 @@ export type Anomaly = (typeof anomalies)[number]
 export type Level = (typeof levels)[number]
 
 /** With its database: two have one name, and are two things. */
-export const levelText = ({ name, database }: Level): string =>
-  strings.levelOf({ level: name(), database: database() })
+export const levelText = ({ name, database }: Level): string => strings.levelOf({ level: name(), database: database() })
 
 /** The very run of a scenario, but for its isolation level. */
 export const atLevel = (scenario: Scenario, level: string): Scenario => ({

@@ -11,9 +11,7 @@ import './pictures.css'
 export function ScenarioPicture({ id, className = '' }: { id: string; className?: string }) {
   const done = useProgress(({ scenarios }) => isDone(id, scenarios[id]))
   return (
-    <span
-      className={`relative block aspect-[20/11] overflow-hidden rounded-card border border-line ${className}`}
-    >
+    <span className={`relative block aspect-[20/11] overflow-hidden rounded-card border border-line ${className}`}>
       <Suspense>
         <SmallPicture id={id} />
       </Suspense>

@@ -44,8 +44,7 @@ export function Clock({ lecture }: { lecture: string }) {
             value={talk.targetMinutes}
             onChange={({ target }) => {
               const targetMinutes = target.valueAsNumber
-              if (target.validity.valid && Number.isInteger(targetMinutes))
-                setTalk({ ...talk, targetMinutes })
+              if (target.validity.valid && Number.isInteger(targetMinutes)) setTalk({ ...talk, targetMinutes })
             }}
             className="h-11 w-18 rounded-card border-[1.5px] border-border bg-bg px-2 text-end font-mono"
           />

@@ -40,9 +40,7 @@ export function SpeakerView() {
         <div inert className="speaker-stage">
           {beside ? <Sides /> : <Stage player={player} />}
         </div>
-        <div className="speaker-text">
-          {stop ? <StopCard stop={stop.stop} answer={stop.answer} /> : <Caption />}
-        </div>
+        <div className="speaker-text">{stop ? <StopCard stop={stop.stop} answer={stop.answer} /> : <Caption />}</div>
       </section>
       <section aria-labelledby="speaker-next" className="speaker-next">
         <Next run={run} halt={halts[next]} number={next + 1} count={count} />
@@ -82,9 +80,7 @@ function Next({ run, halt, number, count }: NextProps) {
       <h2 id="speaker-next" className="speaker-heading">
         {halt ? strings.next({ number, count }) : strings.noNext()}
         {halt && (
-          <span className="ms-auto font-normal">
-            {strings.at({ time: timeText(halt.moment.at, run.plan) })}
-          </span>
+          <span className="ms-auto font-normal">{strings.at({ time: timeText(halt.moment.at, run.plan) })}</span>
         )}
       </h2>
       {halt ? (
@@ -122,13 +118,9 @@ function Notes({ run }: { run: Run }) {
         <p className="border-s-4 border-ink ps-3 text-18 leading-relaxed whitespace-pre-line">{own}</p>
       )}
       {(notes !== undefined || own === undefined) && (
-        <p className="text-18 leading-relaxed">
-          {notes === undefined ? strings.noNotes() : translate(notes)}
-        </p>
+        <p className="text-18 leading-relaxed">{notes === undefined ? strings.noNotes() : translate(notes)}</p>
       )}
-      {lesson && (
-        <p className="text-14 text-muted">{strings.principle({ principle: translate(lesson.principle) })}</p>
-      )}
+      {lesson && <p className="text-14 text-muted">{strings.principle({ principle: translate(lesson.principle) })}</p>}
     </div>
   )
 }
@@ -140,9 +132,7 @@ function StopCard({ stop, answer }: { stop: Stop; answer?: Answer | undefined })
     <div className="stop-card">
       <div>
         <p className={ask === undefined ? 'text-18 font-semibold' : 'text-14 text-muted'}>{translate(say)}</p>
-        {ask !== undefined && (
-          <p className="mt-1 text-18 leading-snug font-bold text-balance">{translate(ask)}</p>
-        )}
+        {ask !== undefined && <p className="mt-1 text-18 leading-snug font-bold text-balance">{translate(ask)}</p>}
       </div>
       {note !== undefined && (
         <p className="border-s-4 border-ink ps-3 text-16 whitespace-pre-line">
@@ -156,9 +146,7 @@ function StopCard({ stop, answer }: { stop: Stop; answer?: Answer | undefined })
               key={option.say}
               className={`flex items-start gap-2 rounded-cell px-2 py-1 ${option.right ? 'bg-committed-soft font-semibold' : ''}`}
             >
-              <span className="mt-0.5 size-5 shrink-0 text-committed">
-                {option.right && <Icon name="check" />}
-              </span>
+              <span className="mt-0.5 size-5 shrink-0 text-committed">{option.right && <Icon name="check" />}</span>
               <span className="flex-1">{translate(option.say)}</span>
               {answer === index && <span className="text-14 text-muted">{strings.youSaid()}</span>}
               {option.right && <span className="text-14 text-committed">{strings.right()}</span>}

@@ -42,8 +42,7 @@ export function talkOf(lecture: string, json: string | null, nowMs: number): Tal
 export const elapsedMs = ({ beganAtMs }: Talk, nowMs: number): number => Math.max(0, nowMs - beganAtMs)
 
 /** What is left, in ms; negative when the time is over. */
-export const leftMs = (talk: Talk, nowMs: number): number =>
-  talk.targetMinutes * 60_000 - elapsedMs(talk, nowMs)
+export const leftMs = (talk: Talk, nowMs: number): number => talk.targetMinutes * 60_000 - elapsedMs(talk, nowMs)
 
 /** How much later the part that is shown is than planned, in ms; negative: earlier. `minutes`: what is planned for each. */
 export function behindMs(minutes: readonly number[], part: number, elapsed: number): number {
@@ -56,7 +55,5 @@ export function clockText(ms: number): string {
   const seconds = Math.floor(ms / 1000)
   const two = (count: number) => String(count % 60).padStart(2, '0')
   const minutes = Math.floor(seconds / 60)
-  return minutes < 60
-    ? `${minutes}:${two(seconds)}`
-    : `${Math.floor(minutes / 60)}:${two(minutes)}:${two(seconds)}`
+  return minutes < 60 ? `${minutes}:${two(seconds)}` : `${Math.floor(minutes / 60)}:${two(minutes)}:${two(seconds)}`
 }

@@ -47,11 +47,7 @@ export function ComparePanel() {
         {nodes.map(({ node, name, differences }) => (
           <div key={node} className="mb-4">
             <h3 className="text-14 font-bold">{name}</h3>
-            <Table
-              caption={strings.node({ node: name })}
-              rows={rowsOf(differences.slice(0, MOST))}
-              heads={heads}
-            />
+            <Table caption={strings.node({ node: name })} rows={rowsOf(differences.slice(0, MOST))} heads={heads} />
             {differences.length > MOST && (
               <p className="pt-1 text-14 text-muted">{strings.more({ count: differences.length - MOST })}</p>
             )}

@@ -74,11 +74,7 @@ export function Guarantees({ pair: [a, b] }: { pair: readonly [RunEntry, RunEntr
         />
       </Section>
       <Section title={strings.measures()}>
-        <Table
-          caption={strings.measures()}
-          heads={heads}
-          rows={(isWhole ? measured : differing).map(measuredIn)}
-        />
+        <Table caption={strings.measures()} heads={heads} rows={(isWhole ? measured : differing).map(measuredIn)} />
         <Button look="link" className="text-14" onClick={() => setWhole(!isWhole)}>
           {isWhole ? strings.fewerMeasures() : strings.allMeasures()}
         </Button>

@@ -37,8 +37,7 @@ export function priceIn(broken: Run, fixed: Run, { origin }: Pick<Workspace, 'or
   const price = fix && priceOf(fix, protocol, before ?? {}, after ?? {})
   if (!fix?.price || !price) return undefined
   // Written for the scenario's own run and its fix.
-  const isOwn =
-    isAuthoredRun(broken.plan) && isSameRun(broken.plan.authored, makePlan(origin, protocol).scenario)
+  const isOwn = isAuthoredRun(broken.plan) && isSameRun(broken.plan.authored, makePlan(origin, protocol).scenario)
   if ('words' in price) return isOwn ? { text: translate(price.words) } : undefined
   const { name, unit } = price
   if (price.broken === null || price.fixed === null) return undefined

@@ -55,12 +55,7 @@ function numbersIn({ plan, measures, world: { operations } }: Finished): readonl
   const settings = Object.values(plan.config)
     .flat()
     .filter((value) => typeof value === 'number')
-  return [
-    ...settings,
-    ...counts.values(),
-    ...waits,
-    ...Object.values(measures).filter((value) => value !== null),
-  ]
+  return [...settings, ...counts.values(), ...waits, ...Object.values(measures).filter((value) => value !== null)]
 }
 
 const fractionOf = (number: string): number => number.split('.')[1]?.length ?? 0
@@ -96,24 +91,19 @@ const timesOf = ({ plan, world }: Finished, measure: string): ReadonlySet<number
     }),
   )
 
-test.each(mended)(
-  '%s: what the price gives for all is so for each, or it says that it is typical',
-  async (id) => {
-    const { ended, price } = await comparedTo(id)
-    const { name = '' } = price?.measured ?? {}
-    const isOfAll = /^(ack|read)LatencyMs$/.test(name) && timesOf(ended.fixed, name).size > 1
-    expect(isOfAll && !/typical/i.test(price?.text ?? '') ? price?.text : undefined).toBeUndefined()
-  },
-)
+test.each(mended)('%s: what the price gives for all is so for each, or it says that it is typical', async (id) => {
+  const { ended, price } = await comparedTo(id)
+  const { name = '' } = price?.measured ?? {}
+  const isOfAll = /^(ack|read)LatencyMs$/.test(name) && timesOf(ended.fixed, name).size > 1
+  expect(isOfAll && !/typical/i.test(price?.text ?? '') ? price?.text : undefined).toBeUndefined()
+})
 
 test('as people read it', async () => {
   const lines = []
   for (const id of mended) {
     const { verdicts, price } = await comparedTo(id)
     const said = verdicts?.map(({ tone, text, price: instead = '' }) => `${tone}: ${text} ${instead}`.trim())
-    lines.push(
-      [id, ...(said ?? []), price?.text, price?.bars?.map(({ text }) => text).join(' → ')].join('\n  '),
-    )
+    lines.push([id, ...(said ?? []), price?.text, price?.bars?.map(({ text }) => text).join(' → ')].join('\n  '))
   }
   await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('golden/fixes.txt')
 })

@@ -84,9 +84,7 @@ async function tellIfReplaced(): Promise<void> {
   const page = response?.ok ? await response.text() : ''
   if (name === undefined || !isPage(page) || page.includes(name)) return
   const reload = { label: strings.reload(), go: () => location.reload() }
-  useUi
-    .getState()
-    .notify({ text: hasRefused() ? strings.replaced() : strings.replacedKept(), actions: [reload] })
+  useUi.getState().notify({ text: hasRefused() ? strings.replaced() : strings.replacedKept(), actions: [reload] })
 }
 
 /** The address of the script by which this page was begun: each version has another one. */

@@ -21,8 +21,7 @@ import { thingOf } from '../../../ui/stage/input/hit-test.ts'
 const handsOf = (acts: Acts): Hands => ({
   ...acts,
   select: (selected) => useBuilding.setState({ selected }),
-  openMenu: (place, anchor, isLinking = false) =>
-    useBuilding.setState({ menu: { place, anchor, isLinking } }),
+  openMenu: (place, anchor, isLinking = false) => useBuilding.setState({ menu: { place, anchor, isLinking } }),
 })
 
 /** The cluster as it will stand on the stage: nodes are dragged, links are drawn, and whatever is pointed at has a menu. */
@@ -69,9 +68,7 @@ export function Board({ run }: { run: Run }) {
           <Icon name="plus" size={18} />
           {strings.addClient()}
         </Button>
-        <p className="min-w-64 flex-1 py-1">
-          {isRing(run.plan.nodes.length) ? strings.onRing() : strings.hint()}
-        </p>
+        <p className="min-w-64 flex-1 py-1">{isRing(run.plan.nodes.length) ? strings.onRing() : strings.hint()}</p>
       </div>
       <BoardMenu plan={run.plan} acts={acts} />
     </section>

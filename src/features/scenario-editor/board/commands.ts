@@ -33,14 +33,12 @@ export function actsOn(plan: Plan, drawn: Drawn): Acts {
       change((before) => put(pinned(before, drawn())), strings.isAdded({ node: id.toUpperCase() }))
       select(id)
     },
-    move: (id, at) =>
-      change((before) => moveNode(before, id, at), strings.isMoved({ node: name(id) }), `move ${id}`),
+    move: (id, at) => change((before) => moveNode(before, id, at), strings.isMoved({ node: name(id) }), `move ${id}`),
     remove(id) {
       change((before) => removeNode(before, id), strings.isRemoved({ node: name(id) }))
       select(null)
     },
     link: (a, b) => change((before) => drawLink(before, a, b), strings.isLinked({ a: name(a), b: name(b) })),
-    unlink: (a, b) =>
-      change((before) => removeLink(before, a, b), strings.isUnlinked({ a: name(a), b: name(b) })),
+    unlink: (a, b) => change((before) => removeLink(before, a, b), strings.isUnlinked({ a: name(a), b: name(b) })),
   }
 }

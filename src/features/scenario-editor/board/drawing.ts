@@ -110,8 +110,7 @@ export class BoardDrawing {
     if (!start || !to) return
     const end = target !== undefined && target !== from ? (this.places().get(target) ?? to) : to
     this.wire.setAll({ x1: start.x, y1: start.y, x2: end.x, y2: end.y })
-    if (target !== from && target !== undefined)
-      this.nodes.elementOf(target)?.toggleAttribute('data-aimed', true)
+    if (target !== from && target !== undefined) this.nodes.elementOf(target)?.toggleAttribute('data-aimed', true)
   }
 
   nodeAt(point: Point): NodeId | undefined {
@@ -207,16 +206,10 @@ function linkLookOf(link: LinkModel, plan: Plan): LinkModel {
   const { a, b } = link
   const ways = [ownOf(scenario, a, b), ownOf(scenario, b, a)]
   const words = [...new Set(ways.map(wordsOf))].filter((text) => text !== '').join(' · ')
-  const line = ways.some(({ lossPct }) => lossPct)
-    ? 'lossy'
-    : ways.some(({ delayMs }) => delayMs)
-      ? 'slow'
-      : 'plain'
+  const line = ways.some(({ lossPct }) => lossPct) ? 'lossy' : ways.some(({ delayMs }) => delayMs) ? 'slow' : 'plain'
   const ends = nodes.filter(({ id }) => id === a || id === b)
   const delay = words || delayText(usualDelay(scenario, ...ends))
-  const isDrawn = ends.some((from) =>
-    ends.some((to) => from !== to && linkBetween(plan, from, to).extraDelays?.length),
-  )
+  const isDrawn = ends.some((from) => ends.some((to) => from !== to && linkBetween(plan, from, to).extraDelays?.length))
   const what = isDrawn ? strings.withExtraDelay({ delay }) : delay
   return { ...link, line, words, title: strings.linkTitle({ link: link.name, what }) }
 }

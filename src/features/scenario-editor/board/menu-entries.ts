@@ -76,11 +76,7 @@ function linkEntries(a: NodeId, b: NodeId, plan: Plan, acts: Acts): readonly Ent
         number('loss', strings.loss(), own.lossPct ?? usualLoss, strings.percent(), 100),
       ],
       go(answers) {
-        const [least, most, lossPct] = [
-          Number(answers['min']),
-          Number(answers['max']),
-          Number(answers['loss']),
-        ]
+        const [least, most, lossPct] = [Number(answers['min']), Number(answers['max']), Number(answers['loss'])]
         const delayMs = [Math.min(least, most), Math.max(least, most)] as const
         change((before) =>
           setLink(before, a, b, {

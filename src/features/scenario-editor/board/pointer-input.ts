@@ -30,10 +30,8 @@ interface Press {
 /** Mouse, pen and finger on the board. Returns how to stop listening. */
 export function listenToHands(svg: SVGSVGElement, drawing: BoardDrawing, hands: Hands): () => void {
   const stop = new AbortController()
-  const on = <K extends keyof SVGElementEventMap>(
-    type: K,
-    listener: (event: SVGElementEventMap[K]) => void,
-  ): void => svg.addEventListener(type, listener, { signal: stop.signal })
+  const on = <K extends keyof SVGElementEventMap>(type: K, listener: (event: SVGElementEventMap[K]) => void): void =>
+    svg.addEventListener(type, listener, { signal: stop.signal })
   let press: Press | undefined
   let longPress = 0
 

@@ -8,29 +8,11 @@ import type { Scenario } from '../../../core/engine/scenario.ts'
 import { idsIn } from '../../../view-model/scene/naming.ts'
 import { finish, refuseUnknownNames } from '../../../runtime/verdicts.ts'
 import { asOwn, freePlace, freshScenario, withProtocol } from './fresh.ts'
-import {
-  drawLink,
-  hasLink,
-  ownOf,
-  removeLink,
-  setLink,
-  strangersOf,
-  setNetwork,
-  setRegionDelay,
-} from './links.ts'
+import { drawLink, hasLink, ownOf, removeLink, setLink, strangersOf, setNetwork, setRegionDelay } from './links.ts'
 import { everybody, listed, jobsOf, type At } from './listed.ts'
 import { omit } from '../../../lib/omit.ts'
 import { withSetting } from '../../../core/engine/setting.ts'
-import {
-  addClient,
-  addServer,
-  giveRole,
-  moveNode,
-  pinned,
-  placeInRegion,
-  removeNode,
-  renameNode,
-} from './nodes.ts'
+import { addClient, addServer, giveRole, moveNode, pinned, placeInRegion, removeNode, renameNode } from './nodes.ts'
 import { addOp, asOperation, asTiming, changeOp, operationsOf, removeOp, timingOf } from './workload.ts'
 
 const titles = { title: 'Mine', chapter: 'of my own', question: 'What happens?' }
@@ -223,17 +205,12 @@ describe('nodes', () => {
     ]
     const nodes = [{ id: 'n1', disk: { term: 1, vote: 'n2', log } }, { id: 'n2' }]
     const scenario = removeNode({ ...fresh(), nodes, clients: [{ id: 'c1', disk: ['n2'] }] }, 'n2')
-    expect(scenario.nodes).toEqual([
-      { id: 'n1', disk: { term: 1, log: [{ term: 1, members: ['n1'] }, log[1]] } },
-    ])
+    expect(scenario.nodes).toEqual([{ id: 'n1', disk: { term: 1, log: [{ term: 1, members: ['n1'] }, log[1]] } }])
     expect(scenario.clients).toEqual([{ id: 'c1' }])
   })
 
   test('who names no client means the first: what it asked for goes with it', () => {
-    const scenario = addClient(
-      { ...fresh(), workload: [{ op: 'write' }, { op: 'read', client: 'c2' }] },
-      [0, 0],
-    )
+    const scenario = addClient({ ...fresh(), workload: [{ op: 'write' }, { op: 'read', client: 'c2' }] }, [0, 0])
     expect(removeNode(scenario, 'c1').workload).toEqual([{ op: 'read', client: 'c2' }])
   })
 
@@ -257,8 +234,7 @@ describe('nodes', () => {
   test('a new one finds a place away from all others', () => {
     const scenario = fresh()
     const [x, y] = freePlace(new Map(), scenario)
-    for (const { at: [a, b] = [0, 0] } of everybody(scenario))
-      expect(Math.hypot(a - x, b - y)).toBeGreaterThan(0.25)
+    for (const { at: [a, b] = [0, 0] } of everybody(scenario)) expect(Math.hypot(a - x, b - y)).toBeGreaterThan(0.25)
   })
 })
 

@@ -6,8 +6,7 @@ import { linkParams } from '../../../core/engine/network.ts'
 
 type Pair = NonNullable<NetworkSpec['topology']>[number]
 
-const isPair = ([a, b]: Pair, [c, d]: Pair): boolean =>
-  (isSame(a, c) && isSame(b, d)) || (isSame(a, d) && isSame(b, c))
+const isPair = ([a, b]: Pair, [c, d]: Pair): boolean => (isSame(a, c) && isSame(b, d)) || (isSame(a, d) && isSame(b, c))
 
 /** All that exist where nothing is said about it. Clients do not talk to each other. */
 function allPairs(scenario: Scenario): readonly Pair[] {

@@ -39,18 +39,14 @@ export const jobsOf = (protocol: Protocol): readonly string[] =>
 /** The lowest number that is free, also for nodes that the script adds: `n4`, `c2`. Nobody else is called as it will be. */
 export function freeId(scenario: Scenario, letter: 'n' | 'c'): string {
   const { nodes, clients } = listed(scenario)
-  const names = [
-    ...nodes.map((spec) => shownName(spec, false)),
-    ...clients.map((spec) => shownName(spec, true)),
-  ]
+  const names = [...nodes.map((spec) => shownName(spec, false)), ...clients.map((spec) => shownName(spec, true))]
   const taken = [
     ...everybody(scenario).map(({ id }) => id),
     ...scenario.script.flatMap((line) => (line.do === 'add' ? line.node : [])),
   ]
   for (let number = 1; ; number++) {
     const id = `${letter}${number}`
-    const isTaken =
-      taken.some((other) => isSame(other, id)) || names.includes(shownName({ id }, letter === 'c'))
+    const isTaken = taken.some((other) => isSame(other, id)) || names.includes(shownName({ id }, letter === 'c'))
     if (!isTaken) return id
   }
 }

@@ -62,8 +62,7 @@ function withoutNode(value: unknown, id: string): unknown {
 
 function changeNode(scenario: Scenario, id: string, change: (spec: NodeSpec) => NodeSpec): Scenario {
   const { nodes, clients } = listed(scenario)
-  const changed = (specs: readonly NodeSpec[]) =>
-    specs.map((spec) => (isSame(spec.id, id) ? change(spec) : spec))
+  const changed = (specs: readonly NodeSpec[]) => specs.map((spec) => (isSame(spec.id, id) ? change(spec) : spec))
   return { ...scenario, nodes: changed(nodes), clients: changed(clients) }
 }
 
@@ -76,10 +75,7 @@ export const moveNode = (scenario: Scenario, id: string, [x, y]: At): Scenario =
 
 /** Whoever has no place of their own stays where they are drawn now, whatever comes or goes. */
 export function pinned(scenario: Scenario, drawn: ReadonlyMap<string, At>): Scenario {
-  return [...drawn].reduce(
-    (before, [id, at]) => (nodeOf(before, id)?.at ? before : moveNode(before, id, at)),
-    scenario,
-  )
+  return [...drawn].reduce((before, [id, at]) => (nodeOf(before, id)?.at ? before : moveNode(before, id, at)), scenario)
 }
 
 /** What people call it; empty: as the page calls it by itself. */
@@ -92,9 +88,7 @@ export const giveRole = (scenario: Scenario, id: string, role: string): Scenario
 
 /** Empty: in no region. */
 export const placeInRegion = (scenario: Scenario, id: string, region: string): Scenario =>
-  withoutLostRegions(
-    changeNode(scenario, id, (spec) => (region === '' ? omit(spec, 'region') : { ...spec, region })),
-  )
+  withoutLostRegions(changeNode(scenario, id, (spec) => (region === '' ? omit(spec, 'region') : { ...spec, region })))
 
 /** Between regions where nobody is there are no delays. */
 function withoutLostRegions(scenario: Scenario): Scenario {

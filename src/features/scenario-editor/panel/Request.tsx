@@ -196,8 +196,7 @@ interface NamedProps {
 
 /** The servers that it is about, by their names. */
 function Named({ names, whom, plan, line, set }: NamedProps) {
-  const choicesOf = (values: readonly string[]) =>
-    values.map((value) => ({ value, label: namedText(value, plan) }))
+  const choicesOf = (values: readonly string[]) => values.map((value) => ({ value, label: namedText(value, plan) }))
   const label = translate(names.label)
   if (names.in === 'value') {
     return (

@@ -40,11 +40,7 @@ export function Settings({ plan }: { plan: Plan }) {
         <Suspense fallback={<ProtocolChoice protocol={protocol} titles={new Map()} />}>
           <AllProtocols protocol={protocol} />
         </Suspense>
-        <ConfigWarnings
-          plan={plan}
-          config={config}
-          servers={plan.nodes.filter(({ client }) => !client).length}
-        />
+        <ConfigWarnings plan={plan} config={config} servers={plan.nodes.filter(({ client }) => !client).length} />
         <Others shown={scenario} />
       </Section>
       <Workload plan={plan} />

@@ -58,8 +58,7 @@ export function ScenarioText({ text, onText, problem, hint }: ScenarioTextProps)
   }
 
   const marked = problem ?? hint
-  const message =
-    marked && strings[problem ? 'wrongAt' : 'runsBut']({ line: marked.line, problem: marked.message })
+  const message = marked && strings[problem ? 'wrongAt' : 'runsBut']({ line: marked.line, problem: marked.message })
   return (
     <div className="flex min-h-80 flex-col gap-2">
       <div className="scenario-text flex-1" dir="ltr" onScrollCapture={keepAligned}>

@@ -84,13 +84,10 @@ test.each<[Partial<Scenario>, string, string]>([
 })
 
 // The last shop of A10 would open only when the others have closed.
-test.each(scenarioIds.filter((id) => id !== 'A10'))(
-  'in %s everything happens that is written',
-  async (id) => {
-    const scenario = await loadScenario(id)
-    expect(hintIn(textOf(scenario), scenario, await loadProtocol(scenario.protocol))).toBeNull()
-  },
-)
+test.each(scenarioIds.filter((id) => id !== 'A10'))('in %s everything happens that is written', async (id) => {
+  const scenario = await loadScenario(id)
+  expect(hintIn(textOf(scenario), scenario, await loadProtocol(scenario.protocol))).toBeNull()
+})
 
 const SEEN_US = 2_000_000
 

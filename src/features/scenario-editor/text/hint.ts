@@ -91,11 +91,7 @@ function ofRequest(line: OpSpec, path: string, scenario: Scenario, protocol: Pro
 }
 
 /** What clients write and read has a name, unless the service chooses it. */
-function isKeyless(
-  { op, key }: Pick<OpSpec, 'op' | 'key'>,
-  path: string,
-  { operations }: Protocol,
-): readonly Hint[] {
+function isKeyless({ op, key }: Pick<OpSpec, 'op' | 'key'>, path: string, { operations }: Protocol): readonly Hint[] {
   const { does, takes } = operations.find((each) => each.op === op) ?? {}
   const place = `${path}.key`
   return key === undefined && does !== undefined && takes?.includes('key')
@@ -104,9 +100,7 @@ function isKeyless(
 }
 
 function isLate(at: unknown, place: string, { endMs }: Scenario): readonly Hint[] {
-  return typeof at === 'number' && at > endMs
-    ? [{ path: place, message: strings.late({ place, at, endMs }) }]
-    : []
+  return typeof at === 'number' && at > endMs ? [{ path: place, message: strings.late({ place, at, endMs }) }] : []
 }
 
 function isToClient({ to, node }: Pick<OpSpec, 'to' | 'node'>, path: string, scenario: Scenario) {

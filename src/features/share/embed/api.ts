@@ -20,10 +20,8 @@ export const VERSION = 1
 
 const finite = 'a number of milliseconds, 0 or more'
 const text = v.string('a text')
-const fields = <const Type extends string, const Entries extends v.ObjectEntries>(
-  type: Type,
-  entries: Entries,
-) => v.strictObject({ faultline: v.literal(VERSION), type: v.literal(type), ...entries })
+const fields = <const Type extends string, const Entries extends v.ObjectEntries>(type: Type, entries: Entries) =>
+  v.strictObject({ faultline: v.literal(VERSION), type: v.literal(type), ...entries })
 
 const commandSchema = v.variant(
   'type',

@@ -33,9 +33,7 @@ const say = async (data: unknown, event: object = {}) => {
   await vi.dynamicImportSettled()
 }
 const said = (type: string) =>
-  around.postMessage.mock.calls
-    .map(([news]) => news as Record<string, unknown>)
-    .filter((news) => news['type'] === type)
+  around.postMessage.mock.calls.map(([news]) => news as Record<string, unknown>).filter((news) => news['type'] === type)
 
 describe('what the page around says', () => {
   test('is done: play, pause, seek', async () => {
@@ -75,12 +73,7 @@ describe('what the page around says', () => {
   const refused: readonly (readonly [what: string, data: unknown, of: string, words: RegExp])[] = [
     ['an unknown node', { type: 'intervene', line: { do: 'crash', node: 'S9' } }, 'intervene', /S9/],
     ['an unknown fault', { type: 'intervene', line: { do: 'explode' } }, 'intervene', /explode.*crash/],
-    [
-      'a line with a time',
-      { type: 'intervene', line: { do: 'crash', node: 'S2', atMs: 1 } },
-      'intervene',
-      /playhead/,
-    ],
+    ['a line with a time', { type: 'intervene', line: { do: 'crash', node: 'S2', atMs: 1 } }, 'intervene', /playhead/],
     ['no line', { type: 'intervene', line: 7 }, 'intervene', /a line/],
     ['a time that is none', { type: 'seek', ms: Number.NaN }, 'seek', /milliseconds/],
     ['a time before the run', { type: 'seek', ms: -1 }, 'seek', /milliseconds/],
@@ -134,9 +127,7 @@ describe('who may speak', () => {
     expect(work.player.getState().status).toBe('paused')
     await say({ faultline: 1, type: 'play' }, { origin: 'https://b.example' })
     expect(work.player.getState().status).toBe('playing')
-    expect(new Set(around.postMessage.mock.calls.map(([, origin]) => origin))).toEqual(
-      new Set(['https://b.example']),
-    )
+    expect(new Set(around.postMessage.mock.calls.map(([, origin]) => origin))).toEqual(new Set(['https://b.example']))
   })
 
   test('a mistyped origin lets nobody in', () => {

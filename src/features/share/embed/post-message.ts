@@ -37,11 +37,7 @@ export function talk(host: Host, work: Workspace, put: (work: Workspace) => void
   }
 }
 
-async function answer(
-  data: unknown,
-  work: Workspace,
-  put: (work: Workspace) => void,
-): Promise<News | undefined> {
+async function answer(data: unknown, work: Workspace, put: (work: Workspace) => void): Promise<News | undefined> {
   try {
     const command = commandIn(data)
     if (command?.type === 'open') put(await opened(command))

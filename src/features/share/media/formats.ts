@@ -69,10 +69,7 @@ const configOf = ({ name }: Codec, width: number, height: number): VideoEncoderC
 })
 
 /** Undefined where the browser encodes no film of this size, or smaller. */
-export async function webmFor({
-  width,
-  height,
-}: Pick<Film, 'width' | 'height'>): Promise<Format | undefined> {
+export async function webmFor({ width, height }: Pick<Film, 'width' | 'height'>): Promise<Format | undefined> {
   if (!('VideoEncoder' in globalThis)) return undefined
   // Without this question first, the next one ends the page in WebKitGTK.
   document.createElement('video').canPlayType('video/webm; codecs="vp8"')

@@ -21,8 +21,7 @@ export function shotsOf(stretch: Loop, pace: number, everyMs: number, mostMs: nu
   )
 }
 
-export const isTooLong = (stretch: Loop, pace: number, mostMs: number): boolean =>
-  watchingMs(stretch, pace) > mostMs
+export const isTooLong = (stretch: Loop, pace: number, mostMs: number): boolean => watchingMs(stretch, pace) > mostMs
 
 /** `faultline-E3-5.10s.svg`, `faultline-E3-4.30s-4.96s.webm`; as exact as the page tells times at that pace. */
 export function fileName(

@@ -20,10 +20,7 @@ interface Watcher {
 }
 
 /** A stretch of a run as a file, picture by picture, while the page goes on. Rejects with the signal's reason where that stops it. */
-async function film(
-  { run, isVeiled, stretch, look, format }: Order,
-  { signal, onShot }: Watcher,
-): Promise<Blob> {
+async function film({ run, isVeiled, stretch, look, format }: Order, { signal, onShot }: Watcher): Promise<Blob> {
   const { timeline, plan } = run
   const shots = shotsOf(stretch, plan.pace, format.everyMs, format.mostMs)
   const clock = new FilmClock()

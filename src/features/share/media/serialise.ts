@@ -58,9 +58,7 @@ function written(element: Element, outer: Look): string {
   const content = isGroup ? inside(element, look) : escaped(element.textContent)
   if (isGroup && content === '') return ''
   const tag = tagged([
-    ...[...element.attributes]
-      .filter(({ name }) => kept.has(name))
-      .map(({ name, value }) => [name, value] as const),
+    ...[...element.attributes].filter(({ name }) => kept.has(name)).map(({ name, value }) => [name, value] as const),
     ...differing(look, outer),
     ...(style.opacity === '1' ? [] : [['opacity', style.opacity] as const]),
   ])
@@ -79,5 +77,4 @@ function isSeen({ tagName, textContent }: Element, { visibility }: CSSStyleDecla
 }
 
 /** Other programs than browsers know no units here, nor addresses in quotation marks. */
-const plain = (value: string): string =>
-  value.replaceAll(/(\d)px/g, '$1').replaceAll(/url\("([^"]*)"\)/g, 'url($1)')
+const plain = (value: string): string => value.replaceAll(/(\d)px/g, '$1').replaceAll(/url\("([^"]*)"\)/g, 'url($1)')

@@ -39,10 +39,7 @@ export async function saveSpaceTime(player: Player, kind: PictureKind, { size, t
     pitch: [, pitch],
   } = usual
   const seen = sizes[size].width - names
-  const width = Math.min(
-    WIDEST_PX,
-    Math.max(seen, (seen * legibleZoom(plan, seen) * frontier.at) / plan.endsAt),
-  )
+  const width = Math.min(WIDEST_PX, Math.max(seen, (seen * legibleZoom(plan, seen) * frontier.at) / plan.endsAt))
   const scale = width / Math.max(1, frontier.at)
   const sheet = { scale, left: 0, right: width, again: 0, lanes, pitch, first: Math.round(pitch * 0.64) }
   const svg = await svgOf(player, { chronicle, sheet, cone: undefined, sizes: usual, theme })

@@ -56,16 +56,10 @@ function fieldsRead(handler: Syntax | undefined, { nodes, textOf }: Written): re
   const [given] = partsOf(handler?.getChild('ParamList'))
   if (!handler || !given) return []
   if (given.name === 'ObjectPattern') {
-    const plain = partsOf(given).filter((field) =>
-      ['Equals', 'Spread', '['].every((sign) => !field.getChild(sign)),
-    )
-    return plain.flatMap(
-      (field) => field.getChild('PropertyName') ?? field.getChild('VariableDefinition') ?? [],
-    )
+    const plain = partsOf(given).filter((field) => ['Equals', 'Spread', '['].every((sign) => !field.getChild(sign)))
+    return plain.flatMap((field) => field.getChild('PropertyName') ?? field.getChild('VariableDefinition') ?? [])
   }
-  const named = nodes.filter(
-    (node) => node.from >= given.to && node.to <= handler.to && textOf(node) === textOf(given),
-  )
+  const named = nodes.filter((node) => node.from >= given.to && node.to <= handler.to && textOf(node) === textOf(given))
   if (
     named.some(
       (node) =>
@@ -76,9 +70,7 @@ function fieldsRead(handler: Syntax | undefined, { nodes, textOf }: Written): re
   )
     return []
   return named.flatMap(({ parent, from }) =>
-    parent?.name === 'MemberExpression' && parent.from === from
-      ? (parent.getChild('PropertyName') ?? [])
-      : [],
+    parent?.name === 'MemberExpression' && parent.from === from ? (parent.getChild('PropertyName') ?? []) : [],
   )
 }
 

@@ -31,8 +31,7 @@ interface Listener {
 /** Left to itself, Chrome gives what is typed over a selection an inline style, which the content policy reports as a violation. */
 const typingOver = EditorView.domEventHandlers({
   beforeinput: ({ inputType, data, cancelable }, view) => {
-    if (inputType !== 'insertText' || data === null || !cancelable || view.state.selection.main.empty)
-      return false
+    if (inputType !== 'insertText' || data === null || !cancelable || view.state.selection.main.empty) return false
     view.dispatch(view.state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true })
     return true
   },

@@ -14,9 +14,7 @@ const BUSY_REQUESTS = 8
 /** Random requests, under two random faults. */
 export const busy: TestCase = ({ rung, director, servers, clients, draw }) => {
   const endMs = director.nextMs + BUSY_MS
-  const kinds = new Set(
-    rung.faults.length > 0 ? [draw(), draw()].map((dice) => dice.one('kind', rung.faults)) : [],
-  )
+  const kinds = new Set(rung.faults.length > 0 ? [draw(), draw()].map((dice) => dice.one('kind', rung.faults)) : [])
   for (const kind of kinds) {
     const dice = draw()
     const node = dice.chance('leader', 0.5) ? servers.toAsk() : dice.one('node', servers.ids)
@@ -134,11 +132,7 @@ export const everybodyAsked: TestCase = (troupe) => {
   const keys = rung.requests === 'write' ? KEYS : KEYS.slice(0, 1)
   clients.hearAll()
   if (!servers.ids.every((to) => keys.every((key) => learnsAll(troupe, to, key)))) return
-  if (
-    !servers.ids.every((to) => write(troupe, clients.key(), [to])) ||
-    !rung.promises.includes('falls-silent')
-  )
-    return
+  if (!servers.ids.every((to) => write(troupe, clients.key(), [to])) || !rung.promises.includes('falls-silent')) return
   // Long enough for those who speak seldom.
   director.wait(2 * rung.patienceMs + SILENCE_MS)
 }

@@ -48,10 +48,7 @@ export const lateRequest: TestCase = (troupe) => {
   const [ofLoser, winner, loser, voter, next] = castOfFive(troupe)
   const heldMs = 2 * ROUND_MS + HOP_MS
   for (const to of [winner, next]) director.order({ do: 'cut', from: loser, to })
-  director.order(
-    { do: 'cut', from: winner, to: ofLoser },
-    { do: 'hold', from: loser, to: voter, forMs: heldMs },
-  )
+  director.order({ do: 'cut', from: winner, to: ofLoser }, { do: 'hold', from: loser, to: voter, forMs: heldMs })
   servers.ring(winner)
   servers.ring(loser)
   director.wait(ROUND_MS + 5)

@@ -58,11 +58,7 @@ export const deposed: TestCase = (troupe) => {
 }
 
 /** The leader is cut off with one follower, and takes two writes. Returns the receipt of the first. */
-function stranded(
-  { director, servers, clients }: TestContext,
-  group: readonly [NodeId, NodeId],
-  key: string,
-): Receipt {
+function stranded({ director, servers, clients }: TestContext, group: readonly [NodeId, NodeId], key: string): Receipt {
   const [leader] = group
   servers.part(group)
   const first = clients.ask(leader, clients.change(key))

@@ -1,15 +1,6 @@
 import type { StoryId } from '../../../content/challenges/challenge.ts'
 import { lastCaptain, lateRequest, lateVotes, oldLeader, rivals, together } from './elections.ts'
-import {
-  aloneAndForgetful,
-  atOnce,
-  blackout,
-  busy,
-  everybodyAsked,
-  lateReceipt,
-  longCut,
-  oldNews,
-} from './basic.ts'
+import { aloneAndForgetful, atOnce, blackout, busy, everybodyAsked, lateReceipt, longCut, oldNews } from './basic.ts'
 import { allAgree, captainTrips, mateAway, overboard, overtaken } from './logs.ts'
 import {
   answersAfterCrash,

@@ -37,12 +37,7 @@ export const read = ({ clients, servers }: TestContext, key: string, among?: rea
   clients.insist(() => clients.hear(clients.ask(servers.toAsk(among), clients.read(key))))
 
 /** From now on, what one sends to these takes so much longer; 0 ends that. What is under way stays as it is. */
-export function slow(
-  { director }: TestContext,
-  from: NodeId,
-  others: readonly NodeId[],
-  delayMs: number,
-): void {
+export function slow({ director }: TestContext, from: NodeId, others: readonly NodeId[], delayMs: number): void {
   for (const to of others) director.order({ do: 'slowLink', from, to, oneWay: true, delayMs })
 }
 

@@ -9,16 +9,12 @@ const paper = {
 
 /** The per cent of a normal distribution that lie beyond ¼, ½, ¾ … 4 standard deviations, and then none. */
 const TAILS = [
-  40.1, 30.9, 22.7, 15.9, 10.6, 6.68, 4.01, 2.28, 1.22, 0.621, 0.298, 0.135, 0.0577, 0.0233, 0.00884, 0.00317,
-  0,
+  40.1, 30.9, 22.7, 15.9, 10.6, 6.68, 4.01, 2.28, 1.22, 0.621, 0.298, 0.135, 0.0577, 0.0233, 0.00884, 0.00317, 0,
 ]
 const [MEAN_MS, DEVIATION_MS] = [50, 10]
 
 const side = (sign: 1 | -1) =>
-  TAILS.map((pct, i): [number, number] => [
-    sign < 0 ? pct : 100 - pct,
-    MEAN_MS + (sign * DEVIATION_MS * (i + 1)) / 4,
-  ])
+  TAILS.map((pct, i): [number, number] => [sign < 0 ? pct : 100 - pct, MEAN_MS + (sign * DEVIATION_MS * (i + 1)) / 4])
 
 const normal: Mix = [{ is: 'measured', quantiles: [...side(-1).toReversed(), [50, MEAN_MS], ...side(1)] }]
 

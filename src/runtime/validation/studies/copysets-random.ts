@@ -10,8 +10,7 @@ export const study: Study = {
   source: { ...paper, where: '§3.2 and §4.1' },
   readIn: 'The text of the paper.',
   assumptions,
-  tolerance:
-    'Three standard errors of a share among 20,000 outages, and half of the last digit that is printed.',
+  tolerance: 'Three standard errors of a share among 20,000 outages, and half of the last digit that is printed.',
   scenario: outagesOf('copysets-random'),
   axis: { title: 'Machines, and where copies lie' },
   seeds: 20,

@@ -15,8 +15,7 @@ export const study: Study = {
   source: { ...paper, where: '§4.1, Figure 3' },
   readIn: 'The text of the paper for the widths 2 and 10; the others are read off the marks in Figure 3.',
   assumptions,
-  tolerance:
-    'Three standard errors of a share among 20,000 outages, and 0.3 points for what is read off the figure.',
+  tolerance: 'Three standard errors of a share among 20,000 outages, and 0.3 points for what is read off the figure.',
   scenario: outagesOf('copysets-width'),
   axis: { title: 'Scatter width', unit: 'machines' },
   seeds: 20,

@@ -19,10 +19,7 @@ export const study: Study = {
     'With three replicas and R = W = 1, a read right after a write sees it 94 times in 100 if writes travel four times as fast as other messages, and 41 times if they take ten times as long.',
   source: { ...paper, where: '§5.3' },
   readIn,
-  assumptions: [
-    ...assumptions,
-    'All delays are exponential. Those of other messages than writes have a mean of 1 ms.',
-  ],
+  assumptions: [...assumptions, 'All delays are exponential. Those of other messages than writes have a mean of 1 ms.'],
   tolerance,
   scenario,
   axis: { title: 'Mean delay of a write, and when the read begins' },

@@ -5,13 +5,7 @@ const WRITES = 100
 /** So far apart that hardly a write waits for the one before. */
 const EVERY_MS = 5000
 
-const point = (
-  x: number,
-  network: object,
-  writeQuorum: number,
-  value: number,
-  tolerance: number,
-): StudyPoint => ({
+const point = (x: number, network: object, writeQuorum: number, value: number, tolerance: number): StudyPoint => ({
   label: `${network === yammer ? 'Yammer' : 'Disk'}, W = ${writeQuorum}`,
   x,
   patch: { network, knobs: { writeQuorum } },

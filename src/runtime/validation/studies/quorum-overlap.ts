@@ -28,8 +28,7 @@ export const study: Study = {
   claim:
     'If the replicas that a read asks and those that a write reaches are more than all replicas together, one of them is in both, and the read sees the write. Otherwise it can miss it.',
   source: { ...source, where: 'the abstract' },
-  readIn:
-    'The abstract states the rule. The numbers follow from it: no stale read where R + W > 3, and one where not.',
+  readIn: 'The abstract states the rule. The numbers follow from it: no stale read where R + W > 3, and one where not.',
   isWorkedOut: true,
   assumptions: [
     'There are three replicas with one vote each, and no locks.',

@@ -32,9 +32,7 @@ function pointOf({ servers, load, lasts, length, tolerancePct }: Case, place: nu
         ...workers.map((id) => ({ id, disk: { workMs: WORK_MS, varies: true } })),
       ],
       endMs: lasts * WORK_MS,
-      workload: [
-        { poissonPerSecond: (servers * load * 1000) / WORK_MS, node: 'balancer', op: 'job', key: 'job' },
-      ],
+      workload: [{ poissonPerSecond: (servers * load * 1000) / WORK_MS, node: 'balancer', op: 'job', key: 'job' }],
     },
     published: {
       time: {

@@ -1,13 +1,4 @@
-import {
-  Component,
-  createContext,
-  use,
-  useCallback,
-  useEffect,
-  useRef,
-  useState,
-  type ReactNode,
-} from 'react'
+import { Component, createContext, use, useCallback, useEffect, useRef, useState, type ReactNode } from 'react'
 import { WorkspaceContext } from '../../state/usePlayer.ts'
 import { Button } from '../Button.tsx'
 import { strings as saysKit, strings } from '../strings.ts'
@@ -51,11 +42,7 @@ interface BoundaryProps {
 export const ErrorBoundary = ({ view, className = '', children }: BoundaryProps) => (
   <Catching
     renderInstead={(tryAgain) => (
-      <Failed
-        text={saysKit.viewFailed({ view: kitSays[view]() })}
-        className={className}
-        tryAgain={tryAgain}
-      />
+      <Failed text={saysKit.viewFailed({ view: kitSays[view]() })} className={className} tryAgain={tryAgain} />
     )}
   >
     {children}

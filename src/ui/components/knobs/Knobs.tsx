@@ -68,12 +68,7 @@ function KnobInput({ id, knob, value, onChange }: KnobRowProps & { id: string })
       const [min, max] = value as readonly [number, number]
       return (
         <>
-          <NumberInput
-            id={id}
-            knob={knob}
-            value={min}
-            onChange={(next) => onChange([next, Math.max(next, max)])}
-          />
+          <NumberInput id={id} knob={knob} value={min} onChange={(next) => onChange([next, Math.max(next, max)])} />
           –
           <NumberInput
             label={strings.atMost({ knob: translate(knob.label) })}

@@ -117,16 +117,12 @@ export class ServerBody implements Body {
     const isBrief = badgeWidth(badge, sizes) < radius * 0.8
     const beyondName = Math.max(corner, nameHalf(look, sizes) + badgeWidth(badge, sizes) / 2 + 1)
     const beside = look.kind === 'leader' ? 24 * unit + badgeWidth(badge, sizes) / 2 : 0
-    const [x, y] = isBrief
-      ? [beyondName, -corner]
-      : [beside, beside > 0 ? -radius - 12 * unit : aboveName(look, sizes)]
+    const [x, y] = isBrief ? [beyondName, -corner] : [beside, beside > 0 ? -radius - 12 * unit : aboveName(look, sizes)]
     this.write(look, sizes)
     const isCrowned = look.kind === 'leader' || votesOf(look, sizes)
     return [
       { ...discAt(MIDDLE, radius + 1), of: look.id },
-      ...(isCrowned
-        ? [{ left: -22 * unit, right: 22 * unit, top: -radius - CROWN * unit, bottom: -radius }]
-        : []),
+      ...(isCrowned ? [{ left: -22 * unit, right: 22 * unit, top: -radius - CROWN * unit, bottom: -radius }] : []),
       ...this.badge.draw(badge, x, y, sizes, room),
     ]
   }

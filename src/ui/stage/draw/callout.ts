@@ -1,9 +1,4 @@
-import {
-  placeCallout,
-  type Size,
-  type Subject,
-  type InTheWay,
-} from '../../../view-model/scene/layout/callout.ts'
+import { placeCallout, type Size, type Subject, type InTheWay } from '../../../view-model/scene/layout/callout.ts'
 import { edgesOf, bodyOf } from '../../../view-model/scene/layout/node-extents.ts'
 import { between } from '../../../view-model/scene/layout/geometry.ts'
 import type { Occupancy } from '../../../view-model/scene/layout/occupancy.ts'
@@ -94,11 +89,7 @@ class Bubble {
     return this.covered
   }
 
-  private place(
-    nodes: readonly SceneNode[],
-    layout: Layout,
-    ink: readonly Occupancy[],
-  ): readonly Occupancy[] {
+  private place(nodes: readonly SceneNode[], layout: Layout, ink: readonly Occupancy[]): readonly Occupancy[] {
     const { callout } = this
     const subject = callout && subjectOf(callout.at, nodes, layout)
     this.group.show(false)
@@ -130,9 +121,7 @@ class Bubble {
       sign.show(line?.sign !== undefined)
       text.show(line !== undefined)
       if (!line) continue
-      text
-        .setAll({ x: rounded(left + inset(px)), y: rounded(y + px * 0.34), 'font-size': px })
-        .setText(line.text)
+      text.setAll({ x: rounded(left + inset(px)), y: rounded(y + px * 0.34), 'font-size': px }).setText(line.text)
       if (!line.sign) continue
       sign.setAll({ 'data-sign': line.sign, d: line.sign === 'tick' ? TICK : CROSS })
       const at = `translate(${rounded(left + px * 1.15)},${rounded(y)}) scale(${rounded(px / 10)})`

@@ -67,12 +67,7 @@ function row({ key, as, name, bundles }: Omit<Pile, 'isTable'>, room: CellRoom, 
 }
 
 /** Who is next stands at the node; who finds no room is counted. */
-function queue(
-  { key, as, bundles }: Omit<Pile, 'isTable'>,
-  room: CellRoom,
-  lines: number,
-  sizes: Sizes,
-): LaidPile {
+function queue({ key, as, bundles }: Omit<Pile, 'isTable'>, room: CellRoom, lines: number, sizes: Sizes): LaidPile {
   const isCut = bundles.length > lines
   const shown = isCut ? bundles.slice(0, lines - 1) : bundles
   const width = Math.min(room.width, Math.max(...bundles.map((bundle) => widthOf(bundle, sizes))))
@@ -138,9 +133,7 @@ export class CollectionRenderer {
     ] as const) {
       text.show(words !== undefined)
       if (words)
-        text
-          .setAll({ x: rounded(words.x), y: rounded(words.y + cell * 0.35), 'font-size': cell })
-          .setText(words.text)
+        text.setAll({ x: rounded(words.x), y: rounded(words.y + cell * 0.35), 'font-size': cell }).setText(words.text)
     }
     while (this.boxes.length < things.length) this.boxes.push(new ThingBox(this.group))
     for (const [i, box] of this.boxes.entries()) {

@@ -11,18 +11,12 @@ import { widthOf } from './item.ts'
 const SLIDE_MS = 500
 
 /** Seen from the node, which stands at `place`; the room is in the stage's own pixels. */
-export const laidUnder = (
-  piles: readonly Pile[],
-  room: CellRoom,
-  place: Point,
-  sizes: Sizes,
-): readonly LaidPile[] =>
+export const laidUnder = (piles: readonly Pile[], room: CellRoom, place: Point, sizes: Sizes): readonly LaidPile[] =>
   stackOf(piles, room, sizes).piles.map(({ pile, middle, lines }, i) => {
     const y = room.y - place.y - sizes.cellHeight / 2 + middle
     // What stands further down has only the width of the room.
     const { stretch, ...rest } = room
-    const wider = i === 0 &&
-      stretch && { stretch: { left: stretch.left - place.x, right: stretch.right - place.x } }
+    const wider = i === 0 && stretch && { stretch: { left: stretch.left - place.x, right: stretch.right - place.x } }
     return laid(pile, { ...rest, ...wider, x: room.x - place.x, y }, lines, sizes)
   })
 

@@ -36,10 +36,7 @@ test('in a run of one’s own it stays as long as something is broken', () => {
 /** A scenario as its script goes on with these lines. */
 async function goneOn(id: string, ...lines: readonly Intervention[]): Promise<Run> {
   const { beats: _, ...story } = await loadScenario(id)
-  return Run.create(
-    { ...story, script: [...(story.script ?? []), ...lines] },
-    await loadProtocol(story.protocol),
-  )
+  return Run.create({ ...story, script: [...(story.script ?? []), ...lines] }, await loadProtocol(story.protocol))
 }
 
 test('it goes when one of the two lets go of what could not be true beside the other', async () => {

@@ -63,9 +63,6 @@ export class Countdown {
       .set('font-size', small)
       .setText(dial.text)
     const half = textWidth(widest, small) / 2
-    return [
-      face,
-      rectAround({ x: x + (towards === 'left' ? -1 : 1) * (beside + half), y }, half, small * 0.6),
-    ]
+    return [face, rectAround({ x: x + (towards === 'left' ? -1 : 1) * (beside + half), y }, half, small * 0.6)]
   }
 }

@@ -74,10 +74,7 @@ export class CrashEffect {
       const away = radius + far * unit * out
       const [x, y] = [Math.cos(turn) * away, Math.sin(turn) * away + 90 * unit * share ** 2]
       this.shards[i]
-        ?.set(
-          'transform',
-          `translate(${rounded(x)},${rounded(y)}) rotate(${Math.round(turn * 57 + share * 450)})`,
-        )
+        ?.set('transform', `translate(${rounded(x)},${rounded(y)}) rotate(${Math.round(turn * 57 + share * 450)})`)
         .set('opacity', rounded(1 - Math.max(0, share - 0.28) / 0.72))
     }
   }

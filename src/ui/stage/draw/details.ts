@@ -1,12 +1,6 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import { detailAt } from '../../../view-model/scene/layout/detail.ts'
-import {
-  distanceTo,
-  overlap,
-  rectAround,
-  type Point,
-  type Rect,
-} from '../../../view-model/scene/layout/geometry.ts'
+import { distanceTo, overlap, rectAround, type Point, type Rect } from '../../../view-model/scene/layout/geometry.ts'
 import type { Layout } from '../../../view-model/scene/layout/layout.ts'
 import type { Berth } from '../../../view-model/scene/layout/ring.ts'
 import type { NodeSlots } from '../../../view-model/scene/layout/slots.ts'
@@ -38,13 +32,7 @@ export function detailsOf(
   const [spot, way] = handled === undefined ? [] : [places.get(handled), berths.get(handled)]
   if (spot && way) taken.push(rectAround(placeOfHandle(spot, way, sizes), HANDLE / 2, HANDLE / 2))
   const rankOf = ({ id, kind, up }: NodeModel): number =>
-    pointed.includes(id)
-      ? 2 + pointed.length - pointed.indexOf(id)
-      : kind === 'leader'
-        ? 2
-        : up === 'up'
-          ? 0
-          : 1
+    pointed.includes(id) ? 2 + pointed.length - pointed.indexOf(id) : kind === 'leader' ? 2 : up === 'up' ? 0 : 1
   const ranked = looks.map((look) => ({ look, rank: rankOf(look) })).filter(({ rank }) => rank > 0)
   for (const { look, rank } of ranked.toSorted((a, b) => b.rank - a.rank)) {
     const [place, berth] = [places.get(look.id), berths.get(look.id)]

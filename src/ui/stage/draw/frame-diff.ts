@@ -54,10 +54,7 @@ export interface FrameDiff {
 /** What takes less than so many frames is not seen to fly. */
 export const LEAST_FRAMES = 4
 
-export function diffFrames(
-  { at, plan, trace, traced, isPlaying }: Shown,
-  before: Shown | undefined,
-): FrameDiff {
+export function diffFrames({ at, plan, trace, traced, isPlaying }: Shown, before: Shown | undefined): FrameDiff {
   const isLive = before !== undefined && (isPlaying || before.isPlaying || plan !== before.plan)
   const reached = new Map<NodeId, readonly string[]>()
   const asked: NodeId[] = []

@@ -71,9 +71,7 @@ export class ThingBox {
     const isStamped = !valueIn(text, cell, inner - stampWidth(bundle.stamp, sizes), 'mono').endsWith('…')
     const width = whole - this.date(isStamped ? bundle.stamp : undefined, whole, sizes)
     const shown = valueIn(text, cell, inner - (whole - width), 'mono')
-    this.text
-      .setAll({ x: rounded((width + inset) / 2), y: rounded(cell * 0.34), 'font-size': cell })
-      .setText(shown)
+    this.text.setAll({ x: rounded((width + inset) / 2), y: rounded(cell * 0.34), 'font-size': cell }).setText(shown)
     const isOut = state === 'out' || state === 'lost'
     this.strike.show(isOut)
     if (isOut) this.strike.setAll({ x1: cell * 0.4, x2: rounded(width - cell * 0.4), y1: 0, y2: 0 })
@@ -89,9 +87,7 @@ export class ThingBox {
     if (stamp === undefined) return 0
     this.tab.setAll({ x: rounded(right - width), y: 2 - cellHeight / 2, rx: 4 })
     this.tab.setAll({ width: rounded(width - 2), height: cellHeight - 4 })
-    this.stamp
-      .setAll({ x: rounded(right - width / 2 - 1), y: rounded(cell * 0.34), 'font-size': cell })
-      .setText(stamp)
+    this.stamp.setAll({ x: rounded(right - width / 2 - 1), y: rounded(cell * 0.34), 'font-size': cell }).setText(stamp)
     return width
   }
 

@@ -36,8 +36,7 @@ export class Links {
     eye?: CueFocus,
     ink: readonly Occupancy[] = [],
   ): readonly Occupancy[] {
-    if (links !== this.links || places !== this.places || eye !== this.eye)
-      this.lay(links, places, layout, eye)
+    if (links !== this.links || places !== this.places || eye !== this.eye) this.lay(links, places, layout, eye)
     const written: Occupancy[] = []
     for (const drawing of this.drawn.values()) {
       const words = drawing.write(layout, drawing.look.words === '' ? [] : [...ink, ...written])
@@ -144,10 +143,7 @@ export class LinkDrawing {
     this.sign
       .show(hasSign)
       .set('data-state', link.state)
-      .set(
-        'transform',
-        `translate(${rounded(middle.x)},${rounded(middle.y)}) rotate(${rounded(turn)}) scale(${unit})`,
-      )
+      .set('transform', `translate(${rounded(middle.x)},${rounded(middle.y)}) rotate(${rounded(turn)}) scale(${unit})`)
   }
 
   write(layout: Layout, ink: readonly Occupancy[]): Occupancy | undefined {

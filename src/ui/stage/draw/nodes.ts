@@ -330,8 +330,7 @@ function aside(look: NodeModel, sizes: Sizes): string {
   return [look.label, look.term].filter((word) => word !== '').join(', ')
 }
 
-const nameBeside = ({ client, name }: NodeModel, sizes: Sizes): string =>
-  client || !hasNameInside(sizes) ? name : ''
+const nameBeside = ({ client, name }: NodeModel, sizes: Sizes): string => (client || !hasNameInside(sizes) ? name : '')
 
 const RADIUS = 10
 

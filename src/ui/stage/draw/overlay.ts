@@ -42,8 +42,7 @@ export class Picture {
       drawing.draw(place, sizes)
       drawing.group.set('data-back', isAside(place.key))
     }
-    for (const [key, drawing] of this.places)
-      if (!look?.places.some((place) => place.key === key)) drawing.hide()
+    for (const [key, drawing] of this.places) if (!look?.places.some((place) => place.key === key)) drawing.hide()
   }
 }
 
@@ -77,9 +76,7 @@ class PlaceDrawing {
       group.set('data-state', shape.state)
       box.set('d', shape.d)
       const [left, top] = shape.at ?? [0, 0]
-      text
-        .setAll({ x: rounded(left), y: rounded(top + small * 0.35), 'font-size': small })
-        .setText(shape.text)
+      text.setAll({ x: rounded(left), y: rounded(top + small * 0.35), 'font-size': small }).setText(shape.text)
     }
     while (this.rows.length < lines.length) this.rows.push(new CollectionRenderer(this.group))
     for (const [i, row] of this.rows.entries()) {

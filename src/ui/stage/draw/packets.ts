@@ -28,12 +28,7 @@ export class Packets {
   }
 
   /** `isFalling`: was it lost on its way just now? */
-  draw(
-    packets: readonly Labelled[],
-    sizes: Sizes,
-    numbered: boolean,
-    isFalling: (key: string) => boolean,
-  ): void {
+  draw(packets: readonly Labelled[], sizes: Sizes, numbered: boolean, isFalling: (key: string) => boolean): void {
     this.frame++
     for (const packet of packets) {
       let drawing = this.inUse.get(packet.look.key)
@@ -160,8 +155,7 @@ export class PacketDrawing {
     const { look, way, x, y, text, beside, half, isBack, isUnder = false } = packet
     this.place = { x, y }
     this.group.moveTo(x + this.led.x, y + this.led.y).set('data-back', String(isBack))
-    if (look !== this.look || sizes !== this.sizes || half.x * 2 !== this.shape.width)
-      this.dress(packet, sizes)
+    if (look !== this.look || sizes !== this.sizes || half.x * 2 !== this.shape.width) this.dress(packet, sizes)
     this.group.set('data-under', String(isUnder))
     this.trail(way, x, y)
     this.text.show(text !== '')
@@ -181,10 +175,7 @@ export class PacketDrawing {
     if (!look || !sizes || come < 1) return
     const [ux, uy] = [dx / come, dy / come]
     const { width, height } = this.shape
-    const reach = Math.min(
-      width / 2 / Math.max(Math.abs(ux), 0.01),
-      height / 2 / Math.max(Math.abs(uy), 0.01),
-    )
+    const reach = Math.min(width / 2 / Math.max(Math.abs(ux), 0.01), height / 2 / Math.max(Math.abs(uy), 0.01))
     const length = Math.min(come, reach + (look.routine ? 16 : 30) * sizes.unit)
     this.tail.setAll({ x2: Math.round(ux * length), y2: Math.round(uy * length) })
   }
@@ -213,9 +204,7 @@ export class PacketDrawing {
     const target = sizes.crowded ? DOT_TARGET : TARGET
     const reach = { width: Math.max(width, target), height: Math.max(height, target) }
     this.hit.setAll({ x: -reach.width / 2, y: -reach.height / 2, ...reach })
-    this.hold
-      .show(held)
-      .set('transform', `translate(${-width / 2 - 12 * sizes.unit},0) scale(${sizes.unit * 1.4})`)
+    this.hold.show(held).set('transform', `translate(${-width / 2 - 12 * sizes.unit},0) scale(${sizes.unit * 1.4})`)
     const y = beside ? height / 2 + sizes.small : -height / 2 + 4
     this.number.setAll({ x: width / 2 + 4, y, 'font-size': sizes.small })
   }

@@ -70,10 +70,7 @@ export class PartitionLayer {
   /** Since when. */
   say(cutText: string, room: WordRoom | undefined): void {
     this.since.show(cutText !== '' && room !== undefined)
-    if (room)
-      this.since
-        .setAll({ x: rounded(room.x), y: rounded(room.y), 'text-anchor': room.anchor })
-        .setText(cutText)
+    if (room) this.since.setAll({ x: rounded(room.x), y: rounded(room.y), 'text-anchor': room.anchor }).setText(cutText)
   }
 
   private set({ grounds, faults, sizes }: Layout): void {

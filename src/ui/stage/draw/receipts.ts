@@ -18,8 +18,7 @@ import { inTwo } from './wrap.ts'
 const TEAR = [0.83, 0.77, 0.84, 0.78, 0.83]
 
 const timesOf = (count: number): string => `× ${count}`
-const wideOf = (count: number, small: number): number =>
-  count > 1 ? textWidth(timesOf(count), small) + small : 0
+const wideOf = (count: number, small: number): number => (count > 1 ? textWidth(timesOf(count), small) + small : 0)
 
 /** What clients hold, beside them. */
 export class Receipts {

@@ -17,12 +17,7 @@ export class RequestCounter {
   }
 
   /** `asked`: who has asked something since the last drawing, as often as they did; undefined: the run does not hurry. */
-  draw(
-    asked: readonly NodeId[] | undefined,
-    links: readonly LinkModel[],
-    places: Places,
-    sizes: Sizes,
-  ): void {
+  draw(asked: readonly NodeId[] | undefined, links: readonly LinkModel[], places: Places, sizes: Sizes): void {
     if (!asked) {
       for (const label of this.labels.values()) label.close()
       return

@@ -7,13 +7,7 @@ import { labelled, signed } from '../../../view-model/scene/labels.ts'
 import { discAt, type Occupancy } from '../../../view-model/scene/layout/occupancy.ts'
 import { rectOfWords } from '../../../view-model/scene/layout/slots.ts'
 import type { Box, Sizes } from '../../../view-model/scene/layout/sizes.ts'
-import {
-  sceneOf,
-  type Gaze,
-  type Scene,
-  type SceneNode,
-  type ScenePacket,
-} from '../../../view-model/scene/scene.ts'
+import { sceneOf, type Gaze, type Scene, type SceneNode, type ScenePacket } from '../../../view-model/scene/scene.ts'
 import { coveredIn } from '../../../view-model/scene/visibility.ts'
 import { Arrangement } from './arrangement.ts'
 import { SvgNode } from './svg-node.ts'
@@ -114,11 +108,7 @@ export class StageRenderer {
     const under = layer('under')
     this.nodes = new Nodes(layer('nodes'), under, this.motion)
     this.crowns = layer('crowns')
-    this.fault = new PartitionLayer(
-      { sides, cracks, words: layer('side-words') },
-      addHatchings(svg),
-      this.motion(),
-    )
+    this.fault = new PartitionLayer({ sides, cracks, words: layer('side-words') }, addHatchings(svg), this.motion())
     this.held = layer('receipts')
     this.receipts = new Receipts(this.held, this.motion)
     this.ends = new Ends(layer('ends'))
@@ -133,11 +123,7 @@ export class StageRenderer {
       () => this.shown && this.draw(this.shown),
     )
     const { nodes, packets, links, regions: named } = this
-    this.pointing = new Pointing(
-      { nodes, packets, links, regions: named },
-      new Handle(overlay),
-      this.arrangement,
-    )
+    this.pointing = new Pointing({ nodes, packets, links, regions: named }, new Handle(overlay), this.arrangement)
     this.fault.onThrough = () => this.paint()
     // The keyboard's focus goes where the message went.
     packets.onEnd = ({ birth }) => nodes.elementOf(birth.to)?.focus()
@@ -234,8 +220,7 @@ export class StageRenderer {
     const { ends, ink } = signed(scene.ends, standing, layout, textWidth)
     const packets = labelled(scene.packets.filter(isSeen), ink, layout, textWidth, !this.shown?.isPlaying)
     this.packets.draw(packets, sizes, this.isStill(), isFalling)
-    if (news)
-      this.tally.draw(news.isHurried ? news.asked : undefined, scene.links, this.arrangement.places, sizes)
+    if (news) this.tally.draw(news.isHurried ? news.asked : undefined, scene.links, this.arrangement.places, sizes)
     this.ends.draw(ends, sizes)
     this.fault.say(scene.cutText, scene.cutRoom)
   }

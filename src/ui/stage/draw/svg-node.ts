@@ -11,9 +11,7 @@ export class SvgNode<T extends Tag = Tag> {
   private home: Element | undefined
 
   constructor(tag: T, className: string) {
-    this.node = create<SVGElementTagNameMap[T]>(`svg:${tag}`)
-      .attr('class', className)
-      .node() as SVGElementTagNameMap[T]
+    this.node = create<SVGElementTagNameMap[T]>(`svg:${tag}`).attr('class', className).node() as SVGElementTagNameMap[T]
   }
 
   add<U extends Tag>(tag: U, className: string): SvgNode<U> {

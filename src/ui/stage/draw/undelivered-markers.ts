@@ -42,8 +42,6 @@ class EndDrawing {
     this.sign.set('transform', `scale(${rounded(signScale(sizes))})`)
     this.outline.set('d', outline)
     this.stroke.set('d', sign)
-    this.text
-      .setAll({ x: rounded(end.beside.x), y: rounded(end.beside.y + sizes.small * 0.35) })
-      .setText(end.text)
+    this.text.setAll({ x: rounded(end.beside.x), y: rounded(end.beside.y + sizes.small * 0.35) }).setText(end.text)
   }
 }

@@ -2,10 +2,7 @@
 const JOINTS = [/(?<=,) /, /(?<==) /, / /]
 
 /** A short text whole, in one line or else in two; undefined: it does not fit. */
-export function inTwo(
-  text: string,
-  fits: (line: string, of: 1 | 2) => boolean,
-): readonly string[] | undefined {
+export function inTwo(text: string, fits: (line: string, of: 1 | 2) => boolean): readonly string[] | undefined {
   if (fits(text, 1)) return [text]
   const parts = text.split(JOINTS.find((joint) => joint.test(text)) ?? ' ')
   return parts

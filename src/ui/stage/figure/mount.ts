@@ -25,11 +25,7 @@ export interface MountedFigure {
  * A player's run in an `svg.stage` of an essay, at the size that the element has. A page may have many, each with its own player, which it
  * ticks itself. Whatever the player does is drawn; for another player, stop it and mount again.
  */
-export function mountFigure(
-  svg: SVGSVGElement,
-  player: Player,
-  { onAct, fail }: FigureOptions,
-): MountedFigure {
+export function mountFigure(svg: SVGSVGElement, player: Player, { onAct, fail }: FigureOptions): MountedFigure {
   svg.dataset['figure'] = onAct ? 'touched' : 'seen'
   const following = follow(svg, player, fail)
   const { drawing } = following

@@ -71,8 +71,7 @@ test('every kind of fault is in the menu of something', () => {
 describe('what is offered follows the state', () => {
   const [run] = runs as [Run, Run]
   const n1: Target = { kind: 'node', id: 'n1' }
-  const after = (line: object): Run =>
-    run.act(momentOf(run, 1000).moment, { atMs: 1000, ...line } as Intervention)
+  const after = (line: object): Run => run.act(momentOf(run, 1000).moment, { atMs: 1000, ...line } as Intervention)
 
   test('a running node can crash and pause, a dead one restart, a paused one resume', () => {
     expect(ids(actionsOf(run, 1000, n1))).toEqual(expect.arrayContaining(['crash', 'pause', 'wipe']))
@@ -98,12 +97,7 @@ describe('what is offered follows the state', () => {
 
   test('a client that goes by a clock of its own can have a wrong one', () => {
     const locks = Run.create(e11, lockService)
-    expect(ids(actionsOf(locks, 500, { kind: 'node', id: 'c1' }))).toEqual([
-      'op-edit',
-      'op-read',
-      'pause',
-      'drift',
-    ])
+    expect(ids(actionsOf(locks, 500, { kind: 'node', id: 'c1' }))).toEqual(['op-edit', 'op-read', 'pause', 'drift'])
   })
 
   test('healing is offered where something is wrong', () => {

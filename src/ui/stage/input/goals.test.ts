@@ -50,9 +50,7 @@ function named(run: Run, line: Intervention): Intervention {
   const leaders = worldOf(run, line.atMs).world.nodes.filter(
     ({ now, client }) => !client && now.up === 'up' && protocol.view(now).kind === 'leader',
   )
-  const latest = leaders.toSorted(
-    (a, b) => (protocol.view(b.now).epoch ?? 0) - (protocol.view(a.now).epoch ?? 0),
-  )[0]
+  const latest = leaders.toSorted((a, b) => (protocol.view(b.now).epoch ?? 0) - (protocol.view(a.now).epoch ?? 0))[0]
   return { ...line, node: latest?.now.id ?? line.node }
 }
 
@@ -75,10 +73,7 @@ function offered(run: Run, line: Intervention, targets: readonly Target[]): Inte
 }
 
 /** The message that a line means by counting: pointed at while it is on its way. */
-function birthOf(
-  run: Run,
-  line: Extract<Intervention, { do: 'drop' | 'hold' | 'tamper' }>,
-): MessageId | undefined {
+function birthOf(run: Run, line: Extract<Intervention, { do: 'drop' | 'hold' | 'tamper' }>): MessageId | undefined {
   run.timeline.advanceTo(run.plan.endsAt)
   const sent = run.timeline.trace.filter(
     (event) =>
@@ -117,8 +112,7 @@ function actsFor(run: Run, line: Intervention): readonly Intervention[] {
       if (!birth) return []
       const atMs = birth.sentAt / 1000
       const { world: then } = worldOf(run, atMs)
-      const of = (kind: string) =>
-        actionsFor({ kind: 'message', birth }, then, plan).find(({ id }) => id === kind)
+      const of = (kind: string) => actionsFor({ kind: 'message', birth }, then, plan).find(({ id }) => id === kind)
       const act = of(line.do)
       if (!act) return []
       const first = { ...fill(act, answersFor(act, line)), atMs } as Intervention

@@ -7,16 +7,11 @@ import { thingOf } from './hit-test.ts'
  * The stage is one stop of the Tab key from outside. Within, Tab goes from nodes to messages to links, and the arrows up and down go
  * through things of one kind; left and right stay with the transport. Returns how to stop listening.
  */
-export function listenToKeys(
-  svg: SVGSVGElement,
-  drawing: StageRenderer,
-  grammar: GestureHandlers,
-): () => void {
+export function listenToKeys(svg: SVGSVGElement, drawing: StageRenderer, grammar: GestureHandlers): () => void {
   const stop = new AbortController()
   const signal = stop.signal
 
-  const groups = (): readonly (readonly SVGElement[])[] =>
-    drawing.pointing.groups().filter((group) => group.length > 0)
+  const groups = (): readonly (readonly SVGElement[])[] => drawing.pointing.groups().filter((group) => group.length > 0)
 
   /** Which of its groups an element is in, and where. */
   const find = (element: Element): { readonly group: number; readonly place: number } | undefined => {

@@ -16,9 +16,7 @@ export class Handle {
   /** The board of the editor has another one, with a sign and words of its own. */
   constructor(layer: SvgNode, sign = dots, titled = (thing: string) => strings.menuOf({ thing })) {
     this.titled = titled
-    this.group = layer
-      .add('g', 'handle')
-      .setAll({ role: 'button', tabindex: -1, 'aria-label': strings.menu() })
+    this.group = layer.add('g', 'handle').setAll({ role: 'button', tabindex: -1, 'aria-label': strings.menu() })
     this.group.add('circle', 'hit').set('r', 22)
     this.group.add('circle', 'disc').set('r', 13)
     this.group.add('path', 'dots').set('d', sign)

@@ -29,16 +29,10 @@ interface Press {
 }
 
 /** Mouse, pen and finger on the stage. Returns how to stop listening. */
-export function listenToPointers(
-  svg: SVGSVGElement,
-  drawing: StageRenderer,
-  grammar: GestureHandlers,
-): () => void {
+export function listenToPointers(svg: SVGSVGElement, drawing: StageRenderer, grammar: GestureHandlers): () => void {
   const stop = new AbortController()
-  const on = <K extends keyof SVGElementEventMap>(
-    type: K,
-    listener: (event: SVGElementEventMap[K]) => void,
-  ): void => svg.addEventListener(type, listener, { signal: stop.signal })
+  const on = <K extends keyof SVGElementEventMap>(type: K, listener: (event: SVGElementEventMap[K]) => void): void =>
+    svg.addEventListener(type, listener, { signal: stop.signal })
   let press: Press | undefined
   const strain = new HoldEffect(drawing.calls, drawing.motion())
   let longPress = 0
@@ -113,8 +107,7 @@ export function listenToPointers(
     if (finished) grammar.cutAll(finished)
     else if (grammar.use(target, client)) return
     else if (!target) grammar.select(null)
-    else if (target.kind === 'region' || drawing.pointing.isOnHandle(event.target))
-      grammar.openMenu(target, client)
+    else if (target.kind === 'region' || drawing.pointing.isOnHandle(event.target)) grammar.openMenu(target, client)
     else if (!isClick) {
       if (target.kind !== 'message') return
       drawing.throws(target.birth, { x: client.x - from.x, y: client.y - from.y }, speed)
@@ -147,8 +140,7 @@ export function listenToPointers(
 
   on('pointerover', (event) => {
     const thing = thingAt(event.target)
-    if (event.pointerType !== 'mouse' || drawing.pointing.isOnHandle(event.target))
-      return clearTimeout(linger)
+    if (event.pointerType !== 'mouse' || drawing.pointing.isOnHandle(event.target)) return clearTimeout(linger)
     clearTimeout(linger)
     if (thing) drawing.pointing.hover(thing.target)
     else linger = window.setTimeout(() => drawing.pointing.hover(undefined), LINGER_MS)

@@ -39,11 +39,7 @@ const LARGE_HEAL_SHARE = 0.75
  * partitions them, and a line along a partition heals it. A shorter line cuts the visible links that it crosses, or heals them if all
  * are cut.
  */
-export function strokeInterventions(
-  stroke: FinishedStroke,
-  world: World,
-  plan: Plan,
-): readonly UntimedIntervention[] {
+export function strokeInterventions(stroke: FinishedStroke, world: World, plan: Plan): readonly UntimedIntervention[] {
   const isLarge = isRing(world.nodes.length)
   const along = drawnOf(stroke.points, stroke.box)
   const [before] = sidesOf(along, stroke.places, stroke.box)
@@ -58,10 +54,8 @@ export function strokeInterventions(
 
   const crossed = links.filter(({ isCrossed }) => isCrossed)
   const blocked = shareOf(isPartition ? between : crossed, ({ ends }) => areParted(...ends, world))
-  if (blocked >= (isLarge ? LARGE_HEAL_SHARE : 1))
-    return healing(endsOf(isPartition ? across : crossed), world)
-  if (isPartition && [...between, ...crossed].some(({ isWhole }) => isWhole))
-    return [partingLine(before, along, world)]
+  if (blocked >= (isLarge ? LARGE_HEAL_SHARE : 1)) return healing(endsOf(isPartition ? across : crossed), world)
+  if (isPartition && [...between, ...crossed].some(({ isWhole }) => isWhole)) return [partingLine(before, along, world)]
 
   const visible = crossed.filter(({ isVisible }) => isVisible)
   const whole = visible.filter(({ isWhole }) => isWhole)

@@ -78,12 +78,7 @@ function Field({ field, answers, onAnswer }: FieldProps) {
         {field.unit && <span className="text-muted"> ({field.unit})</span>}
       </label>
       {field.kind === 'choice' ? (
-        <select
-          id={id}
-          className={box}
-          value={String(answer)}
-          onChange={(event) => onAnswer(event.target.value)}
-        >
+        <select id={id} className={box} value={String(answer)} onChange={(event) => onAnswer(event.target.value)}>
           {choicesLeft(field, answers).map(({ value, label }) => (
             <option key={value} value={value}>
               {label}

@@ -117,12 +117,7 @@ interface NodeChoiceProps {
 
 function NodeChoice({ label, nodes, value, onChange }: NodeChoiceProps) {
   return (
-    <select
-      aria-label={label}
-      className={box}
-      value={value}
-      onChange={(event) => onChange(event.target.value)}
-    >
+    <select aria-label={label} className={box} value={value} onChange={(event) => onChange(event.target.value)}>
       {nodes.map(({ id, name }) => (
         <option key={id} value={id}>
           {name}

@@ -14,11 +14,7 @@ export function TargetMenu() {
   return menu && <OpenMenu key={JSON.stringify(menu)} {...menu} />
 }
 
-function OpenMenu({
-  target,
-  anchor,
-  action: wanted,
-}: NonNullable<ReturnType<typeof useUi.getState>['menu']>) {
+function OpenMenu({ target, anchor, action: wanted }: NonNullable<ReturnType<typeof useUi.getState>['menu']>) {
   const player = usePlayer()
   const close = useUi((ui) => ui.closeMenu)
   const { plan } = player.run()
@@ -27,15 +23,7 @@ function OpenMenu({
     ...action,
     go: (answers: Answers) => intervene(player, fill(action, answers)),
   }))
-  return (
-    <EntryMenu
-      anchor={anchor}
-      title={titleOf(target, plan)}
-      entries={entries}
-      wanted={wanted}
-      onClose={close}
-    />
-  )
+  return <EntryMenu anchor={anchor} title={titleOf(target, plan)} entries={entries} wanted={wanted} onClose={close} />
 }
 
 function titleOf(target: Target, plan: Plan): string {

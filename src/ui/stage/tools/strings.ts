@@ -22,8 +22,7 @@ export const strings = defineStrings('tools', {
   killByTouch: 'Tap one. One that is down starts again.',
   skewByTouch: 'Tap one.',
   nothingSent: 'No message is under way from here on.',
-  cutHiddenLinks:
-    'The links are not shown here. Draw across the whole cluster. A second line heals the partition.',
+  cutHiddenLinks: 'The links are not shown here. Draw across the whole cluster. A second line heals the partition.',
   noLinks: 'There is no link to cut here.',
   putBack: 'Put back',
   escape: 'Esc',

@@ -28,15 +28,11 @@ export function fits(tool: Tool, target: Target, world: World, plan: Plan): bool
 
 /** What it is for, of what is pointed at: a message lies on the link that one comes to cut. */
 export const meantBy = (tool: Tool, target: Target): Target =>
-  tool === 'cut' && target.kind === 'message'
-    ? { kind: 'link', from: target.birth.from, to: target.birth.to }
-    : target
+  tool === 'cut' && target.kind === 'message' ? { kind: 'link', from: target.birth.from, to: target.birth.to } : target
 
-const isClient = (node: NodeId, { nodes }: World): boolean =>
-  nodes.some(({ now, client }) => now.id === node && client)
+const isClient = (node: NodeId, { nodes }: World): boolean => nodes.some(({ now, client }) => now.id === node && client)
 
-const clientsGoBy = ({ config }: World, { protocol }: Plan): readonly string[] =>
-  protocol.clientsGoBy?.(config) ?? []
+const clientsGoBy = ({ config }: World, { protocol }: Plan): readonly string[] => protocol.clientsGoBy?.(config) ?? []
 
 /** What is asked first, of those acts that need to know more. */
 export function formOf(tool: Tool, target: Target, world: World, plan: Plan): string {
@@ -45,11 +41,7 @@ export function formOf(tool: Tool, target: Target, world: World, plan: Plan): st
 }
 
 /** What it does; undefined: people are asked more first. */
-export function interventionForTool(
-  tool: Tool,
-  target: Target,
-  world: World,
-): UntimedIntervention | undefined {
+export function interventionForTool(tool: Tool, target: Target, world: World): UntimedIntervention | undefined {
   if (target.kind === 'message') return dropLine(target.birth)
   if (target.kind === 'link') return toggleLine(target.from, target.to, world)
   if (target.kind === 'region') return regionLine(target.nodes, world)

@@ -1,12 +1,7 @@
 import { memo } from 'react'
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import {
-  countUpTo,
-  latencyOf,
-  type Ended,
-  type TimeBins,
-} from '../../../view-model/scene/charts/time-bins.ts'
+import { countUpTo, latencyOf, type Ended, type TimeBins } from '../../../view-model/scene/charts/time-bins.ts'
 import { nameOf, timeText } from '../../../view-model/scene/display-names.ts'
 import { requestText } from '../../../view-model/scene/requests.ts'
 import { durationText } from '../../../view-model/scene/units.ts'

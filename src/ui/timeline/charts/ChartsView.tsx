@@ -1,12 +1,6 @@
 import { useDeferredValue, useMemo, useState, type CSSProperties } from 'react'
 import { binWidthOf } from '../../../view-model/scene/charts/round.ts'
-import {
-  latencyOf,
-  endedIn,
-  goneIn,
-  type Ended,
-  type TimeBins,
-} from '../../../view-model/scene/charts/time-bins.ts'
+import { latencyOf, endedIn, goneIn, type Ended, type TimeBins } from '../../../view-model/scene/charts/time-bins.ts'
 import { answersBetween } from '../../../view-model/scene/charts/columns.ts'
 import { timeText } from '../../../view-model/scene/display-names.ts'
 import { hopOf } from '../../../view-model/scene/median-delay.ts'
@@ -16,14 +10,7 @@ import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
 import { useLargeType } from '../../state/useLargeType.ts'
 import { usePlayer } from '../../state/usePlayer.ts'
 import { showOperation } from '../../state/reveal.ts'
-import {
-  bandLines,
-  headOf,
-  large as largeAxis,
-  rowsIn,
-  usual as usualAxis,
-  type RowSizes,
-} from '../pane/axis.ts'
+import { bandLines, headOf, large as largeAxis, rowsIn, usual as usualAxis, type RowSizes } from '../pane/axis.ts'
 import { Bands } from '../pane/Bands.tsx'
 import { TimePane } from '../pane/TimePane.tsx'
 import { useTimePane } from '../pane/useTimePane.ts'

@@ -19,11 +19,7 @@ function Stacked({ columns, plot, gap, heightsOf }: StackedProps) {
     return { ...column, spans }
   })
   return stack.map((look, i) => (
-    <path
-      key={look}
-      className={`charts-${look}`}
-      d={bars(stacked, plot, ({ spans }) => spans[i] ?? [0, 0], gap)}
-    />
+    <path key={look} className={`charts-${look}`} d={bars(stacked, plot, ({ spans }) => spans[i] ?? [0, 0], gap)} />
   ))
 }
 
@@ -36,18 +32,10 @@ interface StackedProps extends ColumnsProps {
 }
 
 /** `most` a second reaches the top. */
-export const AnsweredRow = memo(function AnsweredRow({
-  columns,
-  plot,
-  most,
-}: ColumnsProps & { most: number }) {
+export const AnsweredRow = memo(function AnsweredRow({ columns, plot, most }: ColumnsProps & { most: number }) {
   const px = (rate: number) => (Math.min(rate, most) / most) * plot.height
   return (
-    <Stacked
-      {...{ columns, plot }}
-      gap={1}
-      heightsOf={({ ok, failed, unknown }) => [ok, failed, unknown].map(px)}
-    />
+    <Stacked {...{ columns, plot }} gap={1} heightsOf={({ ok, failed, unknown }) => [ok, failed, unknown].map(px)} />
   )
 })
 
@@ -101,8 +89,7 @@ export const LatencyRow = memo(function LatencyRow({ answers, spreads, plot, yOf
     return `M${middle} ${yOf(median).toFixed(1)}V${yOf(longest).toFixed(1)}`
   })
   const medians = spreads.map(
-    ({ from, to, median }) =>
-      `M${Math.round(from * scale)} ${yOf(median).toFixed(1)}H${Math.round(to * scale) - 1}`,
+    ({ from, to, median }) => `M${Math.round(from * scale)} ${yOf(median).toFixed(1)}H${Math.round(to * scale) - 1}`,
   )
   return (
     <>
@@ -133,8 +120,7 @@ export const LeaderRow = memo(function LeaderRow(props: LeaderRowProps) {
   const y = Math.round((plot.height - high) / 2)
   const middle = y + high / 2
   const wordsAt = (from: Micros) => Math.max(x(from), again) + AROUND_PX
-  const fits = (words: string, from: Micros, to: Micros) =>
-    x(to) - wordsAt(from) > textWidth(words, px) + AROUND_PX
+  const fits = (words: string, from: Micros, to: Micros) => x(to) - wordsAt(from) > textWidth(words, px) + AROUND_PX
   const led = reigns.filter(({ who }) => who.length > 0)
   const gaps = reigns.filter(({ who }) => who.length === 0)
   return (

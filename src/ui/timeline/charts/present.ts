@@ -36,8 +36,7 @@ export function readingsAt(
   return {
     answered: { value: rateText(column?.ok ?? 0) },
     latency: { value: answer ? durationText(latencyOf(answer)) : strings.none() },
-    available:
-      available === null ? { value: strings.none() } : { value: percentText(available), isSum: true },
+    available: available === null ? { value: strings.none() } : { value: percentText(available), isSum: true },
     leaderless: { value: durationText(leaderlessUpTo(reigns, now)), isSum: true },
     messages: {
       value: rateText(column?.delivered ?? 0),

@@ -61,8 +61,6 @@ function storyOf({ bands, calls }: Lane, since: Micros): string {
 
 const later = (lane: Lane, since: Micros): Lane => ({
   ...lane,
-  bands: lane.bands.flatMap((band) =>
-    band.to > since ? [{ ...band, from: Math.max(band.from, since) }] : [],
-  ),
+  bands: lane.bands.flatMap((band) => (band.to > since ? [{ ...band, from: Math.max(band.from, since) }] : [])),
   calls: lane.calls.filter(({ to }) => to > since),
 })

@@ -61,8 +61,7 @@ export function useEach(): readonly Finding[] {
   const { moment } = usePlayerState()
   const { subscribe, latest } = watchOf(player)
   const found = useSyncExternalStore(subscribe, latest)
-  const isNow =
-    found?.run === player.run() && found.moment.at === moment.at && found.moment.step === moment.step
+  const isNow = found?.run === player.run() && found.moment.at === moment.at && found.moment.step === moment.step
   return (isNow && found.each) || NONE
 }
 

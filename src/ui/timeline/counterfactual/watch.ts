@@ -65,9 +65,7 @@ export function watchTwin(player: Player, tell: (found: Found) => void): () => v
 
   /** Asks about a run, which is played there first. */
   const askAbout = async <Result>(run: Run, ask: (of: Twin) => Promise<Result>): Promise<Result> => {
-    hired ??= createWorkerClient<typeof twin>(
-      new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }),
-    )
+    hired ??= createWorkerClient<typeof twin>(new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }))
     try {
       if (run !== about) {
         known = undefined
@@ -99,9 +97,7 @@ export function watchTwin(player: Player, tell: (found: Found) => void): () => v
     const acts = getUserEditsUpTo(found.run.plan, found.moment.at)
     const each: Finding[] = []
     for (let nth = 0; nth < acts.length && acts.length > 1; nth++) {
-      const finding = await askAbout(found.run, ({ api: call, guard: hear }) =>
-        hear(call.changeOf(nth, found.moment)),
-      )
+      const finding = await askAbout(found.run, ({ api: call, guard: hear }) => hear(call.changeOf(nth, found.moment)))
       if (!isWanted()) return
       if (finding) each.push(finding)
     }

@@ -45,8 +45,7 @@ interface HistoryChartProps {
 }
 
 /** In pixels. A row is as high as a finger needs, and a call as wide as it takes to read it. */
-const sizesOf = (isLarge: boolean) =>
-  isLarge ? { ...large, row: 52, call: 130 } : { ...usual, row: 44, call: 84 }
+const sizesOf = (isLarge: boolean) => (isLarge ? { ...large, row: 52, call: 130 } : { ...usual, row: 44, call: 84 })
 
 const itself = (process: string) => process
 const nobody: readonly string[] = []
@@ -54,14 +53,7 @@ const nobody: readonly string[] = []
 /** A row per client, a bar per call from its start to its answer, faults as bands across them. */
 export function HistoryChart(props: HistoryChartProps) {
   const { history, label, result, selected, onSelect, timeText, axis, isPlayed = false } = props
-  const {
-    textOf = callText,
-    nameOf = itself,
-    names = nobody,
-    accused = nobody,
-    waiting = nobody,
-    lateOf,
-  } = props
+  const { textOf = callText, nameOf = itself, names = nobody, accused = nobody, waiting = nobody, lateOf } = props
   const sizes = sizesOf(useLargeType())
   const rows = useMemo(() => rowsOf(history, nameOf, names, lateOf), [history, nameOf, names, lateOf])
   const extent = useMemo(() => axis ?? extentOf(history), [axis, history])
@@ -87,9 +79,7 @@ export function HistoryChart(props: HistoryChartProps) {
     if (!isInView) time.scrollTo({ top: Math.max(0, top - sizes.lane) })
   }
   const culprit = result?.holds === false ? result.culprit : undefined
-  const bringWhatMatters = useStableCallback((wanted: string | undefined) =>
-    bring(wanted ?? culprit ?? accused[0]),
-  )
+  const bringWhatMatters = useStableCallback((wanted: string | undefined) => bring(wanted ?? culprit ?? accused[0]))
   // What is found while a run plays does not take the playhead out of sight.
   const found = isPlayed ? undefined : culprit
   useEffect(() => {

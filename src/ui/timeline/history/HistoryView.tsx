@@ -88,8 +88,6 @@ function seenOf(player: Player) {
     // One that ends as another begins is news twice.
     faults: bandsOf(run, frontier).reduce((news, { to }) => news + (to === Infinity ? 1 : 2), 0),
     waiting,
-    accused: broken.flatMap(({ check, evidence }) =>
-      check === 'linearizable' ? [] : (evidence.operations ?? []),
-    ),
+    accused: broken.flatMap(({ check, evidence }) => (check === 'linearizable' ? [] : (evidence.operations ?? []))),
   }
 }

@@ -42,8 +42,7 @@ test('the axis holds all that has a known place, with a little air', () => {
 })
 
 describe('the zoom that is legible', () => {
-  const many = (count: number) =>
-    Array.from({ length: count }, (_, i) => call(`${i}`, 'p', i * 10, i * 10 + 5))
+  const many = (count: number) => Array.from({ length: count }, (_, i) => call(`${i}`, 'p', i * 10, i * 10 + 5))
 
   test('is none for a few, a power of two for many, and more where there is less room', () => {
     expect(legibleZoom(rowsWith(many(5)), [0, 50], 1000, 80)).toBe(1)

@@ -118,8 +118,7 @@ export function drawn(
     const room = Math.min(x(bars[i + 1]?.from ?? Infinity), right) - x(bar.from)
     if (room < CROWDED_PX && !keep(bar.call.id)) {
       const crowd = crowds.at(-1)
-      if (crowd && x(bar.from) - (crowd.x + crowd.width) < CROWDED_PX)
-        crowd.width = x(bar.from) + room - crowd.x
+      if (crowd && x(bar.from) - (crowd.x + crowd.width) < CROWDED_PX) crowd.width = x(bar.from) + room - crowd.x
       else crowds.push({ x: x(bar.from), width: room })
       continue
     }

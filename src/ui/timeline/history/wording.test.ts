@@ -44,9 +44,7 @@ test('all that a bar shows is said; unknown is not failed', () => {
   expect(spokenText(write, { ...seen, role: 'culprit' })).toBe(
     'Ana: write x = 2, 4.00 s to 5.00 s, acknowledged, not in any order',
   )
-  expect(spokenText(write, { ...seen, point: { at: 4.5, nth: 3 } })).toMatch(
-    /acknowledged, number 3 in the order$/,
-  )
+  expect(spokenText(write, { ...seen, point: { at: 4.5, nth: 3 } })).toMatch(/acknowledged, number 3 in the order$/)
   expect(spokenText(call('2', 'p', 4), seen)).toBe('Ana: write x = 2, from 4.00 s on, no answer')
   expect(spokenText(call('2', 'p', 4), { ...seen, late: 'answered late, at 9.00 s' })).toBe(
     'Ana: write x = 2, from 4.00 s on, answered late, at 9.00 s',

@@ -45,12 +45,7 @@ export function AxisRow({ plan, loop, x, width, apart, y }: BelowProps) {
             <span key={say} className="lanes-stop" style={{ left: x(micros(when)), top: y + 2 }} />
           ),
       )}
-      {loop && (
-        <span
-          className="lanes-loop"
-          style={{ left: x(loop.from), width: x(loop.to) - x(loop.from), top: y }}
-        />
-      )}
+      {loop && <span className="lanes-loop" style={{ left: x(loop.from), width: x(loop.to) - x(loop.from), top: y }} />}
       <div ref={axis} className="lanes-axis" style={{ top: y + 13 }}>
         {places.map((at) => (
           <span key={at} style={{ left: x(at) }}>

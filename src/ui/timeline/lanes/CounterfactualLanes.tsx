@@ -37,24 +37,14 @@ export function CounterfactualLanes({ plan, without, rowOf, x, places, sizes, wi
           return (
             <g key={lane.node}>
               <path className="hollow-from" d={`M${x(since)} ${y - apart}l${apart * 0.8} ${apart}H${end}`} />
-              <Bands
-                bands={lane.bands.filter(({ role }) => role !== 'up')}
-                x={upTo}
-                look="hollow"
-                {...{ y, high }}
-              />
+              <Bands bands={lane.bands.filter(({ role }) => role !== 'up')} x={upTo} look="hollow" {...{ y, high }} />
               <Answers calls={lane.calls} {...{ x, y }} half={sizes.tick * 0.6} className="hollow-ticks" />
             </g>
           )
         })}
       </svg>
       {breaks.map(({ at, node }) => (
-        <span
-          key={`${node}${at}`}
-          className="hollow-broken"
-          data-at={at}
-          style={{ left: x(at), top: yOf(node) }}
-        >
+        <span key={`${node}${at}`} className="hollow-broken" data-at={at} style={{ left: x(at), top: yOf(node) }}>
           <Octagon size={sizes.disc * 1.4} />
         </span>
       ))}

@@ -41,10 +41,7 @@ export function Lanes() {
   const rowOf = (node: string | undefined) => lanes.findIndex(({ nodes }) => nodes.some((id) => id === node))
   const places = placesOf(sizes, lanes.length, height)
   // What lasts goes to the end.
-  const x = useMemo(
-    () => scaleLinear().domain([0, plan.endsAt]).range([0, width]).clamp(true),
-    [plan.endsAt, width],
-  )
+  const x = useMemo(() => scaleLinear().domain([0, plan.endsAt]).range([0, width]).clamp(true), [plan.endsAt, width])
   return (
     <div ref={box} className="lanes" aria-hidden="true">
       {width > 0 && (

@@ -42,12 +42,7 @@ export function Marks({ plan, seen, rowOf, x, places, sizes, width, height }: Ma
       </svg>
       {hasWords &&
         wordsOf(seen, plan.endsAt, (from, to) => x(to) - x(from) > sizes.apart * 0.45).map(({ at, text }) => (
-          <span
-            key={`${text}${at}`}
-            className="lanes-word"
-            data-at={at}
-            style={{ right: width - x(at) + 8, top }}
-          >
+          <span key={`${text}${at}`} className="lanes-word" data-at={at} style={{ right: width - x(at) + 8, top }}>
             {text}
           </span>
         ))}

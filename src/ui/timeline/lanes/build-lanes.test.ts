@@ -56,25 +56,22 @@ test.each([
     ],
     14_000,
   ],
-] as const)(
-  'a loss has one date, when nothing was left to bring it back: %s',
-  async (_what, id, acts, lostAtMs) => {
-    let run = await opened(id)
-    for (const [ms, line] of acts) {
-      run.timeline.advanceTo(ms * 1000)
-      run = run.act(run.timeline.momentAt(ms * 1000), line)
-    }
-    const { endsAt } = run.plan
-    run.timeline.advanceTo(endsAt)
-    const isLost = ({ check }: { readonly check: string }) => check === 'acked-writes-survive'
-    const said = (us: number) => standingAt(run, run.timeline.momentAt(us)).broken.find(isLost)
-    expect(said(endsAt)?.since).toBe(lostAtMs * 1000)
-    expect(said(lostAtMs * 1000 - 1)).toBeUndefined()
-    expect(said(lostAtMs * 1000)).toBeDefined()
-    // One for each client that has lost something.
-    expect(new Set(at(run, endsAt / 1000).breaks.map((each) => each.at))).toEqual(new Set([lostAtMs * 1000]))
-  },
-)
+] as const)('a loss has one date, when nothing was left to bring it back: %s', async (_what, id, acts, lostAtMs) => {
+  let run = await opened(id)
+  for (const [ms, line] of acts) {
+    run.timeline.advanceTo(ms * 1000)
+    run = run.act(run.timeline.momentAt(ms * 1000), line)
+  }
+  const { endsAt } = run.plan
+  run.timeline.advanceTo(endsAt)
+  const isLost = ({ check }: { readonly check: string }) => check === 'acked-writes-survive'
+  const said = (us: number) => standingAt(run, run.timeline.momentAt(us)).broken.find(isLost)
+  expect(said(endsAt)?.since).toBe(lostAtMs * 1000)
+  expect(said(lostAtMs * 1000 - 1)).toBeUndefined()
+  expect(said(lostAtMs * 1000)).toBeDefined()
+  // One for each client that has lost something.
+  expect(new Set(at(run, endsAt / 1000).breaks.map((each) => each.at))).toEqual(new Set([lostAtMs * 1000]))
+})
 
 test('a write that one server alone keeps is red only once a copy would have been there and back', async () => {
   const run = await opened('E3')
@@ -129,17 +126,14 @@ test('what somebody did is told from what the story does', async () => {
   run.timeline.advanceTo(2_000_000)
   const kill: Intervention = { atMs: 0, do: 'crash', node: 'n2' }
   const seen = at(run.act(run.timeline.momentAt(2_000_000), kill), 6000)
-  expect(seen.deeds.map(({ isOwn, nodes, line }) => [line.do, isOwn, nodes])).toEqual([
-    ['crash', true, ['n2']],
-  ])
+  expect(seen.deeds.map(({ isOwn, nodes, line }) => [line.do, isOwn, nodes])).toEqual([['crash', true, ['n2']]])
   expect(lane(seen, 'S2')?.bands.map(({ role }) => role)).toEqual(['up', 'down'])
 })
 
 test('the story slows nobody who is down', async () => {
   const run = await opened('E4')
   run.timeline.advanceTo(1_700_000)
-  const deedsOf = (played: Run) =>
-    at(played, 10_000).deeds.map(({ line, nodes }) => `${line.do} ${nodes.join()}`)
+  const deedsOf = (played: Run) => at(played, 10_000).deeds.map(({ line, nodes }) => `${line.do} ${nodes.join()}`)
   expect(deedsOf(run)).toContain('slow n2')
   const killed = run.act(run.timeline.momentAt(1_700_000), { atMs: 0, do: 'crash', node: 'n2' })
   expect(deedsOf(killed)).toEqual(['crash n2', 'slow n1', 'slow n1', 'slow n1'])
@@ -154,9 +148,7 @@ test('without the last act: only lanes that differ, from the act on, and never b
   expect(without?.lanes.map(({ name }) => name)).toEqual(['Ana', 'S1', 'S2', 'S3'])
   expect(without?.lanes[2]?.bands.map(({ role }) => role)).toEqual(['up', 'stands', 'leads'])
   expect(without?.breaks.map(({ node }) => node)).toEqual(['n2', 'c1'])
-  expect(Math.min(...(without?.lanes ?? []).flatMap(({ bands }) => bands.map(({ from }) => from)))).toBe(
-    5_300_000,
-  )
+  expect(Math.min(...(without?.lanes ?? []).flatMap(({ bands }) => bands.map(({ from }) => from)))).toBe(5_300_000)
 
   const open = run.plan.scenario.stops?.filter(({ ask }) => ask !== undefined) ?? []
   expect(withoutAt(acted, 9_000_000, open)).toBeUndefined()

@@ -27,11 +27,7 @@ interface Known {
 }
 
 /** Of every client, in the order in which they were answered. An answer that came late is there beside the wait that was given up. */
-export function callsOf(
-  plan: Plan,
-  { at, operations }: World,
-  known: Known,
-): ReadonlyMap<string, readonly Call[]> {
+export function callsOf(plan: Plan, { at, operations }: World, known: Known): ReadonlyMap<string, readonly Call[]> {
   const doesOf = readerOf(plan.protocol)
   // A write has the time that a copy needs there and back before it counts as kept by one server alone.
   const settledBefore = at - 2 * hopOf(plan)
@@ -64,10 +60,7 @@ const toldBy = (answer: Pick<OperationRecord, 'outcome' | 'value'>, does: Does |
  * The answer at which a promise broke; where none stands out, all that it names. The others that show it were true, and what a write was
  * told is as true as its fate.
  */
-function untrueIn(
-  { operations = [], trace }: Evidence,
-  answers: readonly OperationRecord[],
-): readonly string[] {
+function untrueIn({ operations = [], trace }: Evidence, answers: readonly OperationRecord[]): readonly string[] {
   const named = answers.filter(({ op }) => operations.includes(op.id))
   const culprit = named.filter(({ ret }) => ret === trace)
   return (culprit.length > 0 ? culprit : named).map(({ op }) => op.id)

@@ -41,13 +41,9 @@ function namesText(lanes: readonly Lane[]): string {
     if (last && numberIn(lane) === numberIn(last.at(-1)) + 1) last.push(lane)
     else stretches.push([lane])
   }
-  const text = stretches
-    .map((stretch) => [...new Set([stretch[0]?.name, stretch.at(-1)?.name])].join('–'))
-    .join(', ')
+  const text = stretches.map((stretch) => [...new Set([stretch[0]?.name, stretch.at(-1)?.name])].join('–')).join(', ')
   if (text.length <= MOST_LETTERS) return text
-  return lanes[0]?.isClient
-    ? strings.clients({ count: lanes.length })
-    : strings.servers({ count: lanes.length })
+  return lanes[0]?.isClient ? strings.clients({ count: lanes.length }) : strings.servers({ count: lanes.length })
 }
 
 const numberIn = (lane: Lane | undefined): number => Number(/\d+$/.exec(lane?.name ?? '')?.[0] ?? Number.NaN)

@@ -26,16 +26,12 @@ test('stage, lanes, diagram and sentences name the same leaders at every moment,
           now.up === 'up' && protocol.view(now).kind === 'leader' ? [now.id] : [],
         )
         const { lanes } = lanesOf(run, moment, true)
-        expect(lanes.flatMap(({ node, bands }) => (bands.at(-1)?.role === 'leads' ? [node] : []))).toEqual(
-          leaders,
-        )
+        expect(lanes.flatMap(({ node, bands }) => (bands.at(-1)?.role === 'leads' ? [node] : []))).toEqual(leaders)
         const chronicle = new DiagramModel(timeline)
         while (!chronicle.advance(moment));
         const spans = spansOf(chronicle.changes)
         const looks = servers.flatMap(({ now: { id } }) => ({ id, ...lookAt(spans.get(id), at) }))
-        expect(looks.flatMap(({ id, up, kind }) => (up === 'up' && kind === 'leader' ? [id] : []))).toEqual(
-          leaders,
-        )
+        expect(looks.flatMap(({ id, up, kind }) => (up === 'up' && kind === 'leader' ? [id] : []))).toEqual(leaders)
         // Of those who were appointed nobody says that they lead.
         const said = protocol.leaderTitle === null ? leaders : (reignsUpTo(run, moment).at(-1)?.who ?? [])
         expect(said).toEqual(leaders)

@@ -44,9 +44,7 @@ function breakOf({ since, evidence }: Told, seen: Seen): readonly Break[] {
   const event = seen.trace[trace ?? -1]
   const culprit = event && 'node' in event && nodes.includes(event.node) ? event.node : nodes.at(-1)
   if (culprit === undefined) return []
-  const feud = nodes
-    .filter((node) => node !== culprit)
-    .flatMap((node) => feudOf(node, culprit, since, seen.bands))[0]
+  const feud = nodes.filter((node) => node !== culprit).flatMap((node) => feudOf(node, culprit, since, seen.bands))[0]
   return [{ at: since, node: culprit, ...(feud && { feud }) }]
 }
 

@@ -3,9 +3,7 @@ import { strings } from './strings.ts'
 
 /** `1.00 s to 2.50 s`; of what lasts, `from 1.00 s on`. */
 export const spanText = (from: number, to: number, timeText: (when: number) => string): string =>
-  to === Infinity
-    ? strings.from({ time: timeText(from) })
-    : strings.fromTo({ from: timeText(from), to: timeText(to) })
+  to === Infinity ? strings.from({ time: timeText(from) }) : strings.fromTo({ from: timeText(from), to: timeText(to) })
 
 interface BandsProps {
   readonly faults: readonly FaultBand[]

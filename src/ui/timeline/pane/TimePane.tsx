@@ -31,18 +31,7 @@ interface TimePaneProps<Thing> {
 
 /** Names at the left edge, a ruler along the bottom, the playhead, and between them whatever is drawn over the time. */
 export function TimePane<Thing>(props: TimePaneProps<Thing>) {
-  const {
-    time,
-    label,
-    sizes,
-    height,
-    timeText,
-    selectedAt,
-    isPlayed,
-    names,
-    children,
-    className = '',
-  } = props
+  const { time, label, sizes, height, timeText, selectedAt, isPlayed, names, children, className = '' } = props
   const { pane, origin, scale, width, isMeasured, zoom, zoomBy, bring, follow } = time
   useEffect(() => {
     if (selectedAt !== undefined && isMeasured) bring(selectedAt)

@@ -6,12 +6,7 @@ const rows = [[stop('a1', 1), stop('a2', 5), stop('a3', 9)], [], [stop('c1', 4),
 const from = (id: string, key: string) => neighbour(rows, id, key)?.id
 
 test('left and right lead along a row, Home and End to its ends, and no further', () => {
-  expect(['ArrowLeft', 'ArrowRight', 'Home', 'End'].map((key) => from('a2', key))).toEqual([
-    'a1',
-    'a3',
-    'a1',
-    'a3',
-  ])
+  expect(['ArrowLeft', 'ArrowRight', 'Home', 'End'].map((key) => from('a2', key))).toEqual(['a1', 'a3', 'a1', 'a3'])
   expect([from('a1', 'ArrowLeft'), from('a3', 'ArrowRight')]).toEqual([undefined, undefined])
 })
 

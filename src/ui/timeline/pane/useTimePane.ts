@@ -66,9 +66,7 @@ export function useTimePane(extent: Extent, names: number, legible: (width: numb
   const follow = (from: number | undefined, to: number) => {
     const { left } = scrolled.current
     const isFollowed =
-      from === undefined
-        ? chosen === null
-        : (from >= left && from <= left + seen) || Math.abs(to - from) > seen * 0.1
+      from === undefined ? chosen === null : (from >= left && from <= left + seen) || Math.abs(to - from) > seen * 0.1
     if (isFollowed) bringPx(to)
   }
   return {

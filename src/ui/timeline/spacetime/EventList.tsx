@@ -37,9 +37,7 @@ export const EventList = memo(function EventList(props: EventListProps) {
   const { plan, trace } = chronicle
   const { box, active, activate, onKeyDown, onBlur } = useRovingFocus<HTMLDivElement>(
     () =>
-      chronicle.lanes.map((node) =>
-        marksOf(chronicle, node).map(({ event }) => ({ id: `${event.id}`, at: event.at })),
-      ),
+      chronicle.lanes.map((node) => marksOf(chronicle, node).map(({ event }) => ({ id: `${event.id}`, at: event.at }))),
     (stop) => bring(stop.at),
   )
 

@@ -47,9 +47,7 @@ export function SpaceTimeChart(props: SpaceTimeChartProps) {
   const { player, version, knownAt, knownStep, chronicle, cone, node, onSelect, onHover, children } = props
   const { plan, lanes } = chronicle
   const sizes = useLargeType() ? large : usual
-  const time = useTimePane([0, plan.endsAt], sizes.names, (width) =>
-    props.isWhole ? 1 : legibleZoom(plan, width),
-  )
+  const time = useTimePane([0, plan.endsAt], sizes.names, (width) => (props.isWhole ? 1 : legibleZoom(plan, width)))
   const { scale, left, right, again, bring } = time
   const { pitch, height, wanted } = rowsIn(sizes, lanes.length, time.view.height)
   const first = Math.max(Math.round(pitch * 0.64), sizes.px + 5)

@@ -80,16 +80,9 @@ function paintAll(pen: Pen, picture: Picture, drawn: readonly Drawn[]): void {
   for (const each of drawn) paintEnd(pen, picture, each)
 }
 
-function strokeOf(
-  { end }: Arrow,
-  routine: boolean,
-  color: string,
-  palette: Palette,
-  isSelected: boolean,
-): Stroke {
+function strokeOf({ end }: Arrow, routine: boolean, color: string, palette: Palette, isSelected: boolean): Stroke {
   const widthPx = (routine ? 0.75 : 1.75) + (isSelected ? 1.75 : 0)
-  if (!end || end.how === 'arrived')
-    return { color: routine && !isSelected ? palette.border : color, widthPx }
+  if (!end || end.how === 'arrived') return { color: routine && !isSelected ? palette.border : color, widthPx }
   return { color: lossColor(end.how, palette), widthPx, dash: [2, 4] }
 }
 
@@ -121,11 +114,7 @@ function headOf(corners: readonly Point[], size: number, half = 0.42): readonly 
   const [ux, uy] = [(tip.x - before.x) / length, (tip.y - before.y) / length]
   const back = { x: tip.x - ux * size, y: tip.y - uy * size }
   const aside = size * half
-  return [
-    { x: back.x - uy * aside, y: back.y + ux * aside },
-    tip,
-    { x: back.x + uy * aside, y: back.y - ux * aside },
-  ]
+  return [{ x: back.x - uy * aside, y: back.y + ux * aside }, tip, { x: back.x + uy * aside, y: back.y - ux * aside }]
 }
 
 /** Four endings are four signs, as on the stage; what is under way has an open head, and what is held says so. */
@@ -153,11 +142,7 @@ function paintEnd(pen: Pen, picture: Picture, { arrow, corners, routine, color }
 }
 
 /** What they say, beside the line, in the gap after the sender or before the receiver; in the order of their ends, so that none gives way later. */
-function nameThem(
-  { chronicle, sheet, palette, px, cone }: Picture,
-  labels: Labels,
-  drawn: readonly Drawn[],
-): void {
+function nameThem({ chronicle, sheet, palette, px, cone }: Picture, labels: Labels, drawn: readonly Drawn[]): void {
   const { plan } = chronicle
   const named = drawn
     .filter(({ arrow, routine }) => arrow.end && !routine && (!cone || cone.isLit(arrow)))

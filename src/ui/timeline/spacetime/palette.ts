@@ -52,11 +52,7 @@ export function usePalette(): Palette | undefined {
       attributes: true,
       attributeFilter: ['data-theme', 'data-dim'],
     })
-    const looks = [
-      '(prefers-color-scheme: dark)',
-      '(forced-colors: active)',
-      `(resolution: ${devicePixelRatio}dppx)`,
-    ]
+    const looks = ['(prefers-color-scheme: dark)', '(forced-colors: active)', `(resolution: ${devicePixelRatio}dppx)`]
     for (const query of looks) matchMedia(query).addEventListener('change', look, { signal })
     document.fonts.addEventListener('loadingdone', look, { signal })
     look()

@@ -23,12 +23,7 @@ interface Shown extends Pick<Picture, 'chronicle' | 'sheet' | 'cone'> {
 const AIR_PX = 12
 
 /** Names and ruler, around what is painted within. */
-function frame(
-  pen: SvgPen,
-  { sheet, palette, px, chronicle }: Picture,
-  { names, axis }: Sizes,
-  width: number,
-) {
+function frame(pen: SvgPen, { sheet, palette, px, chronicle }: Picture, { names, axis }: Sizes, width: number) {
   const { plan } = chronicle
   for (const node of sheet.lanes) {
     const at = { x: AIR_PX, y: (yOf(sheet, node) ?? 0) + px * 0.35 }

@@ -31,9 +31,7 @@ export class SvgPen implements Pen {
 
   text(words: string, { x, y }: Point, { px, color, weight, halo }: Lettering): void {
     const around =
-      halo === undefined
-        ? ''
-        : ` stroke="${halo}" stroke-width="4" stroke-linejoin="round" paint-order="stroke"`
+      halo === undefined ? '' : ` stroke="${halo}" stroke-width="4" stroke-linejoin="round" paint-order="stroke"`
     this.elements.push(
       `<text x="${short(x)}" y="${short(y)}" font-size="${px}" font-weight="${weight}" fill="${color}"${around}${this.opacity}>${escaped(words)}</text>`,
     )

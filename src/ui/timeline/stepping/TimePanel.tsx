@@ -95,10 +95,7 @@ function LoopGroup() {
   const player = usePlayer()
   const { loop } = usePlayerState()
   return (
-    <Group
-      title={strings.loop()}
-      beside={<output className="font-mono tabular-nums">{loopText(player)}</output>}
-    >
+    <Group title={strings.loop()} beside={<output className="font-mono tabular-nums">{loopText(player)}</output>}>
       <div className="flex flex-wrap gap-2">
         <Button look="outline" className="px-3 text-14" onClick={() => loopHere(player, 'from')}>
           {strings.fromHere()}

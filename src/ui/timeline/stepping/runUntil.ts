@@ -9,9 +9,7 @@ import { patiently } from '../../state/time-slicing.ts'
 
 export type Goal = 'broken' | 'leader' | 'quiet'
 
-const goals: Readonly<
-  Record<Goal, { find: (run: Run, now: Moment) => Moment | undefined; none: () => string }>
-> = {
+const goals: Readonly<Record<Goal, { find: (run: Run, now: Moment) => Moment | undefined; none: () => string }>> = {
   broken: { find: untilViolation, none: strings.neverBroken },
   leader: { find: ({ timeline }, now) => untilLed(timeline, now), none: strings.neverLed },
   quiet: { find: untilQuietOrBroken, none: strings.neverQuiet },

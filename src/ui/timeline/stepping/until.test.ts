@@ -22,8 +22,7 @@ describe('until something breaks', () => {
   test('first two write at once, later the write is lost, then nothing more breaks', () => {
     const run = openingRun()
     const places: Moment[] = []
-    for (let next = untilViolation(run, { at: 0, step: 0 }); next; next = untilViolation(run, next))
-      places.push(next)
+    for (let next = untilViolation(run, { at: 0, step: 0 }); next; next = untilViolation(run, next)) places.push(next)
     expect(brokenAt(run, places[0]!)).toEqual(['one-writer-at-once'])
     expect(brokenAt(run, places.at(-1)!)).toContain('acked-writes-survive')
     expect(places.at(-1)!.at).toBeLessThanOrEqual(run.plan.endsAt)

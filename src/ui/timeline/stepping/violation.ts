@@ -1,12 +1,6 @@
 import type { Verdict } from '../../../core/checkers/verdict.ts'
 import type { Moment } from '../../../core/engine/timeline.ts'
-import {
-  isAfter,
-  nextMoment,
-  previousMoment,
-  quietUsOf,
-  untilQuiet,
-} from '../../../runtime/player/moments.ts'
+import { isAfter, nextMoment, previousMoment, quietUsOf, untilQuiet } from '../../../runtime/player/moments.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { verdictsAt } from '../../../runtime/verdicts.ts'

@@ -116,13 +116,7 @@ function drawOverlaps(layer: SvgNode, lanes: readonly StripLane[], top: number, 
 }
 
 /** `y`: of its middle. */
-function drawLane(
-  layer: SvgNode,
-  lane: StripLane,
-  y: number,
-  { extent: [from, to] }: Strip,
-  sheet: Sheet,
-): void {
+function drawLane(layer: SvgNode, lane: StripLane, y: number, { extent: [from, to] }: Strip, sheet: Sheet): void {
   const { px, left, right, bar: height, xOf } = sheet
   const bars = lane.bars.filter((bar) => bar.to >= from && bar.from <= to)
   const told = [...new Set(bars.map(({ text }) => text))].filter((text) => text !== '').slice(0, 3)
@@ -176,12 +170,7 @@ function outlineOf({ from, to }: Bar, { bar, xOf }: Sheet): string {
 }
 
 /** On the bar; or, where it matters, beside it if nothing is there, else above it. */
-function write(
-  lane: SvgNode,
-  bar: Bar,
-  all: readonly Bar[],
-  { px, left, right, bar: height, xOf }: Sheet,
-): void {
+function write(lane: SvgNode, bar: Bar, all: readonly Bar[], { px, left, right, bar: height, xOf }: Sheet): void {
   const [start, end] = [xOf(bar.from), xOf(bar.to)]
   const wide = textWidth(bar.text, px) + 0.6 * px
   const put = (x: number, where: string, y = px * 0.35): void => {
@@ -197,9 +186,5 @@ function write(
     all.every((other) => other === bar || xOf(other.to) < x || xOf(other.from) > x + wide)
   const beside = [end, start - wide].find(isFree)
   if (beside !== undefined) return put(beside + wide / 2, 'beside')
-  put(
-    Math.min(Math.max((start + end) / 2, left + wide / 2), right - wide / 2),
-    'beside',
-    -height / 2 - px * 0.3,
-  )
+  put(Math.min(Math.max((start + end) / 2, left + wide / 2), right - wide / 2), 'beside', -height / 2 - px * 0.3)
 }

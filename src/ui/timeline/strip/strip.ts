@@ -149,8 +149,7 @@ function doingsOf(
   const roles = spans.flatMap((span): readonly Bar[] => {
     const { from, look } = span
     const to = Math.min(span.to, endsAt)
-    if (isNamed(span))
-      return [{ from, to, is: 'works', text: lengthText(to - from, spec), isTold: span === first }]
+    if (isNamed(span)) return [{ from, to, is: 'works', text: lengthText(to - from, spec), isTold: span === first }]
     if (look.up !== 'up') return [{ from, to, is: 'off', text: called(upText(look.up)), isTold: true }]
     const leads = look.kind === 'leader' && jobs.length === 0
     return leads ? [{ from, to, is: 'leads', text: called(roleText({ label: look.label, epoch: 0 })) }] : []

@@ -77,12 +77,7 @@ const evenly = (from: Micros, to: Micros, steps: number): readonly Micros[] =>
   Array.from({ length: steps + 1 }, (_, i) => Math.round(from + ((to - from) * i) / steps))
 
 /** At which something happened to one of them. */
-function timesOf(
-  { trace }: Timeline,
-  servers: ReadonlySet<NodeId>,
-  from: Micros,
-  to: Micros,
-): readonly Micros[] {
+function timesOf({ trace }: Timeline, servers: ReadonlySet<NodeId>, from: Micros, to: Micros): readonly Micros[] {
   const times = new Set([from])
   for (const event of trace) {
     const isTheirs = event.kind === 'script' || ('node' in event && servers.has(event.node))

@@ -80,11 +80,7 @@ export function MoreControls({ children }: { children: ReactNode }) {
   const player = usePlayer()
   const view = useUi((ui) => ui.timeView)
   return (
-    <section
-      aria-label={strings.moreControls()}
-      dir="ltr"
-      className="flex flex-1 items-center gap-1 laptop:hidden"
-    >
+    <section aria-label={strings.moreControls()} dir="ltr" className="flex flex-1 items-center gap-1 laptop:hidden">
       <Button aria-label={strings.previousEvent()} onClick={() => stepSignificant(player, -1)}>
         <Icon name="back" size={22} />
       </Button>

@@ -73,10 +73,7 @@ const dial = v.pipe(
     ({ from, to, by }) => (to - from) / by <= inputLimits.few,
     `at most ${inputLimits.few} steps: a larger \`by\``,
   ),
-  v.check(
-    ({ from, to, starts = from }) => from <= starts && starts <= to,
-    '`starts` between `from` and `to`',
-  ),
+  v.check(({ from, to, starts = from }) => from <= starts && starts <= to, '`starts` between `from` and `to`'),
 )
 
 const optionNames = v.pipe(

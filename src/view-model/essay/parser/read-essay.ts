@@ -50,10 +50,7 @@ export function readEssay(markdown: string): ReadEssay {
     throw new EssayError(first?.line ?? 1, 'an essay begins with its title, such as “# Time”.')
   }
   if (second?.token.type !== 'paragraph') {
-    throw new EssayError(
-      second?.line ?? first.line,
-      'under its title an essay asks its question, in a paragraph.',
-    )
+    throw new EssayError(second?.line ?? first.line, 'under its title an essay asks its question, in a paragraph.')
   }
   const title = plainText(readWords(first.token.tokens, placeOf(first)))
   const question = plainText(readWords(second.token.tokens, placeOf(second)))
@@ -97,20 +94,14 @@ const STRESSES_MOST = 300
 function refuseTooMuch(text: string): void {
   if (text.length > inputLimits.essay) {
     const line = 1 + breaksIn(text.slice(0, inputLimits.essay))
-    throw new EssayError(
-      line,
-      `an essay has at most ${inputLimits.essay} characters. Begin another one here.`,
-    )
+    throw new EssayError(line, `an essay has at most ${inputLimits.essay} characters. Begin another one here.`)
   }
   let [length, stresses] = [0, 0]
   for (const [i, line] of text.split('\n').entries()) {
     length = line.trim() === '' ? 0 : length + line.length + 1
     stresses = length === 0 ? 0 : stresses + line.replaceAll(/[^*_]/g, '').length
     if (stresses > STRESSES_MOST) {
-      throw new EssayError(
-        i + 1,
-        `there are more than ${STRESSES_MOST} of * and _ without an empty line. Add one.`,
-      )
+      throw new EssayError(i + 1, `there are more than ${STRESSES_MOST} of * and _ without an empty line. Add one.`)
     }
     if (length > inputLimits.paragraph) {
       throw new EssayError(
@@ -138,9 +129,7 @@ function sectionsOf(pieces: readonly Piece[], placeOf: (piece: Piece) => Place):
   for (const piece of pieces) {
     const { token, line, figure } = piece
     if (token.type !== 'heading') {
-      sections
-        .at(-1)
-        ?.blocks.push(figure ? { is: 'figure', figure: figure.name } : blockOf(token, placeOf(piece)))
+      sections.at(-1)?.blocks.push(figure ? { is: 'figure', figure: figure.name } : blockOf(token, placeOf(piece)))
     } else if (token.depth === 2) {
       sections.push({ heading: plainText(readWords(token.tokens, placeOf(piece))), blocks: [] })
     } else throw new EssayError(line, 'after the title, every heading begins with “## ”.')

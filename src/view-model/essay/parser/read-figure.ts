@@ -23,10 +23,7 @@ export function readFigure(name: string, yaml: string, line: number): ReadFigure
   }
   const [fault] = [...document.errors, ...document.warnings]
   if (fault) {
-    throw new EssayError(
-      lineAt(fault.pos[0]),
-      `the figure “${name}” is not written in YAML. ${fault.message}.`,
-    )
+    throw new EssayError(lineAt(fault.pos[0]), `the figure “${name}” is not written in YAML. ${fault.message}.`)
   }
   try {
     read(nameSchema, name, 'its name')
@@ -58,10 +55,7 @@ function valueOf(document: Document): unknown {
   }
 }
 
-function linesOf(
-  lines: readonly Readonly<Record<string, unknown>>[],
-  path: string,
-): readonly UntimedIntervention[] {
+function linesOf(lines: readonly Readonly<Record<string, unknown>>[], path: string): readonly UntimedIntervention[] {
   return lines.map((each, i) => {
     if ('atMs' in each) throw new ScenarioError(`${path}[${i}].atMs`, 'a time', 'none: the reader chooses it')
     const { atMs: _, ...act } = readIntervention({ ...each, atMs: 0 }, `${path}[${i}]`)

@@ -24,8 +24,7 @@ export const breaksIn = (text: string): number => text.split('\n').length - 1
 export function readWords(tokens: readonly Token[], place: Place): Words {
   let { line } = place
   const depth = (place.depth ?? 0) + 1
-  if (depth > DEEPEST)
-    throw new EssayError(line, 'too many stressed words and links stand inside each other.')
+  if (depth > DEEPEST) throw new EssayError(line, 'too many stressed words and links stand inside each other.')
   return tokens.flatMap((token) => {
     const words = readToken(token as MarkedToken, { ...place, line, depth })
     line += breaksIn(token.raw)
@@ -34,8 +33,7 @@ export function readWords(tokens: readonly Token[], place: Place): Words {
 }
 
 function readToken(token: MarkedToken, place: Place): readonly Inline[] {
-  if (token.type === 'text')
-    return token.tokens ? readWords(token.tokens, place) : [shownText(token.text, place)]
+  if (token.type === 'text') return token.tokens ? readWords(token.tokens, place) : [shownText(token.text, place)]
   if (token.type === 'escape') return [token.text]
   if (token.type === 'br') return [' ']
   if (token.type === 'codespan') return [{ is: 'code', words: [token.text] }]
@@ -112,8 +110,7 @@ function handleFor(href: string, words: Words, { line, figures }: Place): Handle
   if (kind === 'act' && !option) {
     return { is: 'act', figure: nearest('act', (each) => Object.keys(each.acts)), act: name, words }
   }
-  if (kind === 'node' && !option)
-    return { is: 'node', figure: nearest('node', () => [name]), node: name, words }
+  if (kind === 'node' && !option) return { is: 'node', figure: nearest('node', () => [name]), node: name, words }
   throw new EssayError(
     line,
     `the link “${href.slice(0, 60)}” leads nowhere. Write act:name, set:name, set:name=option, node:id, essay:5, ?scenario=E3 or https://….`,

@@ -64,9 +64,7 @@ const standsIn = (text: string, phrase: string): boolean =>
 /** The words of a number that can be dragged were checked when the chapter was read. */
 const withoutHandles = (words: Words): string =>
   words
-    .map((each) =>
-      typeof each === 'string' ? each : each.is === 'number' ? '…' : withoutHandles(each.words),
-    )
+    .map((each) => (typeof each === 'string' ? each : each.is === 'number' ? '…' : withoutHandles(each.words)))
     .join('')
 
 async function playable({ figures }: Essay, name: string, other: Partial<Figure> = {}): Promise<Playable> {
@@ -80,8 +78,7 @@ async function playable({ figures }: Essay, name: string, other: Partial<Figure>
       const dial = figure.numbers[number]
       return (dial ? valuesOf(dial) : []).filter((value) => isSo(at({ ...setting, [number]: value })))
     },
-    over: (reading: string, setting: Setting = {}) =>
-      Number(atOnce(readingsOver(figure, ground, setting))(reading)),
+    over: (reading: string, setting: Setting = {}) => Number(atOnce(readingsOver(figure, ground, setting))(reading)),
   })
 }
 
@@ -114,9 +111,7 @@ const TENS = 'twenty thirty forty fifty sixty seventy eighty ninety'.split(' ')
 /** Below a hundred, in words. */
 export function w(value: number | undefined): string {
   const count = Math.round(value ?? Number.NaN)
-  return (
-    SMALL[count] ?? `${TENS[Math.floor(count / 10) - 2]}${count % 10 === 0 ? '' : `-${SMALL[count % 10]}`}`
-  )
+  return SMALL[count] ?? `${TENS[Math.floor(count / 10) - 2]}${count % 10 === 0 ? '' : `-${SMALL[count % 10]}`}`
 }
 
 /** The same at the beginning of a sentence. */

@@ -22,10 +22,7 @@ export class Reader {
   static of(figure: Figure, { origin, protocol }: Ground, setting: Setting = {}): Reader {
     const scenario = scenarioOf(figure, origin, setting)
     const run = Run.create(scenario, protocol)
-    return new Reader(
-      { figure, setting, run },
-      figure.runs === 'live' ? momentOf(figure, scenario) : endOf(run).at,
-    )
+    return new Reader({ figure, setting, run }, figure.runs === 'live' ? momentOf(figure, scenario) : endOf(run).at)
   }
 
   waits(ms: number): Reader {

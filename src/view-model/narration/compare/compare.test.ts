@@ -37,9 +37,7 @@ const firstDifference = (a: Timeline, b: Timeline): number =>
 
 describe('what two runs were given', () => {
   test('the fix differs from the broken run in one knob', () => {
-    expect(settingDifferences(broken, fixed)).toEqual([
-      { what: 'OK once a write is on', a: 'async', b: 'majority' },
-    ])
+    expect(settingDifferences(broken, fixed)).toEqual([{ what: 'OK once a write is on', a: 'async', b: 'majority' }])
   })
 
   test('a fork differs in the line that made it, a rule in being switched off', () => {

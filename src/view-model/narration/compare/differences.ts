@@ -63,10 +63,7 @@ function aspectsOf({ run: { plan, timeline }, moment }: Side, node: NodeId): Asp
   )
   return new Map([
     [strings.state(), stateText(view, face.label)],
-    [
-      strings.clock(),
-      view.clock.offset === 0 ? strings.exact() : offsetText(view.clock.offset, plan.protocol),
-    ],
+    [strings.clock(), view.clock.offset === 0 ? strings.exact() : offsetText(view.clock.offset, plan.protocol)],
     ...held,
   ])
 }

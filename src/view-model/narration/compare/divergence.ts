@@ -79,11 +79,7 @@ const telling = (event: TraceEvent, { plan, trace }: Seen): Telling => ({
   text: narrate(event, { plan, trace }),
 })
 
-const tellingsFrom = (
-  index: number,
-  seen: Seen,
-  isWorth: (event: TraceEvent) => boolean,
-): readonly Telling[] =>
+const tellingsFrom = (index: number, seen: Seen, isWorth: (event: TraceEvent) => boolean): readonly Telling[] =>
   seen.trace
     .slice(index, seen.count)
     .filter(isWorth)

@@ -69,9 +69,7 @@ function partedBy(entry: RunEntry, parent: RunEntry): string {
   const line = firstLine(entry, parent)
   if (line !== undefined) return line
   const [setting] = settingDifferences(parent.run.plan, entry.run.plan)
-  return setting
-    ? strings.changed({ what: setting.what, before: setting.a, after: setting.b })
-    : strings.otherwise()
+  return setting ? strings.changed({ what: setting.what, before: setting.a, after: setting.b }) : strings.otherwise()
 }
 
 function firstLine({ run: { plan } }: RunEntry, { run: { plan: before } }: RunEntry): string | undefined {
@@ -84,5 +82,4 @@ function firstLine({ run: { plan } }: RunEntry, { run: { plan: before } }: RunEn
   return moved.length === added.length ? strings.moved({ act }) : act
 }
 
-const earliestOf = (script: Plan['script']): Plan['script'] =>
-  script.filter(({ atMs }) => atMs === script[0]?.atMs)
+const earliestOf = (script: Plan['script']): Plan['script'] => script.filter(({ atMs }) => atMs === script[0]?.atMs)

@@ -113,16 +113,10 @@ function toldBy({ speaks, now }: Finding, account: ObservableState): Told | unde
   }
 }
 
-function fewerText(
-  { client, count, fewer }: Extract<Claim, { is: 'answers' }>,
-  plan: Plan,
-  isOver: boolean,
-): string {
+function fewerText({ client, count, fewer }: Extract<Claim, { is: 'answers' }>, plan: Plan, isOver: boolean): string {
   const other = count > 2 ? String(count + fewer) : timesText(count + fewer)
   if (client === undefined) {
-    return count === 0
-      ? strings.nobodyOks({ other })
-      : strings.fewerOksOfAll({ times: timesText(count), other })
+    return count === 0 ? strings.nobodyOks({ other }) : strings.fewerOksOfAll({ times: timesText(count), other })
   }
   const values = { name: nameOf(plan, client), times: timesText(count), other }
   if (count === 0) return isOver ? strings.noOks(values) : strings.noOksSoFar(values)
@@ -153,9 +147,7 @@ function measureIn({ account }: Judged, other: Judged): Told | undefined {
   const [here, there] = [account, other.account].map(({ run, moment }) => measuresAt(run, moment))
   const [names, others] = [account, other.account].map(({ run }) => expectedIn(run.plan))
   const prices = [account, other.account].flatMap(({ run }) => pricesIn(run.plan))
-  const name = names?.find(
-    (each) => others?.includes(each) && !prices.includes(each) && here?.[each] !== there?.[each],
-  )
+  const name = names?.find((each) => others?.includes(each) && !prices.includes(each) && here?.[each] !== there?.[each])
   const value = here?.[name ?? ''] ?? null
   if (name === undefined || value === null || typeof there?.[name] !== 'number') return undefined
   const isMs = name.endsWith('Ms')

@@ -23,12 +23,8 @@ const toldAtEnd = (run: Run) => {
 
 test('what the story does later is brought forward, and that is one act', async () => {
   const story = await storyOf('E3')
-  const run = story.edit(
-    story.plan.script.map((line) => (line.do === 'heal' ? { ...line, atMs: 5150 } : line)),
-  )
-  expect(getUserEdits(run.plan).map(({ line, isTakenAway }) => [line.do, isTakenAway])).toEqual([
-    ['heal', false],
-  ])
+  const run = story.edit(story.plan.script.map((line) => (line.do === 'heal' ? { ...line, atMs: 5150 } : line)))
+  expect(getUserEdits(run.plan).map(({ line, isTakenAway }) => [line.do, isTakenAway])).toEqual([['heal', false]])
   expect(toldAtEnd(run)).toEqual({
     now: 'So none of Ana’s writes is lost.',
     without: 'With that at 8.05 s: S2 also became primary, and ten of Ana’s writes are lost.',
@@ -80,9 +76,7 @@ test('after the end what nobody could reach then is told as the panel tells it',
   const run = story.edit([...story.plan.script, { atMs: 1100, do: 'crash', node: 'n2' }]).extend()
   run.timeline.advanceTo(run.plan.endsAt)
   const said = [5, 5.5, 6.25].map((at) => changeAt(run, run.timeline.momentAt(at * 1_000_000))?.now)
-  expect(new Set(said)).toEqual(
-    new Set(['So 235 acknowledged writes are out of reach because S1 and S2 are down.']),
-  )
+  expect(new Set(said)).toEqual(new Set(['So 235 acknowledged writes are out of reach because S1 and S2 are down.']))
 })
 
 test('a server that is down is given as the reason only where it is the reason for every write', async () => {
@@ -102,10 +96,7 @@ test('a server that is down is given as the reason only where it is the reason f
 
 test('whoever is elected a moment sooner or later is no other leader', async () => {
   const story = await storyOf('E3')
-  const run = story.edit([
-    ...story.plan.script,
-    { atMs: 5060, do: 'slowLink', from: 'n2', to: 'n3', delayMs: 30 },
-  ])
+  const run = story.edit([...story.plan.script, { atMs: 5060, do: 'slowLink', from: 'n2', to: 'n3', delayMs: 30 }])
   const [late, soon] = [run, story].map((each) => {
     each.timeline.advanceTo(5_600_000)
     return accountOf(each, each.timeline.momentAt(5_600_000))

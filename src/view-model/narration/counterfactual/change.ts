@@ -10,17 +10,7 @@ import { copiesOf, holdingOf, showingOf } from './replica-contents.ts'
 import { heardAgain, idleReason, undoneOf } from './no-effect.ts'
 import { leadOf, nobodyOf, rivalsOf, takeoverIn } from './leadership.ts'
 import { sentencesOf, type Sentences } from './sentences.ts'
-import {
-  badIn,
-  brokenIn,
-  ownPromiseOf,
-  promiseIn,
-  promiseOf,
-  stakeIn,
-  stakeOf,
-  twinOf,
-  type Topic,
-} from './topics.ts'
+import { badIn, brokenIn, ownPromiseOf, promiseIn, promiseOf, stakeIn, stakeOf, twinOf, type Topic } from './topics.ts'
 import { twinsAt, type RunPair } from './run-pair.ts'
 import { goneOf, writesThatAre } from './writes.ts'
 
@@ -66,8 +56,7 @@ export const weighed =
     const isMissing = told?.is === 'writes' && ['waits', 'unacknowledged'].includes(told.fate)
     if (!finding || !told || isMissing || finding.speaks === 'otherwise') return finding
     const { speaks, now, without: other } = finding
-    if (speaks === 'harm' || speaks === 'more')
-      return { ...finding, now: [...takeoverIn(run, without), ...now] }
+    if (speaks === 'harm' || speaks === 'more') return { ...finding, now: [...takeoverIn(run, without), ...now] }
     const price = priceOf(run, without, told)
     return {
       speaks,
@@ -77,11 +66,7 @@ export const weighed =
   }
 
 /** Writes that are lost, or out of reach; a promise that is broken; or fewer answers. */
-function priceOf(
-  run: ObservableState,
-  without: ObservableState,
-  told: Claim,
-): Pick<Finding, 'now' | 'without'> {
+function priceOf(run: ObservableState, without: ObservableState, told: Claim): Pick<Finding, 'now' | 'without'> {
   const isRescue = (badIn(told, run.run.plan) ?? 0) === 0
   if (told.is !== 'writes' && run.lost.length > (isRescue ? 0 : without.lost.length)) {
     const [here, there] = [run, without].map((account) => writesThatAre('lost', account)) as [Claim, Claim]
@@ -110,9 +95,7 @@ const still =
   }
 
 const harmIn = (account: ObservableState): Claim | undefined =>
-  [stakeIn(account), writesThatAre('lost', account)].find(
-    (claim) => claim && (badIn(claim, account.run.plan) ?? 0) > 0,
-  )
+  [stakeIn(account), writesThatAre('lost', account)].find((claim) => claim && (badIn(claim, account.run.plan) ?? 0) > 0)
 
 const breakIn = (account: ObservableState): Claim | undefined =>
   brokenIn(account)

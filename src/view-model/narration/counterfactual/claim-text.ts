@@ -84,9 +84,7 @@ export function claimText(claim: Claim, telling: Telling): string {
       const [node, label] = [name(claim.node), translate(claim.label)]
       // `3 tasks`, `has 100`
       const isCount = /^(has .*|(no|\d+) [a-z].*)$/.test(claim.label)
-      return isCount
-        ? strings.holds({ node, what: label.replace(/^has /, '') })
-        : strings.shows({ node, label })
+      return isCount ? strings.holds({ node, what: label.replace(/^has /, '') }) : strings.shows({ node, label })
     }
     case 'copies': {
       const { writes, on } = claim
@@ -177,9 +175,7 @@ function leadsText({ who, during }: ClaimOf<'leads'>, { plan, others = [] }: Tel
       : strings.leads(values)
   if (who.length > 1) {
     const atOnce = strings.atOnce({ text })
-    return during
-      ? strings.lasted({ text: atOnce, time: durationText(during[1] - during[0], plan.protocol) })
-      : atOnce
+    return during ? strings.lasted({ text: atOnce, time: durationText(during[1] - during[0], plan.protocol) }) : atOnce
   }
   // That they lead is no news where others do beside them in the other run: that nobody else does is.
   const isAlone = others.some(

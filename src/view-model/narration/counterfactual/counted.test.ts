@@ -43,9 +43,7 @@ test('Equal turns: pages that never come do not come too late', async () => {
 
 test('One liar among three: officers who wait because of a cut are not cured', async () => {
   const cut = { atMs: 1200, do: 'cut', from: 'n2', to: 'n3' } as const
-  expect(await toldOf('#AB0wpppV1nF1eyQ', cut, 4)).toEqual([
-    'So two officers do not act with Eli instead of one.',
-  ])
+  expect(await toldOf('#AB0wpppV1nF1eyQ', cut, 4)).toEqual(['So two officers do not act with Eli instead of one.'])
 })
 
 test('Split votes: that nobody leads is said of both runs', async () => {

@@ -61,10 +61,7 @@ test('links that are cut one by one while the run stands are one act, and taken 
   player.act({ do: 'cut', from: 'n1', to: 'n2' })
   player.act({ do: 'cut', from: 'n1', to: 'n3' })
   const { plan } = player.run()
-  expect(getUserEdits(plan).map((act) => didText(act, plan))).toEqual([
-    'You killed S3.',
-    'You cut S1 from S2 and S3.',
-  ])
+  expect(getUserEdits(plan).map((act) => didText(act, plan))).toEqual(['You killed S3.', 'You cut S1 from S2 and S3.'])
   player.undo()
   expect(player.world().links).toEqual([])
   expect(getUserEdits(player.run().plan)).toHaveLength(1)

@@ -5,12 +5,7 @@ import type { Plan } from '../../../core/engine/plan.ts'
 import type { Moment, Timeline } from '../../../core/engine/timeline.ts'
 import { calledOf, listOf, timeText } from '../../scene/display-names.ts'
 import { countText } from './phrases.ts'
-import {
-  describeIntervention,
-  describeInterventions,
-  knobName,
-  settingText,
-} from '../../scene/intervention-labels.ts'
+import { describeIntervention, describeInterventions, knobName, settingText } from '../../scene/intervention-labels.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { strings } from './describe-action-strings.ts'
 import { lastingIn, splitsIn, togetherAt } from '../../scene/fault-intervals.ts'
@@ -75,12 +70,7 @@ export function didText(act: UserEdit, plan: Plan, at: Micros = micros(act.line.
 }
 
 /** Between whom, where one of them stands at the end of every link. */
-function linksText(
-  act: UserEdit,
-  plan: Plan,
-  between: 'cut' | 'healedLink',
-  many: 'cutMany' | 'healedMany',
-): string {
+function linksText(act: UserEdit, plan: Plan, between: 'cut' | 'healedLink', many: 'cutMany' | 'healedMany'): string {
   const ends = linesOf(act).flatMap((line) =>
     'from' in line && line.from !== undefined && line.to !== undefined ? [[line.from, line.to]] : [],
   )

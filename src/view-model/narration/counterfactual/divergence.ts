@@ -27,8 +27,7 @@ export function partingOf(a: Timeline, b: Timeline, since: Micros, but: Readonly
     while (partedAt === Infinity) {
       const [one, other] = [next(a, at), next(b, at)]
       if (!one && !other) return false
-      if (!one || !other || !isSame(one, other))
-        partedAt = Math.min(one?.at ?? Infinity, other?.at ?? Infinity)
+      if (!one || !other || !isSame(one, other)) partedAt = Math.min(one?.at ?? Infinity, other?.at ?? Infinity)
       for (const [timeline, place] of places) places.set(timeline, place + 1)
     }
     return partedAt <= at

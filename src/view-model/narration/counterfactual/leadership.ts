@@ -76,8 +76,7 @@ export function takeoverIn(here: ObservableState, there: ObservableState): reado
 export const nobodyOf: Topic = (run, without) => {
   const faces = run.world.nodes.map(({ now }) => ({ ...faceOf(run.run.plan.protocol, now), ...now }))
   const rivals = faces.filter(({ up, kind }) => up === 'up' && kind === 'candidate').map(({ id }) => id)
-  const isElected =
-    faces.some(({ epoch }) => epoch !== undefined) && (run.reigns.length > 1 || rivals.length > 0)
+  const isElected = faces.some(({ epoch }) => epoch !== undefined) && (run.reigns.length > 1 || rivals.length > 0)
   const isLed = run.reigns.length === 0 || [run, without].some((account) => leadersIn(account).length > 0)
   if (!isElected || isLed) return undefined
   const nobody: Claim = { is: 'leads', who: [] }

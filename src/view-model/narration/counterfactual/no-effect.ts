@@ -15,8 +15,7 @@ export function undoneOf({ world, run }: ObservableState, act: UserEdit): Claim 
   if (state?.state === 'unfit' && states.every((each) => each?.state === 'unfit'))
     return { is: 'unfit', reason: state.reason }
   if (state?.state === 'armed') return { is: 'unfit' }
-  if (getTraits(act.line.do).sets && linesOf(act).every((line) => wasSoBefore(run, line)))
-    return { is: 'already' }
+  if (getTraits(act.line.do).sets && linesOf(act).every((line) => wasSoBefore(run, line))) return { is: 'already' }
   return act.line.do === 'skew' && !asksForTheTime(run) ? { is: 'noClock' } : undefined
 }
 
@@ -65,10 +64,7 @@ export function idleReason(here: ObservableState, without: ObservableState, act:
     if (isDown && line.do !== 'crash') return { is: 'stillDown', node }
     const awaited = lasts && 'awaits' in lasts ? lasts.awaits : null
     const isSuch = (event: TraceEvent) =>
-      'node' in event &&
-      event.node === node &&
-      isLived(event) &&
-      (awaited === 'anything' || event.kind === awaited)
+      'node' in event && event.node === node && isLived(event) && (awaited === 'anything' || event.kind === awaited)
     return awaited && !since(here).some(isSuch) ? { is: missing[awaited], node } : undefined
   }
   if (to !== 'link') return undefined

@@ -30,8 +30,7 @@ export function stakeText(phrases: readonly string[] = [], count: number): strin
   return fill(translate(text), { count: countText(count) })
 }
 
-export const namesOf = (ids: readonly string[], plan: Plan): string =>
-  listOf(ids.map((id) => calledOf(plan, id)))
+export const namesOf = (ids: readonly string[], plan: Plan): string => listOf(ids.map((id) => calledOf(plan, id)))
 
 /** `Ana’s “read x”` */
 export function requestOf(client: NodeId, op: Op, plan: Plan): string {
@@ -81,8 +80,7 @@ export function heldText(key: string, values: readonly Value[], plan: Plan): str
   const shown = keyText(key, plan)
   const list = values.length === 0 ? strings.nothing() : listOf(values.map(valueText))
   // What was taken from somebody’s account.
-  if (plan.nodes.some(({ name, client }) => client && name === key))
-    return strings.from({ what: list, name: key })
+  if (plan.nodes.some(({ name, client }) => client && name === key)) return strings.from({ what: list, name: key })
   if (values.length === 0) return key === '' ? list : strings.nothingOf({ key: shown })
   return key === '' ? list : strings.keyIs({ key: shown, value: list })
 }

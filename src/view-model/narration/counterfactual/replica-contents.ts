@@ -45,10 +45,7 @@ export const holdingOf = topic(
   (account, what: { node: string; key?: string }) => heldIn(account, what),
 )
 
-export function heldIn(
-  account: ObservableState,
-  { node, key }: { node: string; key?: string },
-): Claim | undefined {
+export function heldIn(account: ObservableState, { node, key }: { node: string; key?: string }): Claim | undefined {
   const now = nodeIn(account, node)?.now
   const has = now && servedBy(account.run.plan.protocol, now)
   if (!has) return undefined
@@ -73,9 +70,7 @@ export const showingOf = topic(
   (run, without) =>
     firstIn(run, without, (now, twin, protocol) => {
       const labels = [now, twin].map((node) => faceOf(protocol, node).label)
-      return now.up === 'up' && twin.up === 'up' && labels[0] !== labels[1] && !labels.some(isRole)
-        ? now.id
-        : undefined
+      return now.up === 'up' && twin.up === 'up' && labels[0] !== labels[1] && !labels.some(isRole) ? now.id : undefined
     }),
   (account, node): Claim | undefined => {
     const now = nodeIn(account, node)?.now
@@ -87,9 +82,7 @@ export const showingOf = topic(
 export const copiesOf = topic(
   (run, without) => {
     const on = (account: ObservableState, id: string): readonly string[] => account.fates.get(id)?.on ?? []
-    const okThere = new Set(
-      without.world.operations.flatMap((each) => (each.outcome === 'ok' ? each.op.id : [])),
-    )
+    const okThere = new Set(without.world.operations.flatMap((each) => (each.outcome === 'ok' ? each.op.id : [])))
     const copied = run.world.operations.flatMap(({ client, op, outcome }) => {
       const [here, there] = [on(run, op.id), on(without, op.id)]
       const isPromised = outcome === 'ok' && okThere.has(op.id)

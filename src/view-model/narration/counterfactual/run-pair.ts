@@ -40,8 +40,7 @@ function twinsOf(run: Run, act: UserEdit): RunPair {
   // Whom a request names hears of it like everybody else.
   const named = (each: Intervention) => (each.do === 'op' ? [each.node, each.client] : Object.values(each))
   const touched = new Set(lines.flatMap((each) => named(each).flatMap(namesIn)))
-  const parting = (but: ReadonlySet<string>) =>
-    partingOf(run.timeline, without.timeline, micros(line.atMs), but)
+  const parting = (but: ReadonlySet<string>) => partingOf(run.timeline, without.timeline, micros(line.atMs), but)
   return { run, without, act, anybody: parting(new Set()), others: parting(touched) }
 }
 

@@ -21,9 +21,7 @@ const MOST_WORDS = { now: 15, without: 18 }
 export function openlyOf(finding: Finding): Finding {
   const now = finding.now.filter((claim) => !twinOf(claim, finding.without))
   // Else it is told as how things stand, and not as what the act has done.
-  return now.length > 0
-    ? { ...finding, now }
-    : { speaks: 'nothing', now: finding.now.slice(0, 1), without: [] }
+  return now.length > 0 ? { ...finding, now } : { speaks: 'nothing', now: finding.now.slice(0, 1), without: [] }
 }
 
 /** `isOver`: what has not come of it by then never will. */
@@ -35,14 +33,10 @@ export function sentencesOf(finding: Finding, plan: Plan, isOver: boolean): Sent
   }
   const textOf = (claims: readonly Claim[]): string =>
     claims.reduce((first, claim, i) => {
-      if (claim.is === 'rivals')
-        return strings.inEachOthersWay({ text: first, who: namesOf(claim.who, plan) })
-      const next =
-        bothOf(claim) ?? claimText(claim, { plan, isOver, said: claims.slice(0, i), others: without })
+      if (claim.is === 'rivals') return strings.inEachOthersWay({ text: first, who: namesOf(claim.who, plan) })
+      const next = bothOf(claim) ?? claimText(claim, { plan, isOver, said: claims.slice(0, i), others: without })
       if (i === 0) return next
-      return speaks === 'rescue' || speaks === 'less'
-        ? strings.but({ first, next })
-        : strings.and({ first, next })
+      return speaks === 'rescue' || speaks === 'less' ? strings.but({ first, next }) : strings.and({ first, next })
     }, '')
   const said = fitting(now, MOST_WORDS.now, textOf)
   const text = textOf(said)

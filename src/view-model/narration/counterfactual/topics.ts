@@ -47,9 +47,7 @@ export function amountOf(claim: Claim): number {
 
 /** The same is claimed of the other run, more of it or less: the act has changed only how much, or nothing. */
 export const twinOf = (claim: Claim, others: readonly Claim[]): Claim | undefined =>
-  others.find(
-    (each) => isSame(each, claim) || (amountOf(claim) > 0 && amountOf(each) > 0 && isOfSame(claim, each)),
-  )
+  others.find((each) => isSame(each, claim) || (amountOf(claim) > 0 && amountOf(each) > 0 && isOfSame(claim, each)))
 
 function isOfSame(one: Claim, other: Claim): boolean {
   if (one.is !== 'writes' || other.is !== 'writes') return one.is === other.is

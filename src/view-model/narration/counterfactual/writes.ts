@@ -9,11 +9,7 @@ import { topic } from './topics.ts'
 type Writes = Extract<Claim, { is: 'writes' }>
 
 /** All writes of which this has become; of one client's, if `whose` is given. */
-export function writesThatAre(
-  fate: WriteStatus,
-  { run, moment, world }: ObservableState,
-  whose?: NodeId,
-): Writes {
+export function writesThatAre(fate: WriteStatus, { run, moment, world }: ObservableState, whose?: NodeId): Writes {
   const records = recordsThatAre(fate, run, moment).filter(({ client }) => client === (whose ?? client))
   const down = world.nodes.filter(({ now, client }) => !client && now.up === 'down')
   const disks = down.map(({ now }) => ({

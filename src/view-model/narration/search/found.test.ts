@@ -25,8 +25,7 @@ const told = (change: Partial<Scenario>, origin: Found['origin']) =>
 
 test('a story is told with its faults, what broke, and what the rule has to do with it', () => {
   const { headline, steps, why, remarks } = told({}, { is: 'own' })
-  expect([headline, ...steps.map(({ time, what }) => `${time} ${what}`), why, ...remarks])
-    .toMatchInlineSnapshot(`
+  expect([headline, ...steps.map(({ time, what }) => `${time} ${what}`), why, ...remarks]).toMatchInlineSnapshot(`
     [
       "2 faults break “Election safety: at most one leader in a term”.",
       "0.010 s Fire the election timer of S1",

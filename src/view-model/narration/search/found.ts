@@ -102,10 +102,7 @@ function stepsOf(plan: Plan): readonly Step[] {
     const request = describeIntervention({ ...spec, atMs, do: 'op' }, plan)
     return { atMs, what: isStream(spec) ? strings.again({ request }) : request }
   })
-  return [
-    ...asked,
-    ...plan.script.map((line) => ({ atMs: line.atMs, what: describeIntervention(line, plan) })),
-  ]
+  return [...asked, ...plan.script.map((line) => ({ atMs: line.atMs, what: describeIntervention(line, plan) }))]
     .toSorted((a, b) => a.atMs - b.atMs)
     .map(({ atMs, what }, place) => ({ place, time: timeText(micros(atMs), plan), what }))
 }
@@ -149,9 +146,7 @@ function elsewhere({ origin }: Found, plan: Plan, home: Plan): readonly string[]
     ...(home.scenario.rulesOff ?? [])
       .filter((id) => plan.config.rules[id])
       .map((id) => strings.ruleIsOn({ rule: ruleText(plan.protocol, id) })),
-    ...knobDifferences(plan, home).flatMap(({ what, a, b }) =>
-      a === b ? [] : [strings.setSo({ what, value: a })],
-    ),
+    ...knobDifferences(plan, home).flatMap(({ what, a, b }) => (a === b ? [] : [strings.setSo({ what, value: a })])),
     differs(serversOf) && strings.servers({ count: serversOf(plan) }),
     !differs(serversOf) && differs(nodesOf(false)) && strings.otherServers(),
     differs(nodesOf(true)) && strings.otherClients(),
@@ -167,9 +162,7 @@ function elsewhere({ origin }: Found, plan: Plan, home: Plan): readonly string[]
 
 function seedsText({ seedsBroken: count }: Found): string {
   if (count === 0) return strings.noSeed({ of: OTHER_SEEDS })
-  return count === OTHER_SEEDS
-    ? strings.everySeed({ of: count })
-    : strings.someSeeds({ count, of: OTHER_SEEDS })
+  return count === OTHER_SEEDS ? strings.everySeed({ of: count }) : strings.someSeeds({ count, of: OTHER_SEEDS })
 }
 
 function fixOf({ scenario, protocol, budget }: Plan, before: Setting, check: string): Variant {

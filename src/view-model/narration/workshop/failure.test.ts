@@ -31,11 +31,7 @@ const counter = (shown: string) => `disk = { of: {} }
   serve('read', (request) => reply(request, ${shown}))`
 
 test('a story names the old message that has undone a newer one, and none from a line whose order does no harm', async () => {
-  const steps = await storyOf(
-    'visitors',
-    counter('Object.values(disk.of).reduce((a, b) => a + b, 0)'),
-    'oldNews',
-  )
+  const steps = await storyOf('visitors', counter('Object.values(disk.of).reduce((a, b) => a + b, 0)'), 'oldNews')
   expect(overtakenIn(steps)).toEqual(['S2 gets S3’s “count” out of order'])
 })
 

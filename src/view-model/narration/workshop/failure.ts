@@ -74,9 +74,7 @@ export function failureOf(
   const why = translate(forPeople(broken.why, plan))
   const leaders = rolesUpTo(timeline, end)
     .filter(({ kind, up }) => kind === 'leader' && up === 'up')
-    .filter(
-      ({ node, epoch }, i, all) => all.findIndex((each) => each.node === node && each.epoch === epoch) === i,
-    )
+    .filter(({ node, epoch }, i, all) => all.findIndex((each) => each.node === node && each.epoch === epoch) === i)
     .map(({ at, node, epoch }): Untimed => {
       const server = nameOf(plan, node)
       return {
@@ -102,9 +100,7 @@ export function failureOf(
     headline: headlineOf(broken, operations, plan),
     size: played === 0 ? '' : sizeOf(scenario, operations.length),
     why,
-    steps: steps
-      .toSorted((a, b) => a.at - b.at)
-      .map((step) => ({ ...step, time: timeText(step.at, plan, 1000) })),
+    steps: steps.toSorted((a, b) => a.at - b.at).map((step) => ({ ...step, time: timeText(step.at, plan, 1000) })),
     scenario,
   }
 }
@@ -145,11 +141,7 @@ function sizeOf(scenario: Scenario, requests: number): string {
   })
 }
 
-function headlineOf(
-  { check, title, evidence }: Verdict,
-  operations: readonly OperationRecord[],
-  plan: Plan,
-): string {
+function headlineOf({ check, title, evidence }: Verdict, operations: readonly OperationRecord[], plan: Plan): string {
   const [first, second] = (evidence.operations ?? []).map((id) => operations.find(({ op }) => op.id === id))
   const about = {
     client: nameOf(plan, first?.client ?? ''),

@@ -10,10 +10,7 @@ import { strings } from './strings.ts'
  * Explains the undecided checks of the first undecided run in `trials`, one paragraph for each reason. The paragraph names the run and the
  * checks. Empty if no run is undecided.
  */
-export function describeUndecided(
-  trials: readonly (Trial | undefined)[],
-  protocol: Protocol,
-): readonly string[] {
+export function describeUndecided(trials: readonly (Trial | undefined)[], protocol: Protocol): readonly string[] {
   const index = trials.findIndex((trial) => trial?.holds === null)
   const trial = trials[index]
   if (!trial) return []

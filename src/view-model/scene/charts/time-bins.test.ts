@@ -31,13 +31,7 @@ test('a client that goes on at once has not waited: its call is no call without 
 })
 
 test('messages are counted by what became of them; the run’s last instant is in the last bin', () => {
-  const tally = tallied(200, [
-    delivers(0),
-    delivers(99),
-    loses(100, 'blocked'),
-    loses(150, 'refused'),
-    delivers(200),
-  ])
+  const tally = tallied(200, [delivers(0), delivers(99), loses(100, 'blocked'), loses(150, 'refused'), delivers(200)])
   expect(bins(tally).map((bin) => tally.countsOf(bin))).toMatchObject([
     { delivered: 2, blocked: 0, refused: 0 },
     { delivered: 1, blocked: 1, refused: 1 },
@@ -91,14 +85,11 @@ test('learnt step by step, or anew from an earlier moment, it is what is learnt 
     return { seen, total: { ...total }, ended: ended.length, open: [...open.keys()] }
   }
   fc.assert(
-    fc.property(
-      fc.array(fc.integer({ min: 0, max: 11_000_000 }), { minLength: 1, maxLength: 5 }),
-      (times) => {
-        const learnt = times.map(stateAt).at(-1)
-        tallyOf(timeline, timeline.momentAt(0), 100_000)
-        expect(learnt).toEqual(stateAt(times.at(-1) ?? 0))
-      },
-    ),
+    fc.property(fc.array(fc.integer({ min: 0, max: 11_000_000 }), { minLength: 1, maxLength: 5 }), (times) => {
+      const learnt = times.map(stateAt).at(-1)
+      tallyOf(timeline, timeline.momentAt(0), 100_000)
+      expect(learnt).toEqual(stateAt(times.at(-1) ?? 0))
+    }),
     { numRuns: 20 },
   )
 })

@@ -101,8 +101,7 @@ export class TimeBins {
     this.seen = event.id + 1
     switch (event.kind) {
       case 'call':
-        if (!event.operator)
-          this.open.set(event.op.id, { op: event.op, client: event.node, calledAt: event.at })
+        if (!event.operator) this.open.set(event.op.id, { op: event.op, client: event.node, calledAt: event.at })
         return
       case 'return':
         this.end(event.op, event.at, event.outcome)

@@ -15,8 +15,7 @@ export function arrange(area: Rect, servers: number, clients: number, edge: Edge
   if (clients === 0) return beside
   const below = clientsBelow(area, servers, clients, sizes)
   const enough = sizes.radius * 3.4
-  const roominess = ({ servers: s, clients: c }: Arrangement): number =>
-    Math.min(nearest([...s, ...c]), enough)
+  const roominess = ({ servers: s, clients: c }: Arrangement): number => Math.min(nearest([...s, ...c]), enough)
   return roominess(beside) >= roominess(below) ? beside : below
 }
 
@@ -118,8 +117,7 @@ function alongEllipse(centre: Point, rx: number, ry: number, count: number): rea
   const places: Point[] = []
   let walked = 0
   for (const [i, step] of steps.entries()) {
-    if (places.length < count && walked >= (whole * places.length) / count - 1e-9)
-      places.push(points[i] ?? centre)
+    if (places.length < count && walked >= (whole * places.length) / count - 1e-9) places.push(points[i] ?? centre)
     walked += step
   }
   return places

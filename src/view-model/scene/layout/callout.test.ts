@@ -70,32 +70,26 @@ test('on any stage it is inside, and as long as there is room it covers no disc'
     { width: 390, height: 340, scale: 1 },
   )
   fc.assert(
-    fc.property(
-      box,
-      fc.integer({ min: 2, max: 5 }),
-      fc.nat(1),
-      fc.nat(4),
-      (stage, servers, clients, which) => {
-        const layout = layoutOf(cluster(servers, clients), [], stage)
-        const places = [...layout.places.values()]
-        const { radius, unit } = layout.sizes
-        const subject = { ...(places[which % servers] ?? { x: 0, y: 0 }), reach: radius + 13 * unit }
-        const discs = places.map((place) => rectAround(place, radius, radius))
-        const em = 15 * stage.scale
-        const placed = placeCallout(
-          subject,
-          [
-            { width: 17 * em, height: 4 * em },
-            { width: 25 * em, height: 3 * em },
-            { width: 12 * em, height: 5 * em },
-          ].filter(({ width }) => width < stage.width),
-          { edges: edgesOf(stage), inTheWay: discs.map((rect) => ({ rect, weight: 40 })), line: 1.3 * em },
-        )
-        expect(placed && isWithin(placed.rect, edgesOf(stage))).toBe(true)
-        const covered = discs.filter((disc) => placed && overlap(placed.rect, disc))
-        expect(covered).toEqual([])
-      },
-    ),
+    fc.property(box, fc.integer({ min: 2, max: 5 }), fc.nat(1), fc.nat(4), (stage, servers, clients, which) => {
+      const layout = layoutOf(cluster(servers, clients), [], stage)
+      const places = [...layout.places.values()]
+      const { radius, unit } = layout.sizes
+      const subject = { ...(places[which % servers] ?? { x: 0, y: 0 }), reach: radius + 13 * unit }
+      const discs = places.map((place) => rectAround(place, radius, radius))
+      const em = 15 * stage.scale
+      const placed = placeCallout(
+        subject,
+        [
+          { width: 17 * em, height: 4 * em },
+          { width: 25 * em, height: 3 * em },
+          { width: 12 * em, height: 5 * em },
+        ].filter(({ width }) => width < stage.width),
+        { edges: edgesOf(stage), inTheWay: discs.map((rect) => ({ rect, weight: 40 })), line: 1.3 * em },
+      )
+      expect(placed && isWithin(placed.rect, edgesOf(stage))).toBe(true)
+      const covered = discs.filter((disc) => placed && overlap(placed.rect, disc))
+      expect(covered).toEqual([])
+    }),
     { numRuns: 60 },
   )
 })

@@ -76,11 +76,7 @@ function wayCost(rect: Rect, subject: Subject, line: number): number {
   return lines < NEAR ? TOO_NEAR * (1 + NEAR - lines) : lines
 }
 
-function coverCost(
-  rect: Rect,
-  { from, to }: Pick<Callout, 'from' | 'to'>,
-  { inTheWay, line }: Ground,
-): number {
+function coverCost(rect: Rect, { from, to }: Pick<Callout, 'from' | 'to'>, { inTheWay, line }: Ground): number {
   const air = line * 0.3
   let cost = 0
   for (const { rect: other, weight } of inTheWay) {

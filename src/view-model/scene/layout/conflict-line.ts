@@ -33,9 +33,7 @@ export function threadBetween(
     const own = ink.filter(({ of }) => of === id)
     const fact = isOfLoss ? own.findLast(({ is }) => is === 'receipt' || is === 'lost') : undefined
     const place = places.get(id)
-    return (
-      fact ?? own.find(({ is }) => is === 'disc' || is === 'client') ?? (place && discAt(place, sizes.radius))
-    )
+    return fact ?? own.find(({ is }) => is === 'disc' || is === 'client') ?? (place && discAt(place, sizes.radius))
   })
   if (!from || !to) return undefined
   const [a, b] = [middleOf(from), middleOf(to)]

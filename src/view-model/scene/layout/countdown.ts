@@ -13,13 +13,7 @@ export interface DialPlace extends Point {
 }
 
 /** `rim`: from the node’s middle to its edge. `width`: of the words. `dials`: of whom one is shown. */
-export function dialPlace(
-  id: NodeId,
-  rim: number,
-  width: number,
-  layout: Layout,
-  dials: readonly NodeId[],
-): DialPlace {
+export function dialPlace(id: NodeId, rim: number, width: number, layout: Layout, dials: readonly NodeId[]): DialPlace {
   const { sizes, box, places, rooms } = layout
   const { small, unit } = sizes
   const radius = small * 0.75

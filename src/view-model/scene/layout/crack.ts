@@ -34,8 +34,7 @@ export function faultAlong({ normal, at }: Separator, from: number, to: number, 
   })
 }
 
-export const toothAt = (place: number): number =>
-  TEETH[((place % TEETH.length) + TEETH.length) % TEETH.length] ?? 0
+export const toothAt = (place: number): number => TEETH[((place % TEETH.length) + TEETH.length) % TEETH.length] ?? 0
 
 /** How far along a separator's line a point is. */
 export const wayAlong = ({ normal }: Separator, { x, y }: Point): number => y * normal.x - x * normal.y

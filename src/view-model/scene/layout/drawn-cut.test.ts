@@ -14,10 +14,7 @@ const layout = layoutOf(nodes, [], laptop)
 
 /** From the top to the bottom, or from left to right, with a hand that is not steady. */
 const stroke = fc
-  .tuple(
-    fc.boolean(),
-    fc.array(fc.double({ min: 0.1, max: 0.9, noNaN: true }), { minLength: 4, maxLength: 9 }),
-  )
+  .tuple(fc.boolean(), fc.array(fc.double({ min: 0.1, max: 0.9, noNaN: true }), { minLength: 4, maxLength: 9 }))
   .map(([isUpright, outs]) =>
     outs.map((out, i): Point => {
       const way = i / (outs.length - 1)
@@ -37,8 +34,7 @@ test('whoever stands on different sides of a drawn line is parted by the crack, 
       expect(faults).toHaveLength(1)
       expect(grounds.map(({ side }) => side)).toEqual([0, 1])
       for (const a of sides[0])
-        for (const b of sides[1])
-          expect(crossing(places.get(a)!, places.get(b)!, faults), `${a} ${b}`).toBeDefined()
+        for (const b of sides[1]) expect(crossing(places.get(a)!, places.get(b)!, faults), `${a} ${b}`).toBeDefined()
     }),
   )
 })

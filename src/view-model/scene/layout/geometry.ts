@@ -44,10 +44,7 @@ export const overlap = (a: Rect, b: Rect): boolean =>
   a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
 
 export const isWithin = (inner: Rect, outer: Rect): boolean =>
-  inner.left >= outer.left &&
-  inner.right <= outer.right &&
-  inner.top >= outer.top &&
-  inner.bottom <= outer.bottom
+  inner.left >= outer.left && inner.right <= outer.right && inner.top >= outer.top && inner.bottom <= outer.bottom
 
 /** The share of a → b at which it meets c – d, if it does. */
 export function meeting(a: Point, b: Point, c: Point, d: Point): number | undefined {
@@ -60,8 +57,7 @@ export function meeting(a: Point, b: Point, c: Point, d: Point): number | undefi
 
 /** Does the line from a to b touch the rectangle? */
 export function touches(rect: Rect, a: Point, b: Point): boolean {
-  const inside = (p: Point): boolean =>
-    p.x > rect.left && p.x < rect.right && p.y > rect.top && p.y < rect.bottom
+  const inside = (p: Point): boolean => p.x > rect.left && p.x < rect.right && p.y > rect.top && p.y < rect.bottom
   if (inside(a) || inside(b)) return true
   const { left, top, right, bottom } = rect
   const falling = meeting(a, b, { x: left, y: top }, { x: right, y: bottom })

@@ -9,9 +9,7 @@ const laptop = { width: 956, height: 540, scale: 1 }
 const projector = { width: 1280, height: 430, scale: 1.6 }
 const phone = { width: 390, height: 352, scale: 1 }
 const box = fc.constantFrom(laptop, projector, phone, { width: 640, height: 700, scale: 1 })
-const nodes = fc
-  .tuple(fc.integer({ min: 1, max: 9 }), fc.integer({ min: 0, max: 3 }))
-  .map(([s, c]) => cluster(s, c))
+const nodes = fc.tuple(fc.integer({ min: 1, max: 9 }), fc.integer({ min: 0, max: 3 })).map(([s, c]) => cluster(s, c))
 /** Each node on side 0, 1 or 2, or on none. */
 const sided = fc
   .tuple(nodes, fc.array(fc.integer({ min: 0, max: 3 }), { minLength: 12, maxLength: 12 }))

@@ -35,11 +35,7 @@ const LEAST_SHARE = 0.66
  * Few servers on a circle, clients beside or below, or all as the scenario has them; those who will be `apart` one day stand apart from the
  * beginning. The same input gives the same layout. Very many nodes have another: see `ring-layout.ts`.
  */
-export function layoutOf(
-  nodes: readonly Placeable[],
-  apart: readonly (readonly NodeId[])[],
-  box: Box,
-): Layout {
+export function layoutOf(nodes: readonly Placeable[], apart: readonly (readonly NodeId[])[], box: Box): Layout {
   const regions = regionsOf(nodes, apart, box)
   const at = (radius: number): Placing => placing(nodes, regions, box, radius)
   const largest = largestRadius(box, nodes.filter(({ client }) => !client).length)
@@ -69,10 +65,7 @@ export function parted(
   return { ...layout, rooms: new Map(rooms), grounds, faults: cracks }
 }
 
-export const standing = (
-  nodes: readonly Placeable[],
-  places: ReadonlyMap<NodeId, Point>,
-): readonly Standing[] =>
+export const standing = (nodes: readonly Placeable[], places: ReadonlyMap<NodeId, Point>): readonly Standing[] =>
   nodes.map(({ id, client }) => ({ id, client, ...(places.get(id) ?? { x: 0, y: 0 }) }))
 
 function largestWhere(isGood: (radius: number) => boolean, least: number, most: number): number | undefined {
@@ -118,9 +111,7 @@ function areTold({ sizes, places }: Placing, nodes: readonly Placeable[], box: B
     const room = rooms.get(id)
     return (
       room !== undefined &&
-      (client
-        ? room.text.lines > 0 || room.receipt !== undefined
-        : room.text.lines > 0 && room.cells.width > 0)
+      (client ? room.text.lines > 0 || room.receipt !== undefined : room.text.lines > 0 && room.cells.width > 0)
     )
   })
 }

@@ -42,8 +42,6 @@ export function roomForLinkWords(
   }
   const sides = [1, -1] as const
   return [0, 1, 2]
-    .flatMap((away) =>
-      [aside, share, 0.35, 0.65].flatMap((along) => sides.map((side) => at(along, side, away))),
-    )
+    .flatMap((away) => [aside, share, 0.35, 0.65].flatMap((along) => sides.map((side) => at(along, side, away))))
     .find((room) => isClear(rectOfWords(room, sizes), ink, box))
 }

@@ -10,40 +10,38 @@ import { alone, type WordRoom } from './label-slots.ts'
 const WIDTH = 7.4
 
 /** Since when: beside the first crack, as low as possible, on its left rather than its right. Undefined: there is no room. */
-export const roomForSince = memoizeWeak(
-  (layout: Layout, clients: ReadonlySet<string>): WordRoom | undefined => {
-    const {
-      box,
-      sizes,
-      places,
-      rooms,
-      regions,
-      faults: [fault],
-    } = layout
-    if (!fault) return undefined
-    const taken = [
-      ...regions.map(({ rect }) => rect),
-      ...[...places].flatMap(([id, place]) => [
-        bodyOf({ ...place, client: clients.has(id) }, sizes),
-        ...rectsOf(rooms.get(id), sizes),
-      ]),
-    ]
-    const away = 14 * Math.max(sizes.unit, 0.6)
-    const half = sizes.small * 0.7
-    for (const share of [1, 0.75, 0.5, 0.25, 0]) {
-      const y = Math.min(Math.max(share * box.height, sizes.small), box.height - sizes.small * 1.4)
-      const xs = xsWithin(fault, y - half, y + half, box.width)
-      if (xs.length === 0) continue
-      for (const anchor of ['end', 'start'] as const) {
-        const x = anchor === 'end' ? Math.min(...xs) - away : Math.max(...xs) + away
-        const room = alone(x, y, anchor, sizes.small * WIDTH)
-        const rect = rectOfWords(room, sizes)
-        if (isWithin(rect, edgesOf(box)) && !taken.some((other) => overlap(rect, other))) return room
-      }
+export const roomForSince = memoizeWeak((layout: Layout, clients: ReadonlySet<string>): WordRoom | undefined => {
+  const {
+    box,
+    sizes,
+    places,
+    rooms,
+    regions,
+    faults: [fault],
+  } = layout
+  if (!fault) return undefined
+  const taken = [
+    ...regions.map(({ rect }) => rect),
+    ...[...places].flatMap(([id, place]) => [
+      bodyOf({ ...place, client: clients.has(id) }, sizes),
+      ...rectsOf(rooms.get(id), sizes),
+    ]),
+  ]
+  const away = 14 * Math.max(sizes.unit, 0.6)
+  const half = sizes.small * 0.7
+  for (const share of [1, 0.75, 0.5, 0.25, 0]) {
+    const y = Math.min(Math.max(share * box.height, sizes.small), box.height - sizes.small * 1.4)
+    const xs = xsWithin(fault, y - half, y + half, box.width)
+    if (xs.length === 0) continue
+    for (const anchor of ['end', 'start'] as const) {
+      const x = anchor === 'end' ? Math.min(...xs) - away : Math.max(...xs) + away
+      const room = alone(x, y, anchor, sizes.small * WIDTH)
+      const rect = rectOfWords(room, sizes)
+      if (isWithin(rect, edgesOf(box)) && !taken.some((other) => overlap(rect, other))) return room
     }
-    return undefined
-  },
-)
+  }
+  return undefined
+})
 
 /** Where the crack is, from one height to another: it goes to and fro beside a word. */
 const xsWithin = (fault: CrackPath, top: number, bottom: number, width: number): readonly number[] => [

@@ -30,22 +30,15 @@ export function splitOf(
   box: Box,
   sizes: Sizes,
 ): PartitionLayout {
-  const groups = sides
-    .map((side) => nodes.filter(({ id }) => side.includes(id)))
-    .filter((group) => group.length > 0)
+  const groups = sides.map((side) => nodes.filter(({ id }) => side.includes(id))).filter((group) => group.length > 0)
   if (groups.length < 2) return whole
   const islands = (some: readonly Standing[], side?: number): readonly Ground[] =>
     some.map((node) => ({ side, outline: around(node, sizes) }))
   const others = nodes.filter((node) => !groups.some((group) => group.includes(node)))
   const neutral = islands(others)
   const borders = bordersOf(withNeighbours(groups, others), sizes) ?? bordersOf(groups, sizes)
-  if (!borders)
-    return { grounds: [...groups.flatMap((group, side) => islands(group, side)), ...neutral], cracks: [] }
-  const stage = rectAround(
-    { x: box.width / 2, y: box.height / 2 },
-    box.width / 2 + BEYOND,
-    box.height / 2 + 20,
-  )
+  if (!borders) return { grounds: [...groups.flatMap((group, side) => islands(group, side)), ...neutral], cracks: [] }
+  const stage = rectAround({ x: box.width / 2, y: box.height / 2 }, box.width / 2 + BEYOND, box.height / 2 + 20)
   const pieces = groups.map((_, side) => pieceOf(side, borders, stage))
   return {
     grounds: [
@@ -62,8 +55,7 @@ const withNeighbours = (
   others: readonly Standing[],
 ): readonly (readonly Standing[])[] => {
   const servers = groups.flat().filter(({ client }) => !client)
-  const nearestTo = (node: Standing) =>
-    servers.toSorted((a, b) => distance(a, node) - distance(b, node))[0] ?? node
+  const nearestTo = (node: Standing) => servers.toSorted((a, b) => distance(a, node) - distance(b, node))[0] ?? node
   return groups.map((group) => [...group, ...others.filter((node) => group.includes(nearestTo(node)))])
 }
 
@@ -103,11 +95,7 @@ interface Edge {
 }
 
 /** What is left of the stage for a side: convex, clockwise. */
-function pieceOf(
-  side: number,
-  borders: readonly Border[],
-  { left, right, top, bottom }: Rect,
-): readonly Edge[] {
+function pieceOf(side: number, borders: readonly Border[], { left, right, top, bottom }: Rect): readonly Edge[] {
   const corners = [
     { x: left, y: top },
     { x: right, y: top },

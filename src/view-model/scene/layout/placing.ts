@@ -13,12 +13,7 @@ export interface Placing {
 }
 
 /** Where everybody stands if a server's disc has this radius. */
-export function placing(
-  nodes: readonly Placeable[],
-  regions: readonly Region[],
-  box: Box,
-  radius: number,
-): Placing {
+export function placing(nodes: readonly Placeable[], regions: readonly Region[], box: Box, radius: number): Placing {
   const sizes = sizesFor(radius, box)
   return { sizes, places: settle(nodes, placesIn(regions, box, sizes), box, sizes) }
 }

@@ -19,8 +19,7 @@ const three = [
   node('n5', 'Tokyo'),
   node('c1', 'Frankfurt'),
 ]
-const namesIn = (nodes: readonly Placeable[]) =>
-  layoutOf(nodes, [], stages.laptop).regions.map(({ name }) => name)
+const namesIn = (nodes: readonly Placeable[]) => layoutOf(nodes, [], stages.laptop).regions.map(({ name }) => name)
 
 test.each(Object.entries(stages))(
   'on a %s each region has its name next to one of its nodes, over nothing',
@@ -29,18 +28,14 @@ test.each(Object.entries(stages))(
     expect(layout.regions.map(({ name }) => name)).toEqual(['Frankfurt', 'Virginia', 'Tokyo'])
     expect(clashesOf(layout, three)).toEqual([])
     for (const { nodes, rect } of layout.regions) {
-      const nearest = [...layout.places].toSorted(
-        ([, a], [, b]) => distanceTo(rect, a) - distanceTo(rect, b),
-      )[0]
+      const nearest = [...layout.places].toSorted(([, a], [, b]) => distanceTo(rect, a) - distanceTo(rect, b))[0]
       expect(nodes).toContain(nearest?.[0])
     }
   },
 )
 
 test('a name that one of its nodes has is not written twice, nor one that everybody is in', () => {
-  expect(namesIn([node('n1', 'London', 'London'), node('n2', 'Sydney'), node('c1', 'London')])).toEqual([
-    'Sydney',
-  ])
+  expect(namesIn([node('n1', 'London', 'London'), node('n2', 'Sydney'), node('c1', 'London')])).toEqual(['Sydney'])
   expect(namesIn([node('n1', 'London'), node('n2', 'London')])).toEqual([])
   expect(namesIn([node('n1', 'London'), node('n2')])).toEqual(['London'])
 })

@@ -31,11 +31,7 @@ export const groupsOf = (nodes: Group, sides: readonly (readonly NodeId[])[]): r
 const LEAST_SHARE = 0.38
 
 /** Those who will be apart one day stand apart from the beginning, from left to right: the wider, the more they are. */
-export function regionsOf(
-  nodes: Group,
-  apart: readonly (readonly NodeId[])[],
-  { width }: Box,
-): readonly Region[] {
+export function regionsOf(nodes: Group, apart: readonly (readonly NodeId[])[], { width }: Box): readonly Region[] {
   const groups = groupsOf(nodes, apart)
   const others = nodes.filter((node) => !groups.some((group) => group.includes(node)))
   if (groups.length < 2 || others.length > 0) return [{ left: 0, right: width, nodes }]

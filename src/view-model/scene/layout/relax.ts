@@ -38,8 +38,7 @@ function pushApart(
   if (missing <= 0.01) return false
   // Two in one place part along a direction of their own.
   const angle = (i * 7 + j * 3) % 6
-  const [ux, uy] =
-    apart > 0.01 ? [(q.x - p.x) / apart, (q.y - p.y) / apart] : [Math.cos(angle), Math.sin(angle)]
+  const [ux, uy] = apart > 0.01 ? [(q.x - p.x) / apart, (q.y - p.y) / apart] : [Math.cos(angle), Math.sin(angle)]
   move(p, a.bounds, (-ux * missing) / 2, (-uy * missing) / 2)
   move(q, b.bounds, (ux * missing) / 2, (uy * missing) / 2)
   return true

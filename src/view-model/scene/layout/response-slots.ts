@@ -25,10 +25,7 @@ export function roomForAnswer<Shape extends Card>(
   client: NodeId,
   cards: readonly Shape[],
   nodes: readonly Standing[],
-  {
-    ink,
-    lines,
-  }: { readonly ink: readonly Occupancy[]; readonly lines: readonly (readonly [Point, Point])[] },
+  { ink, lines }: { readonly ink: readonly Occupancy[]; readonly lines: readonly (readonly [Point, Point])[] },
   { box, sizes, faults }: Pick<Layout, 'box' | 'sizes' | 'faults'>,
 ): { readonly card: Shape; readonly room: Rect } | undefined {
   const node = nodes.find(({ id }) => id === client)

@@ -6,11 +6,7 @@ import { namesOutside, ringOf } from './ring.ts'
 import type { Box } from './sizes.ts'
 
 /** Where everything stands when there are very many: on one ring, with names where there is room for them. */
-export function ringLayoutOf(
-  nodes: readonly Placeable[],
-  apart: readonly (readonly NodeId[])[],
-  box: Box,
-): Layout {
+export function ringLayoutOf(nodes: readonly Placeable[], apart: readonly (readonly NodeId[])[], box: Box): Layout {
   const ring = ringOf(nodes, apart, box)
   const rooms = namesOutside(ring)
   const regions = regionNames(nodes, standing(nodes, ring.places), rooms, box, ring.sizes)

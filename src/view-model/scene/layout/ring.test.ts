@@ -55,9 +55,7 @@ describe('whatever the nodes, the sides and the stage', () => {
         const { radius } = layout.sizes
         const places = all.map((node) => placeOf(layout, node))
         expect(radius).toBeGreaterThan(1.9)
-        expect(places.filter((place) => !isWithin(rectAround(place, radius, radius), whole(stage)))).toEqual(
-          [],
-        )
+        expect(places.filter((place) => !isWithin(rectAround(place, radius, radius), whole(stage)))).toEqual([])
         expect(nearest(places)).toBeGreaterThan(radius * 2)
       }),
       { numRuns: RUNS },

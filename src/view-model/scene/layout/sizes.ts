@@ -74,11 +74,7 @@ export const isUpright = (box: Box): boolean => box.width < box.height * (isPhon
 export function largestRadius({ width, height, scale }: Box, servers: number): number {
   const share = Math.sqrt((width * height) / STAGE_AREA)
   const { radius } = RADII.find((each) => servers <= each.servers) ?? { radius: 0 }
-  return Math.min(
-    radius * Math.min(Math.max(share, 0.6), Math.max(1.25, scale * 0.82)),
-    height * 0.155,
-    width * 0.13,
-  )
+  return Math.min(radius * Math.min(Math.max(share, 0.6), Math.max(1.25, scale * 0.82)), height * 0.155, width * 0.13)
 }
 
 export function sizesFor(radius: number, { width, scale }: Box): Sizes {
@@ -107,5 +103,4 @@ export function crowdedSizes(radius: number, box: Box): Sizes {
 }
 
 /** Is a server's name on its disc? Only on a ring the discs may be too small for that. */
-export const hasNameInside = ({ radius, small, crowded }: Sizes): boolean =>
-  !crowded || radius >= small * NAME_ROOM
+export const hasNameInside = ({ radius, small, crowded }: Sizes): boolean => !crowded || radius >= small * NAME_ROOM

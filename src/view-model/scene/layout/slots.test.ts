@@ -26,21 +26,16 @@ for (const [name, stage] of Object.entries(stages)) {
   })
 }
 
-test.each([3, 5])(
-  'each of %i servers has room for what it stores and a line about it, on every stage',
-  (servers) => {
-    const all = cluster(servers, 2)
-    const without = Object.entries(stages).flatMap(([name, stage]) => {
-      const { rooms } = layoutOf(all, [], stage)
-      return all
-        .filter(
-          ({ id, client }) => !client && !(rooms.get(id)!.text.lines > 0 && rooms.get(id)!.cells.width > 0),
-        )
-        .map(({ id }) => `${id} on a ${name}`)
-    })
-    expect(without).toEqual([])
-  },
-)
+test.each([3, 5])('each of %i servers has room for what it stores and a line about it, on every stage', (servers) => {
+  const all = cluster(servers, 2)
+  const without = Object.entries(stages).flatMap(([name, stage]) => {
+    const { rooms } = layoutOf(all, [], stage)
+    return all
+      .filter(({ id, client }) => !client && !(rooms.get(id)!.text.lines > 0 && rooms.get(id)!.cells.width > 0))
+      .map(({ id }) => `${id} on a ${name}`)
+  })
+  expect(without).toEqual([])
+})
 
 test('a server right below another has room all the same', () => {
   const box = { ...stages.phone, height: 176 }
@@ -69,8 +64,7 @@ describe.each(scenarioIds)('%s', (id) => {
       const layout = layoutOf(placed, apart, box)
       expect(clashesOf(layout, placed), name).toEqual([])
       const places = [...layout.places.values()]
-      const spanOf = (values: readonly number[]) =>
-        Math.max(...values) - Math.min(...values) + 2 * layout.sizes.radius
+      const spanOf = (values: readonly number[]) => Math.max(...values) - Math.min(...values) + 2 * layout.sizes.radius
       const span = Math.max(spanOf(places.map(({ x }) => x)), spanOf(places.map(({ y }) => y)))
       expect(span / Math.min(box.width, box.height), name).toBeGreaterThan(0.7)
     }

@@ -72,27 +72,17 @@ export function roomsFor(nodes: readonly Standing[], box: Box, sizes: Sizes): Re
   return new Map(
     [...rooms].map(([id, room]) => {
       const own = rectsOf(room, sizes)
-      const others = taken.filter(
-        (rect) => !own.some((each) => each.left === rect.left && each.top === rect.top),
-      )
+      const others = taken.filter((rect) => !own.some((each) => each.left === rect.left && each.top === rect.top))
       const depth = depthOf(room, others, box, sizes)
       const firm = others.filter((rect) => !receipts.has(rect))
       const deepest = depthOf(room, firm, box, sizes)
-      return [
-        id,
-        { ...room, cells: { ...room.cells, depth, deepest, ...stretchOf(room.cells, others, box, sizes) } },
-      ]
+      return [id, { ...room, cells: { ...room.cells, depth, deepest, ...stretchOf(room.cells, others, box, sizes) } }]
     }),
   )
 }
 
 /** Up to the next thing that stands there, or to the middle of the stage where a row from the other edge would be met. */
-function stretchOf(
-  cells: CellRoom,
-  others: readonly Rect[],
-  box: Box,
-  sizes: Sizes,
-): Pick<CellRoom, 'stretch'> {
+function stretchOf(cells: CellRoom, others: readonly Rect[], box: Box, sizes: Sizes): Pick<CellRoom, 'stretch'> {
   const row = rectOfRow(cells, sizes)
   const edges = edgesOf(box)
   const [isLeft, isRight] = [row.left < edges.left + 1, row.right > edges.right - 1]
@@ -107,9 +97,7 @@ function stretchOf(
   const width = Math.min(most, ...free)
   if (width <= cells.width) return {}
   return {
-    stretch: isLeft
-      ? { left: row.left, right: row.left + width }
-      : { left: row.right - width, right: row.right },
+    stretch: isLeft ? { left: row.left, right: row.left + width } : { left: row.right - width, right: row.right },
   }
 }
 

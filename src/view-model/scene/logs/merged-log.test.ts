@@ -10,8 +10,7 @@ import { lineText, LogBook } from './merged-log.ts'
 const timeline = played(scenario, protocol)
 const { plan, trace } = timeline
 const book = new LogBook(timeline)
-const linesBy = (order: LogOrder, atMs = scenario.endMs) =>
-  book.linesAt(timeline.momentAt(atMs * 1000), order)
+const linesBy = (order: LogOrder, atMs = scenario.endMs) => book.linesAt(timeline.momentAt(atMs * 1000), order)
 const textsBy = (order: LogOrder) => linesBy(order).map((line) => lineText(line, { plan, trace }))
 
 const takeover = '2 of 3 voted for S2, so it applies its log of 6 entries and is the primary of term 2.'
@@ -38,15 +37,11 @@ describe('three logs of one night', () => {
 
   test('nobody writes down that it has died, and clients write no logs', () => {
     expect(linesBy('cause').some(({ node }) => node === 'c1')).toBe(false)
-    expect(linesBy('cause').some(({ node, id }) => node === 'n1' && (trace[id]?.at ?? 0) > 2_360_000)).toBe(
-      false,
-    )
+    expect(linesBy('cause').some(({ node, id }) => node === 'n1' && (trace[id]?.at ?? 0) > 2_360_000)).toBe(false)
   })
 
   test('whoever goes back reads less', () => {
-    expect(linesBy('clock', 2300)).toEqual(
-      linesBy('clock').filter(({ id }) => (trace[id]?.at ?? 0) <= 2_300_000),
-    )
+    expect(linesBy('clock', 2300)).toEqual(linesBy('clock').filter(({ id }) => (trace[id]?.at ?? 0) <= 2_300_000))
   })
 })
 

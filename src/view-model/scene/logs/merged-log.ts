@@ -79,9 +79,7 @@ export class LogBook {
     const { id, node, at } = event
     const wall = at + this.clocks.offsetAt(node, at)
     const { trace } = this.timeline
-    const above = this.lines.findLastIndex(
-      (line) => trace[line.id]?.step !== event.step || this.isAbove(line.id, id),
-    )
+    const above = this.lines.findLastIndex((line) => trace[line.id]?.step !== event.step || this.isAbove(line.id, id))
     this.lines.splice(above + 1, 0, { id, node, wall, ...(request && { request }) })
   }
 

@@ -21,8 +21,7 @@ const arrowFrom = (arrows: ReturnType<typeof arrowsOf>, ms: number): Arrow => {
 }
 
 describe('how a message travels', () => {
-  const path = (arrow: Arrow, ms: number) =>
-    pathOf(arrow, ms * 1000).map(({ at, progress }) => [at / 1000, progress])
+  const path = (arrow: Arrow, ms: number) => pathOf(arrow, ms * 1000).map(({ at, progress }) => [at / 1000, progress])
   const inMs = ({ sentAt }: Arrow) => sentAt / 1000
 
   test('at an even pace', () => {
@@ -84,8 +83,8 @@ test('whatever is under way in a stretch of time is found there', () => {
   for (let ms = 0; ms < 12_000; ms += 130) {
     const [from, to] = [ms * 1000, (ms + 100) * 1000]
     const expected = all.filter(({ sentAt, end }) => sentAt <= to && (end?.at ?? Infinity) >= from)
-    expect(
-      arrows.between(from, to).filter(({ sentAt, end }) => sentAt <= to && (end?.at ?? Infinity) >= from),
-    ).toEqual(expected)
+    expect(arrows.between(from, to).filter(({ sentAt, end }) => sentAt <= to && (end?.at ?? Infinity) >= from)).toEqual(
+      expected,
+    )
   }
 })

@@ -41,8 +41,7 @@ export interface Place {
 export function pathOf(arrow: Arrow, now: Micros): readonly Place[] {
   const { sentAt, arrivesAt, heldAt, end } = arrow
   const start: Place = { at: sentAt, progress: 0 }
-  const progressAt = (at: Micros) =>
-    arrivesAt > sentAt ? Math.min(1, (at - sentAt) / (arrivesAt - sentAt)) : 1
+  const progressAt = (at: Micros) => (arrivesAt > sentAt ? Math.min(1, (at - sentAt) / (arrivesAt - sentAt)) : 1)
   const last: Place = end ?? { at: now, progress: progressAt(Math.min(now, heldAt ?? now)) }
   if (heldAt !== undefined && heldAt < last.at) {
     const progress = progressAt(heldAt)
@@ -149,8 +148,5 @@ export class Arrows {
 
 function isNamed(line: InterventionOf<'hold'>, birth: MessageId): boolean {
   const { from, to, type = birth.type, sentAtMs, k = 0, copy = 0 } = line
-  return (
-    sentAtMs !== undefined &&
-    isSameBirth(birth, { from, to, type, sentAt: Math.round(sentAtMs * 1000), k, copy })
-  )
+  return sentAtMs !== undefined && isSameBirth(birth, { from, to, type, sentAt: Math.round(sentAtMs * 1000), k, copy })
 }

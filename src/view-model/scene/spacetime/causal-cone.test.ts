@@ -88,8 +88,7 @@ describe('the sheet', () => {
 })
 
 test('around a moment there are few on each lane', () => {
-  for (const { marks: shown } of marksAround(chronicle, 6_000_000, 5))
-    expect(shown.length).toBeLessThanOrEqual(10)
+  for (const { marks: shown } of marksAround(chronicle, 6_000_000, 5)) expect(shown.length).toBeLessThanOrEqual(10)
 })
 
 describe('partitions and cuts', () => {

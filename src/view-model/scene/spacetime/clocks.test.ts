@@ -22,9 +22,7 @@ describe('lanes have clocks of their own', () => {
 
   test('one that runs faster has closer marks', () => {
     const clocks = clocksOf({ script: [{ atMs: 100, do: 'drift', node: 'n1', driftPpm: 250_000 }] })
-    expect(clocks.ticks('n1', 100 * ms, 400 * ms, 100 * ms).map(({ at }) => at / ms)).toEqual([
-      100, 180, 260, 340,
-    ])
+    expect(clocks.ticks('n1', 100 * ms, 400 * ms, 100 * ms).map(({ at }) => at / ms)).toEqual([100, 180, 260, 340])
     expect(clocks.offsetAt('n1', 500 * ms)).toBe(100 * ms)
   })
 

@@ -19,10 +19,7 @@ export function concurrencyText(chronicle: DiagramModel, cone: Cone): string {
 }
 
 /** What people have a name for: who was elected, who crashed, what was asked. */
-function notable(
-  { changes, trace, plan }: DiagramModel,
-  isConcurrent: (id: number) => boolean,
-): readonly string[] {
+function notable({ changes, trace, plan }: DiagramModel, isConcurrent: (id: number) => boolean): readonly string[] {
   const elections: string[] = []
   const others: string[] = []
   const kinds = new Map<string, string>()

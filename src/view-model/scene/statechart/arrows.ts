@@ -55,10 +55,7 @@ export function linesOf({ transitions }: Arrow, longest: number): readonly strin
   const words = [...new Set(transitions.map(wordOf))]
   const shown = words.length > MOST_WORDS ? words.slice(0, MOST_WORDS - 1) : words
   const more = words.length - shown.length
-  return [
-    ...shown.flatMap((word) => wrap(word, longest)),
-    ...(more > 0 ? [strings.more({ count: more })] : []),
-  ]
+  return [...shown.flatMap((word) => wrap(word, longest)), ...(more > 0 ? [strings.more({ count: more })] : [])]
 }
 
 const MOST_WORDS = 2

@@ -12,9 +12,7 @@ async function played(id: string, untilMs: number) {
   const run = Run.create(scenario, await loadProtocol(scenario.protocol))
   run.timeline.advanceTo(untilMs * 1000)
   const at = (ms: number, node: string) => {
-    const role = run.timeline
-      .worldAt(run.timeline.momentAt(ms * 1000))
-      .nodes.find(({ now }) => now.id === node)
+    const role = run.timeline.worldAt(run.timeline.momentAt(ms * 1000)).nodes.find(({ now }) => now.id === node)
     const machine = run.plan.protocol.roles[role?.now.role ?? '']?.machine
     if (!machine) throw new Error(`no ${node}`)
     const { last, change } = presentOf(run.timeline, run.timeline.momentAt(ms * 1000), node, machine)
@@ -57,27 +55,24 @@ test('E3: a vote that makes a majority is counted, and then leads on by itself',
   })
 })
 
-test.each(scenarioIds)(
-  '%s: whatever state a node came to, the transitions that are told lead there',
-  async (id) => {
-    const { run } = await played(id, 8000)
-    const { timeline, plan } = run
-    // Each way from one state to another once.
-    const ways = new Map<string, TraceOf<'state'>>()
-    for (const event of timeline.trace) {
-      if (event.kind !== 'state') continue
-      const cause = timeline.trace[event.cause]
-      const by = cause?.kind === 'deliver' ? cause.message.type : cause?.kind
-      ways.set(`${event.from} → ${event.to} by ${by}`, event)
-    }
-    expect(ways.size).toBeGreaterThan(0)
-    for (const event of ways.values()) {
-      const moment = timeline.momentOfStep(event.step)
-      const now = timeline.worldAt(moment).nodes.find((view) => view.now.id === event.node)?.now
-      const machine = plan.protocol.roles[now?.role ?? '']?.machine
-      if (!now || !machine) throw new Error('a node has gone')
-      const last = presentOf(timeline, moment, event.node, machine).change?.edges.at(-1)
-      expect(last && journey(last.source, last).to.id, `${event.node} at ${event.at}`).toBe(now.leaf.id)
-    }
-  },
-)
+test.each(scenarioIds)('%s: whatever state a node came to, the transitions that are told lead there', async (id) => {
+  const { run } = await played(id, 8000)
+  const { timeline, plan } = run
+  // Each way from one state to another once.
+  const ways = new Map<string, TraceOf<'state'>>()
+  for (const event of timeline.trace) {
+    if (event.kind !== 'state') continue
+    const cause = timeline.trace[event.cause]
+    const by = cause?.kind === 'deliver' ? cause.message.type : cause?.kind
+    ways.set(`${event.from} → ${event.to} by ${by}`, event)
+  }
+  expect(ways.size).toBeGreaterThan(0)
+  for (const event of ways.values()) {
+    const moment = timeline.momentOfStep(event.step)
+    const now = timeline.worldAt(moment).nodes.find((view) => view.now.id === event.node)?.now
+    const machine = plan.protocol.roles[now?.role ?? '']?.machine
+    if (!now || !machine) throw new Error('a node has gone')
+    const last = presentOf(timeline, moment, event.node, machine).change?.edges.at(-1)
+    expect(last && journey(last.source, last).to.id, `${event.node} at ${event.at}`).toBe(now.leaf.id)
+  }
+})

@@ -13,12 +13,7 @@ interface Present {
 }
 
 /** What a node has handled up to a moment, as far as it explains its present state. */
-export function presentOf(
-  timeline: Timeline,
-  moment: Moment,
-  node: NodeId,
-  machine: Role['machine'],
-): Present {
+export function presentOf(timeline: Timeline, moment: Moment, node: NodeId, machine: Role['machine']): Present {
   const { trace } = timeline
   let last: Handled | undefined
   for (let id = timeline.traceCount(moment) - 1; id >= 0; id--) {

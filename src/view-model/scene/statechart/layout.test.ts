@@ -31,9 +31,7 @@ describe.each(machines)('%s', (_name, machine) => {
   }
 
   test('every state has a box within the picture, below the name of the one that encloses it', () => {
-    expect(states.map(({ state }) => state.id).toSorted()).toEqual(
-      chart.states.map(({ id }) => id).toSorted(),
-    )
+    expect(states.map(({ state }) => state.id).toSorted()).toEqual(chart.states.map(({ id }) => id).toSorted())
     for (const drawn of states) {
       const parent = states.find(({ state }) => state.id === drawn.state.parent)
       expect(isInside(drawn, parent ?? whole), drawn.state.id).toBe(true)
@@ -56,9 +54,7 @@ describe.each(machines)('%s', (_name, machine) => {
       boxes.slice(i + 1).flatMap((b) => {
         const isNested = encloses(a.name, b.parent) || encloses(b.name, a.parent)
         const isMark = a.parent === undefined || b.parent === undefined
-        const isBig = [a, b].some(({ name }) =>
-          chart.states.some(({ id, inside }) => id === name && inside.length > 0),
-        )
+        const isBig = [a, b].some(({ name }) => chart.states.some(({ id, inside }) => id === name && inside.length > 0))
         return isNested || (isMark && isBig) || !overlap(a.box, b.box) ? [] : [`${a.name} / ${b.name}`]
       }),
     )
@@ -86,10 +82,7 @@ describe.each(machines)('%s', (_name, machine) => {
   test('each arrow has room for the words of whichever transition was taken', () => {
     for (const { arrow, label, points } of arrows) {
       expect(points.length).toBeGreaterThan(1)
-      for (const lines of [
-        linesOf(arrow, longest),
-        ...arrow.transitions.map((each) => wrap(wordOf(each), longest)),
-      ]) {
+      for (const lines of [linesOf(arrow, longest), ...arrow.transitions.map((each) => wrap(wordOf(each), longest))]) {
         expect(lines.length * sizes.line).toBeLessThanOrEqual(label.height)
         expect(Math.max(...lines.map(({ length }) => length)) * sizes.letter).toBeLessThanOrEqual(label.width)
       }

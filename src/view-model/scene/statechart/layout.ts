@@ -69,12 +69,7 @@ export function drawingOf(chart: Drawable): Drawing {
  * From the inside out: what a state encloses is drawn first, then the state is a box like others. In layers from top to bottom
  * (Gansner et al., "A Technique for Drawing Directed Graphs", 1993), as dagre does it.
  */
-function drawInside(
-  chart: Drawable,
-  arrows: readonly Arrow[],
-  scope: string | null,
-  longest: number,
-): Drawing {
+function drawInside(chart: Drawable, arrows: readonly Arrow[], scope: string | null, longest: number): Drawing {
   const graph = new Graph<GraphLabel, NodeLabel, EdgeLabel>({ multigraph: true })
   graph.setGraph({ nodesep: 8, edgesep: 4, ranksep: 16, marginx: 2, marginy: 6 })
   const any = `any state of ${scope ?? 'the machine'}`
@@ -143,10 +138,7 @@ function sizeOf(state: ChartState, again: readonly Arrow[], inside: Drawing | un
 
 /** Whatever is ever written on it fits. */
 function roomFor(arrow: Arrow, longest: number): EdgeLabel {
-  const texts = [
-    linesOf(arrow, longest),
-    ...arrow.transitions.map((transition) => wrap(wordOf(transition), longest)),
-  ]
+  const texts = [linesOf(arrow, longest), ...arrow.transitions.map((transition) => wrap(wordOf(transition), longest))]
   return {
     width: Math.max(...texts.flat().map((line) => line.length)) * sizes.letter + 8,
     height: Math.max(...texts.map((lines) => lines.length)) * sizes.line + 2,

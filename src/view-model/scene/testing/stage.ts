@@ -73,13 +73,7 @@ export const flight = (from: string, to: string, sentAtMs: number, arrivesAtMs: 
   send: 0,
 })
 
-export const ending = (
-  from: string,
-  to: string,
-  atMs: number,
-  why: Loss,
-  more: Partial<Ending> = {},
-): Ending => ({
+export const ending = (from: string, to: string, atMs: number, why: Loss, more: Partial<Ending> = {}): Ending => ({
   id: 0,
   at: ms(atMs),
   step: 1,

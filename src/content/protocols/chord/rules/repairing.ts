@@ -3,17 +3,7 @@ import { BITS, fingerPoint, isBetween } from '../circle.ts'
 import { countOf } from '../knowing.ts'
 import { chord } from '../definitions.ts'
 import type { Decision, On, Peer, Search } from '../definitions.ts'
-import {
-  ask,
-  hear,
-  hearAnswer,
-  here,
-  isHeard,
-  pointIn,
-  proceed,
-  successorOf,
-  withFinger,
-} from './searching.ts'
+import { ask, hear, hearAnswer, here, isHeard, pointIn, proceed, successorOf, withFinger } from './searching.ts'
 
 const { note, send, startTimer } = chord
 

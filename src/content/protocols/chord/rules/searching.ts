@@ -49,9 +49,7 @@ export function proceed(peer: Peer, search: Search, event: Event): Decision {
 }
 
 const closestBefore = (peer: Peer, point: number): NodeId | undefined =>
-  peer.fingers.findLast(
-    (finger) => isHeard(peer, finger) && isBetween(pointIn(peer, finger), here(peer), point),
-  )
+  peer.fingers.findLast((finger) => isHeard(peer, finger) && isBetween(pointIn(peer, finger), here(peer), point))
 
 export const withFinger = ({ self, fingers }: Peer, changed: number, to: NodeId): readonly NodeId[] =>
   Array.from({ length: BITS }, (_, finger) => (finger === changed ? to : (fingers[finger] ?? self)))
@@ -77,10 +75,7 @@ const giveUp = ({ asker, of, point, way }: Search): Decision =>
   typeof of === 'number'
     ? {}
     : {
-        effects: [
-          note('isStuck', { point }),
-          send(asker, { type: 'response', id: of, outcome: 'failed', way }),
-        ],
+        effects: [note('isStuck', { point }), send(asker, { type: 'response', id: of, outcome: 'failed', way })],
       }
 
 // ---------------------------------------------------------------- §5.2 who does not answer is passed over
@@ -93,10 +88,7 @@ export function ask(peer: Peer, to: NodeId, event: Event, search: Search | null,
     : ({ type: 'check', nth } as const)
   return {
     patch: { nth: nth + 1, asked: [...asked, { nth, to, until, search }] },
-    effects: [
-      send(to, message),
-      ...(asked.length === 0 ? [startTimerUntil('answer', until, event.mono)] : []),
-    ],
+    effects: [send(to, message), ...(asked.length === 0 ? [startTimerUntil('answer', until, event.mono)] : [])],
   }
 }
 

@@ -8,17 +8,10 @@ import type { Replica } from '../definitions.ts'
 import { shownOf } from '../types/state.ts'
 
 /** Three replicas, each with a client of its own. */
-export const replicas = (change: Partial<Scenario> = {}): Scenario =>
-  cluster(protocol, { clients: 3 }, change)
+export const replicas = (change: Partial<Scenario> = {}): Scenario => cluster(protocol, { clients: 3 }, change)
 
 /** The client of that number asks the replica of that number. */
-export const ask = (
-  atMs: number,
-  who: 1 | 2 | 3,
-  op: string,
-  value?: Value,
-  more: Partial<OpSpec> = {},
-): OpSpec => ({
+export const ask = (atMs: number, who: 1 | 2 | 3, op: string, value?: Value, more: Partial<OpSpec> = {}): OpSpec => ({
   atMs,
   client: `c${who}`,
   to: `n${who}`,

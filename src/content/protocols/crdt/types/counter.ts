@@ -62,8 +62,7 @@ export const countOf = ({ plus, minus }: Counter): number => sumOf(plus) - sumOf
 export const shareOf = ({ plus, minus }: Counter, entry: string): number =>
   (plus[entry]?.sum ?? 0) - (minus[entry]?.sum ?? 0)
 
-export const entriesOf = ({ plus, minus }: Counter): number =>
-  Object.keys(plus).length + Object.keys(minus).length
+export const entriesOf = ({ plus, minus }: Counter): number => Object.keys(plus).length + Object.keys(minus).length
 
 export const entryNamesOf = ({ plus, minus }: Counter): readonly string[] =>
   [...new Set([...Object.keys(plus), ...Object.keys(minus)])].toSorted()

@@ -67,8 +67,7 @@ function deltaOf(
   }
 }
 
-const merged = (states: readonly State[]): State =>
-  states.reduce((all, state) => join(all, state, 'larger'), nothing)
+const merged = (states: readonly State[]): State => states.reduce((all, state) => join(all, state, 'larger'), nothing)
 
 test('merging is commutative, associative and idempotent', () => {
   fc.assert(
@@ -97,9 +96,7 @@ test('deltas, in any order and any number of times, give what whole states give 
   fc.assert(
     fc.property(acts, orders, (script, order) => {
       const { states, deltas } = run(script)
-      const shuffled = deltas.toSorted(
-        (a, b) => (order[deltas.indexOf(a)] ?? 0) - (order[deltas.indexOf(b)] ?? 0),
-      )
+      const shuffled = deltas.toSorted((a, b) => (order[deltas.indexOf(a)] ?? 0) - (order[deltas.indexOf(b)] ?? 0))
       expect(merged([...shuffled, ...deltas])).toEqual(merged(states))
     }),
   )

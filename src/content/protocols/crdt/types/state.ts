@@ -93,12 +93,7 @@ export const textOf = (value: Value): string =>
   Array.isArray(value) ? `{${value.map(textOf).join(', ')}}` : String(value)
 
 /** What people see of it, in an order that is the same for all. */
-export function shownOf({
-  counters,
-  sets,
-  registers,
-  siblings,
-}: State): readonly (readonly [string, Value])[] {
+export function shownOf({ counters, sets, registers, siblings }: State): readonly (readonly [string, Value])[] {
   const shown: (readonly [string, Value])[] = [
     ...Object.entries(counters).map(([key, counter]) => [key, countOf(counter)] as const),
     ...Object.entries(sets).map(([key, set]) => [key, elementsOf(set)] as const),

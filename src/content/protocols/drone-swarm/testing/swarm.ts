@@ -9,8 +9,7 @@ import type { Member } from '../definitions.ts'
 export const swarm = (change: Partial<Scenario> = {}): Scenario =>
   cluster(protocol, { nodes: 7, clients: 0, endMs: 12_000 }, change)
 
-export const playSwarm = (change?: Partial<Scenario>): Swarm =>
-  new Swarm(play(swarm(change), protocol).timeline)
+export const playSwarm = (change?: Partial<Scenario>): Swarm => new Swarm(play(swarm(change), protocol).timeline)
 
 export const crash = (atMs: number, node: string, backAtMs?: number): readonly Intervention[] => [
   { atMs, do: 'crash', node },

@@ -84,8 +84,7 @@ export function hold({ servers, task }: Client, event: On<'granted'>): ClientDec
   }
 }
 
-export const showsFile = ({ task }: Client, { message }: On<'contents'>): boolean =>
-  isOf(tenureOf(task), message)
+export const showsFile = ({ task }: Client, { message }: On<'contents'>): boolean => isOf(tenureOf(task), message)
 
 export const refusesRead = ({ task }: Client, { message }: On<'refused'>): boolean =>
   message.request === 'fetch' && isOf(tenureOf(task), message)
@@ -103,10 +102,7 @@ export function startOver(client: Client, event: On<'workTimeout'>): ClientDecis
   if (!task) return {}
   return {
     patch: { task: { ...task, token: NO_TOKEN } },
-    effects: [
-      note('lapsed', { key: task.key, lateMs: msOf(event.mono - task.until) }),
-      ...ask(client, task, event),
-    ],
+    effects: [note('lapsed', { key: task.key, lateMs: msOf(event.mono - task.until) }), ...ask(client, task, event)],
   }
 }
 
@@ -130,9 +126,7 @@ export function write({ servers, task }: Client, { mono }: On<'prepareTimeout'>)
   return {
     effects: [
       send(storageOf(servers, key), { type: 'store', id: op.id, key, token, entries }),
-      lateMs > 0
-        ? note('sendsLate', { key, token, lateMs }, 'surprising')
-        : note('sends', { key, token }, 'routine'),
+      lateMs > 0 ? note('sendsLate', { key, token, lateMs }, 'surprising') : note('sends', { key, token }, 'routine'),
     ],
   }
 }
@@ -183,8 +177,7 @@ function end({ servers, task }: Client, outcome: Outcome, value?: Value): Client
   }
 }
 
-export const isLate = ({ doubt }: Client, event: On<'stored' | 'refused'>): boolean =>
-  endsWriteOf(doubt, event)
+export const isLate = ({ doubt }: Client, event: On<'stored' | 'refused'>): boolean => endsWriteOf(doubt, event)
 
 /** For the client it is too late: it has gone on, and what it was told stays `unknown`. */
 export const hearLate = (_client: Client, { message }: On<'stored' | 'refused'>): ClientDecision => ({
@@ -197,8 +190,7 @@ export const hearLate = (_client: Client, { message }: On<'stored' | 'refused'>)
 const tenureOf = (task: Task | null): Tenure | null => task && { id: task.op.id, token: task.token }
 
 /** An answer of this very tenure: what an earlier one was told, or is told once more, says nothing about it. */
-const isOf = (tenure: Tenure | null, { id, token }: Tenure): boolean =>
-  id === tenure?.id && token === tenure.token
+const isOf = (tenure: Tenure | null, { id, token }: Tenure): boolean => id === tenure?.id && token === tenure.token
 
 const endsWriteOf = (tenure: Tenure | null, { message }: On<'stored' | 'refused'>): boolean =>
   isOf(tenure, message) && (message.type === 'stored' || message.request === 'store')

@@ -120,8 +120,7 @@ const lineUp = (lock: Lock, waiter: Waiter): Lock => ({
     : [...lock.line, waiter],
 })
 
-const placeOf = ({ line }: Lock, client: NodeId): number =>
-  line.findIndex((each) => each.client === client) + 1
+const placeOf = ({ line }: Lock, client: NodeId): number => line.findIndex((each) => each.client === client) + 1
 
 const grantTo = (lock: Lock, holder: Holder): Lock => ({
   holder,

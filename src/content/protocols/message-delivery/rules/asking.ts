@@ -38,8 +38,7 @@ function request({ disk }: Client, pending: Pending, config: Config): Required<C
   }
 }
 
-export const isMine = ({ disk }: Client, { message }: On<'response'>): boolean =>
-  message.id === disk.pending?.id
+export const isMine = ({ disk }: Client, { message }: On<'response'>): boolean => message.id === disk.pending?.id
 
 export const hear = (client: Client, { message }: On<'response'>): ClientDecision =>
   end(client, stopTimer('answer'), reply(message.id, message.outcome, message.value))

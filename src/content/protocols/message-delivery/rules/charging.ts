@@ -2,17 +2,7 @@ import { push, slice } from '../../../../core/engine/chunked-list.ts'
 import { micros } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros } from '../../../../core/engine/protocol.ts'
 import { channel, sealOf } from '../definitions.ts'
-import type {
-  Begun,
-  Charge,
-  Config,
-  Decision,
-  Event,
-  KeptKey,
-  On,
-  Server,
-  ServerDisk,
-} from '../definitions.ts'
+import type { Begun, Charge, Config, Decision, Event, KeptKey, On, Server, ServerDisk } from '../definitions.ts'
 
 const { note, send, startTimer, startTimerUntil } = channel
 
@@ -76,15 +66,9 @@ function take({ disk, keys, live }: Server, asked: Asked, event: Event): Require
   }
 }
 
-const takenWith = ({ charged }: ServerDisk, { account, amount }: Charge): number =>
-  (charged[account] ?? 0) + amount
+const takenWith = ({ charged }: ServerDisk, { account, amount }: Charge): number => (charged[account] ?? 0) + amount
 
-function withKey(
-  keys: readonly KeptKey[],
-  { key }: Charge,
-  balance: number,
-  event: Event,
-): readonly KeptKey[] {
+function withKey(keys: readonly KeptKey[], { key }: Charge, balance: number, event: Event): readonly KeptKey[] {
   const kept = alive(keys, event)
   if (key === undefined) return kept
   return [...kept.filter((each) => each.key !== key), { key, balance, since: event.mono }]
@@ -99,8 +83,7 @@ const tellExpired = (keys: readonly KeptKey[], event: Event): readonly EngineEff
 
 const CHARGE_AFTER = micros(500)
 
-const isKeyFirst = ({ rules, keyComes }: Config): boolean =>
-  !rules['key-with-charge'] && keyComes === 'before'
+const isKeyFirst = ({ rules, keyComes }: Config): boolean => !rules['key-with-charge'] && keyComes === 'before'
 
 export const mustStoreKeyFirst = (_server: Server, { message, config }: On<'charge'>): boolean =>
   message.key !== undefined && isKeyFirst(config)

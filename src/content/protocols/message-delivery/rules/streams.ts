@@ -72,10 +72,7 @@ export function confirm({ disk }: Client, { from, message, mono, config }: On<'a
 }
 
 /** The oldest goes out once more, and to the end of the line. */
-export function resend(
-  { disk, transmissions }: Client,
-  { mono, config }: On<'resendTimeout'>,
-): ClientDecision {
+export function resend({ disk, transmissions }: Client, { mono, config }: On<'resendTimeout'>): ClientDecision {
   const [oldest, ...others] = disk.unacked
   if (!oldest || !config.acks) return {}
   const unacked = [...others, { ...oldest, sentAt: mono }]
@@ -183,12 +180,7 @@ function released(
   return [held.filter((each) => numberOf(each) < first), held.filter((each) => numberOf(each) > first)]
 }
 
-function tell(
-  before: Stream,
-  after: Stream,
-  arrived: Effect,
-  shown: readonly Effect[],
-): readonly EngineEffect[] {
+function tell(before: Stream, after: Stream, arrived: Effect, shown: readonly Effect[]): readonly EngineEffect[] {
   const what = text(arrived.value)
   const told: EngineEffect[] = []
   const fresh = after.missing.filter((n) => !before.missing.includes(n))
@@ -205,5 +197,4 @@ function tell(
 }
 
 /** `number 2`, `numbers 2 and 3` */
-const numbers = (list: readonly number[]): string =>
-  `number${list.length === 1 ? '' : 's'} ${listed(list.map(String))}`
+const numbers = (list: readonly number[]): string => `number${list.length === 1 ? '' : 's'} ${listed(list.map(String))}`

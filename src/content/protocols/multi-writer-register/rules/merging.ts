@@ -114,8 +114,7 @@ function wins(incoming: Version, held: Version, { ties }: Config): boolean {
 
 /** Of equal values it does not matter which is held, as long as all hold the same. */
 const isLuckier = (a: Version, b: Version, onlyIfEqual: boolean): boolean =>
-  (!onlyIfEqual || valueText(a.value) === valueText(b.value)) &&
-  (a.lot > b.lot || (a.lot === b.lot && a.op > b.op))
+  (!onlyIfEqual || valueText(a.value) === valueText(b.value)) && (a.lot > b.lot || (a.lot === b.lot && a.op > b.op))
 
 /** Keeps all that nobody who wrote another had seen (Dynamo, §4.4), in an order that all servers share. */
 function mergeSiblings(held: readonly Version[], incoming: Version, config: Config): Merged {

@@ -27,16 +27,10 @@ export function confirm(
 }
 
 export function waitedOut({ waiting }: Server, { mono }: On<'stampTimeout'>): Decision {
-  const [due, rest] = [
-    waiting.filter(({ until }) => until <= mono),
-    waiting.filter(({ until }) => until > mono),
-  ]
+  const [due, rest] = [waiting.filter(({ until }) => until <= mono), waiting.filter(({ until }) => until > mono)]
   return {
     patch: { waiting: rest },
-    effects: [
-      ...due.map(({ client, request, seen }) => respond(client, request, seen)),
-      ...awaitNext(rest, mono),
-    ],
+    effects: [...due.map(({ client, request, seen }) => respond(client, request, seen)), ...awaitNext(rest, mono)],
   }
 }
 

@@ -76,11 +76,7 @@ export function write(server: Server, event: On<'request'>): Decision {
     patch: { asking: [...others, asking] },
     effects: [
       ...waits.map((peer) => send(peer, { type: 'ask', id, key, stamp })),
-      note(
-        'asksFirst',
-        { client, what: `${key} = ${valueText(value)}`, others: waits.join(', ') },
-        'routine',
-      ),
+      note('asksFirst', { client, what: `${key} = ${valueText(value)}`, others: waits.join(', ') }, 'routine'),
     ],
   }
 }

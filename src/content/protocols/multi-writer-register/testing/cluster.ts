@@ -9,8 +9,7 @@ import { orderText, valueText } from '../versions.ts'
 export const cluster = (change: Partial<Scenario>): Scenario =>
   shared.cluster(protocol, { nodes: 2, clients: 2 }, change)
 
-export const playCluster = (change: Partial<Scenario>): Cluster =>
-  new Cluster(play(cluster(change), protocol).timeline)
+export const playCluster = (change: Partial<Scenario>): Cluster => new Cluster(play(cluster(change), protocol).timeline)
 
 /** Ana (c1) writes to n1, Ben (c2) to n2, unless told otherwise. */
 export const write = (atMs: number, to: string, value: string, more: Partial<OpSpec> = {}): OpSpec =>

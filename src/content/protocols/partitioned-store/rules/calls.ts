@@ -3,15 +3,7 @@ import { holdersOf, nodeOf, partitionOf } from '../cluster.ts'
 import { copied, rowsIn, run, tableOf } from '../table.ts'
 import type { Call, Copy, Row } from '../table.ts'
 import type { HostMessage, Standing } from '../messages.ts'
-import {
-  andThen,
-  decided,
-  leadingOf,
-  leads,
-  partitionedStore,
-  replicasOf,
-  standingOf,
-} from '../definitions.ts'
+import { andThen, decided, leadingOf, leads, partitionedStore, replicasOf, standingOf } from '../definitions.ts'
 import type { Config, Decision, Event, Host, Leading, On, Pending, Turn } from '../definitions.ts'
 import { log, writeLog } from './saving.ts'
 
@@ -94,8 +86,7 @@ export function order(
 const valuesIn = (copy: Copy, key: string, call?: number): readonly Value[] =>
   rowsIn(tableOf(copy, key), call).map(({ value }) => value)
 
-const rowOf = (copy: Copy, { key, id }: Call): Row | undefined =>
-  tableOf(copy, key).taken.find(({ op }) => op === id)
+const rowOf = (copy: Copy, { key, id }: Call): Row | undefined => tableOf(copy, key).taken.find(({ op }) => op === id)
 
 /** For a note. */
 function outcomeOf(copy: Copy, call: Call): { readonly procedure: string; readonly what: string } {
@@ -193,8 +184,7 @@ function confirm(host: Host, partition: number, { commandLog }: Config): readonl
 
 export function flush(host: Host, { config }: On<'flushTimeout'>): Decision {
   // A snapshot has come first, or another host’s copy.
-  if (Object.keys(host.unlogged).length === 0)
-    return decided(answerSettled({ now: host, effects: [] }, config))
+  if (Object.keys(host.unlogged).length === 0) return decided(answerSettled({ now: host, effects: [] }, config))
   const now = writeLog(host, config)
   const confirmed = Object.keys(host.unlogged)
     .map(Number)
@@ -207,9 +197,7 @@ export function count(host: Host, event: On<'ran'>): Decision {
   const { type: _, epoch, partition, ...standing } = event.message
   if (epoch !== host.cluster.epoch) return {}
   const learned = learn(host, { ...event, partition, standing })
-  return decided(
-    learned.now.isStopped ? learned : andThen(learned, (now) => answer(now, partition, event.config)),
-  )
+  return decided(learned.now.isStopped ? learned : andThen(learned, (now) => answer(now, partition, event.config)))
 }
 
 interface Learned extends Pick<On<'ran'>, 'from' | 'config'> {
@@ -241,8 +229,7 @@ export function learn(host: Host, { from, partition, standing, config }: Learned
 }
 
 const isLater = (one: Standing, other: Standing): boolean =>
-  one.calls > other.calls ||
-  (one.calls === other.calls && (one.logged ?? one.calls) > (other.logged ?? other.calls))
+  one.calls > other.calls || (one.calls === other.calls && (one.logged ?? one.calls) > (other.logged ?? other.calls))
 
 const bytesOf = ({ calls }: Copy): number => 200 + 50 * calls
 
@@ -288,9 +275,7 @@ export const hasLostData = (host: Host): boolean =>
     (_, partition) =>
       leads(host, partition) &&
       !host.copies[partition] &&
-      replicasOf(host, partition).every(
-        (replica) => leadingOf(host, partition).standings[replica]?.calls === -1,
-      ),
+      replicasOf(host, partition).every((replica) => leadingOf(host, partition).standings[replica]?.calls === -1),
   )
 
 export const stopEmpty = (): Decision => ({ effects: [note('stopsEmpty', {}, 'surprising')] })

@@ -32,9 +32,7 @@ export function found({ self, members }: Host, { config }: On<'start'>): Decisio
   const cluster = foundingCluster(members, config)
   const alone = { ...empty({ self, members }), id: hostId(self, 0), cluster }
   const heardAt = Object.fromEntries(members.map((member) => [member, 0]))
-  const copies = Object.fromEntries(
-    partitionsOf(alone).map((partition) => [partition, emptyCopy(config.stock)]),
-  )
+  const copies = Object.fromEntries(partitionsOf(alone).map((partition) => [partition, emptyCopy(config.stock)]))
   const now = enterOnDisk({ ...alone, heardAt, copies }, cluster, config)
   return { patch: now, effects: [...heartbeats(now), awaitBeat(config)] }
 }
@@ -54,9 +52,7 @@ const awaitBeat = ({ heartbeatMs }: Config): EngineEffect => startTimer('heartbe
 /** To all whom this host reckons with. */
 function heartbeats(host: Host): readonly EngineEffect[] {
   const { cluster, next } = host
-  const standings = Object.fromEntries(
-    partitionsOf(host).map((partition) => [partition, standingOf(host, partition)]),
-  )
+  const standings = Object.fromEntries(partitionsOf(host).map((partition) => [partition, standingOf(host, partition)]))
   return toAll(peersOf(host), { type: 'heartbeat', cluster, next, standings })
 }
 
@@ -74,8 +70,7 @@ function watchOver(host: Host, event: On<'heartbeatTimeout'>): Turn {
   const silentMs = (peer: NodeId): number => (mono - (heardAt[peer] ?? mono)) / 1000
   const silent = peers.filter((peer) => silentMs(peer) > config.timeoutMs)
   const now = { ...host, heardAt }
-  if (silent.length === 0)
-    return { now, effects: [...heartbeats(now), ...sendAgain(now, event), ...remind(now)] }
+  if (silent.length === 0) return { now, effects: [...heartbeats(now), ...sendAgain(now, event), ...remind(now)] }
   const effects = silent.map((peer) => note('misses', { peer, silentMs: Math.round(silentMs(peer)) }))
   return andThen({ now, effects }, () => answerSettled(want(now, without(now, silent), event), config))
 }
@@ -120,9 +115,7 @@ export const withCopiesOf = (host: Host, cluster: Cluster): Host => ({
   ...host,
   cluster,
   copies: Object.fromEntries(
-    Object.entries(host.copies).filter(
-      ([partition]) => host.disk?.epoch === cluster.savedIn?.[Number(partition)],
-    ),
+    Object.entries(host.copies).filter(([partition]) => host.disk?.epoch === cluster.savedIn?.[Number(partition)]),
   ),
 })
 
@@ -158,8 +151,7 @@ const without = (host: Host, lost: readonly NodeId[]): readonly HostId[] =>
 export function want(host: Host, next: readonly HostId[], event: Event): Turn {
   const { cluster } = host
   // Who is missing may have gone on alone, and have what the disks of the others lack.
-  if (isFromDisks(cluster) && host.next !== null && next.length < host.next.length)
-    return knockAsNew(host, event)
+  if (isFromDisks(cluster) && host.next !== null && next.length < host.next.length) return knockAsNew(host, event)
   const widest = host.next === null ? next : host.widest
   const now = { ...host, next, widest }
   if (isIn(host)) {
@@ -194,8 +186,7 @@ function consider(host: Host, from: NodeId, wanted: readonly HostId[], event: Ev
 
 function agree(host: Host, event: Event): Turn {
   const { next, said, cluster } = host
-  if (next === null || !peersOf(host).every((peer) => areSame(next, said[peer])))
-    return { now: host, effects: [] }
+  if (next === null || !peersOf(host).every((peer) => areSame(next, said[peer]))) return { now: host, effects: [] }
   return enter(host, { epoch: cluster.epoch + 1, hosts: next, catalog: cluster.catalog }, event)
 }
 
@@ -273,8 +264,7 @@ const ask = (host: Host): readonly EngineEffect[] =>
 /** Until it is in it asks again, under a new id where those who had asked it in have gone silent. */
 export function knock(host: Host, event: On<'heartbeatTimeout'>): Decision {
   const { mono, config } = event
-  const isHeard = (peer: NodeId): boolean =>
-    mono - (host.heardAt[peer] ?? -Infinity) <= config.timeoutMs * 1000
+  const isHeard = (peer: NodeId): boolean => mono - (host.heardAt[peer] ?? -Infinity) <= config.timeoutMs * 1000
   const peers = peersOf(host)
   const isAwaited = isFromDisks(host.cluster) ? peers.every(isHeard) : peers.some(isHeard)
   const turn = isAwaited
@@ -287,9 +277,7 @@ export function knock(host: Host, event: On<'heartbeatTimeout'>): Decision {
 
 /** A cluster wants this host in. */
 export const isInvitation = ({ id, cluster }: Host, { message }: On<'heartbeat'>): boolean =>
-  message.cluster.epoch > cluster.epoch &&
-  !message.cluster.hosts.includes(id) &&
-  message.next?.includes(id) === true
+  message.cluster.epoch > cluster.epoch && !message.cluster.hosts.includes(id) && message.next?.includes(id) === true
 
 export function accept(host: Host, event: On<'heartbeat'>): Decision {
   const { from, message, mono } = event

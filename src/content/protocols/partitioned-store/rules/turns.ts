@@ -20,8 +20,7 @@ export function takesTime(host: Host, { message, config }: On<'request'>): boole
 }
 
 /** What lies in every partition is read in any. */
-const ownPartition = (host: Host): number | undefined =>
-  partitionsOf(host).find((partition) => leads(host, partition))
+const ownPartition = (host: Host): number | undefined => partitionsOf(host).find((partition) => leads(host, partition))
 
 export function lineUp(host: Host, event: On<'request'>): Decision {
   const { from: client } = event
@@ -60,10 +59,7 @@ interface Share {
 
 export function begin(host: Host, event: Event): Turn {
   const nobody: Turn = { now: { ...host, line: [] }, effects: [] }
-  const begun = host.line.reduce(
-    (earlier, each) => andThen(earlier, (now) => beginOrWait(now, each, event)),
-    nobody,
-  )
+  const begun = host.line.reduce((earlier, each) => andThen(earlier, (now) => beginOrWait(now, each, event)), nobody)
   const until = nextEnd(begun.now)
   if (until === Infinity) return begun
   const next = startTimerUntil('call', until, event.mono)
@@ -74,17 +70,14 @@ export function begin(host: Host, event: Event): Turn {
 function beginOrWait(host: Host, each: InLine, event: Event): Turn {
   const { partition, call, client, until } = each
   const { rules, callMs } = event.config
-  const isBusy = host.line.some(
-    (other) => other.partition === partition && (other.until !== null || other.stands),
-  )
+  const isBusy = host.line.some((other) => other.partition === partition && (other.until !== null || other.stands))
   const lineUpAs = (last: InLine): Turn => ({ now: { ...host, line: [...host.line, last] }, effects: [] })
   if (until !== null || each.stands || (rules['one-at-a-time'] && isBusy)) return lineUpAs(each)
   const { calls, ...rest } = shareOf(each, event.config)
   const running = { ...each, ...rest, until: event.mono + callMs * 1000 * calls }
   const copy = host.copies[partition]
   const found = copy && freeRow(copy, call.key, event.config)
-  if (rules['one-at-a-time'] || !client || call.procedure === 'prices' || found === undefined)
-    return lineUpAs(running)
+  if (rules['one-at-a-time'] || !client || call.procedure === 'prices' || found === undefined) return lineUpAs(running)
   const { now } = lineUpAs({ ...running, call: { ...call, found } })
   return { now, effects: isBusy ? [note('overlaps', { client, row: `${call.key} ${found}` })] : [] }
 }

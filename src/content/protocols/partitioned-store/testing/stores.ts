@@ -11,8 +11,7 @@ import { isServing } from '../view.ts'
 export const stores = (change: Partial<Scenario> = {}): Scenario =>
   cluster(protocol, { nodes: 2, knobs: { partitions: 1 } }, change)
 
-export const playStores = (change?: Partial<Scenario>): Stores =>
-  new Stores(play(stores(change), protocol).timeline)
+export const playStores = (change?: Partial<Scenario>): Stores => new Stores(play(stores(change), protocol).timeline)
 
 export class Stores extends Played {
   host(id: string, ms?: number): Host {

@@ -87,15 +87,12 @@ function refusalOf(disk: Disk, event: Asked): EngineEffect | null {
   const { from, message } = event
   const { epoch, votedFor } = disk
   if (message.epoch < epoch) return note('refusesOld', { candidate: from, asked: message.epoch, epoch })
-  if (votedFor !== null && votedFor !== from)
-    return note('refusesTaken', { candidate: from, votedFor, epoch })
+  if (votedFor !== null && votedFor !== from) return note('refusesTaken', { candidate: from, votedFor, epoch })
   return refusalOfLog(disk, event)
 }
 
 const refusalOfLog = ({ log }: Disk, { from, message, config }: Asked): EngineEffect | null =>
-  config.rules['up-to-date-log-wins'] && !isUpToDate(message, log)
-    ? note('refusesBehind', { candidate: from })
-    : null
+  config.rules['up-to-date-log-wins'] && !isUpToDate(message, log) ? note('refusesBehind', { candidate: from }) : null
 
 function considerDryRun(server: Server, event: Asked): Decision {
   const refusal = refusalOfDryRun(server, event)
@@ -107,11 +104,7 @@ export const wouldStandBack = (server: Server, event: Asked): boolean =>
 
 /** A server that wants to lead itself leaves it to one that goes before it. */
 export const standBack = ({ disk }: Server, event: Asked): Decision => ({
-  effects: [
-    vote(event, disk.epoch, true),
-    awaitPrimary(event.config),
-    note('standsBack', { candidate: event.from }),
-  ],
+  effects: [vote(event, disk.epoch, true), awaitPrimary(event.config), note('standsBack', { candidate: event.from })],
 })
 
 /** Why it would not vote for the candidate in a new epoch; null if it would. */
@@ -174,8 +167,7 @@ export function takeOver(server: Server, event: Event): Decision {
 }
 
 export const isOrder = (server: Server, event: On<'op'>): boolean =>
-  isPromotion(server, event) &&
-  (event.config.failover === 'manual' || !event.config.rules['majority-to-promote'])
+  isPromotion(server, event) && (event.config.failover === 'manual' || !event.config.rules['majority-to-promote'])
 
 /** The operator's word stands for the majority's. */
 export function obeyOperator(server: Server, event: On<'op'>): Decision {
@@ -219,9 +211,7 @@ function lead(server: Server, disk: Disk, { config, mono }: Event, ...reasons: E
       stopTimer('detect'),
       startTimer('heartbeat', config.heartbeatMs),
       ...(batching ? [startTimer('ship', config.shipEveryMs)] : []),
-      ...(config.failover === 'automatic' && others.length > 0
-        ? [startTimer('stepDown', config.stepDownMs)]
-        : []),
+      ...(config.failover === 'automatic' && others.length > 0 ? [startTimer('stepDown', config.stepDownMs)] : []),
       ...reasons,
       ...shipped.effects,
     ],

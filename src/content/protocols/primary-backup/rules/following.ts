@@ -24,8 +24,7 @@ export const becomeBackup = (): Decision => ({ patch: { office: null, votes: [] 
 /** Where an operator decides, a backup says that it misses its primary, and waits. */
 export function missPrimary(server: Server, event: On<'detectTimeout'>): Decision {
   const { leader } = server
-  const missed =
-    leader === null ? [] : [note('waitsForOperator', { leader, silentMs: silentMs(server, event) })]
+  const missed = leader === null ? [] : [note('waitsForOperator', { leader, silentMs: silentMs(server, event) })]
   return { patch: { leader: null }, effects: [...missed, awaitPrimary(event.config)] }
 }
 
@@ -118,5 +117,4 @@ function followingNotes(
 }
 
 /** `1 write`, `10 writes`. */
-export const counted = (count: number, one: string, many: string): string =>
-  `${count} ${count === 1 ? one : many}`
+export const counted = (count: number, one: string, many: string): string => `${count} ${count === 1 ? one : many}`

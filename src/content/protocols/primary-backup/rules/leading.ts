@@ -56,8 +56,7 @@ export function shipToAll(primary: Primary, config: Config): Shipped {
   }, start)
 }
 
-const isBehind = ({ disk, office }: Primary, id: NodeId): boolean =>
-  (office.peers[id]?.sent ?? 0) < disk.log.length
+const isBehind = ({ disk, office }: Primary, id: NodeId): boolean => (office.peers[id]?.sent ?? 0) < disk.log.length
 
 /** Ships to one backup what it has not been sent, if there is anything. */
 function shipTo({ disk, office, safe }: Primary, id: NodeId): Shipped {
@@ -172,9 +171,7 @@ export function hearAck(server: Server, event: On<'shipAck'>): Decision {
   const peer = { ...afterAck(server, before, message), heardAt: mono }
   const office = withPeer(server.office, from, peer)
   const settled = settle(server, { ...server, office }, event)
-  const shipped = shipsAtOnce(config)
-    ? shipTo(settled.primary, from)
-    : { office: settled.primary.office, effects: [] }
+  const shipped = shipsAtOnce(config) ? shipTo(settled.primary, from) : { office: settled.primary.office, effects: [] }
   const caughtUp = office.fellBack && peer.acked === server.disk.log.length
   return {
     patch: {

@@ -44,8 +44,7 @@ const respond = (
   { from, message }: Request,
   outcome: ResponseMessage['outcome'],
   value?: ResponseMessage['value'],
-): EngineEffect =>
-  send(from, { type: 'response', id: message.id, outcome, ...(value !== undefined && { value }) })
+): EngineEffect => send(from, { type: 'response', id: message.id, outcome, ...(value !== undefined && { value }) })
 
 function write(primary: Primary, event: Request): Decision {
   const { session, serial } = event.message
@@ -91,11 +90,7 @@ function append(primary: Primary, { from: client, message, mono: since, config }
 }
 
 /** One more than the highest id that this server has: MySQL's AUTO_INCREMENT. Of rows that it never received it knows nothing. */
-function rowFor(
-  client: NodeId,
-  { database }: Office,
-  firstId: number,
-): { key: string; reason: EngineEffect } {
+function rowFor(client: NodeId, { database }: Office, firstId: number): { key: string; reason: EngineEffect } {
   const highest = highestId(database)
   const id = highest === 0 ? firstId : highest + 1
   const reason = highest === 0 ? note('firstRow', { client, id }) : note('nextRow', { client, highest, id })

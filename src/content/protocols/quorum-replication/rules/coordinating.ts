@@ -5,17 +5,7 @@ import type { Asked, Ending, Node, On, OpName, Put, Task } from '../definitions.
 import { isSame, joinedAll, newestOf, text, withEntry } from '../versions.ts'
 import type { Stored } from '../versions.ts'
 import { handedOff, kept, learnMore, lingerOn, mend, rememberMissing } from './replicating.ts'
-import {
-  againOf,
-  becomes,
-  deadlineIn,
-  does,
-  firstAgain,
-  firstDeadline,
-  inTurn,
-  withoutTask,
-  withTask,
-} from './turn.ts'
+import { againOf, becomes, deadlineIn, does, firstAgain, firstDeadline, inTurn, withoutTask, withTask } from './turn.ts'
 import type { Turn } from './turn.ts'
 
 const { note, reply, send } = quorum
@@ -129,8 +119,7 @@ function read(turn: Turn, task: Task, found: Stored | null): Turn {
   const { config } = turn.event
   const holders = task.answers.filter(({ stored }) => isSame(stored?.version, found?.version))
   const isSettled = holders.length >= atMostAll(config.writeQuorum, turn)
-  if (!found || config.repair !== 'before-answer' || isSettled || task.alone)
-    return finish(turn, task, shown(found))
+  if (!found || config.repair !== 'before-answer' || isSettled || task.alone) return finish(turn, task, shown(found))
   const told = does(turn, note('writesBack', { key: task.key, value: text(found.value) }))
   return store(told, task, found, 'repair')
 }
@@ -237,9 +226,7 @@ function tell({ id, op, client }: Task, { outcome, value, version }: Result): re
   const isShown = outcome === 'ok' && op !== 'write'
   if (client === null) return [reply(id, outcome, isShown ? value : undefined)]
   if (outcome === 'unknown') return []
-  return [
-    send(client, { type: 'response', id, outcome, ...(isShown && { value }), ...(version && { version }) }),
-  ]
+  return [send(client, { type: 'response', id, outcome, ...(isShown && { value }), ...(version && { version }) })]
 }
 
 function acknowledge({ members }: Node, task: Task, { outcome }: Result): readonly EngineEffect[] {
@@ -266,9 +253,7 @@ function askSilent(turn: Turn, task: Task): Turn {
   const why = op === 'read' ? 'repair' : 'write'
   const questions = others(turn.node)
     .filter((to) => !heard.includes(to))
-    .map((to) =>
-      send(to, stored ? { type: 'put', task: id, key, stored, why } : { type: 'get', task: id, op, key }),
-    )
+    .map((to) => send(to, stored ? { type: 'put', task: id, key, stored, why } : { type: 'get', task: id, op, key }))
   return withTask(does(turn, note('asksAgain', { op, key }), ...questions), justAsked(turn, task))
 }
 
@@ -335,5 +320,4 @@ function goOnWithoutWriters(turn: Turn, task: Task): Turn {
 const over = (turn: Turn, task: Task): Turn =>
   task.op === 'read' || !(task.id in turn.node.tasks) ? turn : letGo(turn, task)
 
-const letGo = (turn: Turn, task: Task): Turn =>
-  task.op === 'read' ? mend(turn, task) : rememberMissing(turn, task)
+const letGo = (turn: Turn, task: Task): Turn => (task.op === 'read' ? mend(turn, task) : rememberMissing(turn, task))

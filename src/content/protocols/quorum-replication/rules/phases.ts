@@ -11,8 +11,7 @@ export const isDelegated = isIn('delegated')
 export const isGathering = isIn('gather')
 export const isStoring = isIn('store')
 /** What lingers has been answered. */
-export const isAnswered = ({ tasks }: Node): boolean =>
-  Object.values(tasks).every(({ phase }) => phase === 'linger')
+export const isAnswered = ({ tasks }: Node): boolean => Object.values(tasks).every(({ phase }) => phase === 'linger')
 
 export const isIdle = ({ tasks }: Node): boolean => Object.keys(tasks).length === 0
 export const isBusy = (node: Node): boolean => !isIdle(node)

@@ -32,8 +32,7 @@ export const keep = inTurn((turn, { from, message, config }: On<'put'>) => {
   const values = { from, key, value: text(stored.value), own: text(own?.value) }
   const tellKept = () => {
     if (next === disk) return note('isNewer', values, 'routine')
-    if (own && config.lists === 'join')
-      return note('joins', { ...values, all: text(next.copies[key]?.value) })
+    if (own && config.lists === 'join') return note('joins', { ...values, all: text(next.copies[key]?.value) })
     return note(isNewer(stored.version, own?.version) ? TAKES[why] : 'takesOlder', values)
   }
   return does(

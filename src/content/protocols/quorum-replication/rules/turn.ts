@@ -39,8 +39,7 @@ export const firstDeadline = (tasks: Node['tasks']): Micros =>
   Math.min(...Object.values(tasks).map(({ deadline }) => deadline))
 
 /** Infinity of one that does not ask again, or has its quorum. */
-export const againOf = ({ phase, againAt = Infinity }: Task): Micros =>
-  phase === 'linger' ? Infinity : againAt
+export const againOf = ({ phase, againAt = Infinity }: Task): Micros => (phase === 'linger' ? Infinity : againAt)
 
 export const firstAgain = (tasks: Node['tasks']): Micros => Math.min(...Object.values(tasks).map(againOf))
 

@@ -6,7 +6,5 @@ export const givenUp: GivenUp = (scenario) => [
   ...orderOfAnswers,
   // A client that only knows its own count writes beneath what others have written.
   // So does whoever writes back a list to which others have added meanwhile.
-  ...(scenario.knobs?.['versionsFrom'] === 'own-count' || isAsked(scenario, 'add')
-    ? ['acked-writes-survive']
-    : []),
+  ...(scenario.knobs?.['versionsFrom'] === 'own-count' || isAsked(scenario, 'add') ? ['acked-writes-survive'] : []),
 ]

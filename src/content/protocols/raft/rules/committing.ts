@@ -48,8 +48,7 @@ function lastAnswers(answers: Applied['answers']): readonly EngineEffect[] {
   return [...lastOf.values()].map(tellClient)
 }
 
-const tellClient = ({ client, id, answer }: Applied['answers'][number]): EngineEffect =>
-  respond(client, id, answer)
+const tellClient = ({ client, id, answer }: Applied['answers'][number]): EngineEffect => respond(client, id, answer)
 
 // ------------------------------------------------------------- alone
 

@@ -140,9 +140,7 @@ function tellReason(
 ): EngineEffect {
   const term = server.currentTerm + 1
   const silentMs = silenceMs(server, event)
-  return silentMs < event.config.electionTimeoutMs[0]
-    ? note(early, { term })
-    : note(inTime, { term, silentMs })
+  return silentMs < event.config.electionTimeoutMs[0] ? note(early, { term }) : note(inTime, { term, silentMs })
 }
 
 export const isAnswerToElection = ({ currentTerm }: Server, { message }: On<'requestVoteReply'>): boolean =>
@@ -152,18 +150,14 @@ export const isAnswerToPreVote = ({ currentTerm }: Server, { message }: On<'requ
   message.preVote && (!message.granted || message.term === currentTerm + 1)
 
 /** Each member counts once, however often its answer arrives. */
-export const countVote = (
-  { ballots, members }: Server,
-  { from, message }: On<'requestVoteReply'>,
-): Decision => ({
+export const countVote = ({ ballots, members }: Server, { from, message }: On<'requestVoteReply'>): Decision => ({
   patch: {
     ballots: ballots.map((ballot, member) => (members[member] === from ? message.granted : ballot)),
   },
 })
 
 /** If votes received from majority of servers: become leader. */
-export const hasMajority = ({ ballots }: Server): boolean =>
-  ballots.length > 0 && countBallots(ballots) === 'won'
+export const hasMajority = ({ ballots }: Server): boolean => ballots.length > 0 && countBallots(ballots) === 'won'
 
 export const isRefusedByMajority = ({ ballots }: Server): boolean => countBallots(ballots) === 'lost'
 

@@ -151,10 +151,15 @@ function appendCommand(server: Server, { message, from, mono, config }: On<'requ
   }
 }
 
-const commandOf = (
-  { id, session, serial, op, key = '', value = null }: RequestMessage,
-  client: string,
-): Command => ({ id, client, session, serial, op, key, value })
+const commandOf = ({ id, session, serial, op, key = '', value = null }: RequestMessage, client: string): Command => ({
+  id,
+  client,
+  session,
+  serial,
+  op,
+  key,
+  value,
+})
 
 // ------------------------------------------------------------- answers of followers
 

@@ -60,15 +60,11 @@ const hasCommittedInTerm = ({ log, commitIndex, currentTerm }: Server): boolean 
 const answer = ({ store }: Server, { client, id, key }: PendingRead): EngineEffect =>
   respond(client, id, { outcome: 'ok', value: read(store, key) })
 
-export const respond = (
-  client: NodeId,
-  id: string,
-  { outcome, value }: Omit<Answer, 'serial'>,
-): EngineEffect => send(client, { type: 'response', id, outcome, ...(value !== undefined && { value }) })
+export const respond = (client: NodeId, id: string, { outcome, value }: Omit<Answer, 'serial'>): EngineEffect =>
+  send(client, { type: 'response', id, outcome, ...(value !== undefined && { value }) })
 
 const tellIndex = (
   name: 'readConfirmed' | 'readLocally',
   { commitIndex }: Server,
   { client }: PendingRead,
-): EngineEffect =>
-  note(name, { client, index: commitIndex }, name === 'readLocally' ? 'significant' : 'routine')
+): EngineEffect => note(name, { client, index: commitIndex }, name === 'readLocally' ? 'significant' : 'routine')

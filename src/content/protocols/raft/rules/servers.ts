@@ -177,12 +177,7 @@ export function withoutErased(server: Server, kept: Log, config: Config): Server
 }
 
 /** Each server meets it; the leader tells it. */
-function tellRepetition(
-  { self, leader }: Server,
-  client: NodeId,
-  index: number,
-  once: boolean,
-): EngineEffect {
+function tellRepetition({ self, leader }: Server, client: NodeId, index: number, once: boolean): EngineEffect {
   if (leader !== self) return note(once ? 'appliedOnce' : 'appliedAgain', { client, index }, 'routine')
   return once ? note('appliedOnce', { client, index }) : note('appliedAgain', { client, index }, 'surprising')
 }

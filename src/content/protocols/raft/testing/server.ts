@@ -15,9 +15,7 @@ export const members = (size: number): NodeId[] => Array.from({ length: size }, 
 
 /** All rules on, and the knobs as they are by default, except for what is given. */
 export function configOf({ off = [], ...changed }: Partial<Config> & { off?: string[] } = {}): Config {
-  const defaults = Object.fromEntries(
-    Object.entries(protocol.knobs).map(([name, knob]) => [name, knob.default]),
-  )
+  const defaults = Object.fromEntries(Object.entries(protocol.knobs).map(([name, knob]) => [name, knob.default]))
   const rules = Object.fromEntries(protocol.rules.map(({ id }) => [id, !off.includes(id)]))
   return { ...defaults, ...changed, rules } as Config
 }
@@ -64,12 +62,7 @@ export class Server {
     return slice(this.context.log).map(({ term }) => term)
   }
 
-  give(event: {
-    readonly type: string
-    readonly from?: NodeId
-    readonly message?: Message
-    readonly op?: Op
-  }): this {
+  give(event: { readonly type: string; readonly from?: NodeId; readonly message?: Message; readonly op?: Op }): this {
     const given = { wall: this.mono, mono: this.mono, config: this.config, random: () => 0, ...event }
     const { effects, ...state } = stepper.step(this.state, given)
     this.state = state

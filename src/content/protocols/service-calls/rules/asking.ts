@@ -116,9 +116,7 @@ function leastOfDrawn(
   busy: readonly NodeId[],
   choices: number,
 ): NodeId | undefined {
-  const drawn = Array.from({ length: choices }, (_, i) =>
-    pick(question.size, `choice ${triesOf(question)}/${i}`, free),
-  )
+  const drawn = Array.from({ length: choices }, (_, i) => pick(question.size, `choice ${triesOf(question)}/${i}`, free))
   const counts = drawn.map((id) => countOf(busy, id))
   return drawn[counts.indexOf(Math.min(...counts))]
 }
@@ -162,8 +160,7 @@ export function hearAnswer(server: Service, event: On<'answer'>): Decision {
   const doubted = server.doubted.filter((each) => each !== event.from)
   if (!found) return { patch: { doubted } }
   const { mono: at, config } = event
-  const heard =
-    config.answersForMs === 0 ? {} : { heard: { ...server.heard, [nameOf(found)]: { value, at } } }
+  const heard = config.answersForMs === 0 ? {} : { heard: { ...server.heard, [nameOf(found)]: { value, at } } }
   const learnt = learnAddress(server, found.open, value, event)
   const { patch, effects } = settle(server, { ...heard, ...learnt.patch, doubted }, found, value, event)
   return { patch, effects: [...effects, ...learnt.effects] }
@@ -228,8 +225,7 @@ export function hearRefusal(server: Service, event: On<'refuse'>): Decision {
 
 /** Whom a question goes to now. */
 const nextOf = ({ patch }: Decision, { id }: Question): string =>
-  patch?.open?.flatMap(({ questions }) => questions).find((each) => each.id === id)?.asked ??
-  'whoever is free first'
+  patch?.open?.flatMap(({ questions }) => questions).find((each) => each.id === id)?.asked ?? 'whoever is free first'
 
 /** Whether it is dead, slow, or cannot be heard: there is no telling. */
 export function missAnswers(server: Service, event: On<'answerTimeout'>): Decision {
@@ -272,9 +268,7 @@ export function missAnswers(server: Service, event: On<'answerTimeout'>): Decisi
   )
   const doubted = [...new Set([...server.doubted, ...late.flatMap(({ asked: id }) => id ?? [])])]
   const next = askOthers(server, { open, doubted, ...(ended.length > 0 && { ended }) }, event)
-  const again = late.filter((question) =>
-    open.some(({ questions }) => questions.some(({ id }) => id === question.id)),
-  )
+  const again = late.filter((question) => open.some(({ questions }) => questions.some(({ id }) => id === question.id)))
   return {
     ...next,
     effects: [

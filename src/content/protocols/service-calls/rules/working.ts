@@ -23,13 +23,11 @@ const isOf = (event: Coming) => {
 export function isInHand({ atWork, line, open }: Service, event: Coming): boolean {
   const isIt = isOf(event)
   return (
-    event.config.rules['know-repeats'] &&
-    (isIt(atWork) || line.some(isIt) || open.some(({ request }) => isIt(request)))
+    event.config.rules['know-repeats'] && (isIt(atWork) || line.some(isIt) || open.some(({ request }) => isIt(request)))
   )
 }
 
-export const isFull = (server: Service, { config }: Event): boolean =>
-  inLine(server).length >= config.queueMax
+export const isFull = (server: Service, { config }: Event): boolean => inLine(server).length >= config.queueMax
 
 export function refuse(server: Service, event: Coming): Decision {
   const request = requestOf(server, event)

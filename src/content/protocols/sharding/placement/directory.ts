@@ -14,8 +14,7 @@ export const directory: Scheme = {
   },
 }
 
-const slotsOf = (owners: readonly NodeId[], shard: NodeId): number =>
-  owners.filter((owner) => owner === shard).length
+const slotsOf = (owners: readonly NodeId[], shard: NodeId): number => owners.filter((owner) => owner === shard).length
 
 /** What is nobody’s any more goes to whoever has the fewest. */
 function dealtOut(owners: readonly NodeId[], shards: readonly NodeId[]): readonly NodeId[] {

@@ -7,8 +7,7 @@ import type { Layout, Placement } from './scheme.ts'
 
 const layout = (placement: Placement, tokens = 100, keys = 1000): Layout => ({ placement, tokens, keys })
 
-const names = (count: number, family = 'n'): string[] =>
-  Array.from({ length: count }, (_, i) => `${family}${i + 1}`)
+const names = (count: number, family = 'n'): string[] => Array.from({ length: count }, (_, i) => `${family}${i + 1}`)
 const keys = (count: number): string[] => names(count, 'k')
 
 interface Move {
@@ -23,12 +22,7 @@ const movesBetween = (before: ShardMap, after: ShardMap, all: readonly string[])
   })
 
 /** From n to n + 1 shards, or from n to n − 1. */
-function resized(
-  placement: Placement,
-  from: number,
-  to: number,
-  { tokens = 100, family = 'n', count = 1000 } = {},
-) {
+function resized(placement: Placement, from: number, to: number, { tokens = 100, family = 'n', count = 1000 } = {}) {
   const by = layout(placement, tokens, count)
   const before = firstMap(names(from, family), by)
   const after = nextMap(before, names(to, family), by)
@@ -42,8 +36,7 @@ const partsOf = (map: ShardMap, all: readonly string[]): readonly number[] => {
 }
 const maxOverMean = (parts: readonly number[]): number =>
   (Math.max(...parts) * parts.length) / parts.reduce((sum, part) => sum + part, 0)
-const mean = (values: readonly number[]): number =>
-  values.reduce((sum, each) => sum + each, 0) / values.length
+const mean = (values: readonly number[]): number => values.reduce((sum, each) => sum + each, 0) / values.length
 const families = (count: number): string[] => Array.from({ length: count }, (_, i) => `family ${i} `)
 
 describe('hash mod n: a key stays only where both remainders are the same', () => {
@@ -66,14 +59,11 @@ describe('hash mod n: a key stays only where both remainders are the same', () =
 })
 
 describe('a ring (Karger et al. 1997): smoothness and balance', () => {
-  test.each([2, 3, 4, 9])(
-    'from %i to one more: 1 / (n + 1) of the keys move, on average over 60 rings',
-    (n) => {
-      const shares = families(60).map((family) => resized('ring', n, n + 1, { family }).share)
-      expect(mean(shares)).toBeGreaterThan(0.95 / (n + 1))
-      expect(mean(shares)).toBeLessThan(1.05 / (n + 1))
-    },
-  )
+  test.each([2, 3, 4, 9])('from %i to one more: 1 / (n + 1) of the keys move, on average over 60 rings', (n) => {
+    const shares = families(60).map((family) => resized('ring', n, n + 1, { family }).share)
+    expect(mean(shares)).toBeGreaterThan(0.95 / (n + 1))
+    expect(mean(shares)).toBeLessThan(1.05 / (n + 1))
+  })
 
   test('3 to 4 with 100 tokens: 25 ± 8 % move, and no part is over 1.4 of the mean, on 98 of 100 rings', () => {
     const rings = families(100).map((family) => resized('ring', 3, 4, { family }))
@@ -94,9 +84,7 @@ describe('a ring (Karger et al. 1997): smoothness and balance', () => {
 
   test('more tokens even it out: the deviation of the moved share falls like 1 / √tokens', () => {
     const deviation = (tokens: number): number => {
-      const shares = families(80).map(
-        (family) => resized('ring', 3, 4, { family, tokens, count: 2000 }).share,
-      )
+      const shares = families(80).map((family) => resized('ring', 3, 4, { family, tokens, count: 2000 }).share)
       const middle = mean(shares)
       return Math.sqrt(mean(shares.map((share) => (share - middle) * (share - middle))))
     }

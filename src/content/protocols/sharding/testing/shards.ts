@@ -18,8 +18,7 @@ export const order = (atMs: number, op: 'join' | 'leave' | 'remap', key?: string
   ...(key !== undefined && { key }),
 })
 
-export const playShards = (change?: Partial<Scenario>): Shards =>
-  new Shards(play(shards(change), protocol).timeline)
+export const playShards = (change?: Partial<Scenario>): Shards => new Shards(play(shards(change), protocol).timeline)
 
 class Shards extends Played {
   server(id: string, ms?: number): Server {

@@ -64,13 +64,7 @@ export function begin(server: Server, event: On<'statement'>): Decision {
   return { patch: { ...patch, serials: { ...server.serials, [from]: serial } }, effects }
 }
 
-const newTxn = (
-  number: number,
-  { op, run: name }: Statement,
-  client: string,
-  level: Level,
-  heardAt: number,
-): Txn => ({
+const newTxn = (number: number, { op, run: name }: Statement, client: string, level: Level, heardAt: number): Txn => ({
   number,
   op,
   run: name,

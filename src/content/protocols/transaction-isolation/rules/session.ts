@@ -1,16 +1,7 @@
 import { micros, millis } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros, Op, Outcome } from '../../../../core/engine/protocol.ts'
 import { transactions } from '../definitions.ts'
-import type {
-  Config,
-  Event,
-  On,
-  Session,
-  SessionDecision,
-  StatementMessage,
-  Task,
-  Told,
-} from '../definitions.ts'
+import type { Config, Event, On, Session, SessionDecision, StatementMessage, Task, Told } from '../definitions.ts'
 import { firstPlace, isEnd, lastPlace, nameOf, onward, stepAt, wordsOf } from './steps.ts'
 import type { Step } from './steps.ts'
 
@@ -74,10 +65,7 @@ export const endsIt = (session: Session, event: On<'result'>): boolean =>
   isAwaited(session, event) && session.task !== null && isEnd(stepAt(session.task))
 
 /** The task with what the step has told, at the next step that is meant. */
-function heard(
-  task: Task,
-  { message }: On<'result'>,
-): { readonly task: Task; readonly skipped: readonly Step[] } {
+function heard(task: Task, { message }: On<'result'>): { readonly task: Task; readonly skipped: readonly Step[] } {
   const { next, skipped } = onward(task, message)
   return { task: { ...next, txn: message.txn }, skipped }
 }
@@ -100,11 +88,7 @@ export function think({ task }: Session, event: On<'result'>): SessionDecision {
   const { task: next, skipped } = heard(task, event)
   return {
     patch: { task: next },
-    effects: [
-      ...skippedNotes(next, skipped),
-      stopTimer('request'),
-      startTimerUntil('step', dueAt(next), event.mono),
-    ],
+    effects: [...skippedNotes(next, skipped), stopTimer('request'), startTimerUntil('step', dueAt(next), event.mono)],
   }
 }
 
@@ -140,11 +124,7 @@ export function runAgain({ task }: Session, event: On<'aborted'>): SessionDecisi
 }
 
 /** What became of a transaction that was sent whole only its answer tells. */
-const ended = (
-  { op, txn, told }: Task,
-  outcome: Outcome,
-  ...effects: readonly EngineEffect[]
-): SessionDecision => ({
+const ended = ({ op, txn, told }: Task, outcome: Outcome, ...effects: readonly EngineEffect[]): SessionDecision => ({
   patch: { task: null },
   effects: [
     stopTimer('request'),

@@ -38,8 +38,7 @@ export function stepAt({ op, place, counts }: Pick<Progress, 'op' | 'place' | 'c
 function sumOf(value: Value | undefined, counts: Progress['counts']): number | undefined {
   if (!Array.isArray(value) || value.length !== 4) return undefined
   const [word, step, sign, more] = value as readonly Value[]
-  if (word !== 'step' || typeof step !== 'number' || sign !== '+' || typeof more !== 'number')
-    return undefined
+  if (word !== 'step' || typeof step !== 'number' || sign !== '+' || typeof more !== 'number') return undefined
   return (counts[step] ?? 0) + more
 }
 

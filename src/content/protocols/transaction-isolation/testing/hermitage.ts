@@ -76,14 +76,8 @@ const grammar: readonly (readonly [RegExp, (a: number, b: number) => Steps])[] =
     (by, id) => write(`${id}`, ['+', by]),
   ],
   [statement(`update test set value = value \\+ ${number}`), (by) => writeWhere(true, ['+', by])],
-  [
-    statement(`update test set value = ${number} where value = ${number}`),
-    (to, is) => writeWhere(['=', is], to),
-  ],
-  [
-    statement(`insert into test \\(id, value\\) values\\(${number}, ${number}\\)`),
-    (id, to) => write(`${id}`, to),
-  ],
+  [statement(`update test set value = ${number} where value = ${number}`), (to, is) => writeWhere(['=', is], to)],
+  [statement(`insert into test \\(id, value\\) values\\(${number}, ${number}\\)`), (id, to) => write(`${id}`, to)],
   [statement(`delete from test where value = ${number}`), (is) => writeWhere(['=', is], null)],
 ]
 

@@ -16,8 +16,7 @@ export const banks = (change: Partial<Scenario> = {}): Scenario =>
     change,
   )
 
-export const playBanks = (change?: Partial<Scenario>): Banks =>
-  new Banks(play(banks(change), protocol).timeline)
+export const playBanks = (change?: Partial<Scenario>): Banks => new Banks(play(banks(change), protocol).timeline)
 
 class Banks extends Played {
   server(id: string, ms?: number): Server {

@@ -1,5 +1,4 @@
 import type { GivenUp } from '../../testing/waived-checks.ts'
 
 /** An abort is told once. Where it overtakes the question, a bank votes yes and asks only after `inDoubtMs`, which may outlast all patience. */
-export const givenUp: GivenUp = (_scenario, replay) =>
-  replay().notes('wonders').length > 0 ? ['falls-silent'] : []
+export const givenUp: GivenUp = (_scenario, replay) => (replay().notes('wonders').length > 0 ? ['falls-silent'] : [])

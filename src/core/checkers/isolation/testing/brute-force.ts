@@ -23,11 +23,7 @@ export function hasSerialOrder({ model, calls, initial }: History, demands: Dema
   const start = initial === 'any' ? null : initial.value
   const mayPrecede = demands.mayPrecede ?? (() => true)
 
-  const extend = (
-    placed: readonly Call[],
-    left: readonly Call[],
-    states: ReadonlyMap<string, State>,
-  ): boolean => {
+  const extend = (placed: readonly Call[], left: readonly Call[], states: ReadonlyMap<string, State>): boolean => {
     if (left.every(({ outcome }) => outcome === 'unknown') && isAsDemanded(states)) return true
     return left.some((next) => {
       const others = left.filter((call) => call !== next)

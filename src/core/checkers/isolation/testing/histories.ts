@@ -40,8 +40,7 @@ export function played(model: Model, plans: readonly Plan[], tampering: readonly
       now.set(key, [...held, next])
       return [model === 'list-append' ? 'append' : 'write', key, next++]
     })
-    if (outcome !== 'failed')
-      for (const key of ['x', 'y']) states.set(key, installed(model, states, now, key))
+    if (outcome !== 'failed') for (const key of ['x', 'y']) states.set(key, installed(model, states, now, key))
     return done
   })
   const all = ran.flatMap((steps) => steps.flatMap((step) => (step[0] === 'read' ? [] : [step])))

@@ -18,14 +18,12 @@ export interface Told {
 const words: Readonly<Record<string, string>> = { a: 'append', w: 'write', r: 'read' }
 
 function stepsOf(ops: string, model: Model): readonly (readonly Value[])[] {
-  return [...ops.matchAll(/([awr])([a-z])(\d*|_)(?=[awr][a-z]|$)/g)].map(
-    ([, does = '', key = '', digits = '']) => {
-      const numbers = digits.replace('_', '').split('').map(Number)
-      if (does !== 'r') return [words[does] ?? '', key, Number(digits)]
-      if (model === 'list-append') return ['read', key, numbers]
-      return ['read', key, numbers.length === 0 ? null : Number(digits)]
-    },
-  )
+  return [...ops.matchAll(/([awr])([a-z])(\d*|_)(?=[awr][a-z]|$)/g)].map(([, does = '', key = '', digits = '']) => {
+    const numbers = digits.replace('_', '').split('').map(Number)
+    if (does !== 'r') return [words[does] ?? '', key, Number(digits)]
+    if (model === 'list-append') return ['read', key, numbers]
+    return ['read', key, numbers.length === 0 ? null : Number(digits)]
+  })
 }
 
 /** T1, T2, … in this order. Without times they all ran at once, each in a session of its own. */

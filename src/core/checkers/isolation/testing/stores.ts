@@ -121,8 +121,7 @@ export function play({ model, clients, turns }: Workload, level: StoreLevel): Hi
   return { model, initial, calls: calls.toSorted((a, b) => a.start - b.start), faults: [] }
 }
 
-const isSelect = (step: Step): step is Extract<Step, readonly ['select', ...unknown[]]> =>
-  step[0] === 'select'
+const isSelect = (step: Step): step is Extract<Step, readonly ['select', ...unknown[]]> => step[0] === 'select'
 const isWrite = (step: Step): step is Exclude<Step, readonly ['select', ...unknown[]]> =>
   !isSelect(step) && step[0] !== 'read'
 

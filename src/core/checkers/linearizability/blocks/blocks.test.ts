@@ -43,8 +43,7 @@ const set: Workload<readonly Value[]> = {
   model: 'set',
   initial: null,
   start: [],
-  ask: (draw) =>
-    draw() < 0.5 ? { does: 'read', input: null } : { does: 'add', input: Math.floor(draw() * 30) },
+  ask: (draw) => (draw() < 0.5 ? { does: 'read', input: null } : { does: 'add', input: Math.floor(draw() * 30) }),
   answer: (all, does, input) =>
     does === 'read' ? { next: all, output: all } : { next: [...new Set([...all, input])], output: null },
 }

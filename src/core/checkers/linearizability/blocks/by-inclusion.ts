@@ -10,11 +10,7 @@ import type { Conflict, Layout } from './layout.ts'
  * what it shows for the first time. Of additions of the same element the one that started first is as good as any for that; the
  * others may come at any time after the last read without it.
  */
-export function layoutByInclusion(
-  calls: readonly Call[],
-  initial: Initial,
-  until: number,
-): Layout | Conflict {
+export function layoutByInclusion(calls: readonly Call[], initial: Initial, until: number): Layout | Conflict {
   const values = new Values()
   const ends = Float64Array.from(calls, ({ end }) => (end > until ? Infinity : end))
   const sets = new Map<number, ReadonlySet<number>>()
@@ -26,11 +22,7 @@ export function layoutByInclusion(
   }
   const reads = [...sets.keys()].sort((a, b) => sizeOf(sets, a) - sizeOf(sets, b))
   const atFirst =
-    initial !== 'any'
-      ? idsOf(initial.value, values)
-      : reads[0] === undefined
-        ? []
-        : (sets.get(reads[0]) ?? [])
+    initial !== 'any' ? idsOf(initial.value, values) : reads[0] === undefined ? [] : (sets.get(reads[0]) ?? [])
 
   const adds = new Map<number, number[]>()
   for (const [call, { does, input, start }] of calls.entries()) {
@@ -86,13 +78,11 @@ export function layoutByInclusion(
     isLoose,
     // What the higher call added is not in it yet.
     witnessRanks: (lower, higher) => [lower, higher],
-    support: (call) =>
-      isRead(calls[call] as Call) ? [] : (adds.get(values.idOf((calls[call] as Call).input)) ?? []),
+    support: (call) => (isRead(calls[call] as Call) ? [] : (adds.get(values.idOf((calls[call] as Call).input)) ?? [])),
   }
 }
 
 const idsOf = (value: Value, values: Values): ReadonlySet<number> =>
   new Set(elementsOf(value).map((each) => values.idOf(each)))
 
-const sizeOf = (sets: ReadonlyMap<number, ReadonlySet<number>>, read: number): number =>
-  sets.get(read)?.size ?? 0
+const sizeOf = (sets: ReadonlyMap<number, ReadonlySet<number>>, read: number): number => sets.get(read)?.size ?? 0

@@ -24,9 +24,7 @@ export function layoutByVersion(calls: readonly Call[], decoded: Decoded, until:
     return makers.filter((maker) => maker !== INITIAL && began(maker))
   }
   const lone = (...reads: readonly number[]): Conflict => ({
-    calls: [...new Set(reads.flatMap((read) => [read, ...makersShown(shown[read] as number)]))].sort(
-      (a, b) => a - b,
-    ),
+    calls: [...new Set(reads.flatMap((read) => [read, ...makersShown(shown[read] as number)]))].sort((a, b) => a - b),
     known: Math.max(...reads.map((read) => ends[read] as number)),
   })
 
@@ -38,10 +36,7 @@ export function layoutByVersion(calls: readonly Call[], decoded: Decoded, until:
     if (version === IMPOSSIBLE_VERSION) return lone(read)
     const chain = versions.chain[version] as number
     const best = longest[chain] as number
-    if (
-      best === -1 ||
-      (versions.depth[version] as number) > (versions.depth[shown[best] as number] as number)
-    ) {
+    if (best === -1 || (versions.depth[version] as number) > (versions.depth[shown[best] as number] as number)) {
       longest[chain] = read
     }
   }

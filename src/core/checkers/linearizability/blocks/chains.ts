@@ -44,8 +44,7 @@ export function inverted(
       const call = members[at] as number
       if (latest !== -1 && (ends[call] as number) < (starts[latest] as number)) return [latest, call]
       const counts = isLoose?.[call] !== 1
-      if (counts && (latestHere === -1 || (starts[call] as number) > (starts[latestHere] as number)))
-        latestHere = call
+      if (counts && (latestHere === -1 || (starts[call] as number) > (starts[latestHere] as number))) latestHere = call
     }
     latest = latestHere
   }
@@ -56,11 +55,7 @@ export function inverted(
  * A conflict between these calls, those of each chain in a list, with whatever gave them their places. What put changes in order
  * is a read; before that was answered nobody could know.
  */
-export function conflictOf(
-  layout: Layout,
-  chains: Chains,
-  ...groups: readonly (readonly number[])[]
-): Conflict {
+export function conflictOf(layout: Layout, chains: Chains, ...groups: readonly (readonly number[])[]): Conflict {
   const { ranks, kinds, ends } = layout
   const all = new Set<number>()
   let known = -Infinity
@@ -71,8 +66,7 @@ export function conflictOf(
       known = Math.max(known, ends[witness] as number)
     }
     for (const call of group) {
-      const isShown =
-        witness !== -1 && kinds[call] === CHANGE && (ranks[call] as number) <= (ranks[witness] as number)
+      const isShown = witness !== -1 && kinds[call] === CHANGE && (ranks[call] as number) <= (ranks[witness] as number)
       if (!isShown) known = Math.max(known, ends[call] as number)
       all.add(call)
     }
@@ -89,8 +83,7 @@ function witnessOf(layout: Layout, { members, from }: Chains, group: readonly nu
   const first = group[0] as number
   const chain = chains[first] as number
   let witness = -1
-  const isWithin = (call: number): boolean =>
-    (ranks[call] as number) >= least && (ranks[call] as number) <= most
+  const isWithin = (call: number): boolean => (ranks[call] as number) >= least && (ranks[call] as number) <= most
   for (let at = from[chain] as number; at < (from[chain + 1] as number); at++) {
     const call = members[at] as number
     if (kinds[call] !== SHOWS_ALL || !isWithin(call)) continue

@@ -40,9 +40,7 @@ export function judgeZones(layout: Layout): Judged {
   const inOrder = forward
     .concat(backward)
     .sort((a, b) => a.place - b.place || Number(a.first >= a.last) - Number(b.first >= b.last))
-  const order = inOrder.flatMap(({ chain }) => [
-    ...chains.members.subarray(chains.from[chain], chains.from[chain + 1]),
-  ])
+  const order = inOrder.flatMap(({ chain }) => [...chains.members.subarray(chains.from[chain], chains.from[chain + 1])])
   return { order: withMovable(order, layout) }
 }
 
@@ -99,8 +97,7 @@ function withMovable(order: readonly number[], { chains, starts, ends, isLoose }
   const all: number[] = []
   let at = 0
   for (const call of movable.sort((a, b) => endOf(a) - endOf(b))) {
-    while (at < fixed.length && (starts[fixed[at] as number] as number) < endOf(call))
-      all.push(fixed[at++] as number)
+    while (at < fixed.length && (starts[fixed[at] as number] as number) < endOf(call)) all.push(fixed[at++] as number)
     all.push(call)
   }
   return all.concat(fixed.slice(at))

@@ -13,9 +13,7 @@ export function contentsReason(refutation: Refutation): string | null {
   if (seen === null) return strangeReason(whole, culprit)
   const twice = seen.find(
     (piece, place) =>
-      countOf(seen, piece) > makersOf(known, piece).length &&
-      seen.indexOf(piece) !== place &&
-      !isFirst(known, piece),
+      countOf(seen, piece) > makersOf(known, piece).length && seen.indexOf(piece) !== place && !isFirst(known, piece),
   )
   if (twice !== undefined)
     return `${valueText(twice)} was never ${pastOf(known)} more than ${timesText(makersOf(known, twice).length)}`
@@ -38,10 +36,7 @@ function strangeReason(whole: Problem, culprit: Call): string {
       : `nobody ever ${pastOf(whole)} ${valueText(stranger)}${toKeyText(culprit)}`
   }
   const later = whole.calls.find(
-    (call) =>
-      !isRead(call) &&
-      call.start > culprit.end &&
-      (piecesOf(whole, culprit.output) ?? []).includes(call.input),
+    (call) => !isRead(call) && call.start > culprit.end && (piecesOf(whole, culprit.output) ?? []).includes(call.input),
   )
   return later === undefined
     ? 'not all of it had been asked for by then'
@@ -160,8 +155,7 @@ const openersOf = (problem: Problem, pieces: readonly Value[]): readonly Call[] 
 const sameOpener = (problem: Problem, a: readonly Value[], b: readonly Value[]): boolean =>
   openersOf(problem, a)[0] === openersOf(problem, b)[0]
 
-const countOf = (pieces: readonly Value[], piece: Value): number =>
-  pieces.filter((each) => same(each, piece)).length
+const countOf = (pieces: readonly Value[], piece: Value): number => pieces.filter((each) => same(each, piece)).length
 
 const pastOf = ({ model }: Problem): string => (model === 'set' ? 'added' : 'appended')
 

@@ -14,11 +14,7 @@ const LIMIT = 100_000
 /** Why the calls have no order any more once the culprit has answered. `hint`: calls that cannot all be explained, if known. */
 export function explain(whole: Problem, culprit: Call, hint: readonly Call[] | null): Refuted {
   const known = asOf(whole, culprit.end)
-  const part = failingPart(
-    known,
-    culprit,
-    hint && known.calls.filter(({ id }) => hint.some((call) => call.id === id)),
-  )
+  const part = failingPart(known, culprit, hint && known.calls.filter(({ id }) => hint.some((call) => call.id === id)))
   const order = longestOrder({ ...known, calls: known.calls.filter((call) => call !== culprit) })
   const places = placesOf(known, order, culprit)
   return {
@@ -37,9 +33,7 @@ const asOf = (problem: Problem, until: number): Problem => ({
   ...problem,
   calls: problem.calls
     .filter(({ start }) => start < until)
-    .map((call): Call =>
-      call.end <= until ? call : { ...call, outcome: 'unknown', output: null, end: Infinity },
-    )
+    .map((call): Call => (call.end <= until ? call : { ...call, outcome: 'unknown', output: null, end: Infinity }))
     .filter((call) => call.outcome === 'ok' || !isRead(call)),
 })
 

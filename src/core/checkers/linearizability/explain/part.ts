@@ -67,8 +67,7 @@ class Weakened {
       if (isRead(call)) continue
       const name = `${call.does} ${JSON.stringify(call.input)}`
       const kind =
-        known.get(name) ??
-        this.#kinds.push({ weak: { ...call, outcome: 'unknown', end: Infinity }, count: 0 }) - 1
+        known.get(name) ?? this.#kinds.push({ weak: { ...call, outcome: 'unknown', end: Infinity }, count: 0 }) - 1
       known.set(name, kind)
       this.#kindOf.set(call, kind)
       const same = this.#kinds[kind]
@@ -84,9 +83,7 @@ class Weakened {
       const kind = this.#kindOf.get(call)
       if (kind !== undefined) kept[kind] = (kept[kind] as number) + 1
     }
-    const others = this.#kinds
-      .filter(({ count }, kind) => count > (kept[kind] as number))
-      .map(({ weak }) => weak)
+    const others = this.#kinds.filter(({ count }, kind) => count > (kept[kind] as number)).map(({ weak }) => weak)
     const machine = machineFor({ ...this.#problem, calls: [...part, ...others] })
     const free = new Set(others.map((call) => machine.open(call)).filter((op) => op !== NOTHING))
     const found = search({ ...taskAt(part, machine, Infinity), free: [...free] }, { limit: LIMIT })

@@ -58,8 +58,7 @@ function lockReason({ known, culprit }: Refutation): string | null {
       call.outcome === 'ok' &&
       !wasRefused(call) &&
       !calls.some(
-        (other) =>
-          other.does === 'release' && sessionOf(other) === sessionOf(call) && other.start > call.start,
+        (other) => other.does === 'release' && sessionOf(other) === sessionOf(call) && other.start > call.start,
       ),
   )
   if (holder === undefined) return null
@@ -77,9 +76,7 @@ function sumReason({ known, culprit }: Refutation): string | null {
   if (seen < least) return `what had been added before that read was called makes at least ${least}`
   if (seen > most) return `with all that had been asked for by then it was ${most} at most`
   const isRising = adds.every(({ input }) => numberOf(input) >= 0)
-  const higher = known.calls.find(
-    (call) => isRead(call) && call.end < culprit.start && numberOf(call.output) > seen,
-  )
+  const higher = known.calls.find((call) => isRead(call) && call.end < culprit.start && numberOf(call.output) > seen)
   if (!isRising || higher === undefined) return null
   return `${briefText(higher)} had answered ${numberOf(higher.output)} ${whenAnswered(higher)}, and nothing was taken away since`
 }

@@ -1,16 +1,6 @@
 import type { Value } from '../../../engine/protocol.ts'
 import type { Call } from '../../history.ts'
-import {
-  casOf,
-  elementsOf,
-  firstValues,
-  isRead,
-  numberOf,
-  tells,
-  textOf,
-  txnSteps,
-  wasRefused,
-} from '../problem.ts'
+import { casOf, elementsOf, firstValues, isRead, numberOf, tells, textOf, txnSteps, wasRefused } from '../problem.ts'
 import type { Problem } from '../problem.ts'
 import { listed } from '../../strings.ts'
 import { contrast, valueText } from '../../operation-strings.ts'
@@ -42,8 +32,7 @@ export function after(model: Problem['model'], state: Value, call: Call): Value 
       return [...elementsOf(state), call.input]
     case 'dequeue': {
       const held = elementsOf(state)
-      const place =
-        call.outcome === 'ok' ? held.findIndex((each) => isShown('register', each, call.output)) : 0
+      const place = call.outcome === 'ok' ? held.findIndex((each) => isShown('register', each, call.output)) : 0
       return place < 0 ? held : held.toSpliced(place, 1)
     }
     case 'txn': {
@@ -110,8 +99,7 @@ function isShown(model: Problem['model'], state: Value, shown: Value): boolean {
     case 'set':
       return name(elementsOf(state).map(name).sort()) === name(elementsOf(shown).map(name).sort())
     case 'list':
-      if (shown !== null && !Array.isArray(shown))
-        return name(elementsOf(state).at(-1) ?? null) === name(shown)
+      if (shown !== null && !Array.isArray(shown)) return name(elementsOf(state).at(-1) ?? null) === name(shown)
       return name(elementsOf(state)) === name(elementsOf(shown))
     default:
       return name(state) === name(shown)

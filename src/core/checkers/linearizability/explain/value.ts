@@ -2,14 +2,7 @@ import type { Value } from '../../../engine/protocol.ts'
 import type { Call } from '../../history.ts'
 import { casOf, isRead, wasRefused } from '../problem.ts'
 import type { Refutation } from './refutation.ts'
-import {
-  briefText,
-  toKeyText,
-  valueText,
-  whenAnswered,
-  whenCalled,
-  wroteText,
-} from '../../operation-strings.ts'
+import { briefText, toKeyText, valueText, whenAnswered, whenCalled, wroteText } from '../../operation-strings.ts'
 
 /** Why a register cannot have held what the culprit saw. */
 export function valueReason({ whole, known, culprit, part }: Refutation): string | null {
@@ -35,12 +28,7 @@ function neverReason(calls: readonly Call[], culprit: Call, seen: Value): string
 }
 
 /** A newer write had returned, and every write of what was seen before that. */
-function staleReason(
-  calls: readonly Call[],
-  makers: readonly Call[],
-  culprit: Call,
-  seen: Value,
-): string | null {
+function staleReason(calls: readonly Call[], makers: readonly Call[], culprit: Call, seen: Value): string | null {
   const newer = calls
     .filter((call) => isChange(call) && !makes(call, seen) && call.end < culprit.start)
     .filter(({ start }) => makers.every(({ end }) => end < start))
@@ -50,21 +38,14 @@ function staleReason(
 }
 
 /** Another read had answered something newer. */
-function overtakenReason(
-  part: readonly Call[],
-  makers: readonly Call[],
-  culprit: Call,
-  seen: Value,
-): string | null {
+function overtakenReason(part: readonly Call[], makers: readonly Call[], culprit: Call, seen: Value): string | null {
   const others = part.filter((call) => isRead(call) && call.end < culprit.start && !same(call.output, seen))
   const plain = latest(others.filter(({ start }) => makers.every(({ end }) => end < start)))
   if (plain !== undefined)
     return `${briefText(plain)} had already answered the newer ${valueText(plain.output)} ${whenAnswered(plain)}, and nobody ${wroteText(seen)} since`
   if (makers.length > 1) return null
   for (const between of others) {
-    const before = latest(
-      part.filter((call) => isRead(call) && same(call.output, seen) && call.end < between.start),
-    )
+    const before = latest(part.filter((call) => isRead(call) && same(call.output, seen) && call.end < between.start))
     if (before !== undefined)
       return `${briefText(before)} had answered ${valueText(seen)} and after it ${briefText(between)} the newer ${valueText(between.output)}, and nobody ${wroteText(seen)} again`
   }
@@ -108,9 +89,7 @@ function matchReason(calls: readonly Call[], culprit: Call): string | null {
   const [expected] = casOf(culprit)
   const last = latest(calls.filter((call) => makes(call, expected) && call.end < culprit.start))
   if (last === undefined) return null
-  const changes = calls.filter(
-    (call) => call !== culprit && call !== last && isChange(call) && !makes(call, expected),
-  )
+  const changes = calls.filter((call) => call !== culprit && call !== last && isChange(call) && !makes(call, expected))
   if (changes.some(({ start, end }) => end > last.start && start < culprit.end)) return null
   return `${briefText(last)} had returned ${whenAnswered(last)}, and nobody wrote anything but ${valueText(expected)} since`
 }
@@ -125,7 +104,4 @@ const makes = (call: Call, value: Value): boolean =>
 const nounOf = ({ does }: Call): string => (does === 'cas' ? 'compare-and-set' : 'read')
 
 const latest = (calls: readonly Call[]): Call | undefined =>
-  calls.reduce<Call | undefined>(
-    (last, each) => (last === undefined || each.end > last.end ? each : last),
-    undefined,
-  )
+  calls.reduce<Call | undefined>((last, each) => (last === undefined || each.end > last.end ? each : last), undefined)

@@ -64,8 +64,7 @@ export function multiRegisterMachine(problem: Problem): SequentialModel {
       return stateOf(held)
     }),
     // What nobody says is settled by the first read.
-    observes: (op) =>
-      effects[op]?.length === 0 || (first !== 'any' && (effects[op] ?? []).every(([isRead]) => isRead)),
+    observes: (op) => effects[op]?.length === 0 || (first !== 'any' && (effects[op] ?? []).every(([isRead]) => isRead)),
     mayFit: () => true,
     startersOf: () => [],
     isDull: () => false,

@@ -14,9 +14,7 @@ const DEQUEUE_ANY = 3
 export function queueMachine({ model, initial, calls }: Problem): SequentialModel {
   const isOrdered = model === 'fifo-queue'
   const values = new Values()
-  const taken = new Set(
-    calls.flatMap(({ does, output }) => (does === 'dequeue' ? [values.idOf(output)] : [])),
-  )
+  const taken = new Set(calls.flatMap(({ does, output }) => (does === 'dequeue' ? [values.idOf(output)] : [])))
   const states = new Map<string, number>()
   const contents: (readonly number[])[] = []
   const stateOf = (held: readonly number[]): number => {
@@ -59,8 +57,7 @@ export function queueMachine({ model, initial, calls }: Problem): SequentialMode
       }
     }),
     observes: (op) => ops.kinds[op] === FIND_EMPTY,
-    mayFit: (state, op) =>
-      ops.kinds[op] !== DEQUEUE || (contents[state] ?? []).includes(ops.first[op] as number),
+    mayFit: (state, op) => ops.kinds[op] !== DEQUEUE || (contents[state] ?? []).includes(ops.first[op] as number),
     startersOf: (op) => (ops.kinds[op] === DEQUEUE ? [ops.idOf(ENQUEUE, ops.first[op])] : []),
     isDull: () => false,
   }

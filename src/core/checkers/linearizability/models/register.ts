@@ -40,14 +40,10 @@ export function registerMachine(problem: Problem): SequentialModel {
   }
 
   return {
-    roots:
-      initial === 'any' ? Array.from({ length: looked.size + 1 }, (_, id) => id) : [stateOf(initial.value)],
+    roots: initial === 'any' ? Array.from({ length: looked.size + 1 }, (_, id) => id) : [stateOf(initial.value)],
     answered(call) {
-      if (isRead(call))
-        return tells(problem, call.output) ? ops.idOf(READ, stateOf(call.output)) : ops.idOf(FIND_ANY)
-      return wasRefused(call) && call.does === 'cas'
-        ? ops.idOf(FIND_OTHER, stateOf(casOf(call)[0]))
-        : change(call)
+      if (isRead(call)) return tells(problem, call.output) ? ops.idOf(READ, stateOf(call.output)) : ops.idOf(FIND_ANY)
+      return wasRefused(call) && call.does === 'cas' ? ops.idOf(FIND_OTHER, stateOf(casOf(call)[0])) : change(call)
     },
     open(call) {
       const next = isRead(call) ? OTHER : stateOf(call.does === 'cas' ? casOf(call)[1] : call.input)

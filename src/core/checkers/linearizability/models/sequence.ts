@@ -38,9 +38,7 @@ export function listMachine(problem: Problem): SequentialModel {
 function sequenceMachine(problem: Problem, { whole, piece, isWhole }: Spelling): SequentialModel {
   const { initial, calls } = problem
   const reads = calls.filter((call) => isRead(call) && tells(problem, call.output))
-  const seen = [
-    ...new Set(reads.filter(({ output }) => isWhole(output)).map(({ output }) => whole(output))),
-  ].sort()
+  const seen = [...new Set(reads.filter(({ output }) => isWhole(output)).map(({ output }) => whole(output)))].sort()
   const lasts = new Set(reads.filter(({ output }) => !isWhole(output)).map(({ output }) => piece(output)))
   const pieces = new Values()
 

@@ -16,11 +16,8 @@ const TOO_MUCH = 0
 export function setMachine(problem: Problem): SequentialModel {
   const { initial, calls } = problem
   const values = new Values()
-  const idsOf = (value: Value): ReadonlySet<number> =>
-    new Set(elementsOf(value).map((each) => values.idOf(each)))
-  const seen = calls
-    .filter((call) => isRead(call) && tells(problem, call.output))
-    .map(({ output }) => idsOf(output))
+  const idsOf = (value: Value): ReadonlySet<number> => new Set(elementsOf(value).map((each) => values.idOf(each)))
+  const seen = calls.filter((call) => isRead(call) && tells(problem, call.output)).map(({ output }) => idsOf(output))
 
   const states = new Map<string, number>()
   const sets: ReadonlySet<number>[] = [new Set()]

@@ -21,14 +21,7 @@ export class Hope {
   }
 
   /** `next` lists the finished calls before `reach` that are not in yet, `count` of them; `taken` how many of each unfinished kind are. */
-  isLost(
-    call: number,
-    state: number,
-    next: Int32Array,
-    count: number,
-    reach: number,
-    taken: Int32Array,
-  ): boolean {
+  isLost(call: number, state: number, next: Int32Array, count: number, reach: number, taken: Int32Array): boolean {
     const { machine, finished } = this.#task
     const op = finished.ops[call] as number
     if (machine.mayFit(state, op)) return false
@@ -37,8 +30,7 @@ export class Hope {
       if (this.#free.has(starter)) return false
       for (let i = 0; i < count; i++) {
         const other = next[i] as number
-        if (finished.ops[other] === starter && other !== call && (finished.starts[other] as number) < end)
-          return false
+        if (finished.ops[other] === starter && other !== call && (finished.starts[other] as number) < end) return false
       }
       const places = this.#places.get(starter) ?? []
       const later = places[countInFront(places, (each) => each < reach)]

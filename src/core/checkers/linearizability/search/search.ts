@@ -92,8 +92,7 @@ class Search {
       if (work > limit || this.#configurations.size > STORE_LIMIT) {
         return this.#found(null, this.#longest)
       }
-      if (onProgress && this.#configurations.count % PROGRESS_EVERY === 0)
-        onProgress(this.#longestLength / count)
+      if (onProgress && this.#configurations.count % PROGRESS_EVERY === 0) onProgress(this.#longestLength / count)
     }
     const stuckAt = finished.calls[this.#stuckAt] as number
     return { ...this.#found(null, this.#longest), holds: false, stuckAt }
@@ -253,13 +252,10 @@ class Search {
       if (move >= 0) order.push(finished.calls[move] as number)
       else if (move <= -2) {
         const { calls } = kinds[-2 - move] as Kind
-        order.push(
-          calls[(this.#taken.counts(this.#configurations.taken(each))[-2 - move] as number) - 1] as number,
-        )
+        order.push(calls[(this.#taken.counts(this.#configurations.taken(each))[-2 - move] as number) - 1] as number)
       }
       const gaps = new Set<number>()
-      for (let i = 0; i < this.#configurations.gapCount(each); i++)
-        gaps.add(this.#configurations.gap(each, i))
+      for (let i = 0; i < this.#configurations.gapCount(each); i++) gaps.add(this.#configurations.gap(each, i))
       for (const gap of before) if (gap !== move && !gaps.has(gap)) order.push(finished.calls[gap] as number)
       const nextTop = this.#configurations.top(each)
       for (let call = top; call < nextTop; call++) {

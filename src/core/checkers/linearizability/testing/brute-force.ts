@@ -98,9 +98,7 @@ function firstStates({ model, initial }: BruteObject): readonly Value[] {
     case 'mutex':
       return [false]
     case 'multi-register':
-      return isAny
-        ? values.flatMap((x) => values.map((y) => [x, y]))
-        : [['x', 'y'].map((key) => firstOf(given, key))]
+      return isAny ? values.flatMap((x) => values.map((y) => [x, y])) : [['x', 'y'].map((key) => firstOf(given, key))]
     default:
       return isAny ? values : [given]
   }
@@ -114,8 +112,7 @@ function apply(
   { does, input, output, outcome }: Call,
 ): Value | undefined {
   const given = initial === 'any' ? null : initial.value
-  const isOpen = (key: string, first: Value): boolean =>
-    initial === 'any' || (first !== null && !nulls.has(key))
+  const isOpen = (key: string, first: Value): boolean => initial === 'any' || (first !== null && !nulls.has(key))
   const isAnything = output === null && isOpen('', given)
   const list = Array.isArray(state) ? (state as readonly Value[]) : []
   const answer = outcome === 'ok' ? output : null

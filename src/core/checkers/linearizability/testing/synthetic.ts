@@ -16,15 +16,13 @@ export const uniqueRegister: Workload<Value> = {
   initial: null,
   start: null,
   ask: (draw, place) => (draw() < 0.5 ? { does: 'read', input: null } : { does: 'write', input: place }),
-  answer: (state, does, input) =>
-    does === 'read' ? { next: state, output: state } : { next: input, output: null },
+  answer: (state, does, input) => (does === 'read' ? { next: state, output: state } : { next: input, output: null }),
 }
 
 /** Values from 0 to 9, written again and again. */
 export const smallRegister: Workload<Value> = {
   ...uniqueRegister,
-  ask: (draw) =>
-    draw() < 0.5 ? { does: 'read', input: null } : { does: 'write', input: Math.floor(draw() * 10) },
+  ask: (draw) => (draw() < 0.5 ? { does: 'read', input: null } : { does: 'write', input: Math.floor(draw() * 10) }),
 }
 
 /** A text that is read, written and appended to, with pieces that come again. */
@@ -50,20 +48,12 @@ export const repeatingText: Workload<string> = {
  */
 export function synthetic<S>(
   workload: Workload<S>,
-  {
-    count,
-    clients,
-    seed,
-    lostEvery = Infinity,
-  }: { count: number; clients: number; seed: number; lostEvery?: number },
+  { count, clients, seed, lostEvery = Infinity }: { count: number; clients: number; seed: number; lostEvery?: number },
 ): History {
   const draw = drawsFrom(seed)
   const plans = Array.from({ length: clients }, () => ({ freeAt: draw(), process: 0 }))
   const drafts = Array.from({ length: count }, (_, place) => {
-    const client = plans.reduce(
-      (first, each, at) => (each.freeAt < (plans[first]?.freeAt ?? 0) ? at : first),
-      0,
-    )
+    const client = plans.reduce((first, each, at) => (each.freeAt < (plans[first]?.freeAt ?? 0) ? at : first), 0)
     const plan = plans[client] as (typeof plans)[number]
     const startAt = plan.freeAt + 0.2 * draw()
     const doneAt = startAt + draw()

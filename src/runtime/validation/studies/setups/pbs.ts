@@ -15,9 +15,7 @@ export const readIn =
   'The paper’s source, writeup/ernst.tex in the history of github.com/pbailis/pbs-vldb-historical-paper-material.'
 
 /** λ is per ms. */
-export const exponential = (lambda: number, weight = 1): Mix => [
-  { is: 'exponential', meanMs: 1 / lambda, weight },
-]
+export const exponential = (lambda: number, weight = 1): Mix => [{ is: 'exponential', meanMs: 1 / lambda, weight }]
 
 /** Table 3: so many per cent Pareto, and an exponential tail. */
 const fit = (pct: number, minMs: number, alpha: number, lambda: number): Mix => [

@@ -82,9 +82,7 @@ export function linkActions(from: NodeId, to: NodeId, world: World, plan: Plan):
         ways,
       ],
     },
-    ...(world.sides.length > 0
-      ? [{ id: 'healAll', label: strings.healAll(), line: { do: 'heal' } } as const]
-      : []),
+    ...(world.sides.length > 0 ? [{ id: 'healAll', label: strings.healAll(), line: { do: 'heal' } } as const] : []),
   ]
 }
 

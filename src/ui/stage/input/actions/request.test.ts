@@ -13,8 +13,7 @@ async function menuOf(scenario: string, node: string, atMs: number) {
   run.timeline.advanceTo(atMs * 1000)
   const world = run.timeline.worldAt(run.timeline.momentAt(atMs * 1000))
   const actions = actionsFor({ kind: 'node', id: node }, world, run.plan)
-  const say = (action: Action, answers: Answers = {}) =>
-    describeLine({ ...fill(action, answers), atMs }, run.plan)
+  const say = (action: Action, answers: Answers = {}) => describeLine({ ...fill(action, answers), atMs }, run.plan)
   return { say, get: (op: string) => actions.find(({ id }) => id === `op-${op}`) }
 }
 

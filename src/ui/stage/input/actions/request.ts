@@ -45,11 +45,7 @@ export const operatorActs = ({ now }: NodeView, world: World, plan: Plan): reado
   operationsBy('operator', plan)
     .filter((operation) => !operation.onLeader || plan.protocol.view(now).kind === 'leader')
     .map((operation) =>
-      actOf(
-        operation,
-        { do: 'op', node: now.id, op: operation.op },
-        fieldsOf(operation, world, plan, now.id),
-      ),
+      actOf(operation, { do: 'op', node: now.id, op: operation.op }, fieldsOf(operation, world, plan, now.id)),
     )
     .filter(({ form = [] }) => form.every((field) => field.kind !== 'choice' || field.choices.length > 0))
 
@@ -77,8 +73,7 @@ interface Asked {
   readonly key?: string | undefined
 }
 
-const keysIn = (asks: readonly Pick<Asked, 'key'>[]): readonly string[] =>
-  asks.flatMap(({ key }) => key ?? [])
+const keysIn = (asks: readonly Pick<Asked, 'key'>[]): readonly string[] => asks.flatMap(({ key }) => key ?? [])
 
 /** What is appended to a list is not seen beside what is written in its place, nor the other way round. */
 function keysOfOthers({ does }: Operation, asks: readonly Asked[], plan: Plan): ReadonlySet<string> {
@@ -109,10 +104,7 @@ function fieldsOf(operation: Operation, world: World, plan: Plan, asked?: NodeId
       ? [named]
       : typeof value === 'number'
         ? [valueField('value', strings.value(), value)]
-        : [
-            valueField('value.0', strings.expected(), value[0]),
-            valueField('value.1', strings.next(), value[1]),
-          ]
+        : [valueField('value.0', strings.expected(), value[0]), valueField('value.1', strings.next(), value[1])]
   return [...(takes.includes('key') ? [keyField] : []), ...(takes.includes('value') ? valueFields : [])]
 }
 

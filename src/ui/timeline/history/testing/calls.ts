@@ -1,13 +1,7 @@
 import type { Call, History } from '../../../../core/checkers/history.ts'
 
 /** A call of process `p` from one line of a file to another; without a second line nobody knows what came of it. */
-export function call(
-  id: string,
-  process: string,
-  startLine: number,
-  endLine?: number,
-  more: Partial<Call> = {},
-): Call {
+export function call(id: string, process: string, startLine: number, endLine?: number, more: Partial<Call> = {}): Call {
   return {
     id,
     process,

@@ -101,11 +101,7 @@ export const cases: Readonly<
     ['J3', [kill('n1', 2000)], 2.5, 2.8],
     ['I6', [kill('n1', 1200)], 1.25, 6, 38],
     ['C1', [cut('monitor', 'w1', 900)], 22],
-    [
-      'F6',
-      [{ atMs: 600, do: 'op', node: 'S3', op: 'reconfigure', value: ['S1', 'S2', 'S3', 'S4', 'S5'] }],
-      1.2,
-    ],
+    ['F6', [{ atMs: 600, do: 'op', node: 'S3', op: 'reconfigure', value: ['S1', 'S2', 'S3', 'S4', 'S5'] }], 1.2],
   ],
   'A server that stands still, or is back, is one copy less, or more': [
     ['E3', [pause('n2', 3000)], 4],

@@ -23,9 +23,7 @@ export function writesTruth(claim: Writes, run: Witness, at: Micros): unknown {
           .filter((id) => becameOf(id) === fate)
           .toSorted()
   const areOfOne = whose === undefined || ids.every((id) => clientOf(id) === whose)
-  return (
-    (are.join() === ids.join() && areOfOne && isOnDisks(claim, run, at)) || { are, is: ids.map(becameOf) }
-  )
+  return (are.join() === ids.join() && areOfOne && isOnDisks(claim, run, at)) || { are, is: ids.map(becameOf) }
 }
 
 function isOnDisks({ writes, on = [] }: Writes, run: Witness, at: Micros): boolean {

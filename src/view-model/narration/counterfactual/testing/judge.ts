@@ -155,8 +155,7 @@ function truthOf(claim: Claim, test: Case): unknown {
     }
     case 'unfit': {
       const done = run.trace.find(
-        (event) =>
-          event.kind === 'script' && event.at <= at && run.plan.script[event.line] === lineOf(run, act),
+        (event) => event.kind === 'script' && event.at <= at && run.plan.script[event.line] === lineOf(run, act),
       )
       if (claim.reason === undefined) return done === undefined || done
       if (done?.kind === 'script') return (!done.applied && done.reason === claim.reason) || done
@@ -174,9 +173,7 @@ function truthOf(claim: Claim, test: Case): unknown {
       return (act.line.do === 'skew' && isSame(seen[0], seen[1])) || moved()
     }
     case 'unchanged': {
-      const ups = [here, there].map((nodes) =>
-        [...nodes.values()].map(({ id, up }) => `${id} ${up}`).toSorted(),
-      )
+      const ups = [here, there].map((nodes) => [...nodes.values()].map(({ id, up }) => `${id} ${up}`).toSorted())
       const isIdle = claim.because ? idleTruth(claim.because, test) : true
       return (moved().length === 0 && isSame(ups[0], ups[1]) && isIdle) || { moved: moved(), ups }
     }

@@ -44,8 +44,7 @@ const node =
     const { world, dice } = sight
     const fit = world.nodes.filter(({ now }) => isFit(now.up)).map(({ now }) => now.id)
     // Now and then somebody does what cannot be done.
-    const nodes =
-      fit.length === 0 || dice.chance('misses') < 0.05 ? world.nodes.map(({ now }) => now.id) : fit
+    const nodes = fit.length === 0 || dice.chance('misses') < 0.05 ? world.nodes.map(({ now }) => now.id) : fit
     const one = anyOf(dice, 'node', nodes)
     return one === undefined ? undefined : act(one, sight)
   }
@@ -188,10 +187,7 @@ const aims = {
         : known.kind === 'flag'
           ? dice.chance('flag') < 0.5
           : known.kind === 'number'
-            ? Math.min(
-                known.max,
-                Math.max(known.min, Math.round(known.default * dice.one('times', [0.5, 1, 2, 4]))),
-              )
+            ? Math.min(known.max, Math.max(known.min, Math.round(known.default * dice.one('times', [0.5, 1, 2, 4]))))
             : known.default
     return { atMs, do: 'set', knob, value }
   },
@@ -244,8 +240,7 @@ function asked({ atMs, run, dice, servers, clients }: Sight, by: Operation['by']
   const known = [...workload, ...script.filter((line) => line.do === 'op')].filter((each) => each.op === op)
   const like = anyOf(dice, 'like', known)
   if (!like && takes.length > 0 && (by === 'operator' || operation.does === 'txn')) return undefined
-  const who =
-    by === 'operator' ? { node: dice.one('server', servers) } : { client: dice.one('client', clients) }
+  const who = by === 'operator' ? { node: dice.one('server', servers) } : { client: dice.one('client', clients) }
   return {
     atMs,
     do: 'op',

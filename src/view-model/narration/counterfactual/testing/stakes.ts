@@ -49,8 +49,7 @@ const counts: Readonly<Record<string, Count>> = {
 
   longestWaitMs: (run, at) =>
     Math.round(
-      run.callsAt(at).reduce((most, call) => Math.max(most, (call.returnedAt ?? at) - call.calledAt), 0) /
-        1000,
+      run.callsAt(at).reduce((most, call) => Math.max(most, (call.returnedAt ?? at) - call.calledAt), 0) / 1000,
     ),
 
   /** Told, whenever that is heard. */
@@ -74,8 +73,7 @@ const counts: Readonly<Record<string, Count>> = {
       if (event.kind === 'call') toldBefore.set(event.op.id, told.length)
       if (event.kind !== 'return' || event.late || event.outcome !== 'ok') continue
       const answer = run.trace.findLast(
-        (each): each is TraceOf<'deliver'> =>
-          each.id < event.id && each.kind === 'deliver' && each.node === event.node,
+        (each): each is TraceOf<'deliver'> => each.id < event.id && each.kind === 'deliver' && each.node === event.node,
       )
       const { file } = { ...answer?.message } as { file?: readonly ({ readonly id: string } | null)[] }
       if (file) {
@@ -185,9 +183,7 @@ const counts: Readonly<Record<string, Count>> = {
 
   charges: (run, at) =>
     sumOf(
-      run
-        .serversAt(at)
-        .map((node) => run.plan.protocol.replica(node).filter(({ key }) => !key.startsWith('[')).length),
+      run.serversAt(at).map((node) => run.plan.protocol.replica(node).filter(({ key }) => !key.startsWith('[')).length),
     ),
 
   chargesOfOne: (run, at) => {
@@ -206,11 +202,7 @@ const counts: Readonly<Record<string, Count>> = {
       const own = named.filter((row) => row.client === client)
       const isOwn = own.some((row) => row.op.value === value)
       const all = run.callsAt(at).filter((row) => row.op.op === 'insert' && row.client !== client)
-      return (
-        own.length > 0 &&
-        !isOwn &&
-        all.some((row) => row.op.value === value && (row.op.key ?? op.key) === op.key)
-      )
+      return own.length > 0 && !isOwn && all.some((row) => row.op.value === value && (row.op.key ?? op.key) === op.key)
     }).length
   },
 
@@ -224,9 +216,7 @@ const counts: Readonly<Record<string, Count>> = {
     const written = ({ op }: (typeof calls)[number]): Value | undefined =>
       does({ op } as (typeof calls)[number]) === 'cas' ? (op.value as readonly Value[])[1] : op.value
     const stale = reads.map((read) => {
-      const writes = calls.filter(
-        (call) => call.op.key === read.op.key && call !== read && does(call) !== 'read',
-      )
+      const writes = calls.filter((call) => call.op.key === read.op.key && call !== read && does(call) !== 'read')
       const earlier = writes.filter((write) => isBefore(write, read))
       const sources = writes.filter((write) => written(write) === read.value)
       const isSurely =

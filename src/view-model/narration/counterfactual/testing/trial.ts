@@ -46,8 +46,7 @@ export function tryStory({ run, acts, looks }: Broken): readonly Look[] {
       // Silence is no way out.
       if (finding.now.length === 0) return [{ at, said: '', problems: ['nothing is said'] }]
       const isIdle = here.trace.some(
-        (event) =>
-          event.kind === 'script' && !event.applied && event.at <= at && plan.script[event.line] === line,
+        (event) => event.kind === 'script' && !event.applied && event.at <= at && plan.script[event.line] === line,
       )
       const isLast = act === acts.findLast((each) => Math.round(each.line.atMs * 1000) <= at)
       return [
@@ -68,14 +67,7 @@ export function tryStory({ run, acts, looks }: Broken): readonly Look[] {
 }
 
 /** They say that nothing has come of it. */
-const NOTHING: ReadonlySet<Claim['is']> = new Set([
-  'unfit',
-  'already',
-  'noClock',
-  'unchanged',
-  'unnoticed',
-  'unharmed',
-])
+const NOTHING: ReadonlySet<Claim['is']> = new Set(['unfit', 'already', 'noClock', 'unchanged', 'unnoticed', 'unharmed'])
 
 type Panel = Map<string, boolean | null>
 

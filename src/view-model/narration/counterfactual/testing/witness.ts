@@ -26,8 +26,7 @@ interface Seen {
 
 const everyState: Reducer<Seen | undefined> = {
   id: 'witness',
-  start: (nodes) =>
-    nodes.reduce<Seen | undefined>((earlier, state) => ({ at: 0, state, earlier }), undefined),
+  start: (nodes) => nodes.reduce<Seen | undefined>((earlier, state) => ({ at: 0, state, earlier }), undefined),
   step: (earlier, { at }, _before, state) => ({ at, state, earlier }),
 }
 
@@ -176,8 +175,7 @@ export class Witness {
   /** What a client was told that had given up. */
   lateAnswerTo(op: string, at: Micros): TraceOf<'return'> | undefined {
     return this.trace.find(
-      (event): event is TraceOf<'return'> =>
-        event.kind === 'return' && event.late && event.op === op && event.at <= at,
+      (event): event is TraceOf<'return'> => event.kind === 'return' && event.late && event.op === op && event.at <= at,
     )
   }
 
@@ -196,8 +194,7 @@ export class Witness {
     if (leading.length > 0 || this.plan.protocol.leaderTitle === null) return leading
     return [...this.nodesAt(at).values()]
       .filter(
-        (node) =>
-          node.up === 'paused' && !this.isClient(node.id) && this.plan.protocol.view(node).kind === 'leader',
+        (node) => node.up === 'paused' && !this.isClient(node.id) && this.plan.protocol.view(node).kind === 'leader',
       )
       .map(({ id }) => id)
   }
@@ -251,9 +248,7 @@ export class Witness {
     const { protocol } = this.plan
     const calls = this.callsAt(at)
     const copies = this.keepersAt(at).flatMap((node) =>
-      protocol
-        .replica(node)
-        .map((copy) => ({ ...copy, isLive: node.up !== 'down' && copy.fate !== 'undone' })),
+      protocol.replica(node).map((copy) => ({ ...copy, isLive: node.up !== 'down' && copy.fate !== 'undone' })),
     )
     const found = new Map<string, Held>()
     const byOp = grouped(copies, ({ op }) => op)
@@ -266,13 +261,7 @@ export class Witness {
       const isReplaced = this.isInRegister(call) && this.isReplaced(call, at)
       found.set(
         call.op.id,
-        own.some(({ isLive }) => isLive)
-          ? 'kept'
-          : isReplaced
-            ? 'replaced'
-            : isOnDisk
-              ? 'onDeadDisk'
-              : 'gone',
+        own.some(({ isLive }) => isLive) ? 'kept' : isReplaced ? 'replaced' : isOnDisk ? 'onDeadDisk' : 'gone',
       )
     }
     return found
@@ -346,9 +335,7 @@ export class Witness {
       const isHeld = fates.has(op.id) && !isReplaced && !lost.includes(op.id)
       const copies = this.holdersOf(op.id, at).length
       const isSafe = copies > 1 || (copies === 1 && keepersOf(op) === 1)
-      return isHeld && (!isSafe || (at >= this.plan.endsAt && isThreatenedIn(this.mended(), op)))
-        ? [op.id]
-        : []
+      return isHeld && (!isSafe || (at >= this.plan.endsAt && isThreatenedIn(this.mended(), op))) ? [op.id] : []
     })
   })
 

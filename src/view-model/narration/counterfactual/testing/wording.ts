@@ -23,9 +23,7 @@ export function slipsIn(text: string, plan: Plan): readonly string[] {
     ([word]) => !names.has(word) && !text.includes(`“${word}`),
   )
   return [
-    ...(/\{(name|count|who|node|write|time|what|number|text)\}|undefined|NaN|Infinity|\[object|null\b/.test(
-      text,
-    )
+    ...(/\{(name|count|who|node|write|time|what|number|text)\}|undefined|NaN|Infinity|\[object|null\b/.test(text)
       ? ['a placeholder']
       : []),
     ...(/ {2}|^\s|\s$|\s[.,]|\.\./.test(text) ? ['spaces or stops'] : []),
@@ -50,9 +48,7 @@ export function slipsBetween({ now, without }: Sentences, finding: Finding, plan
   const bare = [...namesIn(plan), ...claims.flatMap(ownTextIn)]
     .toSorted((a, b) => b.length - a.length)
     .reduce((text, own) => (own === '' ? text : text.replaceAll(own, ' ')), said.replaceAll(/“[^”]*”/g, ' '))
-  const strange = (bare.match(/\d+(\.\d+)?/g) ?? []).filter(
-    (number) => !numbers.some((each) => each.includes(number)),
-  )
+  const strange = (bare.match(/\d+(\.\d+)?/g) ?? []).filter((number) => !numbers.some((each) => each.includes(number)))
   const nameless = finding.now
     .flatMap(nodesIn)
     .filter((id) => !said.toLowerCase().includes(nameOf(plan, id).toLowerCase()))
@@ -63,9 +59,7 @@ export function slipsBetween({ now, without }: Sentences, finding: Finding, plan
     ...(wordsIn(now) > 16 || wordsIn(without ?? '') > 22 ? [TOO_LONG] : []),
     ...(without === undefined ? [] : slipsIn(without, plan)),
     ...(strange.length > 0 ? [`${strange.join(', ')} stands in no claim`] : []),
-    ...(nameless.length > 0 && nameless.length < 9 && !isShort
-      ? [`${nameless.join(', ')} is not named`]
-      : []),
+    ...(nameless.length > 0 && nameless.length < 9 && !isShort ? [`${nameless.join(', ')} is not named`] : []),
     ...(finding.without.length > 0 && without === undefined && !/ instead of | all the same/.test(now)
       ? ['the other run is not told']
       : []),

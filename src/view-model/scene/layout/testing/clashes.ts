@@ -19,9 +19,7 @@ function writings({ rooms, regions, sizes }: Layout): readonly { what: string; r
   const names = regions.map(({ name, rect }) => ({ what: `name of ${name}`, rect }))
   const written = [...rooms].flatMap(([id, { cells, text, receipt }]) => [
     ...(text.lines > 0 ? [{ what: `words of ${id}`, rect: rectOfWords(text, sizes) }] : []),
-    ...(cells.width > 0
-      ? [{ what: `cells of ${id}`, rect: { ...rectOfRow(cells, sizes), ...cells.stretch } }]
-      : []),
+    ...(cells.width > 0 ? [{ what: `cells of ${id}`, rect: { ...rectOfRow(cells, sizes), ...cells.stretch } }] : []),
     ...(receipt ? [{ what: `receipt of ${id}`, rect: receipt }] : []),
   ])
   return [...names, ...written]
