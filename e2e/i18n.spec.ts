@@ -24,7 +24,7 @@ for (const tongue of [long, mirrored]) {
 
       test('the stage, every tab and every drawer @soak', async ({ page }) => {
         test.slow()
-        const button = (name: string) => page.getByRole('button', { name: tongue.told(name), exact: true })
+        const button = (name: string) => page.getByRole('button', { name: tongue.translate(name), exact: true })
         const check = async (state: string, find = () => violations(page, 'html', ofLength)) => {
           expect.soft(await widthBeyond(page), `${state}: wider than the page`).toEqual([])
           const texts = await textsOf(page)
@@ -58,7 +58,7 @@ for (const tongue of [long, mirrored]) {
           await page.keyboard.press('t')
           await check('space-time')
         }
-        const tabs = page.getByRole('complementary', { name: tongue.told('Inspector') }).getByRole('tab')
+        const tabs = page.getByRole('complementary', { name: tongue.translate('Inspector') }).getByRole('tab')
         for (const tab of await tabs.all()) {
           await tab.click()
           await ready(page)
@@ -67,9 +67,9 @@ for (const tongue of [long, mirrored]) {
         for (const drawer of drawerNames) {
           if (await button(drawer).isHidden()) await button('More').click()
           await button(drawer)
-            .or(page.getByRole('menuitem', { name: tongue.told(drawer) }))
+            .or(page.getByRole('menuitem', { name: tongue.translate(drawer) }))
             .click()
-          await expect(page.getByRole('dialog', { name: tongue.told(drawer) })).toBeVisible()
+          await expect(page.getByRole('dialog', { name: tongue.translate(drawer) })).toBeVisible()
           await check(drawer)
           await page.keyboard.press('Escape')
         }

@@ -1,5 +1,5 @@
 import { parseArgs, type ParseArgsConfig } from 'node:util'
-import { closest } from '../lib/closest-match.ts'
+import { findClosestMatch } from '../lib/closest-match.ts'
 import { ScenarioError } from '../core/engine/errors.ts'
 import { HistoryError } from '../core/history-formats/error.ts'
 import { LinkError } from '../runtime/share-link/error.ts'
@@ -77,6 +77,6 @@ export function oneNamed<Name extends string>(option: string, typed: string, nam
 }
 
 export function nearestText(typed: string, known: readonly string[]): string {
-  const near = closest(typed, known)
+  const near = findClosestMatch(typed, known)
   return near === undefined ? '' : `. Did you mean ${near}?`
 }

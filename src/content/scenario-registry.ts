@@ -1,4 +1,4 @@
-import { closest } from '../lib/closest-match.ts'
+import { findClosestMatch } from '../lib/closest-match.ts'
 import type { Scenario } from '../core/engine/scenario.ts'
 import { filesById, unknown } from './protocol-registry.ts'
 
@@ -29,7 +29,11 @@ export function nearestTo(id: string): string | undefined {
   const ofChapter = scenarioIds
     .filter((each) => each.startsWith(id.charAt(0).toUpperCase()))
     .toSorted((a, b) => Math.abs(numberOf(a) - numberOf(id)) - Math.abs(numberOf(b) - numberOf(id)))
-  return closest(id, ofChapter) ?? (/^\w\d+$/.test(id) ? ofChapter[0] : undefined) ?? closest(id, scenarioIds)
+  return (
+    findClosestMatch(id, ofChapter) ??
+    (/^\w\d+$/.test(id) ? ofChapter[0] : undefined) ??
+    findClosestMatch(id, scenarioIds)
+  )
 }
 
 /** A2 stands before A10. */

@@ -1,71 +1,73 @@
 /**
- * What the page says. Sentences live in catalogues of templates with named placeholders, one catalogue a folder, and are looked up
- * when they are shown, so that another language can stand in for ours. A protocol's `words` are such templates too.
+ * Localization. Each folder defines its UI strings as templates with named placeholders. Templates are looked up at
+ * display time, so that a locale can replace them. A protocol's note templates use the same syntax.
  */
 
-/** `{name}` is filled in. With forms, the one that the language uses for `count` of something. */
-export type Template = string | Forms
-type Forms = { readonly one: string; readonly other: string }
+/** A string with placeholders in braces, or singular and plural forms that are selected by `count`. */
+export type Template = string | PluralForms
+type PluralForms = { readonly one: string; readonly other: string }
 export type Templates = Readonly<Record<string, Template>>
 
-type Names<Text extends string> = Text extends `${string}{${infer Name}}${infer Rest}` ? Name | Names<Rest> : never
-type NamesIn<T extends Template> = T extends string
-  ? Names<T>
-  : T extends Forms
-    ? 'count' | Names<T['one']> | Names<T['other']>
+type Placeholders<Text extends string> = Text extends `${string}{${infer Name}}${infer Rest}`
+  ? Name | Placeholders<Rest>
+  : never
+type TemplatePlaceholders<T extends Template> = T extends string
+  ? Placeholders<T>
+  : T extends PluralForms
+    ? 'count' | Placeholders<T['one']> | Placeholders<T['other']>
     : never
 type Value = string | number
 
-/** A sentence without placeholders takes nothing; any other must be given all that it names. */
-type Sentence<T extends Template> = [NamesIn<T>] extends [never]
+/** A function that formats one template. It requires a value for every placeholder. */
+type Formatter<T extends Template> = [TemplatePlaceholders<T>] extends [never]
   ? () => string
-  : (values: Readonly<Record<NamesIn<T>, Value>>) => string
+  : (values: Readonly<Record<TemplatePlaceholders<T>, Value>>) => string
 
-export type Catalogue<T extends Templates> = { readonly [Key in keyof T]: Sentence<T[Key]> }
+export type StringTable<T extends Templates> = { readonly [Key in keyof T]: Formatter<T[Key]> }
 
-/** Another language than the one that the page is written in. */
+/** The translations and plural rule of one language. */
 export interface Locale {
-  /** As in the `lang` attribute: `en`, `de`, `ar-XB`. */
+  /** Language tag for the `lang` attribute: `en`, `de`, `ar-XB`. */
   readonly lang: string
   readonly dir: 'ltr' | 'rtl'
-  /** The template that stands for ours; ours itself where there is none. */
-  template(catalogue: string, key: string, ours: Template): Template
-  /** A whole sentence or title that a scenario, a protocol or a check has made. */
-  told(text: string): string
-  isOne(count: number): boolean
+  /** Returns the translated template, or the English `source` if there is no translation. */
+  template(namespace: string, key: string, source: Template): Template
+  /** Translates a complete sentence or title produced by a scenario, protocol or checker. */
+  translate(text: string): string
+  isSingular(count: number): boolean
 }
 
-export const english: Locale = {
+export const englishLocale: Locale = {
   lang: 'en',
   dir: 'ltr',
-  template: (_catalogue, _key, ours) => ours,
-  told: (text) => text,
-  isOne: (count) => count === 1,
+  template: (_namespace, _key, source) => source,
+  translate: (text) => text,
+  isSingular: (count) => count === 1,
 }
 
-let tongue = english
+let currentLocale = englishLocale
 
-/** Before anything is shown. Only words depend on it, never a run. */
-export function setLocale(other: Locale): void {
-  tongue = other
+/** Sets the UI language. Call it before rendering. The locale affects only text, never a simulation. */
+export function setLocale(locale: Locale): void {
+  currentLocale = locale
 }
 
-/** What scenarios, protocols and checks say, in the language of the page. */
-export const translate = (text: string): string => tongue.told(text)
+/** Translates text from a scenario, protocol or checker into the current locale. */
+export const translate = (text: string): string => currentLocale.translate(text)
 
-/** What is not given stays visible, as the mistake it is. */
-export const fill = (text: string, values: Readonly<Record<string, Value>>): string =>
+/** Substitutes a template's placeholders. One without a value is left in place, so that the bug is visible. */
+export const fillTemplate = (text: string, values: Readonly<Record<string, Value>>): string =>
   text.replaceAll(/\{(\w+)\}/g, (placeholder, key: string) => String(values[key] ?? placeholder))
 
-/** One function a template. `name` is that of the folder; no two catalogues share it. */
-export function defineStrings<const T extends Templates>(name: string, templates: T): Catalogue<T> {
-  const say =
-    (key: string, ours: Template) =>
+/** Creates a formatting function for each template. `namespace` is the folder's name and must be unique. */
+export function defineStrings<const T extends Templates>(namespace: string, templates: T): StringTable<T> {
+  const createFormatter =
+    (key: string, source: Template) =>
     (values: Readonly<Record<string, Value>> = {}): string => {
-      const template = tongue.template(name, key, ours)
-      if (typeof template === 'string') return fill(template, values)
-      return fill(template[tongue.isOne(Number(values['count'])) ? 'one' : 'other'], values)
+      const template = currentLocale.template(namespace, key, source)
+      if (typeof template === 'string') return fillTemplate(template, values)
+      return fillTemplate(template[currentLocale.isSingular(Number(values['count'])) ? 'one' : 'other'], values)
     }
-  const entries = Object.entries(templates).map(([key, ours]) => [key, say(key, ours)])
-  return Object.fromEntries(entries) as Catalogue<T>
+  const entries = Object.entries(templates).map(([key, source]) => [key, createFormatter(key, source)])
+  return Object.fromEntries(entries) as StringTable<T>
 }

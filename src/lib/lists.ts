@@ -1,4 +1,4 @@
-/** In the order of each group's first member. */
+/** Groups items by key. Groups are ordered by their first item. */
 export function groupBy<Key, Item>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item[]> {
   const groups = new Map<Key, Item[]>()
   for (const item of items) {
@@ -10,16 +10,16 @@ export function groupBy<Key, Item>(items: Iterable<Item>, keyOf: (item: Item) =>
   return groups
 }
 
-/** How many of a list pass, where those that do all stand in front. By halving: it takes about log₂ of their number questions. */
-export function countInFront<T>(list: readonly T[], passes: (each: T) => boolean): number {
+/** Counts the leading items that satisfy `predicate`, by binary search. All matching items must come first. */
+export function partitionPoint<T>(list: readonly T[], predicate: (item: T) => boolean): number {
   let [low, high] = [0, list.length]
   while (low < high) {
     const middle = (low + high) >>> 1
-    if (passes(list[middle] as T)) low = middle + 1
+    if (predicate(list[middle] as T)) low = middle + 1
     else high = middle
   }
   return low
 }
 
 export const isSameList = <T>(a: readonly T[], b: readonly T[], isSame: (x: T, y: T) => boolean = Object.is): boolean =>
-  a.length === b.length && a.every((item, place) => isSame(item, b[place] as T))
+  a.length === b.length && a.every((item, index) => isSame(item, b[index] as T))

@@ -1,21 +1,17 @@
-/**
- * What has become of a write that was answered OK, in the only words that anything here has for it. They are parts of templates, so that
- * each sentence stays whole for whoever translates it.
- */
+/** UI labels for the status of an acknowledged write. Inlined in templates, to keep sentences whole. */
 export const writeStatusLabels = {
-  /** Nobody can bring it back, though every server is started again and the network healed. */
+  /** The write cannot be recovered, even if every server restarts and the network heals. */
   lost: 'lost',
-  /** Nobody can read it now. It comes back with the server whose disk has it, or with the message that is on its way. */
+  /** The write is unreadable now, but survives on a server's disk or in an in-flight message. */
   outOfReach: 'out of reach',
-  /** It can be read, and one more fault may lose it. */
+  /** The write is readable, but one more fault could lose it. */
   atRisk: 'at risk',
-  /** It can be read. */
   kept: 'kept',
 } as const
 
 export type WriteStatus = keyof typeof writeStatusLabels
 
-/** What was found of a write, in these words; undefined: nobody was told OK for it, or a later write has replaced it. */
+/** Returns the status to display, or undefined if the write was never acknowledged or was overwritten. */
 export function getWriteStatus(
   write: { readonly fate: WriteStatus | 'none' | 'overwritten'; readonly copies: number } | undefined,
 ): WriteStatus | undefined {
@@ -23,13 +19,13 @@ export function getWriteStatus(
   return write.fate === 'atRisk' && write.copies === 0 ? 'outOfReach' : write.fate
 }
 
-/** `x = 2 is lost`, `ten writes are lost`. */
-const isSo = <Word extends string>(word: Word) => ({ one: `{what} is ${word}`, other: `{what} are ${word}` }) as const
+/** Builds a plural template such as `x = 2 is lost` / `ten writes are lost`. */
+const statusTemplate = <Label extends string>(label: Label) =>
+  ({ one: `{what} is ${label}`, other: `{what} are ${label}` }) as const
 
-/** A template for each fate, by its name. */
-export const fateTemplates = {
-  lost: isSo(writeStatusLabels.lost),
-  outOfReach: isSo(writeStatusLabels.outOfReach),
-  atRisk: isSo(writeStatusLabels.atRisk),
-  kept: isSo(writeStatusLabels.kept),
+export const writeStatusTemplates = {
+  lost: statusTemplate(writeStatusLabels.lost),
+  outOfReach: statusTemplate(writeStatusLabels.outOfReach),
+  atRisk: statusTemplate(writeStatusLabels.atRisk),
+  kept: statusTemplate(writeStatusLabels.kept),
 } as const

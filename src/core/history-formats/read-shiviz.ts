@@ -1,4 +1,4 @@
-import { countInFront, groupBy } from '../../lib/lists.ts'
+import { partitionPoint, groupBy } from '../../lib/lists.ts'
 import { matchesOf, patternIn } from './shiviz-pattern.ts'
 
 /**
@@ -308,7 +308,7 @@ export function latestIn(events: readonly Pick<LogEvent, 'host' | 'clock'>[]) {
   for (const all of own.values()) all.sort((a, b) => a.count - b.count)
   return (host: string, upTo: number, past: number): number | undefined => {
     const all = own.get(host) ?? []
-    const last = all[countInFront(all, ({ count }) => count <= upTo) - 1]
+    const last = all[partitionPoint(all, ({ count }) => count <= upTo) - 1]
     return last && last.count > past ? last.place : undefined
   }
 }

@@ -7,7 +7,7 @@ import { choose } from './store.ts'
 import { taskOf, type Task } from './task.ts'
 import { strings } from './strings.ts'
 import { isFaultKind } from '../../core/engine/interventions.ts'
-import { fill, translate } from '../../lib/i18n.ts'
+import { fillTemplate, translate } from '../../lib/i18n.ts'
 import { faultsIn } from './fault-names.ts'
 import { measureText, numberText } from '../../view-model/narration/measures.ts'
 
@@ -121,7 +121,7 @@ function lackText(lack: Lack): string {
     return strings.notMeasured({
       measure: measureText(wanted.measure, [{ id: wanted.measure, title: lack.title }]),
     })
-  if (wanted.missed !== undefined) return fill(translate(wanted.missed), { came: value })
+  if (wanted.missed !== undefined) return fillTemplate(translate(wanted.missed), { came: value })
   if ('check' in wanted) {
     return strings[wanted.holds ? 'mustHold' : 'mustBreak']({ promise: title || wanted.check })
   }

@@ -2,7 +2,7 @@ import type { Protocol } from '../../core/engine/protocol.ts'
 import type { KeyedRng } from '../../core/engine/keyed-rng.ts'
 import { faultOf, othersThan, type Aim } from '../../core/engine/random-faults.ts'
 import { getTraits, type Intervention } from '../../core/engine/interventions.ts'
-import { countInFront } from '../../lib/lists.ts'
+import { partitionPoint } from '../../lib/lists.ts'
 import type { Anchor, Baseline } from './baseline.ts'
 
 /** Faults that come just after something has happened, and last about as long as the protocol waits. */
@@ -23,7 +23,7 @@ export function someOf<T>(items: readonly T[], dice: KeyedRng): readonly T[] {
 /** Mostly one at which something happened in the calm run. */
 export function drawAnchor({ anchors, servers, scenario }: Baseline, dice: KeyedRng): Anchor {
   const weight = dice.share('anchor') * (anchors.at(-1)?.weightSoFar ?? 0)
-  const anchor = anchors[countInFront(anchors, ({ weightSoFar }) => weightSoFar < weight)]
+  const anchor = anchors[partitionPoint(anchors, ({ weightSoFar }) => weightSoFar < weight)]
   if (anchor && dice.chance('anchored', 0.85)) return anchor
   return {
     atMs: Math.floor(dice.share('at') * scenario.endMs * 0.7),

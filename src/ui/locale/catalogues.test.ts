@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, test } from 'vitest'
-import { english, setLocale, type Template } from '../../lib/i18n.ts'
+import { englishLocale, setLocale, type Template } from '../../lib/i18n.ts'
 
 type Says = Readonly<Record<string, (values: object) => string>>
 
@@ -16,14 +16,14 @@ interface Entry {
 function entriesOf(says: Says): readonly Entry[] {
   const entries: Entry[] = []
   setLocale({
-    ...english,
+    ...englishLocale,
     template: (catalogue, key, template) => {
       entries.push({ catalogue, key, template })
       return template
     },
   })
   for (const say of Object.values(says)) say({})
-  setLocale(english)
+  setLocale(englishLocale)
   return entries
 }
 

@@ -1,8 +1,8 @@
 import { afterEach, describe, expect, it } from 'vitest'
-import { defineStrings, english, setLocale, translate } from '../../lib/i18n.ts'
+import { defineStrings, englishLocale, setLocale, translate } from '../../lib/i18n.ts'
 import { long, mirrored } from './pseudo.ts'
 
-afterEach(() => setLocale(english))
+afterEach(() => setLocale(englishLocale))
 
 const says = defineStrings('test', { play: 'Play', began: 'Run {run} began at {time}' })
 

@@ -37,8 +37,8 @@ const pseudo = (lang: string, dir: Locale['dir'], change: (text: string) => stri
   lang,
   dir,
   template: (_catalogue, _key, ours) => mapped(ours, change),
-  told: change,
-  isOne: (count) => count === 1,
+  translate: change,
+  isSingular: (count) => count === 1,
 })
 
 const RIGHT_TO_LEFT_OVERRIDE = '\u202e'

@@ -1,5 +1,5 @@
 import { getUserEditsUpTo, linesOf, type UserEdit } from '../../core/engine/user-edits.ts'
-import { closest } from '../../lib/closest-match.ts'
+import { findClosestMatch } from '../../lib/closest-match.ts'
 import { micros, type Value } from '../../core/engine/protocol.ts'
 import { oneOf, ScenarioError, formatValue } from '../../core/engine/errors.ts'
 import type { Moment } from '../../core/engine/timeline.ts'
@@ -128,7 +128,7 @@ export function refuseUnknownReading(name: string, figure: Figure, { measures, n
     throw new ScenarioError(path, formatValue(name), `before the dot ${oneOf([...families.keys()].toReversed())}`)
   const wanted = second ?? first
   if (names.includes(wanted)) return
-  const likely = closest(wanted, names)
+  const likely = findClosestMatch(wanted, names)
   throw new ScenarioError(
     path,
     formatValue(name),

@@ -2,7 +2,7 @@ import type { NodeId, Op } from '../../core/engine/protocol.ts'
 import type { Plan } from '../../core/engine/plan.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 import type { OperationRecord } from '../../core/engine/world.ts'
-import { fill } from '../../lib/i18n.ts'
+import { fillTemplate } from '../../lib/i18n.ts'
 import { commas, listOf, nameOf } from './display-names.ts'
 import { answerText, shortRequest, valueText } from './requests.ts'
 import { bundlesOf, type Risks } from './node-storage.ts'
@@ -66,7 +66,9 @@ export function wordsFor({ op }: Op, { scenario }: Plan): string | undefined {
 /** An answer in the scenario's own words, if it has any. */
 export function ownWords({ op, value }: OperationRecord, plan: Plan): string | undefined {
   const words = wordsFor(op, plan)
-  return words ? fill(words, { key: op.key ?? '', value: valueText(op.value), answer: answerText(value) }) : undefined
+  return words
+    ? fillTemplate(words, { key: op.key ?? '', value: valueText(op.value), answer: answerText(value) })
+    : undefined
 }
 
 /** Whose message made the client count it as done. */

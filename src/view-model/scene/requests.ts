@@ -1,7 +1,7 @@
 import type { Micros, Op, Operation, Outcome, Protocol, Value } from '../../core/engine/protocol.ts'
 import type { Plan } from '../../core/engine/plan.ts'
 import { wasAwaited, type OperationRecord } from '../../core/engine/world.ts'
-import { fill, translate } from '../../lib/i18n.ts'
+import { fillTemplate, translate } from '../../lib/i18n.ts'
 import { commas, listOf, nameOf, timeText } from './display-names.ts'
 import { idsIn } from './naming.ts'
 import { strings } from './intervention-label-strings.ts'
@@ -70,7 +70,7 @@ export function requestText({ op, key, value, to }: Request, plan: Plan): string
   if (sentence !== undefined && isWhole) {
     const given = operation?.names?.in === 'value' ? idsIn(value) : value
     const values = Array.isArray(given) ? listOf(given.map((each) => name(valueText(each)))) : name(valueText(given))
-    return fill(translate(sentence), {
+    return fillTemplate(translate(sentence), {
       key: about,
       value: values === '' ? strings.nothing() : values,
       to: to === undefined ? strings.anybody() : name(to),

@@ -1,4 +1,4 @@
-import { countInFront, groupBy } from '../../../lib/lists.ts'
+import { partitionPoint, groupBy } from '../../../lib/lists.ts'
 import type { Value } from '../../engine/protocol.ts'
 import type { Predicate } from '../../engine/predicate.ts'
 
@@ -155,4 +155,4 @@ interface Seat {
 
 /** How many of the ascending numbers are less than `least`. */
 export const firstFrom = (ascending: readonly number[], least: number): number =>
-  countInFront(ascending, (each) => each < least)
+  partitionPoint(ascending, (each) => each < least)

@@ -1,4 +1,4 @@
-import { countInFront } from '../../../lib/lists.ts'
+import { partitionPoint } from '../../../lib/lists.ts'
 import { decode } from './blocks/decode.ts'
 import { layoutByInclusion } from './blocks/by-inclusion.ts'
 import { layoutByVersion } from './blocks/by-version.ts'
@@ -91,4 +91,4 @@ export function firstRefuted(
 
 /** How many are not after `moment`. */
 const countUpTo = (ascending: readonly number[], moment: number): number =>
-  countInFront(ascending, (each) => each <= moment)
+  partitionPoint(ascending, (each) => each <= moment)

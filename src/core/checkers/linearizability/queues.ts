@@ -1,4 +1,4 @@
-import { countInFront, groupBy } from '../../../lib/lists.ts'
+import { partitionPoint, groupBy } from '../../../lib/lists.ts'
 import type { Call } from '../history.ts'
 import { elementsOf } from './problem.ts'
 import type { Finding, Judge, Problem } from './problem.ts'
@@ -129,7 +129,7 @@ function orderOf(
   }
   const moments = [...new Set(points.map(({ at }) => at))].sort((a, b) => a - b)
   const epochs = groupBy(elements, ({ in: [from], out: [since] }) =>
-    since === Infinity ? moments.length : countInFront(moments, (each) => each < Math.max(from, since)),
+    since === Infinity ? moments.length : partitionPoint(moments, (each) => each < Math.max(from, since)),
   )
   let turn = 0
   for (const [epoch, own] of epochs) {

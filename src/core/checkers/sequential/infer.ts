@@ -1,4 +1,4 @@
-import { countInFront } from '../../../lib/lists.ts'
+import { partitionPoint } from '../../../lib/lists.ts'
 import { sessionOf } from '../operation-strings.ts'
 import { latestSeen, nothingBetween } from './latest.ts'
 import { Precedence } from './precedence.ts'
@@ -74,6 +74,6 @@ function missingIn(own: readonly Step[], { whole }: Target): (read: Step) => Ste
   return ({ call }) => {
     const agreed = whole.agreed(call)
     if (elementsOf(call).length > agreed) return own.find((each) => whole.placeOf(writtenBy(each.call), call) < 0)
-    return own[countInFront(reach, (each) => each < agreed)]
+    return own[partitionPoint(reach, (each) => each < agreed)]
   }
 }

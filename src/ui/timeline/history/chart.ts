@@ -1,4 +1,4 @@
-import { countInFront, groupBy } from '../../../lib/lists.ts'
+import { partitionPoint, groupBy } from '../../../lib/lists.ts'
 import type { Call, History } from '../../../core/checkers/history.ts'
 import { byName } from '../../browser/natural-sort.ts'
 import type { Extent, Sizes, Stretch, View } from '../pane/axis.ts'
@@ -112,7 +112,7 @@ export function drawn(
   const shown: DrawnBar[] = []
   const crowds: { x: number; width: number }[] = []
   // The ends of one row's bars are in order.
-  for (let i = countInFront(bars, ({ to }) => to < origin + left / scale); i < bars.length; i++) {
+  for (let i = partitionPoint(bars, ({ to }) => to < origin + left / scale); i < bars.length; i++) {
     const bar = bars[i]
     if (!bar || x(bar.from) > right) break
     const room = Math.min(x(bars[i + 1]?.from ?? Infinity), right) - x(bar.from)

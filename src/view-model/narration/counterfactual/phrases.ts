@@ -3,7 +3,7 @@ import type { Does, NodeId, Op, Value } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import { listOf, calledOf } from '../../scene/display-names.ts'
 import { quoted, valueText } from '../../scene/requests.ts'
-import { fill, translate } from '../../../lib/i18n.ts'
+import { fillTemplate, translate } from '../../../lib/i18n.ts'
 import type { Claim, Write } from './claims.ts'
 import { strings } from './strings.ts'
 
@@ -27,7 +27,7 @@ export const countText = (count: number): string => NUMBERS[count] ?? String(Mat
 
 export function stakeText(phrases: readonly string[] = [], count: number): string {
   const text = phrases[Math.min(count, phrases.length - 1)] ?? ''
-  return fill(translate(text), { count: countText(count) })
+  return fillTemplate(translate(text), { count: countText(count) })
 }
 
 export const namesOf = (ids: readonly string[], plan: Plan): string => listOf(ids.map((id) => calledOf(plan, id)))

@@ -1,4 +1,4 @@
-import { fateTemplates } from '../../../lib/write-status.ts'
+import { writeStatusTemplates } from '../../../lib/write-status.ts'
 import { defineStrings } from '../../../lib/i18n.ts'
 
 /** What an act has changed, which was told just before: what is so now, and what is so without it, in the same sentences. */
@@ -23,7 +23,7 @@ export const strings = defineStrings('counterfactual', {
   they: { one: 'it', other: 'they' },
 
   // Acknowledged writes.
-  ...fateTemplates,
+  ...writeStatusTemplates,
   replaced: '{what} is replaced by a later one',
   waits: '{what} has no OK yet',
   unacknowledged: '{what} gets no OK in time',

@@ -1,4 +1,4 @@
-import { countInFront } from '../../../lib/lists.ts'
+import { partitionPoint } from '../../../lib/lists.ts'
 import type { Micros, NodeId, Op, Outcome } from '../../../core/engine/protocol.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import type { Moment, Timeline } from '../../../core/engine/timeline.ts'
@@ -156,7 +156,7 @@ export const latencyOf = ({ calledAt, at }: Ended): Micros => at - calledAt
 
 /** How many of them, by time, ended at or before `until`. */
 export const countUpTo = (ended: readonly Ended[], until: Micros): number =>
-  countInFront(ended, ({ at }) => at <= until)
+  partitionPoint(ended, ({ at }) => at <= until)
 
 /** One for each width that was asked for: there are few round ones. */
 const tallies = memoizeWeak((_timeline: Timeline) => new Map<Micros, TimeBins>())

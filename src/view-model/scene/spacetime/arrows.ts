@@ -1,4 +1,4 @@
-import { countInFront } from '../../../lib/lists.ts'
+import { partitionPoint } from '../../../lib/lists.ts'
 import type { Message, Micros } from '../../../core/engine/protocol.ts'
 import type { InterventionOf } from '../../../core/engine/interventions.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
@@ -99,7 +99,7 @@ export class Arrows {
   between(from: Micros, to: Micros): readonly Arrow[] {
     const found: Arrow[] = []
     const first = Math.min(
-      countInFront(this.all, ({ sentAt }) => sentAt < from - this.longest),
+      partitionPoint(this.all, ({ sentAt }) => sentAt < from - this.longest),
       ...this.oldestOpen(),
     )
     for (let i = first; i < this.all.length; i++) {

@@ -1,4 +1,4 @@
-import { countInFront } from '../../../lib/lists.ts'
+import { partitionPoint } from '../../../lib/lists.ts'
 import type { NodeId, Micros } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import { rolesUpTo, type RoleChange } from '../../../core/engine/roles.ts'
@@ -102,7 +102,7 @@ export class DiagramModel {
   }
 
   private firstMark(at: number): number {
-    return countInFront(this.marks, ({ event }) => event.at < at)
+    return partitionPoint(this.marks, ({ event }) => event.at < at)
   }
 }
 

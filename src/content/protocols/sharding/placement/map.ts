@@ -1,4 +1,4 @@
-import { countInFront } from '../../../../lib/lists.ts'
+import { partitionPoint } from '../../../../lib/lists.ts'
 import type { NodeId } from '../../../../core/engine/protocol.ts'
 import { directory } from './directory.ts'
 import { ranges } from './ranges.ts'
@@ -46,7 +46,7 @@ export const ownerOf = (map: ShardMap, key: string): NodeId | undefined => owner
 
 function ownerAt({ shards, entries }: ShardMap, point: number): NodeId | undefined {
   if (entries.length === 0) return shards[point % shards.length]
-  return (entries[countInFront(entries, ({ until }) => until < point)] ?? entries[0])?.shard
+  return (entries[partitionPoint(entries, ({ until }) => until < point)] ?? entries[0])?.shard
 }
 
 export interface Flow {

@@ -1,4 +1,4 @@
-import { countInFront } from '../../../../lib/lists.ts'
+import { partitionPoint } from '../../../../lib/lists.ts'
 import { chainsOf, conflictOf, inverted } from './chains.ts'
 import type { Chains } from './chains.ts'
 import { ANYWHERE } from './layout.ts'
@@ -85,7 +85,7 @@ function clash(layout: Layout, chains: Chains, ...zones: readonly Zone[]): Confl
 
 /** The last of the zones, ascending, whose first end lies before `moment`. */
 const lastBefore = (zones: readonly Zone[], moment: number): Zone | undefined =>
-  zones[countInFront(zones, ({ first }) => first < moment) - 1]
+  zones[partitionPoint(zones, ({ first }) => first < moment) - 1]
 
 /** Puts each call that may stand anywhere, or anywhere later, right before the first that started after it had ended. */
 function withMovable(order: readonly number[], { chains, starts, ends, isLoose }: Layout): readonly number[] {

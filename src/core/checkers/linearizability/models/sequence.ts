@@ -1,4 +1,4 @@
-import { countInFront } from '../../../../lib/lists.ts'
+import { partitionPoint } from '../../../../lib/lists.ts'
 import type { Value } from '../../../engine/protocol.ts'
 import type { Call } from '../../history.ts'
 import { elementsOf, isRead, tells, textOf } from '../problem.ts'
@@ -140,7 +140,7 @@ function shownIn(texts: readonly string[]): (piece: string) => boolean {
 
 /** Whether some text of the sorted list begins with `text`. */
 const begins = (sorted: readonly string[], text: string): boolean =>
-  sorted[countInFront(sorted, (each) => each < text)]?.startsWith(text) ?? false
+  sorted[partitionPoint(sorted, (each) => each < text)]?.startsWith(text) ?? false
 
 /** What may have been there at first where nobody says: whatever was read, less some pieces that were appended; or else. */
 function beginnings(

@@ -1,4 +1,4 @@
-import { countInFront } from '../../../../lib/lists.ts'
+import { partitionPoint } from '../../../../lib/lists.ts'
 import type { Task } from './task.ts'
 
 /**
@@ -33,7 +33,7 @@ export class Hope {
         if (finished.ops[other] === starter && other !== call && (finished.starts[other] as number) < end) return false
       }
       const places = this.#places.get(starter) ?? []
-      const later = places[countInFront(places, (each) => each < reach)]
+      const later = places[partitionPoint(places, (each) => each < reach)]
       if (later !== undefined && (finished.starts[later] as number) < end) return false
       const kind = this.#kinds.get(starter)
       const open = kind === undefined ? undefined : this.#task.kinds[kind]?.starts[taken[kind] as number]
