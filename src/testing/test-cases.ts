@@ -11,12 +11,14 @@ export function testCases<Case extends object>(
   title: string,
   own: readonly Case[],
   loadExternal: () => readonly NoInfer<Case>[],
-  check: (one: Case) => void | Promise<void>,
+  check: (testCase: Case) => void | Promise<void>,
 ): void {
   const register = (source: string, load: () => readonly Case[]) =>
     describe(`${title}: ${source}`, () => {
-      const named = load().map((one) => ['id' in one ? one.id : JSON.stringify(one), one] as const)
-      test.for(named)('%s', ([, one]) => check(one))
+      const named = load().map(
+        (testCase) => ['id' in testCase ? testCase.id : JSON.stringify(testCase), testCase] as const,
+      )
+      test.for(named)('%s', ([, testCase]) => check(testCase))
     })
   register('own cases', () => own)
   // Vitest fails a suite without tests, so an empty third-party table is an error.

@@ -4,13 +4,13 @@ import { fixturePath, testDataPath, testDataTitle } from './test-data.ts'
 
 afterEach(() => vi.unstubAllEnvs())
 
-test.each([undefined, ''])('with the variable %j, titles say that the test is skipped', (value) => {
+test.each([undefined, ''])('marks titles as skipped when FAULTLINE_TEST_DATA is %j', (value) => {
   vi.stubEnv('FAULTLINE_TEST_DATA', value)
   expect(testDataTitle('etcd')).toBe('etcd (skipped: FAULTLINE_TEST_DATA is not set)')
   expect(() => testDataPath('kv-ok.txt')).toThrow('Set FAULTLINE_TEST_DATA')
 })
 
-test('with the variable set, a missing file is an error with a remedy', () => {
+test('throws a helpful error for a missing file when FAULTLINE_TEST_DATA is set', () => {
   vi.stubEnv('FAULTLINE_TEST_DATA', dirname(fixturePath('kv-ok.txt')))
   expect(testDataTitle('etcd')).toBe('etcd')
   expect(testDataPath('kv-ok.txt')).toBe(fixturePath('kv-ok.txt'))

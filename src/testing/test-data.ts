@@ -1,27 +1,27 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 
-const variable = 'FAULTLINE_TEST_DATA'
-const folder = (): string => process.env[variable] ?? ''
+const ENV_VAR = 'FAULTLINE_TEST_DATA'
+const getDataDir = (): string => process.env[ENV_VAR] ?? ''
 
 /** True if the environment names a folder with third-party test data. See docs/test-data.md. */
-export const hasTestData = (): boolean => folder() !== ''
+export const hasTestData = (): boolean => getDataDir() !== ''
 
 /** Returns the title of a test or benchmark that needs third-party data, with the reason if it is skipped. */
 export const testDataTitle = (title: string): string =>
-  hasTestData() ? title : `${title} (skipped: ${variable} is not set)`
+  hasTestData() ? title : `${title} (skipped: ${ENV_VAR} is not set)`
 
 /**
  * Returns the absolute path of a third-party file such as `raft/tables.json`. All access to that data goes through this function.
  * Throws if the variable is not set or the file does not exist.
  */
 export function testDataPath(name: string): string {
-  if (!hasTestData()) throw new Error(`${name} is third-party data. Set ${variable}; see docs/test-data.md.`)
-  const path = resolve(folder(), name)
+  if (!hasTestData()) throw new Error(`${name} is third-party data. Set ${ENV_VAR}; see docs/test-data.md.`)
+  const path = resolve(getDataDir(), name)
   if (existsSync(path)) return path
   throw new Error(
-    `${path} does not exist. Add the file, set ${variable} to the folder that contains ${name}, ` +
-      `or unset ${variable} to skip the third-party data. See docs/test-data.md.`,
+    `${path} does not exist. Add the file, set ${ENV_VAR} to the folder that contains ${name}, ` +
+      `or unset ${ENV_VAR} to skip the third-party data. See docs/test-data.md.`,
   )
 }
 
