@@ -40,7 +40,7 @@ export async function momentsOf(id: string): Promise<{ stops: number[]; busiest:
   for (let step = 1; step < timeline.frontier.step; step++) {
     const [now, next] = [timeline.momentOfStep(step), timeline.momentOfStep(step + 1)]
     if (now.at === next.at) continue
-    const { flights } = timeline.worldAt(now)
+    const { inFlight: flights } = timeline.worldAt(now)
     const count = flights.filter(({ message }) => !protocol.label(message).routine).length
     if (count > busiest.count) busiest = { at: (now.at + next.at) / 2, count }
   }

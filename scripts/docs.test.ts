@@ -5,9 +5,9 @@ import { marked, type Token } from 'marked'
 import { describe, expect, test } from 'vitest'
 import { getProtocolFolder, protocolIds, protocolOf } from '../src/content/protocol-registry.ts'
 import { interventionKinds } from '../src/core/engine/interventions.ts'
-import { applyVariant, readScenario } from '../src/core/engine/parse-scenario.ts'
+import { applyVariant, parseScenario } from '../src/core/engine/parse-scenario.ts'
 import { scenarioSchema } from '../src/core/engine/scenario.ts'
-import { programmed } from '../src/core/engine/user-program.ts'
+import { toProgramFields } from '../src/core/engine/user-program.ts'
 import { finish } from '../src/runtime/verdicts.ts'
 import { root } from './process.mjs'
 
@@ -163,7 +163,7 @@ test.each(['docs/scenario-format.md', 'docs/program-api.md'])(
   'the example scenarios in %s run and meet their expectations',
   async (page) => {
     const examples = codeBlocks(page, 'json').map((text) => JSON.parse(text) as object)
-    const scenarios = examples.filter((example) => 'v' in example).map(readScenario)
+    const scenarios = examples.filter((example) => 'v' in example).map(parseScenario)
     expect(scenarios).not.toEqual([])
     for (const scenario of scenarios) {
       const protocol = await protocolOf(scenario)
@@ -177,5 +177,5 @@ test.each(['docs/scenario-format.md', 'docs/program-api.md'])(
 test('the example programs in docs/program-api.md load', async () => {
   const programs = codeBlocks('docs/program-api.md', 'js')
   expect(programs).not.toEqual([])
-  for (const text of programs) await expect(protocolOf(programmed(text))).resolves.toBeDefined()
+  for (const text of programs) await expect(protocolOf(toProgramFields(text))).resolves.toBeDefined()
 })

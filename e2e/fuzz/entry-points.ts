@@ -29,8 +29,8 @@ import { decodeLink, encodeLink } from '../../src/runtime/share-link/link.ts'
 import { packParcel, type LinkBundle } from '../../src/runtime/share-link/bundle.ts'
 import { decodeTrace } from '../../src/runtime/share-link/trace.ts'
 import { openPreset, openShared, type Workspace } from '../../src/ui/state/workspace.ts'
-import { makePlan } from '../../src/core/engine/plan.ts'
-import { readScenario } from '../../src/core/engine/parse-scenario.ts'
+import { createPlan } from '../../src/core/engine/plan.ts'
+import { parseScenario } from '../../src/core/engine/parse-scenario.ts'
 import { refuseUnknownNames } from '../../src/runtime/verdicts.ts'
 import { Run } from '../../src/runtime/run.ts'
 import { accepted, changed, changedText } from './mutate.ts'
@@ -93,10 +93,10 @@ function scenarioOf(dice: Dice): unknown {
   const good = dice.of(scenarios)
   if (dice.oneIn(4)) return changed(good, dice, scenarios)
   return accepted(good, dice, scenarios, (value) => {
-    const scenario = readScenario(value)
+    const scenario = parseScenario(value)
     const protocol = protocols.get(scenario.protocol)
     if (!protocol) throw new RangeError('unknown')
-    makePlan(scenario, protocol)
+    createPlan(scenario, protocol)
     refuseUnknownNames(scenario, protocol)
   })
 }

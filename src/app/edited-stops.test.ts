@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { Stop } from '../core/engine/scenario.ts'
 import { decodeLink } from '../runtime/share-link/link.ts'
 import { linkLengthMax } from '../runtime/share-link/share.ts'
-import { alone } from '../core/engine/parse-scenario.ts'
+import { toStandaloneScenario } from '../core/engine/parse-scenario.ts'
 import { givenOf } from '../runtime/player/stops.ts'
 import { openPart } from '../features/lecture/open-part.ts'
 import { change } from '../features/inspector/settings/change.ts'
@@ -112,7 +112,7 @@ const carriers: Readonly<Record<string, (work: Workspace) => Promise<Workspace>>
   'a lecture': async (work) => openPart({ run: await linkTo(beginningOf(work)) }),
   'saved work': (work) => openWork(packWork(work), 'slot'),
   'a scenario file': ({ player, isPreset }) =>
-    openText(JSON.stringify(alone(givenOf(player.run()), isPreset)), 'demo.json'),
+    openText(JSON.stringify(toStandaloneScenario(givenOf(player.run()), isPreset)), 'demo.json'),
 }
 
 test('whatever is done after a stop was written, it stays, and goes along wherever the run goes', async () => {

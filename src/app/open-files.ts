@@ -53,7 +53,7 @@ async function mayBeHistory(file: File): Promise<boolean> {
 
 /** The text of saved work, a scenario or a lecture; undefined for whatever else it may be, as a history. */
 async function workIn(file: File): Promise<string | undefined> {
-  if (file.size > inputLimits.workBytes) return undefined
+  if (file.size > inputLimits.workFileBytes) return undefined
   // The history checker reports a file that cannot be read.
   const content = await file.text().catch(() => '')
   return isOurs(content) || isLecture(content) ? content : undefined

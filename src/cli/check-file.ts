@@ -10,7 +10,7 @@ import { linesOf, placeOf, type Source } from '../core/history-formats/source.ts
 import { UsageError } from './command.ts'
 
 const megabyte = 1_048_576
-const usual = { charsMax: inputLimits.recordBytes, chunkBytes: megabyte }
+const usual = { charsMax: inputLimits.logFileBytes, chunkBytes: megabyte }
 
 /**
  * The histories in the named files, or in the files of a directory. Among several files, one that cannot be read is skipped. Throws a

@@ -6,7 +6,7 @@ import type { Refuted } from '../core/checkers/linearizability/result.ts'
 import { displayCall } from '../core/checkers/labels.ts'
 import { jsonText } from '../core/checkers/literals.ts'
 import type { WorkloadResult } from '../core/checkers/maelstrom/result.ts'
-import { millis } from '../core/engine/protocol.ts'
+import { microsToMs } from '../core/engine/protocol.ts'
 import { callText } from '../view-model/scene/requests.ts'
 import type { LeftOut } from '../core/history-formats/entry.ts'
 import type { NamedHistory } from '../core/history-formats/raw-history.ts'
@@ -200,7 +200,7 @@ function spanOf({ id, when, location = when }: Call, { lines }: NamedHistory): s
   if (asked !== undefined) return `line ${asked} – ${answered ?? '?'}`
   const { unit, start, end } = location
   if (unit !== 'us') return `${unit} ${start} – ${end ?? '?'}`
-  return `${millis(start)} – ${end === undefined ? '?' : millis(end)} ms`
+  return `${microsToMs(start)} – ${end === undefined ? '?' : microsToMs(end)} ms`
 }
 
 /** `read x → 3`, `x = 4`, `append 2 to x (unknown)`. */

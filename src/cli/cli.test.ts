@@ -82,7 +82,7 @@ describe('sim --json', () => {
     expect(nodes.filter(([, { up }]) => up === 'down')).toHaveLength(1)
     const [, leader] = nodes.find(([, { up, state }]) => up === 'up' && state === 'leader') ?? []
     expect(leader).toMatchObject({ role: 'server', epoch: expect.any(Number) as number })
-    expect(leader?.data).toEqual([expect.objectContaining({ key: 'x', value: 1, fate: 'committed' })])
+    expect(leader?.data).toEqual([expect.objectContaining({ key: 'x', value: 1, state: 'committed' })])
   })
 
   test('the same twice, another seed another run', async () => {

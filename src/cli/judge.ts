@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { programmed } from '../core/engine/user-program.ts'
+import { toProgramFields } from '../core/engine/user-program.ts'
 import { challenges } from '../content/challenges/registry.ts'
 import type { Challenge } from '../content/challenges/challenge.ts'
 import { protocolOf } from '../content/protocol-registry.ts'
@@ -51,7 +51,7 @@ async function main(args: readonly string[]): Promise<ExitStatus> {
 }
 
 async function judgeFile(file: string, rung: Challenge, runs: number, isBrief: boolean): Promise<ExitStatus> {
-  const protocol = await protocolOf(programmed(textOf(file)))
+  const protocol = await protocolOf(toProgramFields(textOf(file)))
   const trials = Array.from({ length: runs }, (_, i) => tryRun(rung, protocol, i + 1))
   const failed = trials.find(({ holds }) => holds === false)
   const open = trials.filter(({ holds }) => holds === null).length

@@ -2,7 +2,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs'
 import { loadScenario, nearestTo, scenarioIds } from '../content/scenario-registry.ts'
 import { inputLimits } from '../core/engine/input-limits.ts'
 import type { Protocol } from '../core/engine/protocol.ts'
-import { applyVariant, readScenario } from '../core/engine/parse-scenario.ts'
+import { applyVariant, parseScenario } from '../core/engine/parse-scenario.ts'
 import type { Scenario } from '../core/engine/scenario.ts'
 import { jsonIn } from '../core/history-formats/json-walk.ts'
 import { protocolOf } from '../content/protocol-registry.ts'
@@ -28,7 +28,7 @@ const ids = scenarioIds
 export async function openSubject(name: string, variant?: string): Promise<Subject> {
   if (/#|%23/.test(name) && !existsSync(name)) return openLinked(name, variant)
   const isPreset = ids.some((id) => id.toLowerCase() === name.toLowerCase())
-  const origin = isPreset ? await loadScenario(name) : readScenario(readFile(name))
+  const origin = isPreset ? await loadScenario(name) : parseScenario(readFile(name))
   return {
     origin,
     isPreset,
@@ -56,7 +56,7 @@ function variantId(origin: Scenario, typed: string): string {
 }
 
 function readFile(name: string): unknown {
-  if (existsSync(name)) return readJsonFile(name, 'a scenario', inputLimits.workBytes)
+  if (existsSync(name)) return readJsonFile(name, 'a scenario', inputLimits.workFileBytes)
   const near = nearestTo(name)
   const remedy = near === undefined ? `There are the scenarios ${ids.join(', ')}` : `Did you mean ${near}?`
   throw new UsageError(`'${name}' is no scenario, file or link. ${remedy}`)

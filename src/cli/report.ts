@@ -1,5 +1,5 @@
 import type { Verdict } from '../core/checkers/verdict.ts'
-import { millis, type Protocol } from '../core/engine/protocol.ts'
+import { microsToMs, type Protocol } from '../core/engine/protocol.ts'
 import type { OperationRecord, World } from '../core/engine/world.ts'
 import type { Finished, Price } from '../runtime/verdicts.ts'
 
@@ -11,7 +11,7 @@ export function reportOf(run: Finished, variant: string | undefined, price: Pric
     protocol: plan.protocol.id,
     seed: plan.seed,
     variant: variant ?? null,
-    endMs: millis(plan.endsAt),
+    endMs: microsToMs(plan.endsAt),
     events: run.events,
     checksum: run.checksum,
     nodes: nodesOf(world, plan.protocol),
@@ -25,7 +25,7 @@ export type Report = ReturnType<typeof reportOf>
 
 const nodesOf = ({ nodes }: World, protocol: Protocol) =>
   Object.fromEntries(
-    nodes.map(({ now }) => {
+    nodes.map(({ state: now }) => {
       const { epoch } = protocol.view(now)
       const { up, role, leaf } = now
       const data = protocol.replica(now)
@@ -42,7 +42,7 @@ function countsOf(operations: readonly OperationRecord[]) {
 const verdictOf = ({ check, holds, at, why, evidence }: Verdict) => ({
   check,
   holds,
-  ...(at !== undefined && { atMs: millis(at) }),
+  ...(at !== undefined && { atMs: microsToMs(at) }),
   why,
   evidence,
 })

@@ -17,7 +17,7 @@ import { openSubject, type Subject } from './open-input.ts'
 import { join } from './sweep-parts.ts'
 import { isSweep, sweep, sweepOptions, sweepUsage } from './sweep.ts'
 import { expectationsOf, storyOf, talesOf, traceLines, undecidedOf } from './strings.ts'
-import { headlessBudget, unlimitedBudget, type Budget } from '../core/engine/budget.ts'
+import { headlessBudget, unlimitedBudget, type RunBudget } from '../core/engine/budget.ts'
 
 const usage = `Plays a scenario to its end and says what became of it.
 
@@ -41,7 +41,7 @@ Exit status: 0 every expectation of the scenario is met (an edited run has none)
 ${sweepUsage}`
 
 /** Whoever asks for another end waits for it; a file or a link may ask for what never ends. */
-const getBudget = ({ untilMs }: Choices): Budget => (untilMs === undefined ? headlessBudget : unlimitedBudget)
+const getBudget = ({ untilMs }: Choices): RunBudget => (untilMs === undefined ? headlessBudget : unlimitedBudget)
 
 /** All their results are kept until they are judged. */
 const seedsMax = 10_000
@@ -175,7 +175,7 @@ function price({ origin, variant, protocol, isEdited }: Subject, run: Finished, 
   return priceOf(chosen, protocol, measures, run.measures)
 }
 
-function played(scenario: Scenario, protocol: Protocol, budget: Budget) {
+function played(scenario: Scenario, protocol: Protocol, budget: RunBudget) {
   const run = Run.create(scenario, protocol, undefined, budget)
   run.timeline.advanceTo(run.plan.endsAt)
   return run
@@ -204,7 +204,7 @@ function tally(
   scenario: Scenario,
   protocol: Protocol,
   runs: number,
-  budget: Budget,
+  budget: RunBudget,
 ): { readonly tally: BatchTotals; readonly judged: readonly Judged[]; readonly lacking: readonly Verdict[] } {
   const results = Array.from({ length: runs }, (_, i) => {
     const run = finish(scenario, protocol, scenario.seed + i, budget)

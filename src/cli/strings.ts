@@ -15,7 +15,7 @@ import { mark, plural, section } from './table.ts'
 
 /** Exact, unless a second stands for something else. */
 const lengthText = ({ endsAt, protocol }: Plan): string =>
-  protocol.secondIs === undefined ? `${numberText(endsAt / 1000)} ms` : durationText(endsAt, protocol)
+  protocol.timeUnit === undefined ? `${numberText(endsAt / 1000)} ms` : durationText(endsAt, protocol)
 
 export function storyOf(run: Finished, report: Report): readonly string[] {
   const { scenario } = run.plan
@@ -94,7 +94,7 @@ const FINE = 1000
 /** One line for each event: when, and what happened. */
 export function traceLines(trace: readonly TraceEvent[], plan: Plan): readonly string[] {
   const times = trace.map(({ at }) =>
-    plan.protocol.secondIs === undefined ? `${(at / 1000).toFixed(3)} ms` : timeText(at, plan, FINE),
+    plan.protocol.timeUnit === undefined ? `${(at / 1000).toFixed(3)} ms` : timeText(at, plan, FINE),
   )
   const width = times.at(-1)?.length ?? 0
   return trace.map((event, i) => `${times[i]?.padStart(width)}  ${narrate(event, { plan, trace })}`)

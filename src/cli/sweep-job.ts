@@ -1,6 +1,6 @@
 import { inputLimits } from '../core/engine/input-limits.ts'
 import type { Protocol } from '../core/engine/protocol.ts'
-import { makePlan, type Plan } from '../core/engine/plan.ts'
+import { createPlan, type Plan } from '../core/engine/plan.ts'
 import type { Scenario } from '../core/engine/scenario.ts'
 import { dialsOf, type SweepParameter, type Value } from '../runtime/batch/parameters.ts'
 import { cellAt, settingsOf, type Cell, type Setting } from '../runtime/batch/grid.ts'
@@ -42,7 +42,7 @@ export interface Played {
 /** All outcomes are kept until they are summed up. */
 export const limits = { values: 100, points: 400, runs: 1_000_000, runsOfPart: 100_000 } as const
 
-export const dialsIn = (plan: Plan): readonly SweepParameter[] => dialsOf(plan, inputLimits.nodesUnseen)
+export const dialsIn = (plan: Plan): readonly SweepParameter[] => dialsOf(plan, inputLimits.headlessNodes)
 
 /** Throws a `UsageError` that names the dials there are. */
 export function dialNamed(id: string, dials: readonly SweepParameter[]): SweepParameter {
@@ -57,7 +57,7 @@ export function gridOf(
   { scenario, dials, seeds }: Job,
   protocol: Protocol,
 ): { readonly plan: Plan; readonly points: readonly GridPoint[] } {
-  const plan = makePlan(scenario, protocol)
+  const plan = createPlan(scenario, protocol)
   const known = dialsIn(plan)
   const [first, second] = dials.map(({ id, values }) => ({ dial: dialNamed(id, known), values }))
   if (second && second.dial.sets === first?.dial.sets) {

@@ -2,8 +2,17 @@ import * as v from 'valibot'
 import { inputLimits } from '../core/engine/input-limits.ts'
 import type { Protocol } from '../core/engine/protocol.ts'
 import { isRecord, ScenarioError } from '../core/engine/errors.ts'
-import { read, readScenario } from '../core/engine/parse-scenario.ts'
-import { fields, flag, listOf, number, record, text, textUpTo, wholeFrom } from '../core/engine/schema.ts'
+import { parseWithSchema, parseScenario } from '../core/engine/parse-scenario.ts'
+import {
+  objectSchema,
+  booleanSchema,
+  listSchema,
+  numberSchema,
+  recordSchema,
+  textSchema,
+  boundedTextSchema,
+  integerRangeSchema,
+} from '../core/engine/schema.ts'
 import { protocolOf } from '../content/protocol-registry.ts'
 import { BROKE, HELD, merge, namesOf, UNDECIDED } from '../runtime/batch/outcome.ts'
 import { typedIn, UsageError, type ExitStatus } from './command.ts'
@@ -28,36 +37,36 @@ function programOf(protocol: Protocol): readonly string[] {
 export const partText = (job: Job, protocol: Protocol, shard: Shard, played: readonly Played[]): string =>
   JSON.stringify({ format: FORMAT, shard, program: programOf(protocol), job, played })
 
-const seed = wholeFrom(0, Number.MAX_SAFE_INTEGER)
-const seeds = wholeFrom(1, limits.runs)
-const value = v.union([number, text, flag], 'a number, text, true or false')
+const seed = integerRangeSchema(0, Number.MAX_SAFE_INTEGER)
+const seeds = integerRangeSchema(1, limits.runs)
+const value = v.union([numberSchema, textSchema, booleanSchema], 'a number, text, true or false')
 const someOf = <const Item extends v.GenericSchema>(item: Item, most: number) =>
-  v.pipe(listOf(item, most), v.minLength(1, 'a list of one or more'))
-const headSchema = fields({
-  format: text,
+  v.pipe(listSchema(item, most), v.minLength(1, 'a list of one or more'))
+const headSchema = objectSchema({
+  format: textSchema,
   shard: v.pipe(
-    fields({ nth: seeds, of: seeds }),
+    objectSchema({ nth: seeds, of: seeds }),
     v.check(({ nth, of }) => nth <= of, 'one of so many parts'),
   ),
-  program: listOf(text),
-  job: fields({
-    scenario: record,
-    dials: someOf(fields({ id: text, values: someOf(value, limits.values) }), 2),
+  program: listSchema(textSchema),
+  job: objectSchema({
+    scenario: recordSchema,
+    dials: someOf(objectSchema({ id: textSchema, values: someOf(value, limits.values) }), 2),
     seeds,
-    isUnbounded: flag,
+    isUnbounded: booleanSchema,
   }),
 })
-const playedSchema = fields({
-  outcomes: listOf(
-    fields({
+const playedSchema = objectSchema({
+  outcomes: listSchema(
+    objectSchema({
       seed,
-      checksum: text,
-      verdicts: listOf(v.picklist([BROKE, HELD, UNDECIDED], 'a verdict')),
-      measures: listOf(v.nullable(number)),
-      notYet: v.exactOptional(v.record(v.pipe(v.string(), v.digits()), number, 'numbers by their places')),
+      checksum: textSchema,
+      verdicts: listSchema(v.picklist([BROKE, HELD, UNDECIDED], 'a verdict')),
+      measures: listSchema(v.nullable(numberSchema)),
+      notYet: v.exactOptional(v.record(v.pipe(v.string(), v.digits()), numberSchema, 'numbers by their places')),
     }),
   ),
-  failure: v.optional(fields({ seed, why: textUpTo(inputLimits.paragraph) })),
+  failure: v.optional(objectSchema({ seed, why: boundedTextSchema(inputLimits.paragraphChars) })),
 })
 
 interface Part extends v.InferOutput<typeof headSchema> {
@@ -79,7 +88,7 @@ export async function join(args: readonly string[]): Promise<ExitStatus> {
   const [first] = parts
   if (!first) throw new UsageError(`Found no file; expected all parts of a sweep.\n\n${usage}`)
   refuseOdd(parts, first)
-  const job = { ...first.job, scenario: inFile(first.name, () => readScenario(first.job.scenario)) }
+  const job = { ...first.job, scenario: inFile(first.name, () => parseScenario(first.job.scenario)) }
   const protocol = await protocolOf(job.scenario)
   if (String(first.program) !== String(programOf(protocol))) {
     throw new UsageError(
@@ -97,15 +106,15 @@ export async function join(args: readonly string[]): Promise<ExitStatus> {
 }
 
 function readPart(name: string): Part {
-  const whole = readJsonFile(name, 'a part of a sweep', inputLimits.recordBytes)
+  const whole = readJsonFile(name, 'a part of a sweep', inputLimits.logFileBytes)
   if (!isRecord(whole) || whole['format'] !== FORMAT || !Array.isArray(whole['played'])) {
     throw new UsageError(`'${name}' is no part of a sweep; expected what sim --sweep … --shard I/N prints.`)
   }
   const { played, ...head } = whole
   return inFile(name, () => ({
-    ...read(headSchema, head, ''),
+    ...parseWithSchema(headSchema, head, ''),
     name,
-    played: played.map((each, place) => read(playedSchema, each, `played[${place}]`)),
+    played: played.map((each, place) => parseWithSchema(playedSchema, each, `played[${place}]`)),
   }))
 }
 

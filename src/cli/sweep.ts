@@ -1,4 +1,4 @@
-import { makePlan } from '../core/engine/plan.ts'
+import { createPlan } from '../core/engine/plan.ts'
 import { scaleOf, usualValues, type SweepParameter, type Value } from '../runtime/batch/parameters.ts'
 import { hasFixedDelays, withVariedDelays } from '../runtime/batch/jitter.ts'
 import { namesOf } from '../runtime/batch/outcome.ts'
@@ -62,7 +62,7 @@ export function sweep(
   typed: Typed,
   { seeds = SEEDS, untilMs, json }: Choices,
 ): ExitStatus {
-  const plan = makePlan(typed['vary-delays'] && hasFixedDelays(given) ? withVariedDelays(given) : given, protocol)
+  const plan = createPlan(typed['vary-delays'] && hasFixedDelays(given) ? withVariedDelays(given) : given, protocol)
   const known = dialsIn(plan)
   const { sweep: turned = [], read = [] } = typed
   if (typed.dials) {

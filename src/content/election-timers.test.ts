@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { makePlan } from '../core/engine/plan.ts'
+import { createPlan } from '../core/engine/plan.ts'
 import type { Scenario } from '../core/engine/scenario.ts'
 import { Simulation } from '../core/engine/simulation.ts'
 import { loadProtocol } from './protocol-registry.ts'
@@ -16,7 +16,7 @@ test.each<readonly [string, string, Partial<Scenario>]>([
 ])('%s: a running server that is not the leader always has its %s timer running', async (id, timer, change) => {
   const protocol = await loadProtocol(id)
   for (let seed = 1; seed <= 8; seed++) {
-    const plan = makePlan(
+    const plan = createPlan(
       storm(protocol, seed, () => ({ nodes: 3, ...change })),
       protocol,
     )
@@ -26,7 +26,7 @@ test.each<readonly [string, string, Partial<Scenario>]>([
       const waitingForever = simulation
         .world()
         .nodes.filter(
-          ({ now, client, timers, waiting }) =>
+          ({ state: now, client, timers, deferredCount: waiting }) =>
             !client &&
             now.up === 'up' &&
             waiting === 0 &&
@@ -34,7 +34,7 @@ test.each<readonly [string, string, Partial<Scenario>]>([
             !timers.some(({ name }) => name === timer),
         )
       expect(
-        waitingForever.map(({ now }) => now.id),
+        waitingForever.map(({ state: now }) => now.id),
         `seed ${seed} at ${at} µs`,
       ).toEqual([])
     }

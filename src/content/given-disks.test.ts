@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { ScenarioError } from '../core/engine/errors.ts'
-import { makePlan } from '../core/engine/plan.ts'
+import { createPlan } from '../core/engine/plan.ts'
 import { finish } from '../runtime/verdicts.ts'
 import { loadProtocol, protocolIds } from './protocol-registry.ts'
 import { cluster } from './protocols/testing/cluster.ts'
@@ -18,7 +18,7 @@ test.each(protocolIds)('%s rejects a disk that it cannot use', async (id) => {
   const protocol = await loadProtocol(id)
   for (const disk of [7, 'n1', { nonsense: true }, ['nobody']]) {
     for (const change of [{ nodes: nodesWith(disk) }, { clients: [{ id: 'c1', disk }] }])
-      expect(() => makePlan(cluster(protocol, change), protocol)).toThrow(ScenarioError)
+      expect(() => createPlan(cluster(protocol, change), protocol)).toThrow(ScenarioError)
   }
 })
 
@@ -42,7 +42,7 @@ test.each<readonly [string, readonly unknown[], RegExp]>([
   ['services', [{ directory: 'n2', asks: [['n3']] }], /beside "directory"/],
 ])('%s rejects %j', async (id, disks, error) => {
   const protocol = await loadProtocol(id)
-  expect(() => makePlan(cluster(protocol, { nodes: nodesWith(...disks) }), protocol)).toThrow(error)
+  expect(() => createPlan(cluster(protocol, { nodes: nodesWith(...disks) }), protocol)).toThrow(error)
 })
 
 describe('Log Matching is checked on the given logs', () => {

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { loadScenario, scenarioIds } from './scenario-registry.ts'
 import { loadProtocol } from './protocol-registry.ts'
-import { millis } from '../core/engine/protocol.ts'
+import { microsToMs } from '../core/engine/protocol.ts'
 import type { Plan } from '../core/engine/plan.ts'
 import { hashId } from '../core/engine/random.ts'
 import { applyVariant } from '../core/engine/parse-scenario.ts'
@@ -80,7 +80,7 @@ function story({ plan, timeline: { trace } }: Run): readonly string[] {
     const what = told(event, plan, clients)
     if (what === undefined) return []
     const kind = event.kind === 'note' ? `${event.note} after ${acts}` : `${++acts}`
-    return [{ kind, at: String(millis(event.at)).padStart(9), what }]
+    return [{ kind, at: String(microsToMs(event.at)).padStart(9), what }]
   })
   const retold = new Map<unknown, string | undefined>()
   for (const those of groupBy(lines, ({ kind }) => kind).values()) {
@@ -102,6 +102,6 @@ function told(event: TraceEvent, plan: Plan, clients: ReadonlySet<string>): stri
     return `* ${act} ${JSON.stringify(fields)}${reason}`
   }
   if (event.kind !== 'note' || event.tier === 'routine' || clients.has(event.node)) return undefined
-  const words = plan.protocol.words[event.note] ?? event.note
+  const words = plan.protocol.noteTemplates[event.note] ?? event.note
   return words.replaceAll(/\{(\w+)\}/g, (_, name: string) => String({ node: event.node, ...event.values }[name]))
 }

@@ -48,7 +48,7 @@ describe.each(protocols)('%s', (id, own) => {
 })
 
 /** The same of the checks that a scenario must ask for. That each can fail is seen in `runtime/verdicts.further.test.ts`. */
-const offering = protocols.filter(([, { protocol }]) => protocol.further)
+const offering = protocols.filter(([, { protocol }]) => protocol.optionalChecks)
 
 const pinnedFurther: typeof pinned = {
   'primary-backup': { 97: 'a write in the rollback was taken for a second one in the log' },
@@ -59,7 +59,7 @@ test('some protocols can be asked for further checks', () => expect(offering.len
 
 describe.each(offering)('%s', (id, own) => {
   const { protocol } = own
-  const also = (protocol.further ?? []).map(({ check }) => check)
+  const also = (protocol.optionalChecks ?? []).map(({ check }) => check)
   survives('where nothing fails, none of its further checks is called broken', {
     ...own,
     pinned: pinnedFurther[id] ?? {},

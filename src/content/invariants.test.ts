@@ -202,7 +202,7 @@ test.each(protocolIds)(
     for (let seed = 1; seed <= Number(process.env['SEEDS'] ?? 3); seed++) {
       const scenario = storm(protocol, seed, (dice) => ({
         kinds: [...protocol.tolerates, 'wipe', 'noFsync'],
-        rulesOff: protocol.rules.flatMap((rule) => dice.one(rule.id, [[rule.id], [], []])),
+        rulesOff: protocol.rules.flatMap((rule) => dice.pick(rule.id, [[rule.id], [], []])),
       }))
       for (const { why } of judged(scenario, protocol, []).verdicts) {
         expect(why, `seed ${seed}`).not.toMatch(/\b(n\d+)(?: and|,) \1\b|\b(n\d+) .*, although \2\b|undefined|NaN/)

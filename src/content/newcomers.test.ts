@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { loadProtocol, protocolIds } from './protocol-registry.ts'
 import type { Protocol } from '../core/engine/protocol.ts'
 import type { Intervention } from '../core/engine/interventions.ts'
-import { play } from '../core/engine/testing/play.ts'
+import { runTestScenario } from '../core/engine/testing/test-run.ts'
 import { cluster } from './protocols/testing/cluster.ts'
 import { storm } from './protocols/testing/random-faults.ts'
 import type { KeyedRng } from '../core/engine/keyed-rng.ts'
@@ -36,16 +36,16 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
       { atMs: 500, do: 'remove', node: 'n2' },
       { atMs: 1000, do: 'add', node: 'n2' },
     ]
-    const { now } = play(cluster(protocol, { script }), protocol).node('n2')
+    const { state: now } = runTestScenario(cluster(protocol, { script }), protocol).node('n2')
     expect(protocol.view(now).label).toBe('in no cluster yet')
     const has: readonly unknown[] = [
-      protocol.marks?.(now),
+      protocol.visuals?.(now),
       protocol.replica(now),
-      protocol.owes?.(now),
-      ...protocol.operations.map(({ names }) => names?.now?.(now)),
+      protocol.pendingPeers?.(now),
+      ...protocol.operations.map(({ serverArgument: names }) => names?.candidates?.(now)),
     ]
     expect(has.flat().filter((thing) => thing !== undefined)).toEqual([])
-    expect([protocol.keepsCopies?.(now), protocol.copiesOf?.(now, 'x') ?? 0]).toEqual([false, 0])
+    expect([protocol.isReplica?.(now), protocol.replicationFactor?.(now, 'x') ?? 0]).toEqual([false, 0])
   })
 
   survives('no promise breaks, whoever comes, goes and comes back', {
@@ -56,11 +56,11 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
 })
 
 /** One of the old servers goes for good, or is replaced; clients ask whoever is new; where an operator names the members, they change. */
-function comingAndGoing({ operations }: Protocol, { integer, one }: KeyedRng): readonly Intervention[] {
+function comingAndGoing({ operations }: Protocol, { integer, pick: one }: KeyedRng): readonly Intervention[] {
   const node = `n${integer('who goes', 1, 3)}`
   const goesMs = integer('goes', 100, 1700)
   const op = operations.find(({ by }) => by === 'client')?.op ?? ''
-  const hasMembers = operations.some(({ names }) => names?.label === 'Members')
+  const hasMembers = operations.some(({ serverArgument: names }) => names?.label === 'Members')
   const lines: readonly Intervention[] = [
     { atMs: goesMs, do: 'remove', node },
     ...one<readonly Intervention[]>('comes back', [[], [{ atMs: goesMs + 200, do: 'add', node }]]),
@@ -80,12 +80,12 @@ function comingAndGoing({ operations }: Protocol, { integer, one }: KeyedRng): r
 
 /** What clients were told and when, and what the old servers are in the end. */
 function ended(protocol: Protocol, seed: number, script: readonly Intervention[]) {
-  const { nodes, operations } = play(
+  const { nodes, operations } = runTestScenario(
     storm(protocol, seed, () => ({ script })),
     protocol,
-  ).at(4000)
+  ).worldAt(4000)
   return {
-    nodes: nodes.flatMap(({ now }) => (['n8', 'n9'].includes(now.id) ? [] : [now])),
-    operations: operations.map(({ call: _call, ret: _ret, ...told }) => told),
+    nodes: nodes.flatMap(({ state: now }) => (['n8', 'n9'].includes(now.id) ? [] : [now])),
+    operations: operations.map(({ callId: _call, returnId: _ret, ...told }) => told),
   }
 }

@@ -1,6 +1,6 @@
 import type { Protocol } from '../core/engine/protocol.ts'
 import { ScenarioError, formatValue } from '../core/engine/errors.ts'
-import { PROGRAM } from '../core/engine/user-program.ts'
+import { PROGRAM_PROTOCOL_ID } from '../core/engine/user-program.ts'
 import type { Scenario } from '../core/engine/scenario.ts'
 
 /** Finds every protocol. Adding one means adding its folder; nothing lists them. Apart from the scenarios, which no worker needs. */
@@ -32,12 +32,13 @@ export async function loadProtocol(id: string): Promise<Protocol> {
  * the same text gives the same object. Throws a `ProgramError` for a program that cannot be read, else a `ScenarioError`.
  */
 export async function protocolOf({ protocol, program }: Pick<Scenario, 'protocol' | 'program'>): Promise<Protocol> {
-  const isNamed = protocol.toLowerCase() === PROGRAM
+  const isNamed = protocol.toLowerCase() === PROGRAM_PROTOCOL_ID
   if (program === undefined) {
     if (isNamed) throw new ScenarioError('program', 'nothing', 'an object { v, text }')
     return loadProtocol(protocol)
   }
-  if (!isNamed) throw new ScenarioError('protocol', formatValue(protocol), `"${PROGRAM}", as the scenario holds one`)
+  if (!isNamed)
+    throw new ScenarioError('protocol', formatValue(protocol), `"${PROGRAM_PROTOCOL_ID}", as the scenario holds one`)
   const { openProgram } = await import('../core/sandbox/load.ts')
   return openProgram(program.text)
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { placesIn } from '../core/engine/testing/lies.ts'
+import { getNodeCollections } from '../core/engine/testing/collection-items.ts'
 import { loadProtocol, protocolIds } from './protocol-registry.ts'
 import { suiteOf } from '../core/checkers/suite.ts'
 import type { NodeState, Protocol } from '../core/engine/protocol.ts'
-import { makePlan } from '../core/engine/plan.ts'
+import { createPlan } from '../core/engine/plan.ts'
 import type { Plan } from '../core/engine/plan.ts'
 import { Simulation } from '../core/engine/simulation.ts'
 import { Timeline } from '../core/engine/timeline.ts'
@@ -31,12 +31,12 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
       const plans = asks.flatMap(({ op }) =>
         ['n1', 'n2', 'n3'].map((to) => {
           const workload = [{ atMs: 50, client: 'c1', op, key: 'n1', value: 1, to }]
-          return makePlan(cluster(protocol, { clients: 1, knobs, workload, endMs: 51 }), protocol)
+          return createPlan(cluster(protocol, { clients: 1, knobs, workload, endMs: 51 }), protocol)
         }),
       )
       const [first] = plans
       const areObeyed = plans.every((plan) => askedIn(plan).join() === plan.workload[0]?.to)
-      return first && areObeyed === (protocol.clientsChoose?.(first.config) ?? false)
+      return first && areObeyed === (protocol.clientsPickServer?.(first.config) ?? false)
     })
     expect(wrong).toEqual([])
   })
@@ -52,17 +52,19 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
   })
 
   it.each([1, 2])('seed %i: checkpoint and replay give what a straight run gives', (seed) => {
-    const plan = makePlan(storm(protocol, seed), protocol)
+    const plan = createPlan(storm(protocol, seed), protocol)
     const { folds } = suiteOf(protocol)
     const timeline = new Timeline(plan, folds)
     timeline.advanceTo(plan.endsAt)
     for (const share of [0.9, 0.15, 0.6, 0.61, 0.3]) {
       const at = Math.round(plan.endsAt * share)
-      const straight = new Simulation(plan, { folds })
+      const straight = new Simulation(plan, { reducers: folds })
       straight.runTo(at)
       const moment = timeline.momentAt(at)
       expect(timeline.worldAt(moment)).toEqual(straight.world())
-      expect(folds.map((fold) => timeline.foldAt(fold, moment))).toEqual(folds.map((fold) => straight.memoryOf(fold)))
+      expect(folds.map((fold) => timeline.reducerStateAt(fold, moment))).toEqual(
+        folds.map((fold) => straight.getReducerState(fold)),
+      )
     }
     const forked = timeline.fork(Math.round(plan.endsAt / 2), plan.script)
     forked.advanceTo(plan.endsAt)
@@ -72,10 +74,10 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
 
   it('what its nodes are and show is aligned, named, and survives a round trip through JSON', () => {
     const counts = [1, 2].flatMap((seed) => {
-      const simulation = new Simulation(makePlan(storm(protocol, seed), protocol))
+      const simulation = new Simulation(createPlan(storm(protocol, seed), protocol))
       return Array.from({ length: 16 }, (_, i) => {
         simulation.runTo(250_000 * (i + 1))
-        return simulation.world().nodes.map(({ now, disk }) => {
+        return simulation.world().nodes.map(({ state: now, disk }) => {
           const state = { context: now.context, disk: disk ?? null }
           expect(JSON.parse(JSON.stringify(state))).toStrictEqual(state)
           return marksOn(protocol, now)
@@ -89,11 +91,11 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
     const lacking = new Set<string>()
     for (let seed = 1; seed <= 10; seed++) {
       const trace: TraceEvent[] = []
-      const plan = makePlan(storm(protocol, seed), protocol)
+      const plan = createPlan(storm(protocol, seed), protocol)
       new Simulation(plan, { trace }).runTo(plan.endsAt)
       for (const event of trace) {
         if (event.kind !== 'note' || engineNotes.some((note) => note === event.note)) continue
-        const asked = [...(protocol.words[event.note] ?? '{words}').matchAll(/\{(\w+)\}/g)].map(
+        const asked = [...(protocol.noteTemplates[event.note] ?? '{words}').matchAll(/\{(\w+)\}/g)].map(
           ([, name]) => name ?? '',
         )
         const known = ['node', ...Object.keys(event.values)]
@@ -113,10 +115,10 @@ function askedIn(plan: Plan): readonly string[] {
 
 /** How many there are; of things one a column. */
 function marksOn(protocol: Protocol, now: NodeState): number {
-  const marks = protocol.marks?.(now) ?? []
+  const marks = protocol.visuals?.(now) ?? []
   const keys = marks.map(({ key }) => key)
   expect(new Set(keys).size).toBe(keys.length)
-  for (const { name, things } of placesIn(protocol, now)) {
+  for (const { name, items: things } of getNodeCollections(protocol, now)) {
     const columns = things.map(({ at }) => at).filter((at) => at !== undefined)
     expect(new Set(columns).size).toBe(columns.length)
     expect([name, ...columns]).not.toContain('')

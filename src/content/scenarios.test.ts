@@ -5,7 +5,7 @@ import { filesById, loadProtocol } from './protocol-registry.ts'
 import { judgeRuns } from '../core/checkers/expectations.ts'
 import { playDone } from '../runtime/exercise-grading/grade.ts'
 import type { Protocol } from '../core/engine/protocol.ts'
-import { makePlan } from '../core/engine/plan.ts'
+import { createPlan } from '../core/engine/plan.ts'
 import { applyVariant } from '../core/engine/parse-scenario.ts'
 import type { Expectation, Scenario, Stop } from '../core/engine/scenario.ts'
 import { Simulation } from '../core/engine/simulation.ts'
@@ -51,8 +51,8 @@ describe('the catalogue', () => {
 
 it.each(scenarioIds)('%s: what it gives a server on its disk is on its disk', async (id) => {
   const scenario = await loadScenario(id)
-  const { nodes } = new Simulation(makePlan(scenario, await loadProtocol(scenario.protocol))).world()
-  const given = nodes.flatMap(({ now, disk }) => {
+  const { nodes } = new Simulation(createPlan(scenario, await loadProtocol(scenario.protocol))).world()
+  const given = nodes.flatMap(({ state: now, disk }) => {
     const memory = (now.context as { readonly disk?: unknown } | null)?.disk
     return disk === undefined || memory === undefined ? [] : [{ node: now.id, memory, disk }]
   })
@@ -114,7 +114,7 @@ describe.each(runs)('%s', (_name, { scenario, protocol }) => {
 
   it('has a script that applies, reaches its stops, and asks questions with one right answer', () => {
     const trace: TraceEvent[] = []
-    new Simulation(makePlan(scenario, protocol), { trace }).runTo(scenario.endMs * 1000)
+    new Simulation(createPlan(scenario, protocol), { trace }).runTo(scenario.endMs * 1000)
     expect(trace.filter((event) => event.kind === 'script' && !event.applied)).toEqual([])
     for (const stop of scenario.stops ?? []) {
       expect([stop, isReached(stop, trace, scenario)]).toEqual([stop, true])

@@ -25,5 +25,5 @@ test('what is played on out of sight after the end keeps to a budget, however lo
   run.timeline.advanceTo(run.plan.endsAt)
   const mended = run.factsAt(run.timeline.frontier).mended?.()
   expect(mended?.at).toBeLessThan(mended?.endsAt ?? 0)
-  expect(mended?.messagesSent).toBeLessThan(inputLimits.looksMended)
+  expect(mended?.messagesSent).toBeLessThan(inputLimits.recoveryNodeSteps)
 })

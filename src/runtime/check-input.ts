@@ -3,18 +3,18 @@ import { whyNotQuiescent } from '../core/checkers/quiescence.ts'
 import type { Suite } from '../core/checkers/suite.ts'
 import { writeFates } from '../core/checkers/write-status.ts'
 import { inputLimits } from '../core/engine/input-limits.ts'
-import { micros, millis, type Reducer, type Micros, type NodeId } from '../core/engine/protocol.ts'
-import { nextEnd } from '../core/engine/extend-run.ts'
+import { msToMicros, microsToMs, type Reducer, type Micros, type NodeId } from '../core/engine/protocol.ts'
+import { getExtendedEnd } from '../core/engine/extend-run.ts'
 import { withScript, type Plan } from '../core/engine/plan.ts'
-import { Simulation, type Snapshot } from '../core/engine/simulation.ts'
+import { Simulation, type SimulationSnapshot } from '../core/engine/simulation.ts'
 import type { World } from '../core/engine/world.ts'
 
 /** A world as the checks see it. */
 export function factsOf(plan: Plan, world: World, recall: <H>(fold: Reducer<H>) => H): CheckInput {
-  const { at, nodes, operations, messagesSent, bytesSent, flights } = world
+  const { at, nodes, operations, messagesSent, bytesSent, inFlight: flights } = world
   const { protocol } = plan
-  const servers = nodes.filter(({ client }) => !client).map(({ now }) => now)
-  const keeping = servers.filter((node) => protocol.keepsCopies?.(node, undefined, servers) ?? true)
+  const servers = nodes.filter(({ client }) => !client).map(({ state: now }) => now)
+  const keeping = servers.filter((node) => protocol.isReplica?.(node, undefined, servers) ?? true)
   const keeps = (id: NodeId): boolean => keeping.some((node) => node.id === id)
   // A server that was added but has not joined does not count as separated.
   const divided = dividedAt(world, (id) => keeps(id) || plan.nodes.some((node) => node.id === id))
@@ -24,7 +24,7 @@ export function factsOf(plan: Plan, world: World, recall: <H>(fold: Reducer<H>) 
     plan,
     at,
     endsAt: plan.endsAt,
-    quiet: plan.quiet,
+    quiet: plan.quietUs,
     config: world.config,
     dividedAt: divided,
     hasActiveFault:
@@ -36,10 +36,10 @@ export function factsOf(plan: Plan, world: World, recall: <H>(fold: Reducer<H>) 
     messagesSent,
     bytesSent,
     underWay: [
-      ...flights.flatMap(({ birth, message }) => (keeps(birth.to) ? [message] : [])),
-      ...nodes.flatMap(({ now, inbox }) => (keeps(now.id) ? inbox : [])),
+      ...flights.flatMap(({ messageId: birth, message }) => (keeps(birth.to) ? [message] : [])),
+      ...nodes.flatMap(({ state: now, inbox }) => (keeps(now.id) ? inbox : [])),
     ],
-    timers: nodes.flatMap(({ now, timers }) =>
+    timers: nodes.flatMap(({ state: now, timers }) =>
       keeps(now.id) ? timers.map(({ startedAt, dueAt }) => ({ node: now.id, startedAt, dueAt })) : [],
     ),
     recall,
@@ -48,7 +48,9 @@ export function factsOf(plan: Plan, world: World, recall: <H>(fold: Reducer<H>) 
 
 /** Since when some servers cannot reach each other. */
 function dividedAt({ nodes, links, sides, partitionedAt }: World, counts: (id: NodeId) => boolean): Micros | undefined {
-  const servers = new Set(nodes.filter(({ client, now }) => !client && counts(now.id)).map(({ now }) => now.id))
+  const servers = new Set(
+    nodes.filter(({ client, state: now }) => !client && counts(now.id)).map(({ state: now }) => now.id),
+  )
   const isSplit = sides.filter((side) => side.some((id) => servers.has(id))).length > 1
   const cuts = links.filter(({ cut, from, to }) => cut && servers.has(from) && servers.has(to))
   const since = [...cuts.map((link) => link.since), ...(isSplit ? [partitionedAt ?? 0] : [])]
@@ -58,7 +60,7 @@ function dividedAt({ nodes, links, sides, partitionedAt }: World, counts: (id: N
 /** The facts at the end of a run that was played to it. */
 export function factsAtEnd(plan: Plan, suite: Suite, simulation: Simulation): CheckInput {
   return {
-    ...factsOf(plan, simulation.world(), (fold) => simulation.memoryOf(fold)),
+    ...factsOf(plan, simulation.world(), (fold) => simulation.getReducerState(fold)),
     mended: () => checkInputAfterRecovery(plan, suite, simulation.snapshot(), plan.endsAt),
   }
 }
@@ -70,10 +72,12 @@ const TURNS = 4
 const ROUNDS = 3
 
 /** The longest duration of a server's running timer or of a message in flight. */
-function slowestIn({ timers }: CheckInput, { flights }: World): Micros {
+function slowestIn({ timers }: CheckInput, { inFlight: flights }: World): Micros {
   const durations = [
     ...timers.map(({ startedAt, dueAt }) => dueAt - startedAt),
-    ...flights.flatMap(({ birth, arrivesAt, heldAt }) => (heldAt === undefined ? arrivesAt - birth.sentAt : [])),
+    ...flights.flatMap(({ messageId: birth, arrivesAt, heldAt }) =>
+      heldAt === undefined ? arrivesAt - birth.sentAt : [],
+    ),
   ]
   return durations.reduce((a, b) => Math.max(a, b), 0)
 }
@@ -85,26 +89,26 @@ function slowestIn({ timers }: CheckInput, { flights }: World): Micros {
 export function checkInputAfterRecovery(
   plan: Plan,
   { folds, discards }: Suite,
-  from: Snapshot,
+  from: SimulationSnapshot,
   over: Micros,
 ): CheckInput {
   // Who compares runs plays them on past their end: there a line of the script that comes before is never carried out.
   const endsAt = Math.max(over, from.at)
-  const heal = { atMs: millis(endsAt + 1), do: 'heal', all: true } as const
-  const past = plan.script.filter(({ atMs }) => micros(atMs) <= endsAt)
+  const heal = { atMs: microsToMs(endsAt + 1), do: 'heal', all: true } as const
+  const past = plan.script.filter(({ atMs }) => msToMicros(atMs) <= endsAt)
   // The run may have used up its budget. `lastStep` limits this simulation instead.
   const mended = { ...withScript(plan, [...past, heal]), budget: { ...plan.budget, maxSteps: Infinity } }
-  const simulation = new Simulation(mended, { folds }, from)
+  const simulation = new Simulation(mended, { reducers: folds }, from)
   // Nobody can stop this. Cut short, it is judged as a run that is not over: what may yet come back is not called lost.
-  const lastStep = simulation.steps + inputLimits.looksMended / plan.nodes.length
+  const lastStep = simulation.steps + inputLimits.recoveryNodeSteps / plan.nodes.length
   const playOn = (end: Micros, turns: number, atLeast = 0): CheckInput => {
-    const next = Math.max(atLeast, nextEnd({ endsAt: end, pace: plan.pace }))
+    const next = Math.max(atLeast, getExtendedEnd({ endsAt: end, pace: plan.pace }))
     while (simulation.steps < lastStep && simulation.step(next));
     const isSpent = simulation.steps >= lastStep
     if (!isSpent) simulation.runTo(next)
     const now = { ...mended, endsAt: next }
     const world = simulation.world()
-    const facts = factsOf(now, world, (fold) => simulation.memoryOf(fold))
+    const facts = factsOf(now, world, (fold) => simulation.getReducerState(fold))
     if (isSpent || turns === 1) return facts
     const changes = facts.recall(discards)
     const settlesAt = Math.max(endsAt, changes.changedAt) + ROUNDS * slowestIn(facts, world)

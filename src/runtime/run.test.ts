@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import type { Protocol } from '../core/engine/protocol.ts'
-import { micros } from '../core/engine/protocol.ts'
+import { msToMicros } from '../core/engine/protocol.ts'
 import type { Intervention } from '../core/engine/interventions.ts'
 import type { Scenario } from '../core/engine/scenario.ts'
-import { counter, counting } from '../core/engine/testing/counter.ts'
+import { counterProtocol, counterScenario } from '../core/engine/testing/counter-protocol.ts'
 import type { World } from '../core/engine/world.ts'
 import { Run } from './run.ts'
 
-const create = (change: Partial<Scenario> = {}, protocol: Protocol = counter): Run =>
-  Run.create(counting(change), protocol)
+const create = (change: Partial<Scenario> = {}, protocol: Protocol = counterProtocol): Run =>
+  Run.create(counterScenario(change), protocol)
 
 /** Played to its end, it is this. */
 function endOf({ plan, timeline }: Run): World {
@@ -23,7 +23,7 @@ const linesOf = (run: Run): readonly string[] => run.plan.script.map(({ atMs, do
 describe('an act', () => {
   it('at the frontier goes on with the same run', () => {
     const run = create()
-    run.timeline.advanceTo(micros(300))
+    run.timeline.advanceTo(msToMicros(300))
     const acted = run.act(run.timeline.frontier, crash)
     expect(linesOf(acted)).toEqual(['300 crash'])
     expect(acted.timeline.trace.slice(0, run.timeline.trace.length)).toEqual(run.timeline.trace)
@@ -33,7 +33,7 @@ describe('an act', () => {
   it('in the past keeps the lines that come later, and leaves the old run alone', () => {
     const run = create({ script: [restart] })
     const before = endOf(run)
-    const acted = run.act(run.timeline.momentAt(micros(300)), crash)
+    const acted = run.act(run.timeline.momentAt(msToMicros(300)), crash)
     expect(linesOf(acted)).toEqual(['300 crash', '600 restart'])
     expect(endOf(acted)).toEqual(endOf(create({ script: [crash, restart] })))
     expect([endOf(run), linesOf(run)]).toEqual([before, ['600 restart']])
@@ -41,7 +41,7 @@ describe('an act', () => {
 
   it('comes after the other lines of its instant', () => {
     const run = create({ script: [crash] })
-    run.timeline.advanceTo(micros(300))
+    run.timeline.advanceTo(msToMicros(300))
     expect(linesOf(run.act(run.timeline.frontier, { ...restart, atMs: 300 }))).toEqual(['300 crash', '300 restart'])
   })
 
@@ -56,7 +56,7 @@ describe('an act', () => {
 describe('an edit', () => {
   it('takes a line out, or moves it, and plays again from the first difference', () => {
     const run = create({ script: [crash, restart] })
-    run.timeline.advanceTo(micros(900))
+    run.timeline.advanceTo(msToMicros(900))
     const [first, second] = run.plan.script as [Intervention, Intervention]
     expect(endOf(run.edit([first]))).toEqual(endOf(create({ script: [crash] })))
     expect(endOf(run.edit([second]))).toEqual(endOf(create({ script: [restart] })))
@@ -67,14 +67,14 @@ describe('an edit', () => {
   it('may put a line before all others, long before', () => {
     const late: Intervention = { ...restart, atMs: 8500 }
     const run = create({ script: [late], endMs: 9000 })
-    run.timeline.advanceTo(micros(9000))
+    run.timeline.advanceTo(msToMicros(9000))
     const edited = run.edit([crash, ...run.plan.script])
     expect(endOf(edited)).toEqual(endOf(create({ script: [crash, late], endMs: 9000 })))
   })
 
   it('beyond the frontier plays nothing', () => {
     const run = create({ script: [crash, restart] })
-    run.timeline.advanceTo(micros(100))
+    run.timeline.advanceTo(msToMicros(100))
     const edited = run.edit(run.plan.script.slice(0, 1))
     expect(edited.timeline.frontier).toEqual(run.timeline.frontier)
     expect(linesOf(edited)).toEqual(['300 crash'])

@@ -2,15 +2,15 @@ import type { CheckInput } from '../core/checkers/checker.ts'
 import type { WriteFates } from '../core/checkers/write-status.ts'
 import { asking, suiteOf } from '../core/checkers/suite.ts'
 import type { Suite } from '../core/checkers/suite.ts'
-import type { Budget } from '../core/engine/budget.ts'
-import { millis } from '../core/engine/protocol.ts'
+import type { RunBudget } from '../core/engine/budget.ts'
+import { microsToMs } from '../core/engine/protocol.ts'
 import type { Micros, Protocol } from '../core/engine/protocol.ts'
 import type { Intervention } from '../core/engine/interventions.ts'
 import { isAuthoredRun } from '../core/engine/user-edits.ts'
-import { endsBefore, nextEnd } from '../core/engine/extend-run.ts'
-import { makePlan } from '../core/engine/plan.ts'
+import { getPreviousEnds, getExtendedEnd } from '../core/engine/extend-run.ts'
+import { createPlan } from '../core/engine/plan.ts'
 import type { Plan, Annotations } from '../core/engine/plan.ts'
-import { rolesOf } from '../core/engine/roles.ts'
+import { getRoleReducer } from '../core/engine/role-history.ts'
 import type { Scenario } from '../core/engine/scenario.ts'
 import { Timeline } from '../core/engine/timeline.ts'
 import type { Moment } from '../core/engine/timeline.ts'
@@ -33,16 +33,16 @@ export class Run {
   private constructor(timeline: Timeline, suite: Suite) {
     this.timeline = timeline
     this.suite = suite
-    this.ends = endsBefore(timeline.plan)
+    this.ends = getPreviousEnds(timeline.plan)
   }
 
   /**
    * Throws a `ScenarioError` when something in the scenario is wrong. A variant must have been applied already. `told`: the run that its
    * words were written for, if it is another one. Without a `budget`, the run gets `defaultBudget`.
    */
-  static create(scenario: Scenario, protocol: Protocol, told?: Scenario, budget?: Budget): Run {
-    const plan = makePlan(scenario, protocol, told, budget)
-    const suite = asking(suiteOf(protocol, rolesOf(protocol)), plan.scenario)
+  static create(scenario: Scenario, protocol: Protocol, told?: Scenario, budget?: RunBudget): Run {
+    const plan = createPlan(scenario, protocol, told, budget)
+    const suite = asking(suiteOf(protocol, getRoleReducer(protocol)), plan.scenario)
     return new Run(new Timeline(plan, suite.folds), suite)
   }
 
@@ -67,9 +67,9 @@ export class Run {
   /** The run in which this line is carried out at `at`, after those that are there already. Throws a `ScenarioError`. */
   act({ at }: Moment, line: Intervention): Run {
     const { script } = this.plan
-    const later = script.findIndex((each) => each.atMs > millis(at))
+    const later = script.findIndex((each) => each.atMs > microsToMs(at))
     const place = later < 0 ? script.length : later
-    return this.parted(at, script.toSpliced(place, 0, { ...line, atMs: millis(at) }))
+    return this.parted(at, script.toSpliced(place, 0, { ...line, atMs: microsToMs(at) }))
   }
 
   /** The run with this script instead. Lines that stay must be the same objects. Throws a `ScenarioError`. */
@@ -84,14 +84,14 @@ export class Run {
 
   /** The same run with a later end. A workload that repeats asked its last question with the old end in mind: played anew. */
   extend(): Run {
-    this.extended ??= new Run(this.timeline.fork(0, this.plan.script, nextEnd(this.plan)), this.suite)
+    this.extended ??= new Run(this.timeline.fork(0, this.plan.script, getExtendedEnd(this.plan)), this.suite)
     this.extended.timeline.advanceTo(this.timeline.frontier.at)
     return this.extended
   }
 
   /** The same run with other words: nothing that happens in it is another. Throws a `ScenarioError`. */
   retell(telling: Annotations): Run {
-    return new Run(this.timeline.retold({ ...telling, isElsewhere: !isAuthoredRun(this.plan) }), this.suite)
+    return new Run(this.timeline.withAnnotations({ ...telling, isDifferentRun: !isAuthoredRun(this.plan) }), this.suite)
   }
 
   private parted(at: Micros, script: readonly Intervention[]): Run {
@@ -110,7 +110,7 @@ export class Run {
 
   private recorded(moment: Moment): CheckInput {
     const { timeline, plan, earlier } = this
-    const facts = factsOf(plan, timeline.worldAt(moment), (fold) => timeline.foldAt(fold, moment))
+    const facts = factsOf(plan, timeline.worldAt(moment), (fold) => timeline.reducerStateAt(fold, moment))
     const endsAt = this.ends.find((end) => end >= moment.at) ?? plan.endsAt
     const last = this.ends.findLast((end) => end < moment.at)
     return {

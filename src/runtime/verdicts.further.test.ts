@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../core/engine/interventions.ts'
-import { programmed } from '../core/engine/user-program.ts'
+import { toProgramFields } from '../core/engine/user-program.ts'
 import type { OpSpec, Scenario } from '../core/engine/scenario.ts'
 import { protocol as chain } from '../content/protocols/chain-replication/protocol.ts'
 import { protocol as crdt } from '../content/protocols/crdt/protocol.ts'
@@ -36,9 +36,9 @@ const lossy = { network: { delayMs: [10, 10], links: [{ from: 'n1', to: 'n3', lo
 const deaf = {
   network: { links: ['n1', 'n2'].map((from) => ({ from, to: 'n3', lossPct: 100 })) },
 } as const
-const program = (text: string, more: Partial<Scenario>) => cluster(raft, programmed(text), more)
+const program = (text: string, more: Partial<Scenario>) => cluster(raft, toProgramFields(text), more)
 const withText = (scenario: Scenario, from: string, to: string) =>
-  programmed(scenario.program?.text.replace(from, to) ?? '')
+  toProgramFields(scenario.program?.text.replace(from, to) ?? '')
 
 const echo = program("serve('echo', (r) => reply(r, r.value))", { workload: [ask(10, 'echo', 'n1', 7)] })
 const tickets = program("serve('generate', (r) => reply(r, me))", {
@@ -69,7 +69,7 @@ const cases: readonly Case[] = [
   {
     check: 'nobody-leads-alone',
     sound: cluster(raft, { script: [apart(0, ['n1'], ['n2', 'n3'])], endMs: 1500 }),
-    change: programmed(
+    change: toProgramFields(
       "state = { role: 'follower', term: 0 }; every('alone', 300, () => { state.role = 'leader'; state.term = 1 }); serve('read', () => {})",
     ),
     why: /n1 made itself leader of term 1/,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { loadScenario } from '../content/scenario-registry.ts'
-import { micros } from '../core/engine/protocol.ts'
+import { msToMicros } from '../core/engine/protocol.ts'
 import type { Intervention } from '../core/engine/interventions.ts'
 import { applyVariant } from '../core/engine/parse-scenario.ts'
 import { loadProtocol } from '../content/protocol-registry.ts'
@@ -16,7 +16,7 @@ async function playedOn(...later: readonly Intervention[]): Promise<(ms: number)
   const run = ended.extend().extend()
   run.timeline.advanceTo(run.plan.endsAt)
   return (ms) => {
-    const moment = run.timeline.momentAt(micros(ms))
+    const moment = run.timeline.momentAt(msToMicros(ms))
     const verdict = verdictsAt(run, moment).find(({ check }) => check === 'acked-writes-survive')
     return [verdict?.holds, verdict?.at, verdict?.brokeAt, measureAt(run, moment, 'ackedLost')]
   }
@@ -50,7 +50,7 @@ test('a promise that was kept when the run ended is kept until something happens
   const atEnd = said(ended, endsAt)
   expect(atEnd).toContainEqual(['acked-writes-survive', true, endsAt])
   expect(said(run, endsAt)).toEqual(atEnd)
-  expect(said(run, endsAt + micros(10))).toEqual(atEnd)
+  expect(said(run, endsAt + msToMicros(10))).toEqual(atEnd)
 })
 
 test('whoever has only its scenario, from a link, is told the same', async () => {

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import type { Protocol } from '../core/engine/protocol.ts'
-import { micros } from '../core/engine/protocol.ts'
+import { msToMicros } from '../core/engine/protocol.ts'
 import type { Intervention } from '../core/engine/interventions.ts'
 import type { Scenario } from '../core/engine/scenario.ts'
-import { counter, counting } from '../core/engine/testing/counter.ts'
+import { counterProtocol, counterScenario } from '../core/engine/testing/counter-protocol.ts'
 import { Run } from './run.ts'
 import { finish, measuresAt, priceOf, refuseUnknownNames, verdictsAt } from './verdicts.ts'
 
-const create = (change: Partial<Scenario> = {}, protocol: Protocol = counter): Run =>
-  Run.create(counting(change), protocol)
+const create = (change: Partial<Scenario> = {}, protocol: Protocol = counterProtocol): Run =>
+  Run.create(counterScenario(change), protocol)
 
 const crash: Intervention = { atMs: 300, do: 'crash', node: 'n1' }
 const restart: Intervention = { atMs: 600, do: 'restart', node: 'n1' }
@@ -19,7 +19,7 @@ describe('what is said of a run', () => {
     const run = create(scenario)
     run.timeline.advanceTo(run.plan.endsAt)
     const { frontier } = run.timeline
-    const fast = finish(counting(scenario), counter)
+    const fast = finish(counterScenario(scenario), counterProtocol)
     expect(verdictsAt(run, frontier)).toEqual(fast.verdicts)
     expect(measuresAt(run, frontier)).toEqual(fast.measures)
     expect(run.timeline.checksum()).toBe(fast.checksum)
@@ -31,46 +31,47 @@ describe('what is said of a run', () => {
 
   it('asks nothing about copies and histories of those who keep nothing for their clients', () => {
     const keepsNothing: Protocol = {
-      ...counter,
-      operations: counter.operations.map(({ op, label, by, takes }) => ({ op, label, by, takes })),
+      ...counterProtocol,
+      operations: counterProtocol.operations.map(({ op, label, by, takes }) => ({ op, label, by, takes })),
     }
-    const said = finish(counting({}), keepsNothing)
-    expect(said.verdicts.map(({ check }) => check)).toEqual(counter.invariants.map(({ id }) => id))
+    const said = finish(counterScenario({}), keepsNothing)
+    expect(said.verdicts.map(({ check }) => check)).toEqual(counterProtocol.invariants.map(({ id }) => id))
     expect(said.measures).not.toHaveProperty('ackedLost')
-    expect(finish(counting({}), counter).measures).toHaveProperty('ackedLost')
+    expect(finish(counterScenario({}), counterProtocol).measures).toHaveProperty('ackedLost')
   })
 
   it('goes back with the playhead: a violation is known from its event on', () => {
     const forgetful: Protocol = {
-      ...counter,
+      ...counterProtocol,
       roles: {
-        ...counter.roles,
+        ...counterProtocol.roles,
         server: {
-          ...counter.roles['server'],
-          start: (boot: never) => counter.roles['server']?.start({ ...(boot as object), disk: undefined } as never),
+          ...counterProtocol.roles['server'],
+          start: (boot: never) =>
+            counterProtocol.roles['server']?.start({ ...(boot as object), disk: undefined } as never),
         } as never,
       },
     }
     const run = create({ script: [crash, restart] }, forgetful)
     run.timeline.advanceTo(run.plan.endsAt)
     const verdictAt = (ms: number) =>
-      verdictsAt(run, run.timeline.momentAt(micros(ms))).find(({ check }) => check === 'never-falls')
+      verdictsAt(run, run.timeline.momentAt(msToMicros(ms))).find(({ check }) => check === 'never-falls')
     expect(verdictAt(299)).toMatchObject({ holds: true })
-    expect(verdictAt(1000)).toMatchObject({ holds: false, at: micros(300), why: 'n1 fell from 3 to 0' })
+    expect(verdictAt(1000)).toMatchObject({ holds: false, at: msToMicros(300), why: 'n1 fell from 3 to 0' })
     const trace = verdictAt(1000)?.evidence.trace ?? -1
-    expect(run.timeline.trace[trace]).toMatchObject({ kind: 'script', at: micros(300) })
+    expect(run.timeline.trace[trace]).toMatchObject({ kind: 'script', at: msToMicros(300) })
     expect(verdictAt(299)).toMatchObject({ holds: true })
   })
 
   it('what nothing could have broken yet is not said to hold, nor asked where it never can', () => {
     const operations = [
-      ...counter.operations,
-      { op: 'look', label: 'Look', by: 'client', takes: [], does: 'read' } as const,
+      ...counterProtocol.operations,
+      { op: 'look', label: 'Look', by: 'client', takes: [], semantics: 'read' } as const,
     ]
-    const run = create({}, { ...counter, operations })
+    const run = create({}, { ...counterProtocol, operations })
     run.timeline.advanceTo(run.plan.endsAt)
     const untestedAt = (ms: number) =>
-      verdictsAt(run, run.timeline.momentAt(micros(ms))).filter(({ isUntested }) => isUntested)
+      verdictsAt(run, run.timeline.momentAt(msToMicros(ms))).filter(({ isUntested }) => isUntested)
     expect(untestedAt(0).map(({ check }) => check)).toEqual(
       expect.arrayContaining(['no-duplicate-effects', 'no-ghosts', 'linearizable', 'monotonic-reads']),
     )
@@ -80,7 +81,7 @@ describe('what is said of a run', () => {
       holds: null,
       why: 'Nothing has been read that it could be judged by.',
     })
-    const asked = finish(counting({}), counter).verdicts.map(({ check }) => check)
+    const asked = finish(counterScenario({}), counterProtocol).verdicts.map(({ check }) => check)
     expect(asked).toContain('no-duplicate-effects')
     expect(asked).not.toContain('linearizable')
   })
@@ -89,20 +90,20 @@ describe('what is said of a run', () => {
     const cannot = (what: string) => () => {
       throw new Error(`no ${what}`)
     }
-    const [rises] = counter.invariants
+    const [rises] = counterProtocol.invariants
     const faulty: Protocol = {
-      ...counter,
+      ...counterProtocol,
       invariants: [
-        ...counter.invariants,
-        { id: 'throws-at-first', title: 'At first', start: cannot('start'), step: (h: unknown) => ({ h }) },
+        ...counterProtocol.invariants,
+        { id: 'throws-at-first', title: 'At first', start: cannot('start'), step: (h: unknown) => ({ state: h }) },
         {
           id: 'throws-later',
           title: 'Later',
           start: () => 0,
-          step: (h: number, { at }) => (at < micros(300) ? { h: h + 1 } : cannot('step')()),
+          step: (h: number, { at }) => (at < msToMicros(300) ? { state: h + 1 } : cannot('step')()),
         },
       ],
-      measures: [
+      metrics: [
         { id: 'stepless', unit: 'steps', start: () => 0, step: cannot('step'), value: () => 1 },
         {
           id: 'worthless',
@@ -112,12 +113,12 @@ describe('what is said of a run', () => {
           value: cannot('value'),
         },
       ],
-      replica: (node) => (node.up === 'down' ? cannot('copies')() : counter.replica(node)),
+      replica: (node) => (node.up === 'down' ? cannot('copies')() : counterProtocol.replica(node)),
     }
     const run = create({ script: [crash] }, faulty)
     run.timeline.advanceTo(run.plan.endsAt)
     const saidAt = (ms: number) => {
-      const verdicts = verdictsAt(run, run.timeline.momentAt(micros(ms)))
+      const verdicts = verdictsAt(run, run.timeline.momentAt(msToMicros(ms)))
       return (id: string) => verdicts.find(({ check }) => check === id)
     }
     const early = saidAt(200)
@@ -133,11 +134,11 @@ describe('what is said of a run', () => {
     expect(late(rises?.id ?? '')).toMatchObject({ holds: true })
     const { frontier } = run.timeline
     expect(run.fatesAt(frontier)).toEqual(new Map())
-    const sound = finish(counting({ script: [crash] }), counter)
+    const sound = finish(counterScenario({ script: [crash] }), counterProtocol)
     const { availability } = sound.measures
     expect(measuresAt(run, frontier)).toMatchObject({ stepless: null, worthless: null, availability })
 
-    const fast = finish(counting({ script: [crash] }), faulty)
+    const fast = finish(counterScenario({ script: [crash] }), faulty)
     expect(fast.verdicts).toEqual(verdictsAt(run, frontier))
     expect(fast.checksum).toBe(sound.checksum)
   })
@@ -152,7 +153,7 @@ describe('what is said of a run', () => {
   })
 
   it('expectations of unknown checks and measures are refused with their place', () => {
-    const refuse = (change: Partial<Scenario>) => refuseUnknownNames(counting(change), counter)
+    const refuse = (change: Partial<Scenario>) => refuseUnknownNames(counterScenario(change), counterProtocol)
     expect(() => refuse({ expect: [{ check: 'linearisable', holds: true }] })).toThrow(
       /^expect\[0\]\.check: found "linearisable"; expected .*"no-duplicate-effects"/,
     )
@@ -164,23 +165,23 @@ describe('what is said of a run', () => {
   })
 
   it('another seed is another run', () => {
-    const scenario = counting({ network: { delayMs: [1, 30] } })
-    expect(finish(scenario, counter, 2).checksum).not.toBe(finish(scenario, counter, 1).checksum)
+    const scenario = counterScenario({ network: { delayMs: [1, 30] } })
+    expect(finish(scenario, counterProtocol, 2).checksum).not.toBe(finish(scenario, counterProtocol, 1).checksum)
   })
 })
 
 describe('a price', () => {
   it('is a measure of both runs, or words', () => {
     const measure = { price: { measure: 'ackLatencyMs' } }
-    expect(priceOf(measure, counter, { ackLatencyMs: 4 }, { ackLatencyMs: 24 })).toEqual({
+    expect(priceOf(measure, counterProtocol, { ackLatencyMs: 4 }, { ackLatencyMs: 24 })).toEqual({
       name: 'ackLatencyMs',
       unit: 'ms',
       broken: 4,
       fixed: 24,
     })
-    expect(priceOf({ price: { words: 'Two more machines.' } }, counter, {}, {})).toEqual({
+    expect(priceOf({ price: { words: 'Two more machines.' } }, counterProtocol, {}, {})).toEqual({
       words: 'Two more machines.',
     })
-    expect(priceOf({}, counter, {}, {})).toBeUndefined()
+    expect(priceOf({}, counterProtocol, {}, {})).toBeUndefined()
   })
 })

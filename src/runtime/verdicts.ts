@@ -10,8 +10,8 @@ import { asking, suiteOf } from '../core/checkers/suite.ts'
 import type { Suite } from '../core/checkers/suite.ts'
 import type { Verdict } from '../core/checkers/verdict.ts'
 import type { Protocol } from '../core/engine/protocol.ts'
-import { oneOf, ScenarioError, formatValue } from '../core/engine/errors.ts'
-import { makePlan, withSeed } from '../core/engine/plan.ts'
+import { formatChoices, ScenarioError, formatValue } from '../core/engine/errors.ts'
+import { createPlan, withSeed } from '../core/engine/plan.ts'
 import type { Plan } from '../core/engine/plan.ts'
 import { memoizeWeak } from '../lib/memoize.ts'
 import type { Expectation, Scenario, Variant } from '../core/engine/scenario.ts'
@@ -141,7 +141,7 @@ function planOf(scenario: Scenario, protocol: Protocol): Plan {
   const known = plans.get(scenario)
   if (known?.protocol === protocol) return known
   refuseUnknownNames(scenario, protocol)
-  const plan = makePlan(scenario, protocol)
+  const plan = createPlan(scenario, protocol)
   plans.set(scenario, plan)
   return plan
 }
@@ -155,7 +155,7 @@ export function finish(
 ): Finished {
   const plan = { ...withSeed(planOf(scenario, protocol), seed), budget }
   const suite = asking(suiteOf(protocol), plan.scenario)
-  const simulation = new Simulation(plan, { folds: suite.folds })
+  const simulation = new Simulation(plan, { reducers: suite.folds })
   simulation.runTo(plan.endsAt)
   const world = simulation.world()
   const facts = factsAtEnd(plan, suite, simulation)
@@ -200,9 +200,9 @@ export function refuseUnknownNames(scenario: Scenario, protocol: Protocol): void
   const { expect, lesson, variants = [] } = scenario
   const { checks, gauges } = judgesOf(asking(suiteOf(protocol), scenario))
   const oneOfThese = (name: string, names: readonly string[], path: string): void => {
-    if (!names.includes(name)) throw new ScenarioError(path, formatValue(name), oneOf(names))
+    if (!names.includes(name)) throw new ScenarioError(path, formatValue(name), formatChoices(names))
   }
-  const further = (protocol.further ?? []).map(({ check }) => check)
+  const further = (protocol.optionalChecks ?? []).map(({ check }) => check)
   for (const [i, id] of (scenario.checks?.also ?? []).entries()) oneOfThese(id, further, `checks.also[${i}]`)
   const checkIds = checks.map(({ id }) => id)
   const measureIds = gauges.map(({ id }) => id)

@@ -1,13 +1,19 @@
 import { transition } from 'xstate'
 import type { NodeState } from '../../core/engine/protocol.ts'
-import { makePlan, type Plan } from '../../core/engine/plan.ts'
+import { createPlan, type Plan } from '../../core/engine/plan.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import type { MachineState, Stepper } from '../../core/engine/statechart.ts'
-import { compile } from '../../core/engine/statechart.ts'
+import { compileStatechart } from '../../core/engine/statechart.ts'
 import { seconds } from './clock.ts'
 import { cluster, raft } from './raft.ts'
 import type { Row } from './table.ts'
-import { reduce, toggle, toggleContext, toggleEvents, type ToggleState } from '../../core/engine/testing/toggle.ts'
+import {
+  stepBenchmarkByHand,
+  benchmarkMachine,
+  benchmarkContext,
+  createBenchmarkEvents,
+  type BenchmarkState,
+} from '../../core/engine/testing/benchmark-machine.ts'
 
 /** Which of the servers got what, in order. */
 interface Step {
@@ -23,8 +29,8 @@ interface Played {
 
 /** Every event that the servers of a short run get, through the stepper and through XState's `transition()`. */
 export function* machineRows(): Generator<Row> {
-  yield* rowsOf('idle', makePlan(cluster(5, 60_000, 0), raft))
-  yield* rowsOf('10 writes/s', makePlan(cluster(5, 20_000, 10), raft))
+  yield* rowsOf('idle', createPlan(cluster(5, 60_000, 0), raft))
+  yield* rowsOf('10 writes/s', createPlan(cluster(5, 20_000, 10), raft))
 }
 
 function* rowsOf(load: string, plan: Plan): Generator<Row> {
@@ -70,7 +76,7 @@ function playedBy(plan: Plan, server: Stepper<unknown>): Played {
   return { first, steps }
 }
 
-const events = toggleEvents(5000)
+const events = createBenchmarkEvents(5000)
 const rounds = 400
 
 /** A machine whose rules do nothing: the stepper, XState's `transition()`, and a reducer written by hand. */
@@ -85,11 +91,11 @@ export function* stepperRows(): Generator<Row> {
 
 /** Events a second. As in a simulation there are five nodes. */
 function benchStepper() {
-  const stepper = compile(toggle)
+  const stepper = compileStatechart(benchmarkMachine)
   // Whoever steps a machine reads what it asks for: what nobody reads, the compiler does not make.
   let asked = 0
   const stepped = seconds(rounds, () => {
-    const start: MachineState<unknown> = { leaf: stepper.initial, context: toggleContext }
+    const start: MachineState<unknown> = { leaf: stepper.initial, context: benchmarkContext }
     const nodes = Array.from({ length: 5 }, () => start)
     let i = 0
     for (const event of events) {
@@ -101,12 +107,12 @@ function benchStepper() {
   })
 
   const reduced = seconds(rounds, () => {
-    const start: ToggleState = { value: 'booting', context: toggleContext }
+    const start: BenchmarkState = { value: 'booting', context: benchmarkContext }
     const nodes = Array.from({ length: 5 }, () => start)
     let i = 0
     for (const event of events) {
       const node = i++ % 5
-      const [state, effects] = reduce(nodes[node] ?? start, event)
+      const [state, effects] = stepBenchmarkByHand(nodes[node] ?? start, event)
       nodes[node] = state
       asked += effects.length
     }
@@ -114,8 +120,8 @@ function benchStepper() {
 
   const few = events.slice(0, 500)
   const transitioned = seconds(rounds / 40, () => {
-    let snapshot = toggle.resolveState({ value: 'booting', context: toggleContext })
-    for (const event of few) [snapshot] = transition(toggle, snapshot, event)
+    let snapshot = benchmarkMachine.resolveState({ value: 'booting', context: benchmarkContext })
+    for (const event of few) [snapshot] = transition(benchmarkMachine, snapshot, event)
   })
 
   if (asked > 0) throw new Error(`rules that do nothing have asked for ${asked} effects`)

@@ -1,6 +1,6 @@
 import type { Protocol } from '../../core/engine/protocol.ts'
-import { makePlan } from '../../core/engine/plan.ts'
-import { programmed } from '../../core/engine/user-program.ts'
+import { createPlan } from '../../core/engine/plan.ts'
+import { toProgramFields } from '../../core/engine/user-program.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import { suiteOf } from '../../core/checkers/suite.ts'
@@ -34,8 +34,8 @@ const scenario: Scenario = {
 
 /** Events a second, with every check and measure. */
 function speedOf(played: Scenario, protocol: Protocol): number {
-  const plan = makePlan(played, protocol, undefined, unlimitedBudget)
-  const simulation = new Simulation(plan, { folds: suiteOf(protocol).folds })
+  const plan = createPlan(played, protocol, undefined, unlimitedBudget)
+  const simulation = new Simulation(plan, { reducers: suiteOf(protocol).folds })
   const tookMs = milliseconds(() => simulation.runTo(plan.endsAt))
   return (1000 * simulation.steps) / tookMs
 }
@@ -44,7 +44,7 @@ function speedOf(played: Scenario, protocol: Protocol): number {
 async function* rowsOf(load: string, played: Scenario): AsyncGenerator<Row> {
   let [builtIn, own] = [0, 0]
   for (let round = 0; round < rounds; round++) {
-    const asProgram = { ...played, knobs: {}, ...programmed(`${solution}// ${load} ${round}`) }
+    const asProgram = { ...played, knobs: {}, ...toProgramFields(`${solution}// ${load} ${round}`) }
     own = Math.max(own, speedOf(asProgram, await protocolOf(asProgram)))
     for (let i = 0; i < rounds; i++) builtIn = Math.max(builtIn, speedOf(played, raft))
   }

@@ -1,7 +1,7 @@
 import { watch } from '../../core/checkers/reducers/invariant-monitor.ts'
 import { suiteOf } from '../../core/checkers/suite.ts'
 import type { Reducer } from '../../core/engine/protocol.ts'
-import { makePlan } from '../../core/engine/plan.ts'
+import { createPlan } from '../../core/engine/plan.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import { seconds } from './clock.ts'
 import { cluster, raft } from './raft.ts'
@@ -26,10 +26,10 @@ export function* speedRows(): Generator<Row> {
 }
 
 function row(what: string, writesPerSecond: number, folds: readonly Reducer<unknown>[], goals: Partial<Row> = {}): Row {
-  const plan = makePlan(cluster(5, 600_000, writesPerSecond), raft, undefined, unlimitedBudget)
+  const plan = createPlan(cluster(5, 600_000, writesPerSecond), raft, undefined, unlimitedBudget)
   let events = 0
   const took = seconds(rounds, () => {
-    const simulation = new Simulation(plan, { folds })
+    const simulation = new Simulation(plan, { reducers: folds })
     simulation.runTo(plan.endsAt)
     events = simulation.steps
   })

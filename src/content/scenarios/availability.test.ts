@@ -109,7 +109,7 @@ describe('H2', () => {
       ['n1', 'n2'].filter((node) => {
         const script = [{ atMs: 1205, do: 'crash' as const, node }]
         const { nodes } = finish({ ...scenario, script }, store).world
-        return nodes.every(({ now }) => !now.leaf.path.startsWith('serving'))
+        return nodes.every(({ state: now }) => !now.leaf.path.startsWith('serving'))
       })
     expect([stopsAll(h2), stopsAll(fixed)]).toEqual([[], ['n1']])
   })

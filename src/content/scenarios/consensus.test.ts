@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { slice } from '../../core/engine/chunked-list.ts'
-import { pick } from '../../core/engine/random.ts'
+import { chunkedSlice } from '../../core/engine/chunked-list.ts'
+import { pickRandom } from '../../core/engine/random.ts'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import { play } from '../../core/engine/testing/play.ts'
+import { runTestScenario } from '../../core/engine/testing/test-run.ts'
 import { protocol } from '../protocols/raft/protocol.ts'
 import type { Server } from '../protocols/raft/definitions.ts'
 import { finish } from '../../runtime/verdicts.ts'
@@ -22,15 +22,15 @@ const logsOf = (scenario: Scenario): Record<string, string> =>
   Object.fromEntries(
     finished(scenario)
       .world.nodes.filter(({ client }) => !client)
-      .map(({ now }) => {
-        const entries = slice((now.context as Server).log)
+      .map(({ state: now }) => {
+        const entries = chunkedSlice((now.context as Server).log)
         return [now.id, entries.map(({ term, command }) => `${String(command?.value ?? '–')}·${term}`).join(' ')]
       }),
   )
 
 const notesOf = (scenario: Scenario, note: string) =>
-  play(scenario, protocol)
-    .of('note')
+  runTestScenario(scenario, protocol)
+    .events('note')
     .filter((event) => event.note === note)
     .map(({ at, node }) => [at / 1000, node])
 
@@ -105,7 +105,7 @@ describe('F3', () => {
     ...scenario,
     script: scenario.script.map((line, i) => ({
       ...line,
-      atMs: line.atMs + pick(seed / 1000, `line ${i}`, [-8, -6, -4, -2, 0, 2, 4, 6, 8]),
+      atMs: line.atMs + pickRandom(seed / 1000, `line ${i}`, [-8, -6, -4, -2, 0, 2, 4, 6, 8]),
     })),
   })
 

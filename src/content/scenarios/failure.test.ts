@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../core/engine/interventions.ts'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import { play } from '../../core/engine/testing/play.ts'
+import { runTestScenario } from '../../core/engine/testing/test-run.ts'
 import { protocol as fleet } from '../protocols/machine-failures/protocol.ts'
 import { viewOf } from '../protocols/heartbeat-leases/view.ts'
 import { protocol } from '../protocols/heartbeat-leases/protocol.ts'
@@ -102,7 +102,7 @@ describe('C2', () => {
   const viewsOf = (scenario: Scenario): readonly string[] =>
     finished(scenario)
       .world.nodes.filter(({ client }) => !client)
-      .map(({ now }) => viewOf(now.context as Node).join(''))
+      .map(({ state: now }) => viewOf(now.context as Node).join(''))
 
   test('three nodes, three memberships; with a helper one, which is true; of a dead node, one without it', () => {
     expect(viewsOf(c2)).toEqual(['AB', 'ABC', 'BC'])
@@ -134,7 +134,7 @@ describe('C2', () => {
 
 describe('C6', () => {
   /** How long each breakdown was to last, in hours, as the page tells it. */
-  const hours = play(c6, fleet)
+  const hours = runTestScenario(c6, fleet)
     .timeline.trace.flatMap((event) =>
       event.kind === 'note' && event.note === 'goesDown' ? event.values['hours'] : [],
     )

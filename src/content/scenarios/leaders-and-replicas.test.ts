@@ -1,4 +1,4 @@
-import { liesIn } from '../../core/engine/testing/lies.ts'
+import { formatCollectionItems } from '../../core/engine/testing/collection-items.ts'
 import { describe, expect, test } from 'vitest'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
@@ -75,7 +75,7 @@ describe('E2', () => {
     const run = Run.create(scenario, protocol)
     run.timeline.advanceTo(run.plan.endsAt)
     const { nodes } = run.timeline.worldAt(run.timeline.momentAt(ms * 1000))
-    return nodes.flatMap(({ now }) => (protocol.view(now).kind === 'leader' && now.up === 'up' ? [now.id] : []))
+    return nodes.flatMap(({ state: now }) => (protocol.view(now).kind === 'leader' && now.up === 'up' ? [now.id] : []))
   }
 
   test('whoever misses the master takes over: two at once, and all of Ana’s writes since the cut go', () => {
@@ -120,9 +120,11 @@ describe('E3, opening: what the page opens on', () => {
   const run = Run.create(applyVariant(e3, 'opening'), protocol)
   run.timeline.advanceTo(run.plan.endsAt)
   const serversAt = (ms: number) =>
-    run.timeline.worldAt(run.timeline.momentAt(ms * 1000)).nodes.flatMap(({ now, client }) => (client ? [] : [now]))
+    run.timeline
+      .worldAt(run.timeline.momentAt(ms * 1000))
+      .nodes.flatMap(({ state: now, client }) => (client ? [] : [now]))
   const facesAt = (ms: number) => serversAt(ms).map((now) => protocol.view(now))
-  const logsAt = (ms: number) => serversAt(ms).map((now) => liesIn(protocol, now, 'log'))
+  const logsAt = (ms: number) => serversAt(ms).map((now) => formatCollectionItems(protocol, now, 'log'))
 
   test('there is a leader at once, and after two seconds a write that is safe on 3 of 3', () => {
     expect(facesAt(0).map(({ label }) => label)).toEqual(['PRIMARY E1', 'replica E1', 'replica E1'])
@@ -132,8 +134,8 @@ describe('E3, opening: what the page opens on', () => {
 
   test('it stops on the question at 4 s, with the write on its way to the leader that is cut off', () => {
     expect(run.plan.scenario.stops?.[0]?.when).toBe(4000)
-    const { flights, sides } = run.timeline.worldAt(run.timeline.momentAt(4_000_000))
-    expect(flights.find(({ birth }) => birth.from === 'c1')?.message).toMatchObject({
+    const { inFlight: flights, sides } = run.timeline.worldAt(run.timeline.momentAt(4_000_000))
+    expect(flights.find(({ messageId: birth }) => birth.from === 'c1')?.message).toMatchObject({
       type: 'request',
       value: 2,
     })
@@ -148,7 +150,9 @@ describe('E3, opening: what the page opens on', () => {
     const theirs = ['x = 1 · epoch 1, sure', '· epoch 2, sure', 'x = 7 · epoch 2, sure']
     expect(logsAt(8000)).toEqual([['x = 1 · epoch 1, sure', 'x = 2 · epoch 1, open'], theirs, theirs])
     expect(logsAt(12_000)[0]).toEqual(theirs)
-    expect(serversAt(12_000).map((now) => liesIn(protocol, now, 'rollback'))[0]).toEqual(['x = 2 · epoch 1, out'])
+    expect(serversAt(12_000).map((now) => formatCollectionItems(protocol, now, 'rollback'))[0]).toEqual([
+      'x = 2 · epoch 1, out',
+    ])
     expect(run.fatesAt(run.timeline.frontier).get('c1@3900')?.fate).toBe('lost')
   })
 })
@@ -159,7 +163,7 @@ describe('E4', () => {
       const run = Run.create(scenario, protocol)
       run.timeline.advanceTo(run.plan.endsAt)
       const { nodes } = run.timeline.worldAt(run.timeline.momentAt(8_000_000))
-      const slow = nodes.flatMap(({ now, slowUs }) => (slowUs > 0 ? [now.id] : []))
+      const slow = nodes.flatMap(({ state: now, slowUs }) => (slowUs > 0 ? [now.id] : []))
       return { slow, restoredMs: measuresAt(run, run.timeline.frontier)['timeToRestoreMs'] ?? 0 }
     })
     expect([broken?.slow, mended?.slow]).toEqual([['n2'], []])

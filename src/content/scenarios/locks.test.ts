@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import { liesIn } from '../../core/engine/testing/lies.ts'
-import { play } from '../../core/engine/testing/play.ts'
+import { formatCollectionItems } from '../../core/engine/testing/collection-items.ts'
+import { runTestScenario } from '../../core/engine/testing/test-run.ts'
 import { protocol } from '../protocols/lock-service/protocol.ts'
 import { finish } from '../../runtime/verdicts.ts'
 import { scenario as e11 } from './e11-locks-and-fencing-tokens.ts'
@@ -16,7 +16,7 @@ const lost = (scenario: Scenario, seed = scenario.seed) => finish(scenario, prot
 
 /** What stands in the file in the end. */
 const fileOf = (scenario: Scenario): readonly string[] =>
-  finish(scenario, protocol).world.nodes.flatMap(({ now }) => liesIn(protocol, now, 'files'))
+  finish(scenario, protocol).world.nodes.flatMap(({ state: now }) => formatCollectionItems(protocol, now, 'files'))
 
 /** Ana is stopped for so long, from when she has looked at her lease. */
 const asleepFor = (scenario: Scenario, ms: number): Scenario => ({
@@ -29,8 +29,8 @@ const jittery = (scenario: Scenario): Scenario => ({ ...scenario, network: { cli
 
 describe('E11', () => {
   test('Kleppmann’s numbers: 33 comes to write after 34', () => {
-    const stores = play(e11, protocol)
-      .of('deliver')
+    const stores = runTestScenario(e11, protocol)
+      .events('deliver')
       .flatMap(({ at, message }) =>
         'token' in message && message.type === 'store' ? [[at / 1000, message.token]] : [],
       )
@@ -62,8 +62,8 @@ describe('E11', () => {
 
   test('Ana cannot tell: she has looked at her lease in both runs, and had nine seconds left', () => {
     const checks = (scenario: Scenario) =>
-      play(scenario, protocol)
-        .of('note')
+      runTestScenario(scenario, protocol)
+        .events('note')
         .flatMap(({ note, node, values }) => (note === 'checked' && node === 'c1' ? [values['leftMs']] : []))
     expect([checks(e11), checks(fixed)]).toEqual([[9000], [9000]])
   })

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { pick } from '../../core/engine/random.ts'
+import { pickRandom } from '../../core/engine/random.ts'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { protocol } from '../protocols/crdt/protocol.ts'
@@ -51,7 +51,7 @@ describe('G8', () => {
 
   test('each replica counts for itself whatever it is asked: one number keeps the most, entries the sum (seeds 1 to 20)', () => {
     for (const seed of seeds) {
-      const amounts = [1, 2, 3].map((who) => pick(seed / 100, `by ${who}`, [1, 2, 3, 4, 5, 6, 7, 8, 9]))
+      const amounts = [1, 2, 3].map((who) => pickRandom(seed / 100, `by ${who}`, [1, 2, 3, 4, 5, 6, 7, 8, 9]))
       const workload = amounts.map((value, i) => ({
         atMs: 1105 + i,
         client: `c${i + 1}`,

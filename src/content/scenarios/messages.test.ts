@@ -74,7 +74,7 @@ describe('B2', () => {
 
   const book = (scenario: Scenario): unknown => {
     const { world, measures } = finished(scenario)
-    const server = world.nodes.find(({ now }) => now.id === 'n1')?.now.context as Server
+    const server = world.nodes.find(({ state: now }) => now.id === 'n1')?.state.context as Server
     const [{ outcome, value } = { outcome: 'open', value: null }] = world.operations
     return { charges: measures['charges'], left: 1000 - (server.disk.charged['ana'] ?? 0), outcome, value }
   }

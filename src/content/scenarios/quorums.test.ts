@@ -62,7 +62,7 @@ describe('G2', () => {
     const { operations, nodes } = finished(dial(2, 1, { script })).world
     const answered = operations.filter(({ outcome }) => outcome === 'ok').map(({ op }) => op.op)
     expect(answered).toEqual(['write', 'write', 'write'])
-    expect(nodes.filter(({ client, now }) => !client && now.up === 'up')).toHaveLength(1)
+    expect(nodes.filter(({ client, state: now }) => !client && now.up === 'up')).toHaveLength(1)
   })
 
   test('the price: the second fastest instead of the fastest', () => {

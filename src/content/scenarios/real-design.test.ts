@@ -30,7 +30,7 @@ describe('J4', () => {
       const { measures, verdicts, world } = finish(calls(fixed, count, op), protocol)
       expect(measures).toMatchObject({ ok: count, callsAlike: null })
       expect(verdicts.filter(({ holds }) => holds === false)).toEqual([])
-      expect(world.nodes.filter(({ now }) => now.leaf.path.startsWith('serving'))).toHaveLength(2)
+      expect(world.nodes.filter(({ state: now }) => now.leaf.path.startsWith('serving'))).toHaveLength(2)
     },
     60_000,
   )

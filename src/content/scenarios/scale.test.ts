@@ -13,7 +13,7 @@ describe('K3', () => {
     finish({ ...(variant === undefined ? k3 : applyVariant(k3, variant)), ...change }, protocol)
 
   const counts = (variant?: string, change?: Partial<typeof k3>) =>
-    ended(variant, change).world.nodes.flatMap(({ now, client }) =>
+    ended(variant, change).world.nodes.flatMap(({ state: now, client }) =>
       client ? [] : [countOf((now.context as Server).disk.rows)],
     )
 

@@ -1,8 +1,8 @@
 import { describe, expect, test, vi } from 'vitest'
-import { pick } from '../../core/engine/random.ts'
+import { pickRandom } from '../../core/engine/random.ts'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
-import { contentOf } from '../../core/engine/visuals.ts'
-import { placesIn } from '../../core/engine/testing/lies.ts'
+import { getItemContent } from '../../core/engine/visuals.ts'
+import { getNodeCollections } from '../../core/engine/testing/collection-items.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { protocol } from '../protocols/multi-writer-register/protocol.ts'
 import { someOf } from '../protocols/testing/seeds.ts'
@@ -20,7 +20,7 @@ const finished = (scenario: Scenario, seed = scenario.seed) => finish(scenario, 
 
 /** What each server holds of x in the end. */
 const held = ({ world }: Finished) =>
-  world.nodes.filter(({ client }) => !client).map(({ now }) => protocol.replica(now).map(({ value }) => value))
+  world.nodes.filter(({ client }) => !client).map(({ state: now }) => protocol.replica(now).map(({ value }) => value))
 
 const valuesOf = (scenario: Scenario, ...values: readonly string[]): Scenario => ({
   ...scenario,
@@ -86,7 +86,7 @@ describe('D1', () => {
   test('each one of 1000: in 1/2 + 1/2m = 0.5005 of 1,000 pairs', () => {
     const values = namesOf(1000)
     const pairs = someOf(1000).map((pair) =>
-      ['first', 'last'].map((which) => pick(pair / 1000, `1000 ${which}`, values)),
+      ['first', 'last'].map((which) => pickRandom(pair / 1000, `1000 ${which}`, values)),
     )
     const right = pairs.filter(([first, last]) => isLaterThere(first, last))
     // Three standard deviations.
@@ -228,9 +228,9 @@ describe('D7', () => {
   const versions = ({ world }: Finished) =>
     world.nodes
       .filter(({ client }) => !client)
-      .map(({ now }) => {
-        const [store, sideBySide] = placesIn(protocol, now)
-        return sideBySide ? sideBySide.things.map(({ at, text }) => `${at}·${text}`) : store?.things.map(contentOf)
+      .map(({ state: now }) => {
+        const [store, sideBySide] = getNodeCollections(protocol, now)
+        return sideBySide ? sideBySide.items.map(({ at, text }) => `${at}·${text}`) : store?.items.map(getItemContent)
       })
   const answers = ({ world }: Finished) =>
     world.operations.filter(({ op }) => op.op === 'read').map(({ value }) => value)

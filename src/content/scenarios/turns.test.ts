@@ -32,7 +32,7 @@ test('K1: S1, S2 and S3 have little to do: each is at work for less than a fifth
   const worlds = times.map((at) => timeline.worldAt(timeline.momentAt(at)))
   for (const id of ['s1', 's2', 's3']) {
     const busy = worlds.filter(({ nodes }) =>
-      nodes.some(({ now }) => now.id === id && faceOf(plan.protocol, now).label !== 'idle'),
+      nodes.some(({ state: now }) => now.id === id && faceOf(plan.protocol, now).label !== 'idle'),
     )
     expect(busy.length).toBeGreaterThan(0)
     expect(busy.length / worlds.length).toBeLessThan(0.2)

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { micros } from '../../core/engine/protocol.ts'
-import { makePlan } from '../../core/engine/plan.ts'
+import { msToMicros } from '../../core/engine/protocol.ts'
+import { createPlan } from '../../core/engine/plan.ts'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
@@ -20,12 +20,12 @@ const LONG = { timeout: 60_000 }
 
 describe('A1', () => {
   const fixed = applyVariant(a1, 'fixed')
-  const longestGap = swarm.measures.find(({ id }) => id === 'longestGapMs')
+  const longestGap = swarm.metrics.find(({ id }) => id === 'longestGapMs')
   const gapOf = (scenario: Scenario, seed: number) => {
     if (!longestGap) throw new Error('the swarm measures the longest gap')
-    const simulation = new Simulation(makePlan({ ...scenario, seed }, swarm), { folds: [longestGap] })
-    simulation.runTo(micros(8000))
-    return longestGap.value(simulation.memoryOf(longestGap), micros(8000)) ?? NaN
+    const simulation = new Simulation(createPlan({ ...scenario, seed }, swarm), { reducers: [longestGap] })
+    simulation.runTo(msToMicros(8000))
+    return longestGap.value(simulation.getReducerState(longestGap), msToMicros(8000)) ?? NaN
   }
 
   test('six drones act until the crash, and none from 7,010 ms to the end, while all six are up', () => {
@@ -128,7 +128,7 @@ describe('A6', () => {
 describe('A4', () => {
   /** Those without whom no page comes, each stopped alone. */
   const aloneEnough = (scenario: Scenario) =>
-    makePlan(scenario, services)
+    createPlan(scenario, services)
       .nodes.filter(({ client }) => !client)
       .map(({ id }) => id)
       .filter((node) => {

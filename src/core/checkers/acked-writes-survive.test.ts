@@ -116,7 +116,7 @@ describe('acked-writes-survive', () => {
       ),
     )
     const fates = story.suite.fates(story.facts(5000))
-    expect(ops.map((id) => fates.get(id)?.lostBy?.trace)).toEqual(events)
+    expect(ops.map((id) => fates.get(id)?.lostBy?.traceId)).toEqual(events)
     expect(story.verdict(CHECK, story.facts(5000)).evidence.trace).toBe(events[0])
   })
 
@@ -314,7 +314,7 @@ describe('the ledger', () => {
     const story = laggingStandby()
     const trace = story.holds(50, 'n1', [copy('w1')], 'appendEntries', 'n2')
     const fate = story.suite.fates(story.facts(60, 5000)).get('w2')
-    expect(fate).toMatchObject({ fate: 'lost', lostBy: { trace, node: 'n1', at: 50_000 } })
+    expect(fate).toMatchObject({ fate: 'lost', lostBy: { traceId: trace, node: 'n1', at: 50_000 } })
   })
 
   it('says that it leaves out a write whose OK came when its client had gone on', () => {

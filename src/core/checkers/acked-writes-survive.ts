@@ -107,7 +107,7 @@ function violated(facts: CheckInput, lost: readonly OperationRecord[], fates: Wr
       operations: lost.map(({ op }) => op.id),
       ...(event && { nodes }),
       ...messagesOf(lost, fates),
-      trace: event?.trace ?? first.ret ?? first.call,
+      trace: event?.traceId ?? first.returnId ?? first.callId,
     },
   }
 }
@@ -128,7 +128,7 @@ function notCounted({ operations, protocol }: CheckInput, fates: WriteFates): st
 function messagesOf(lost: readonly OperationRecord[], fates: WriteFates): Evidence {
   const arrivals = lost.flatMap(({ op }) => {
     const event = fates.get(op.id)?.lostBy
-    return event?.from === undefined ? [] : [event.trace]
+    return event?.from === undefined ? [] : [event.traceId]
   })
   return arrivals.length === 0 ? {} : { messages: [...new Set(arrivals)] }
 }

@@ -1,5 +1,5 @@
 import type { NodeId } from '../engine/protocol.ts'
-import { getTraits, type Intervention, type InterventionOf } from '../engine/interventions.ts'
+import { getInterventionTraits, type Intervention, type InterventionOf } from '../engine/interventions.ts'
 import { placeOf } from './learner-changes.ts'
 
 /**
@@ -47,7 +47,7 @@ export function after(line: Intervention, weather: ActiveFaults): ActiveFaults {
     default: {
       const others = hampering.filter((each) => !replaces(line, each))
       const mayHaveStopped = hasRoomAgain(line) && others.length < hampering.length
-      const lasts = mayHaveStopped || getTraits(line.do).lasts?.isOn(line)
+      const lasts = mayHaveStopped || getInterventionTraits(line.do).lasting?.isActive(line)
       return { ...weather, hampering: lasts ? [...others, line] : others }
     }
   }
@@ -62,7 +62,9 @@ function healed(line: InterventionOf<'heal'>, weather: ActiveFaults): ActiveFaul
   if (line.partitionOnly) return { ...weather, sides: [] }
   const isEverywhere = line.from === undefined && line.to === undefined
   const ends = (each: Intervention) =>
-    getTraits(each.do).to === 'link' ? isEverywhere || isSamePlace(line, each) : line.all === true && hasRoomAgain(each)
+    getInterventionTraits(each.do).target === 'link'
+      ? isEverywhere || isSamePlace(line, each)
+      : line.all === true && hasRoomAgain(each)
   return {
     ...(line.all ? NO_FAULTS : weather),
     sides: isEverywhere ? [] : weather.sides,

@@ -24,7 +24,7 @@ export const brokenWith = (why: string, culprit: OperationRecord, ...others: rea
   holds: false,
   at: culprit.returnedAt ?? culprit.calledAt,
   why,
-  evidence: { operations: [culprit, ...others].map(({ op }) => op.id), trace: culprit.ret ?? culprit.call },
+  evidence: { operations: [culprit, ...others].map(({ op }) => op.id), trace: culprit.returnId ?? culprit.callId },
 })
 
 export const quoted = (value: Value | undefined = null): string =>

@@ -1,8 +1,8 @@
 import { memoizeWeak } from '../../lib/memoize.ts'
-import { slice } from '../engine/chunked-list.ts'
-import { millis, type Outcome } from '../engine/protocol.ts'
-import { getReadability } from '../engine/readability.ts'
-import { leaderlessUpTo, reignsOf } from '../engine/roles.ts'
+import { chunkedSlice } from '../engine/chunked-list.ts'
+import { microsToMs, type Outcome } from '../engine/protocol.ts'
+import { getReadabilityReducer } from '../engine/program-readability.ts'
+import { getLeaderlessTime, getLeadershipIntervals } from '../engine/role-history.ts'
 import { wasAwaited } from '../engine/world.ts'
 import { ackedWritesSurvive } from './acked-writes-survive.ts'
 import type { Checker, CheckInput } from './checker.ts'
@@ -88,7 +88,8 @@ function gaugeOf(measure: Suite['measures'][number]): Gauge {
     ...concernedWith(measure.of),
     read: (facts) => measure.value(facts.recall(measure), facts.at),
   }
-  if (measure.soFar) return { ...gauge, soFar: ({ recall, at }) => measure.soFar?.(recall(measure), at) ?? null }
+  if (measure.lowerBound)
+    return { ...gauge, soFar: ({ recall, at }) => measure.lowerBound?.(recall(measure), at) ?? null }
   return measure.unit === 'ms' ? running(gauge) : gauge
 }
 
@@ -146,14 +147,14 @@ export function judgesOf(suite: Suite): CheckerSet {
     const why = whyNotSet(facts)
     return why === undefined ? linearize(facts) : { holds: null, why }
   })
-  const does = protocol.operations.flatMap((operation) => operation.does ?? [])
+  const does = protocol.operations.flatMap((operation) => operation.semantics ?? [])
   // Of those who keep nothing for their clients, none of this can be asked.
   const keeps = does.some((each) => each !== 'read')
   // What transactions write and see is judged with their isolation.
   const keepsPlainly = keeps && does.some((each) => each !== 'txn')
   const isRead = keeps && does.some(showsState)
   const serves = (op: string) => protocol.operations.some((each) => each.op === op)
-  const servesWrites = getReadability(protocol) !== undefined && ['write', 'append', 'cas'].some(serves)
+  const servesWrites = getReadabilityReducer(protocol) !== undefined && ['write', 'append', 'cas'].some(serves)
   const where = <Asked>(isSo: boolean, ...asked: readonly Asked[]): readonly Asked[] => (isSo ? asked : [])
   return {
     linearized,
@@ -164,7 +165,10 @@ export function judgesOf(suite: Suite): CheckerSet {
       ...where(keeps && protocol.replicates !== false, ...unless(nobodyToDifferFrom, replicasConverge(discards))),
       ...where(keepsPlainly, ...unless(nothingShown, unlessCounter(noGarbageReads(historyAt, given)))),
       ...where(keeps, ...unless(nothingApplied, noDuplicateEffects(duplicates))),
-      ...where(keeps && protocol.takesWrites !== undefined, ...unless(nobodyWrites(writers), oneWriterAtOnce(writers))),
+      ...where(
+        keeps && protocol.acceptsWrites !== undefined,
+        ...unless(nobodyWrites(writers), oneWriterAtOnce(writers)),
+      ),
       ...where(
         isRead,
         ...unless(nothingRead, linearizable(linearized), sequential(historyAt, linearized)),
@@ -213,8 +217,8 @@ export function judgesOf(suite: Suite): CheckerSet {
         id: 'leaderlessMs',
         unit: 'ms',
         read: ({ recall, at }) => {
-          const reigns = reignsOf(slice(recall(roles)))
-          return reigns.length === 0 ? null : millis(leaderlessUpTo(reigns, at))
+          const reigns = getLeadershipIntervals(chunkedSlice(recall(roles)))
+          return reigns.length === 0 ? null : microsToMs(getLeaderlessTime(reigns, at))
         },
       }),
       ...measures.map(gaugeOf),

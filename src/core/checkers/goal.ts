@@ -1,4 +1,4 @@
-import { isSame } from '../engine/user-edits.ts'
+import { isJsonEqual } from '../engine/user-edits.ts'
 import type { InterventionKind } from '../engine/interventions.ts'
 import type { GoalSpec, GoalCondition } from '../engine/scenario.ts'
 import {
@@ -128,7 +128,7 @@ export function attemptOf(
   const spoilt = suspect.length > 0 ? suspect.filter((check) => !brokenThere().includes(check)) : []
   const unset = Object.entries(goal.settings ?? {}).filter(
     ([name, value]) =>
-      value !== null && (!isSame(settingAtStart(run, told, name), value) || isUndone(run, name, value)),
+      value !== null && (!isJsonEqual(settingAtStart(run, told, name), value) || isUndone(run, name, value)),
   )
   const atRisk = result.verdicts.find(({ isAtRisk }) => isAtRisk)
   const unmet: readonly Unmet[] = [

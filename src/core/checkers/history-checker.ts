@@ -1,6 +1,6 @@
 import { isSameList } from '../../lib/lists.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
-import type { Copy, Does, Reducer, Protocol } from '../engine/protocol.ts'
+import type { ReplicaEntry, OpSemantics, Reducer, Protocol } from '../engine/protocol.ts'
 import type { OperationRecord } from '../engine/world.ts'
 import type { Checker, CheckInput } from './checker.ts'
 import { historyOf, withKeys } from './run-to-history.ts'
@@ -54,7 +54,7 @@ export function historyCheck(
  * While a run plays, most moments bring none. Writes to a key that was never asked for are left out: nothing can be said of them.
  * A run that began with something on its disks does not say what was there at first.
  */
-export function answeredHistory(given: Reducer<readonly Copy[]>): (facts: CheckInput) => History {
+export function answeredHistory(given: Reducer<readonly ReplicaEntry[]>): (facts: CheckInput) => History {
   let last: { readonly ended: readonly OperationRecord[]; readonly history: History } | undefined
   return memoizeWeak((facts: CheckInput) => {
     const { operations, protocol } = facts
@@ -74,7 +74,7 @@ export function answeredHistory(given: Reducer<readonly Copy[]>): (facts: CheckI
 
 function keysAskedFor(ended: readonly OperationRecord[], protocol: Protocol): ReadonlySet<string | undefined> {
   const doesOf = readerOf(protocol)
-  const tellsNothing = new Set<Does | undefined>(['write', 'append', 'add', undefined])
+  const tellsNothing = new Set<OpSemantics | undefined>(['write', 'append', 'add', undefined])
   return new Set(ended.filter((record) => !tellsNothing.has(doesOf(record))).map(({ op }) => op.key))
 }
 

@@ -1,5 +1,5 @@
 import { groupBy } from '../../lib/lists.ts'
-import type { Does, Outcome, Value } from '../engine/protocol.ts'
+import type { OpSemantics, Outcome, Value } from '../engine/protocol.ts'
 
 /** What clients asked and were answered, whoever recorded it: a run, a Jepsen test, a file. Plain data. */
 export interface History {
@@ -50,7 +50,7 @@ export const takes = (model: ModelName, does: OpKind): boolean =>
 export type Initial = { readonly value: Value } | 'any'
 
 /** What a call does: all that a protocol may offer, and what only files tell of. */
-export type OpKind = Does | 'enqueue' | 'dequeue' | 'echo' | 'generate' | 'broadcast'
+export type OpKind = OpSemantics | 'enqueue' | 'dequeue' | 'echo' | 'generate' | 'broadcast'
 
 /** One operation of one client. */
 export interface Call {

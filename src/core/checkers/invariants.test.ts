@@ -8,7 +8,7 @@ const alwaysBroken: Invariant<number> = {
   title: 'Nothing ever happens',
   start: () => 0,
   step: (h, { node }) => ({
-    h: h + 1,
+    state: h + 1,
     violation: { why: `violation ${h + 1}`, nodes: [node], entries: [`T${h + 1}`] },
   }),
 }
@@ -33,18 +33,18 @@ it('what is over may be broken again by others: the first stays the first', () =
   const allDiffer: Invariant<Readonly<Record<string, string>>> = {
     id: 'all-differ',
     title: 'No two hold the same',
-    tellsLast: true,
+    reportsLatest: true,
     start: () => ({}),
     step(h, { node }, _before, { context }) {
       const own = JSON.stringify(context)
       const other = Object.keys(h).find((id) => id !== node && h[id] === own)
       const next = { ...h, [node]: own }
       return {
-        h: next,
+        state: next,
         ...(other !== undefined && { violation: { why: `${other}, ${node}`, nodes: [other, node] } }),
       }
     },
-    isOver: ({ nodes: [one = '', other = ''] }, _before, _after, h) => h[one] !== h[other],
+    isResolved: ({ nodes: [one = '', other = ''] }, _before, _after, h) => h[one] !== h[other],
   }
   const story = new Story(['n1', 'n2', 'n3'], { ...storyProtocol, invariants: [allDiffer] })
   const verdict = () => story.verdict('all-differ', story.facts(100))

@@ -1,26 +1,26 @@
 import { describe, expect, it } from 'vitest'
-import type { Copy, Value } from '../engine/protocol.ts'
+import type { ReplicaEntry, Value } from '../engine/protocol.ts'
 import { Story, storyProtocol } from './testing/story.ts'
 
 // Hermitage's schedules, told by hand: rows 1 and 2 begin with 10 and 20.
 
 const database = {
   ...storyProtocol,
-  operations: [{ op: 'txn', label: 'Transaction', by: 'client' as const, takes: [], does: 'txn' as const }],
+  operations: [{ op: 'txn', label: 'Transaction', by: 'client' as const, takes: [], semantics: 'txn' as const }],
 }
-const row = (key: string, value: Value): Copy => ({
+const row = (key: string, value: Value): ReplicaEntry => ({
   key,
   value,
   op: `${key}=${JSON.stringify(value)}`,
-  fate: 'committed',
+  state: 'committed',
 })
 
 function storyOf(): Story {
   const story = new Story(['db'], { ...database, replica: ({ context }) => copiesOf(context) })
   return story
 }
-const copiesOf = (context: unknown): readonly Copy[] => {
-  const { disk } = context as { readonly disk: readonly Copy[] }
+const copiesOf = (context: unknown): readonly ReplicaEntry[] => {
+  const { disk } = context as { readonly disk: readonly ReplicaEntry[] }
   return disk.length > 0 ? disk : [row('1', 10), row('2', 20)]
 }
 

@@ -54,10 +54,10 @@ function judgeLevel(level: Level, isolation: Isolation, { operations }: CheckInp
     if (whyIncomplete) return { holds: null, why: whyIncomplete }
     return holds === null ? { holds, why } : { holds: true, why: 'No transaction saw what it forbids.' }
   }
-  const settled = operations.find(({ ret }) => ret === worst.at)
+  const settled = operations.find(({ returnId: ret }) => ret === worst.at)
   const evidence: Evidence = {
     operations: worst.transactions,
-    ...(settled?.ret !== undefined && { trace: settled.ret }),
+    ...(settled?.returnId !== undefined && { trace: settled.returnId }),
   }
   return {
     holds: false,

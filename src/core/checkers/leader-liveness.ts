@@ -1,17 +1,17 @@
-import { slice } from '../engine/chunked-list.ts'
+import { chunkedSlice } from '../engine/chunked-list.ts'
 import type { Micros, NodeId } from '../engine/protocol.ts'
-import { reignsOf, stretchesOf, type Roles } from '../engine/roles.ts'
+import { getLeadershipIntervals, toIntervals, type RoleReducer } from '../engine/role-history.ts'
 import type { Checker } from './checker.ts'
 import { majorityIn, unlessCalm, type StableIntervals } from './stable-intervals.ts'
 import { atMs, listed } from './strings.ts'
 
-/** Promises of an election beyond its safety. `roles`: `rolesOf` the protocol, which knows of every term. */
+/** Promises of an election beyond its safety. `roles`: `getRoleReducer` the protocol, which knows of every term. */
 
 /** A leader that is gone sooner than this has hardly led. */
 export const STEADY: Micros = 1_000_000
 
 /** Where most servers are left alone, one of them comes to lead, alone and for a while (Raft, §5.6). */
-export const somebodyLeads = (roles: Roles, calm: StableIntervals): Checker => ({
+export const somebodyLeads = (roles: RoleReducer, calm: StableIntervals): Checker => ({
   id: 'somebody-leads',
   title: 'In the end somebody leads',
   whyUntested: ({ at }) =>
@@ -21,17 +21,17 @@ export const somebodyLeads = (roles: Roles, calm: StableIntervals): Checker => (
       at,
     ),
   judge({ recall, at }) {
-    // A program shows its role only once it has started, and `reignsOf` tells by the beginning whether anybody can lead.
-    const changes = slice(recall(roles)).map((change) =>
+    // A program shows its role only once it has started, and `getLeadershipIntervals` tells by the beginning whether anybody can lead.
+    const changes = chunkedSlice(recall(roles)).map((change) =>
       change.event < 0 && change.kind === 'other' ? { ...change, kind: 'follower' as const } : change,
     )
-    const reigns = reignsOf(changes)
+    const reigns = getLeadershipIntervals(changes)
     for (const stretch of calm.stretches) {
       const group = majorityIn(stretch, calm)
       const end = Math.min(stretch.to, at)
       if (!group || end - stretch.from < calm.patience + STEADY) continue
-      const turns = reigns.map(({ from, who }) => ({ from, who: who.filter((id) => group.includes(id)) }))
-      const within = stretchesOf(turns, (a, b) => a.who.join() === b.who.join())
+      const turns = reigns.map(({ from, leaders: who }) => ({ from, who: who.filter((id) => group.includes(id)) }))
+      const within = toIntervals(turns, (a, b) => a.who.join() === b.who.join())
         .map(({ from, to, who }) => ({ who, length: Math.min(to, end) - Math.max(from, stretch.from) }))
         .filter(({ length }) => length > 0)
       if (within.some(({ who, length }) => who.length === 1 && length >= STEADY)) continue
@@ -48,7 +48,7 @@ export const somebodyLeads = (roles: Roles, calm: StableIntervals): Checker => (
 })
 
 /** A server that has heard nobody since before a term began cannot have been chosen for it, unless it is the only one. */
-export const nobodyLeadsAlone = (roles: Roles, { stretches, servers }: StableIntervals): Checker => ({
+export const nobodyLeadsAlone = (roles: RoleReducer, { stretches, servers }: StableIntervals): Checker => ({
   id: 'nobody-leads-alone',
   title: 'Nobody makes itself leader',
   whyUntested: ({ at }) =>
@@ -56,7 +56,7 @@ export const nobodyLeadsAlone = (roles: Roles, { stretches, servers }: StableInt
       ? undefined
       : 'No server has been cut off from all others.',
   judge({ recall }) {
-    const changes = servers.length > 1 ? slice(recall(roles)) : []
+    const changes = servers.length > 1 ? chunkedSlice(recall(roles)) : []
     const aloneSince = (node: NodeId, at: Micros): Micros =>
       stretches.findLast(({ from, groups }) => from <= at && !groups.some((group) => group.join() === node))?.to ?? 0
     for (const { node, at, kind, epoch = 0, event } of changes) {

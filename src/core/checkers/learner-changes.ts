@@ -1,5 +1,10 @@
-import { beyond, isSame } from '../engine/user-edits.ts'
-import { interventionKinds, getTraits, type Intervention, type InterventionKind } from '../engine/interventions.ts'
+import { subtractScript, isJsonEqual } from '../engine/user-edits.ts'
+import {
+  interventionKinds,
+  getInterventionTraits,
+  type Intervention,
+  type InterventionKind,
+} from '../engine/interventions.ts'
 import type { Scenario } from '../engine/scenario.ts'
 
 /** What a learner's run has beyond the scenario as it is told. */
@@ -20,8 +25,8 @@ export interface ChangeCount {
 
 /** Some faults are ended by a line of the same kind. A clock that is set right jumps, too. */
 export function isFault(line: Intervention): boolean {
-  const { isFault: isOne, lasts } = getTraits(line.do)
-  return isOne && (line.do === 'skew' || line.do === 'drift' || lasts?.isOn(line) !== false)
+  const { isFault: isOne, lasting: lasts } = getInterventionTraits(line.do)
+  return isOne && (line.do === 'skew' || line.do === 'drift' || lasts?.isActive(line) !== false)
 }
 
 export function effortOf(run: Changed, told: Changed): ChangeCount {
@@ -46,11 +51,11 @@ function faultsAdded(lines: Changed['script'], own: Changed['script']): readonly
 /** The names of knobs and rules that are set otherwise. */
 export function settingsChanged(run: Changed, told: Changed): ReadonlySet<string> {
   const knobs = Object.keys({ ...told.knobs, ...run.knobs }).filter(
-    (knob) => !isSame(run.knobs?.[knob], told.knobs?.[knob]),
+    (knob) => !isJsonEqual(run.knobs?.[knob], told.knobs?.[knob]),
   )
   const [off = [], toldOff = []] = [run.rulesOff, told.rulesOff]
   const rules = [...off, ...toldOff].filter((rule) => off.includes(rule) !== toldOff.includes(rule))
-  const set = beyond(run.script, told.script).flatMap((line) => (line.do === 'set' ? [nameSet(line)] : []))
+  const set = subtractScript(run.script, told.script).flatMap((line) => (line.do === 'set' ? [nameSet(line)] : []))
   return new Set([...knobs, ...rules, ...set])
 }
 
@@ -79,8 +84,8 @@ export function isUndone({ script }: Changed, name: string, value: unknown): boo
   const values = script.flatMap((line) =>
     line.do === 'set' && nameSet(line) === name ? [line.rule === undefined ? line.value : line.on] : [],
   )
-  const first = values.findIndex((each) => isSame(each, value))
-  return values.slice(first + 1).some((each) => !isSame(each, value))
+  const first = values.findIndex((each) => isJsonEqual(each, value))
+  return values.slice(first + 1).some((each) => !isJsonEqual(each, value))
 }
 
 /** What was done to a line of the story, or to something else that is neither a fault nor a setting. */
@@ -93,15 +98,15 @@ export interface Meddling {
 
 export function meddlingOf(run: Changed, told: Changed & Pick<Scenario, 'endMs'>): readonly Meddling[] {
   const isSetting = ({ do: kind }: Intervention) => kind === 'set'
-  const more = beyond(run.script, told.script).filter((line) => !isSetting(line))
-  const gone = beyond(told.script, run.script).filter((line) => !isSetting(line))
+  const more = subtractScript(run.script, told.script).filter((line) => !isSetting(line))
+  const gone = subtractScript(told.script, run.script).filter((line) => !isSetting(line))
   const take = (line: Intervention, isIt: (other: Intervention) => boolean): boolean => {
     const place = more.findIndex((other) => nameOf(other) === nameOf(line) && isIt(other))
     if (place >= 0) more.splice(place, 1)
     return place >= 0
   }
   const isNear = (a: Intervention, b: Intervention) => Math.abs(a.atMs - b.atMs) <= NEAR * told.endMs
-  const isMoved = (a: Intervention, b: Intervention) => isSame({ ...a, atMs: b.atMs }, b)
+  const isMoved = (a: Intervention, b: Intervention) => isJsonEqual({ ...a, atMs: b.atMs }, b)
   const shifted = gone.filter((line) => take(line, (other) => isMoved(other, line) && isNear(other, line)))
   const far = gone.filter((line) => !shifted.includes(line) && take(line, (other) => isMoved(other, line)))
   const moved = [...shifted, ...far]
@@ -136,7 +141,9 @@ export function isKeptApart(
   const askedMs = [...workload, ...script.filter((line) => line.do === 'op')].map(({ atMs = 0 }) => atMs)
   return partitionsIn(script).every(({ atMs, sides }) => {
     const latestMs = Math.min(...askedMs.filter((ms) => ms >= atMs))
-    return partitionsIn(run.script).some((line) => line.atMs <= latestMs && isSame(parting(line.sides), parting(sides)))
+    return partitionsIn(run.script).some(
+      (line) => line.atMs <= latestMs && isJsonEqual(parting(line.sides), parting(sides)),
+    )
   })
 }
 

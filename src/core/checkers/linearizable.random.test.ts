@@ -1,13 +1,13 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { Does, Outcome, Value } from '../engine/protocol.ts'
+import type { OpSemantics, Outcome, Value } from '../engine/protocol.ts'
 import type { OperationRecord } from '../engine/world.ts'
 import type { CheckInput } from './checker.ts'
 import { Story } from './testing/story.ts'
 
 interface Asked {
   readonly id: string
-  readonly does: Does
+  readonly does: OpSemantics
   readonly input: Value
   readonly output: Value
   readonly outcome: Outcome
@@ -123,7 +123,7 @@ const recordOf = ({ id, does, input, output, outcome, start, end }: Asked): Oper
   client: `c${id}`,
   process: 0,
   calledAt: start,
-  call: start,
+  callId: start,
   outcome,
-  ...(end !== Infinity && { returnedAt: end, ret: end, value: output }),
+  ...(end !== Infinity && { returnedAt: end, returnId: end, value: output }),
 })

@@ -1,5 +1,5 @@
 import { isSameList } from '../../lib/lists.ts'
-import type { Copy, Reducer, Protocol } from '../engine/protocol.ts'
+import type { ReplicaEntry, Reducer, Protocol } from '../engine/protocol.ts'
 import type { OperationRecord } from '../engine/world.ts'
 import { byKey } from './history.ts'
 import type { Checker, CheckInput } from './checker.ts'
@@ -19,7 +19,7 @@ const LIMIT = 50_000
  */
 export function linearizer(
   protocol: Protocol,
-  given: Reducer<readonly Copy[]>,
+  given: Reducer<readonly ReplicaEntry[]>,
 ): (facts: CheckInput) => Linearizability {
   let known: ReadonlyMap<string, Judged> = new Map()
   let last: { readonly answered: readonly OperationRecord[]; readonly result: Linearizability } | undefined
@@ -143,7 +143,7 @@ export function linearizable(judge: (facts: CheckInput) => Linearizability): Che
         why,
         evidence: {
           operations: byNearness(result, facts),
-          ...(record?.ret !== undefined && { trace: record.ret }),
+          ...(record?.returnId !== undefined && { trace: record.returnId }),
         },
       }
     },

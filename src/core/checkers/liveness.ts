@@ -1,5 +1,5 @@
 import type { Micros, Value } from '../engine/protocol.ts'
-import type { Requests } from '../engine/optional-checks.ts'
+import type { CheckedOperations } from '../engine/optional-checks.ts'
 import type { OperationRecord } from '../engine/world.ts'
 import { answered, brokenWith, quoted, textOf, unlessAnswered } from './answers.ts'
 import type { Checker, CheckInput } from './checker.ts'
@@ -20,7 +20,7 @@ const possibleAt = (read: OperationRecord, { operations }: CheckInput, op?: stri
       each.op.op === op &&
       keyOf(each) === keyOf(read) &&
       each.outcome !== 'failed' &&
-      each.call < (read.ret ?? Infinity),
+      each.callId < (read.returnId ?? Infinity),
   )
 
 /** Those of them that were confirmed, and that all servers have had the time to learn of before the read was made. */
@@ -39,7 +39,7 @@ export const listIn = ({ value }: Pick<OperationRecord, 'value'>): readonly Valu
   Array.isArray(value) ? value : []
 
 /** Maelstrom's `broadcast`: a read answers with a list of what was added. What somebody has tried to take out may be in it or not. */
-export const allKnowInTheEnd = (requests: Requests, calm: StableIntervals): Checker => ({
+export const allKnowInTheEnd = (requests: CheckedOperations, calm: StableIntervals): Checker => ({
   id: 'all-know-in-the-end',
   title: 'In the end all know',
   whyUntested: unlessAnswered(requests.read),
@@ -73,7 +73,7 @@ export const sumOf = (adds: readonly OperationRecord[]): number =>
   adds.reduce((sum, { op }) => sum + Number(op.value ?? 1), 0)
 
 /** Maelstrom's `g-counter` and `pn-counter`: a read answers with a number. A change without an answer may count or not. */
-export const countsAddUp = (requests: Requests, calm: StableIntervals): Checker => ({
+export const countsAddUp = (requests: CheckedOperations, calm: StableIntervals): Checker => ({
   id: 'counts-add-up',
   title: 'The counts add up',
   whyUntested: unlessAnswered(requests.read),

@@ -1,4 +1,4 @@
-import { slice } from '../engine/chunked-list.ts'
+import { chunkedSlice } from '../engine/chunked-list.ts'
 import type { Reducer, NodeId } from '../engine/protocol.ts'
 import { isSameList } from '../../lib/lists.ts'
 import type { OperationRecord } from '../engine/world.ts'
@@ -22,12 +22,12 @@ export const sureEntriesAgree = (logs: Reducer<Logs>): Checker => ({
   id: 'sure-entries-agree',
   title: 'What is sure stays as it is',
   whyUntested: ({ recall }) =>
-    slice(recall(logs).changes).some(({ sure }) => sure.length > 0)
+    chunkedSlice(recall(logs).changes).some(({ sure }) => sure.length > 0)
       ? undefined
       : 'No server has taken a write for sure.',
   judge(facts) {
     const firsts: Held[] = []
-    for (const held of slice(facts.recall(logs).changes)) {
+    for (const held of chunkedSlice(facts.recall(logs).changes)) {
       for (const [place, op] of held.sure.entries()) {
         const first = (firsts[place] ??= held)
         const other = first.sure[place] ?? op
@@ -55,7 +55,7 @@ export const copiesCatchUp = (logs: Reducer<Logs>, calm: StableIntervals): Check
   title: 'Every log catches up',
   whyUntested: (facts) => nothingAcknowledged(facts) ?? unlessCalm(wholeIn(calm), calm.patience, facts.at),
   judge(facts) {
-    const changes = slice(facts.recall(logs).changes)
+    const changes = chunkedSlice(facts.recall(logs).changes)
     const keepers = facts.nodes.map(({ id }) => id).filter((id) => calm.servers.includes(id))
     for (const { from, to } of wholeIn(calm)) {
       const at = Math.min(to - 1, facts.at)

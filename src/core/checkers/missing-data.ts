@@ -1,4 +1,4 @@
-import { getReadability, type ServerData } from '../engine/readability.ts'
+import { getReadabilityReducer, type ServerData } from '../engine/program-readability.ts'
 import type { Checker, CheckInput, Finding } from './checker.ts'
 
 /** The finding of a checker that does not have the data that it needs. `why` says what it found and what it needs. */
@@ -6,7 +6,7 @@ export const lackingData = (why: string): Finding => ({ holds: null, lacksData: 
 
 /** Explains why the first unreadable one of `data` cannot be read. Always undefined for a built-in protocol. */
 export function whyUnreadable(facts: CheckInput, ...data: readonly ServerData[]): string | undefined {
-  const readability = getReadability(facts.protocol)
+  const readability = getReadabilityReducer(facts.protocol)
   if (!readability) return undefined
   const seen = facts.recall(readability)
   return data.map((each) => readability.whyUnreadable(seen, each, facts)).find((why) => why !== undefined)
@@ -17,8 +17,8 @@ export function whyUnreadable(facts: CheckInput, ...data: readonly ServerData[])
  * counters, and only the responses tell them apart. Always undefined for a built-in protocol.
  */
 export function whyNotSet({ protocol, operations }: CheckInput): string | undefined {
-  if (!getReadability(protocol)) return undefined
-  const changes = protocol.operations.filter(({ does }) => does !== undefined && does !== 'read')
+  if (!getReadabilityReducer(protocol)) return undefined
+  const changes = protocol.operations.filter(({ semantics: does }) => does !== undefined && does !== 'read')
   const isAdd = ({ op }: { readonly op: string }) => op === 'add'
   const usesAdd = changes.every(isAdd) || operations.some(({ op }) => isAdd(op))
   const isCounter =

@@ -38,7 +38,7 @@ describe('no-duplicate-effects', () => {
       leaf: follower,
       context: { disk: ops.map((op) => copy(op)) },
     })
-    const event: StepInfo = { at: 0, mono: 0, wall: 0, step: 0, node: 'n1', type: 'store', trace: 0 }
+    const event: StepInfo = { at: 0, mono: 0, wall: 0, step: 0, node: 'n1', type: 'store', traceId: 0 }
     const [empty, one, two] = [node(), node('w1'), node('w1', 'w2')]
     const first = fold.step(fold.start([empty], { rules: {} }), event, empty, one, { rules: {} })
     fold.step(first, event, one, two, { rules: {} })

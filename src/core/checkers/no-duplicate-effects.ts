@@ -1,5 +1,5 @@
 import type { Reducer } from '../engine/protocol.ts'
-import { getReadability } from '../engine/readability.ts'
+import { getReadabilityReducer } from '../engine/program-readability.ts'
 import type { OperationRecord } from '../engine/world.ts'
 import { answered, brokenWith, textOf } from './answers.ts'
 import type { Checker, CheckInput, Finding } from './checker.ts'
@@ -14,7 +14,7 @@ export function noDuplicateEffects(duplicates: Reducer<Duplicates>): Checker {
     title: 'No effect is applied twice',
     judge(facts) {
       const { found } = facts.recall(duplicates)
-      if (getReadability(facts.protocol)) return judgeProgram(facts, found)
+      if (getReadabilityReducer(facts.protocol)) return judgeProgram(facts, found)
       if (found === undefined) return { holds: true, why: 'No node holds the same effect twice.' }
       const { node, op, at, trace } = found
       const record = facts.operations.find((each) => each.op.id === op)
@@ -40,7 +40,7 @@ function judgeProgram(facts: CheckInput, found: Duplicates['found']): Finding {
       const why = `${operationText(append)} took effect more than once: ${operationText(read)} returned its value ${timesIn(read, append)} times.`
       const operations = [append.op.id, read.op.id]
       const nodes = found?.op === append.op.id && { nodes: [found.node] }
-      return { ...brokenWith(why, read), evidence: { operations, ...nodes, trace: read.ret ?? read.call } }
+      return { ...brokenWith(why, read), evidence: { operations, ...nodes, trace: read.returnId ?? read.callId } }
     }
   }
   const record = facts.operations.find(({ op }) => op.id === found?.op)

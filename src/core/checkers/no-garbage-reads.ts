@@ -1,5 +1,5 @@
 import { memoizeWeak } from '../../lib/memoize.ts'
-import type { Copy, Reducer } from '../engine/protocol.ts'
+import type { ReplicaEntry, Reducer } from '../engine/protocol.ts'
 import type { Checker, CheckInput, Finding } from './checker.ts'
 import { isLive } from './reducers/replica.ts'
 import { checkNoGarbageReads } from './garbage-reads.ts'
@@ -13,8 +13,11 @@ const id = 'no-ghosts'
 const title = 'Nothing comes from nowhere'
 
 /** What was read must have been written, and what is held at the end of a run must not be what failed. */
-export function noGarbageReads(historyAt: (facts: CheckInput) => History, given: Reducer<readonly Copy[]>): Checker {
-  const namesOf = memoizeWeak((copies: readonly Copy[]) => new Set(copies.map(({ value }) => nameOf(value))))
+export function noGarbageReads(
+  historyAt: (facts: CheckInput) => History,
+  given: Reducer<readonly ReplicaEntry[]>,
+): Checker {
+  const namesOf = memoizeWeak((copies: readonly ReplicaEntry[]) => new Set(copies.map(({ value }) => nameOf(value))))
   const reads = historyCheck(id, title, historyAt, (history, facts) =>
     checkNoGarbageReads(history, namesOf(facts.recall(given))),
   )
@@ -31,7 +34,7 @@ export function noGarbageReads(historyAt: (facts: CheckInput) => History, given:
   }
 }
 
-function ghostCopy(facts: CheckInput, given: readonly Copy[]): Finding | undefined {
+function ghostCopy(facts: CheckInput, given: readonly ReplicaEntry[]): Finding | undefined {
   const { nodes, operations, protocol } = facts
   const asked = new Map(operations.map((record) => [record.op.id, record]))
   const known = new Set(given.map(({ op }) => op))
@@ -48,7 +51,7 @@ function ghostCopy(facts: CheckInput, given: readonly Copy[]): Finding | undefin
         ...(record && { operations: [copy.op] }),
         nodes: [node.id],
         entries: [`${copy.key} = ${valueText(copy.value)}`],
-        ...(record && { trace: record.ret ?? record.call }),
+        ...(record && { trace: record.returnId ?? record.callId }),
       }
       return { holds: false, at: facts.endsAt, why, evidence }
     }

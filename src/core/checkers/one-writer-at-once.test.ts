@@ -64,7 +64,7 @@ describe('one-writer-at-once', () => {
   it('a protocol may say itself who takes writes: a leader that needs a majority for each does not', () => {
     const story = new Story(['n1', 'n2'], {
       ...storyProtocol,
-      takesWrites: ({ context }) => (context as { alone?: boolean }).alone === true,
+      acceptsWrites: ({ context }) => (context as { alone?: boolean }).alone === true,
     })
     story.happens(10, 'n1', 'elected', { leaf: leader })
     story.happens(20, 'n2', 'elected', { leaf: leader })

@@ -1,5 +1,5 @@
-import { micros } from '../engine/protocol.ts'
-import type { OptionalCheckId, Requests } from '../engine/optional-checks.ts'
+import { msToMicros } from '../engine/protocol.ts'
+import type { OptionalCheckId, CheckedOperations } from '../engine/optional-checks.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import { answersDiffer, answersSayWhatWasAsked, enoughAnswered, type Owing } from './answers.ts'
 import type { Checker, CheckInput } from './checker.ts'
@@ -20,7 +20,7 @@ export interface Given {
   /** One that `withFurtherFolds` has made. */
   readonly suite: Suite
   readonly calm: StableIntervals
-  readonly requests: Requests
+  readonly requests: CheckedOperations
   readonly owing: Owing
 }
 
@@ -49,19 +49,19 @@ const atTheEnd = (check: Checker): Checker => ({
 })
 
 const PATIENCE_MS = 3000
-const USUAL: Requests = { change: 'write', read: 'read' }
+const USUAL: CheckedOperations = { change: 'write', read: 'read' }
 
 /** Those that the suite's scenario asks for, of those that its protocol can be asked for. */
 export function askedChecks(suite: Suite): readonly Checker[] {
   const { also = [], patienceMs = PATIENCE_MS } = suite.asked ?? {}
-  const offered = (suite.protocol.further ?? []).filter(({ check }) => also.includes(check))
+  const offered = (suite.protocol.optionalChecks ?? []).filter(({ check }) => also.includes(check))
   return offered.map(({ check, requests = USUAL }) => {
     // When the servers are left alone depends on the script, and each act makes another.
     const under = memoizeWeak((plan: CheckInput['plan']) =>
       optionalCheckers[check]({
         suite,
         requests,
-        calm: getStableIntervals(plan, micros(patienceMs), {
+        calm: getStableIntervals(plan, msToMicros(patienceMs), {
           regroups: suite.protocol.takesIn !== undefined,
         }),
         owing: { ops: [requests.change, requests.read], needs: 'most', inARow: 3 },

@@ -30,7 +30,7 @@ export function replacedAmong(
     }
   }
   for (const { event, gone, fresh } of changesIn(discards)) {
-    judgeUntil(event.trace)
+    judgeUntil(event.traceId)
     const ops = held.get(event.node) ?? new Set()
     held.set(event.node, ops)
     // What is on a disk has taken the place of what was there before, also while its server is down.
@@ -51,8 +51,8 @@ export function supersedes(writer: OperationRecord | undefined, record: Operatio
 
 /** A client may ask again in the very microsecond of its last answer: then the trace tells. */
 export function wasOverBefore(
-  { returnedAt = Infinity, ret = Infinity }: OperationRecord,
-  { calledAt, call }: OperationRecord,
+  { returnedAt = Infinity, returnId: ret = Infinity }: OperationRecord,
+  { calledAt, callId: call }: OperationRecord,
 ): boolean {
   return returnedAt < calledAt || (returnedAt === calledAt && ret < call)
 }

@@ -1,4 +1,4 @@
-import { millis } from '../engine/protocol.ts'
+import { microsToMs } from '../engine/protocol.ts'
 import type { CheckInput } from './checker.ts'
 import { isUnderWay } from './write-status.ts'
 import type { Discards } from './reducers/discards.ts'
@@ -17,7 +17,7 @@ export function whyNotQuiescent(facts: CheckInput, { changedAt }: Discards): str
   const open = operations.filter(({ outcome }) => outcome === 'open').length
   if (open > 0) return `The run did not come to rest: ${counted(open, 'operation')} still open at its end.`
   if (changedAt > at - quiet) {
-    return `The run did not come to rest: a disk changed at ${atMs(changedAt)}, within its last ${millis(quiet)} ms.`
+    return `The run did not come to rest: a disk changed at ${atMs(changedAt)}, within its last ${microsToMs(quiet)} ms.`
   }
   return undefined
 }

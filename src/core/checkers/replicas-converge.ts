@@ -1,5 +1,5 @@
 import { groupBy } from '../../lib/lists.ts'
-import type { Copy, Reducer, NodeId, NodeState, Protocol } from '../engine/protocol.ts'
+import type { ReplicaEntry, Reducer, NodeId, NodeState, Protocol } from '../engine/protocol.ts'
 import type { Checker, CheckInput } from './checker.ts'
 import { lastDiscards } from './reducers/discards.ts'
 import type { Discards } from './reducers/discards.ts'
@@ -55,7 +55,7 @@ function whyNotYet(
 ): string | undefined {
   const what = 'The run did not come to rest:'
   for (const node of nodes) {
-    const due = node.up === 'up' ? protocol.owes?.(node).find((other) => lacking.includes(other)) : undefined
+    const due = node.up === 'up' ? protocol.pendingPeers?.(node).find((other) => lacking.includes(other)) : undefined
     if (due !== undefined) return `${what} ${node.id} still had something to tell ${due}.`
   }
   const timer = timers.find(({ node, startedAt }) => holders.includes(node) && startedAt <= changedAt)
@@ -77,7 +77,7 @@ function agreement(running: readonly Replica[]): string {
 
 interface Replica {
   readonly node: NodeState
-  readonly copies: readonly Copy[]
+  readonly copies: readonly ReplicaEntry[]
 }
 
 function runningReplicas({ nodes, protocol }: CheckInput): readonly Replica[] {
@@ -91,7 +91,7 @@ function runningReplicas({ nodes, protocol }: CheckInput): readonly Replica[] {
 
 /** What some of the running servers hold, or hold more often, and others do not. */
 interface Gap {
-  readonly copy: Copy
+  readonly copy: ReplicaEntry
   readonly holders: readonly NodeId[]
   readonly lacking: readonly NodeId[]
 }
@@ -101,17 +101,17 @@ function allSame([first, ...others]: readonly Replica[]): boolean {
   return others.every(
     ({ copies }) =>
       copies.length === first?.copies.length &&
-      copies.every((copy, place) => isSame(copy, first.copies[place] as Copy)),
+      copies.every((copy, place) => isSame(copy, first.copies[place] as ReplicaEntry)),
   )
 }
 
-const isSame = (a: Copy, b: Copy): boolean => a.op === b.op && a.key === b.key && a.value === b.value
+const isSame = (a: ReplicaEntry, b: ReplicaEntry): boolean => a.op === b.op && a.key === b.key && a.value === b.value
 
-const nameOf = ({ key, value, op }: Copy): string => JSON.stringify([key, value, op ?? null])
+const nameOf = ({ key, value, op }: ReplicaEntry): string => JSON.stringify([key, value, op ?? null])
 
 function gapsIn(replicas: readonly Replica[], protocol: Protocol): readonly Gap[] {
   const servers = replicas.map(({ node }) => node)
-  const copies = new Map<string, Copy>()
+  const copies = new Map<string, ReplicaEntry>()
   const counts = replicas.map((replica) => {
     const count = new Map<string, number>()
     for (const copy of replica.copies) {
@@ -126,7 +126,7 @@ function gapsIn(replicas: readonly Replica[], protocol: Protocol): readonly Gap[
     const isWhole = (place: number): boolean => (counts[place]?.get(name) ?? 0) === most
     const holders = replicas.filter((_, place) => isWhole(place)).map(({ node }) => node.id)
     const lacking = replicas
-      .filter(({ node }, place) => !isWhole(place) && (protocol.keepsCopies?.(node, copy.key, servers) ?? true))
+      .filter(({ node }, place) => !isWhole(place) && (protocol.isReplica?.(node, copy.key, servers) ?? true))
       .map(({ node }) => node.id)
     return lacking.length === 0 ? [] : [{ copy, holders, lacking }]
   })
@@ -149,7 +149,7 @@ function evidenceOf(gaps: readonly Gap[], { operations }: CheckInput, memory: Di
   const discard = first && lastDiscards(memory, [first.op.id]).get(first.op.id)
   // Who lacks it let go of it then; or it was never copied.
   const isLetGo = discard !== undefined && nodes.includes(discard.node)
-  const trace = isLetGo ? discard.trace : (first?.ret ?? first?.call)
+  const trace = isLetGo ? discard.traceId : (first?.returnId ?? first?.callId)
   return {
     ...(records.length > 0 && { operations: records.map(({ op }) => op.id) }),
     nodes,
@@ -173,5 +173,5 @@ function keyInTwoOrders(
   return undefined
 }
 
-const ordersOf = (copies: readonly Copy[]): ReadonlyMap<string, string> =>
+const ordersOf = (copies: readonly ReplicaEntry[]): ReadonlyMap<string, string> =>
   new Map([...groupBy(copies, ({ key }) => key)].map(([key, own]) => [key, own.map(nameOf).join()]))

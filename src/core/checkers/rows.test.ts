@@ -10,7 +10,7 @@ const protocol = {
   ...storyProtocol,
   operations: [
     ...storyProtocol.operations,
-    { op: 'insert', label: 'Insert', by: 'client', takes: ['value'], does: 'write' } as const,
+    { op: 'insert', label: 'Insert', by: 'client', takes: ['value'], semantics: 'write' } as const,
   ],
 }
 

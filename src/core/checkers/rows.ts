@@ -1,6 +1,6 @@
 import { memoizeWeak } from '../../lib/memoize.ts'
 import { groupBy } from '../../lib/lists.ts'
-import type { Operation, Protocol, Value } from '../engine/protocol.ts'
+import type { OperationSpec, Protocol, Value } from '../engine/protocol.ts'
 import type { OperationRecord } from '../engine/world.ts'
 import type { Checker, CheckInput } from './checker.ts'
 import { readerOf } from './operations.ts'
@@ -27,7 +27,7 @@ interface Rows {
   readonly views: readonly View[]
 }
 
-const choosesKey = ({ does, takes }: Operation): boolean => does === 'write' && !takes.includes('key')
+const choosesKey = ({ semantics: does, takes }: OperationSpec): boolean => does === 'write' && !takes.includes('key')
 
 export const givesIds = ({ operations }: Protocol): boolean => operations.some(choosesKey)
 
@@ -61,7 +61,7 @@ export const rowsIn = memoizeWeak((facts: CheckInput): Rows => {
   }
 })
 
-const byAnswer = (a: OperationRecord, b: OperationRecord): number => (a.ret ?? 0) - (b.ret ?? 0)
+const byAnswer = (a: OperationRecord, b: OperationRecord): number => (a.returnId ?? 0) - (b.returnId ?? 0)
 
 const isSame = (a: Value | undefined, b: Value | undefined): boolean =>
   JSON.stringify(a ?? null) === JSON.stringify(b ?? null)
@@ -74,7 +74,7 @@ export const idsNameOneRow: Checker = {
     const [first] = reused
     if (!first) return { holds: true, why: 'No id was given to two rows.' }
     const { second } = first
-    const { returnedAt = second.calledAt, ret } = second
+    const { returnedAt = second.calledAt, returnId: ret } = second
     const view = views.at(-1)
     const operations = [first.first, second, ...(view ? [view.read] : [])].map(({ op }) => op.id)
     return {

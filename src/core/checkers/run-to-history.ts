@@ -1,4 +1,4 @@
-import type { Does, Protocol, Value } from '../engine/protocol.ts'
+import type { OpSemantics, Protocol, Value } from '../engine/protocol.ts'
 import type { OperationRecord } from '../engine/world.ts'
 import type { Call, FaultBand, History, ModelName } from './history.ts'
 import { readerOf } from './operations.ts'
@@ -25,7 +25,7 @@ export function callsOf(operations: readonly OperationRecord[], protocol: Protoc
   const nameOf = processNames()
   const kinds = new Map(protocol.operations.map(({ op, of }) => [op, of]))
   return withKeys(operations, protocol)
-    .toSorted((a, b) => a.call - b.call)
+    .toSorted((a, b) => a.callId - b.callId)
     .map((record) => callOf(record, doesOf(record) ?? 'read', nameOf(record), kinds.get(record.op.op)))
 }
 
@@ -55,8 +55,8 @@ export function withKeys(operations: readonly OperationRecord[], protocol: Proto
   })
 }
 
-function callOf(record: OperationRecord, does: Does, process: string, of?: string): Call {
-  const { op, calledAt, call, ret, returnedAt, value = null } = record
+function callOf(record: OperationRecord, does: OpSemantics, process: string, of?: string): Call {
+  const { op, calledAt, callId: call, returnId: ret, returnedAt, value = null } = record
   const outcome = record.outcome === 'open' ? 'unknown' : record.outcome
   const isKnown = outcome !== 'unknown'
   return {
@@ -107,8 +107,8 @@ function processNames(): (record: OperationRecord) => string {
  */
 export function modelOf(calls: readonly Pick<Call, 'does'>[], { operations }: Protocol): ModelName {
   const done = new Set(calls.map(({ does }) => does))
-  const kept = new Set(operations.flatMap(({ does, of }) => (does && of === undefined ? [does] : [])))
-  const isOnly = (...some: readonly Does[]): boolean =>
+  const kept = new Set(operations.flatMap(({ semantics: does, of }) => (does && of === undefined ? [does] : [])))
+  const isOnly = (...some: readonly OpSemantics[]): boolean =>
     some.some((does) => done.has(does)) ||
     (some.some((does) => kept.has(does)) && !kept.has('write') && !kept.has('cas'))
   if (isOnly('txn')) return 'rw-register'

@@ -47,7 +47,7 @@ describe('sequential', () => {
   })
 
   it('says nothing of transactions', () => {
-    const txn = { op: 'txn', label: '', by: 'client', takes: ['value'], does: 'txn' } as const
+    const txn = { op: 'txn', label: '', by: 'client', takes: ['value'], semantics: 'txn' } as const
     const operations = [...storyProtocol.operations, txn]
     const story = new Story(['n1'], { ...storyProtocol, operations })
     story.asks({ id: 't1', op: 'txn', value: [['r', 'x', null]], from: 0, to: 10, answer: [['r', 'x', 1]] })

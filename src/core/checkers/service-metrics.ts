@@ -1,4 +1,4 @@
-import { millis, type Micros, type Protocol } from '../engine/protocol.ts'
+import { microsToMs, type Micros, type Protocol } from '../engine/protocol.ts'
 import type { OperationRecord } from '../engine/world.ts'
 import type { CheckInput } from './checker.ts'
 import { isAcknowledgedWrite, readerOf } from './operations.ts'
@@ -20,7 +20,7 @@ export function availability(facts: CheckInput): number | null {
 /** Ok answers per second of virtual time since the run began. Null at its very beginning. */
 export function goodput({ at, operations }: CheckInput): number | null {
   const ok = operations.filter(({ outcome }) => outcome === 'ok').length
-  return at === 0 ? null : (ok * 1000) / millis(at)
+  return at === 0 ? null : (ok * 1000) / microsToMs(at)
 }
 
 /**
@@ -43,7 +43,7 @@ export function timeToRestoreMs(facts: CheckInput): number | null {
     }
   }
   for (const since of waitsSince.values()) longest = Math.max(longest, facts.at - since)
-  return millis(longest)
+  return microsToMs(longest)
 }
 
 /** How long the acknowledged writes took from call to answer, in ms, ascending. */
@@ -51,14 +51,14 @@ export function ackLatenciesMs(operations: readonly OperationRecord[], protocol:
   const doesOf = readerOf(protocol)
   return operations
     .filter((record) => isAcknowledgedWrite(record, doesOf(record)))
-    .map(({ calledAt, returnedAt }) => millis((returnedAt ?? calledAt) - calledAt))
+    .map(({ calledAt, returnedAt }) => microsToMs((returnedAt ?? calledAt) - calledAt))
     .sort((a, b) => a - b)
 }
 
 /** The longest time from a request to its answer, or to now where there is none, in ms; null where nobody has asked. */
 export function longestWaitMs({ operations, at }: CheckInput): number | null {
   const waits = operations.map(({ calledAt, returnedAt = at }) => returnedAt - calledAt)
-  return waits.length === 0 ? null : millis(waits.reduce((longest, each) => Math.max(longest, each)))
+  return waits.length === 0 ? null : microsToMs(waits.reduce((longest, each) => Math.max(longest, each)))
 }
 
 /** The smallest value that at least so many percent do not exceed; null of nothing. `sorted` ascends. */
@@ -86,5 +86,5 @@ export function lostWindowMs({ operations }: CheckInput, fates: WriteFates): num
     from = Math.min(from, returnedAt)
     to = Math.max(to, fate.lostBy?.at ?? returnedAt)
   }
-  return to > from ? millis(to - from) : 0
+  return to > from ? microsToMs(to - from) : 0
 }

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { micros } from '../engine/protocol.ts'
+import { msToMicros } from '../engine/protocol.ts'
 import type { Intervention } from '../engine/interventions.ts'
-import { makePlan } from '../engine/plan.ts'
+import { createPlan } from '../engine/plan.ts'
 import { Simulation } from '../engine/simulation.ts'
 import { protocol } from '../../content/protocols/primary-backup/protocol.ts'
 import { cluster } from '../../content/protocols/testing/cluster.ts'
@@ -19,13 +19,13 @@ function after(lines: readonly Line[]) {
   const script = lines.map((line, i) => ({ atMs: APART_MS * (i + 1), ...line }))
   const endMs = APART_MS * (lines.length + 1)
   const workload = [{ op: 'write', key: 'x', every: APART_MS / 2 }]
-  const plan = makePlan(cluster(protocol, { nodes: 2, script, workload, endMs }), protocol)
-  const simulation = new Simulation(plan, { folds: [] })
+  const plan = createPlan(cluster(protocol, { nodes: 2, script, workload, endMs }), protocol)
+  const simulation = new Simulation(plan, { reducers: [] })
   simulation.runTo(plan.endsAt)
   const { nodes, links } = simulation.world()
-  const running = nodes.filter(({ client, now }) => !client && now.up === 'up').map(({ now }) => now.id)
+  const running = nodes.filter(({ client, state: now }) => !client && now.up === 'up').map(({ state: now }) => now.id)
   return {
-    said: getStableIntervals(plan, micros(1)).stretches.at(-1)?.groups,
+    said: getStableIntervals(plan, msToMicros(1)).stretches.at(-1)?.groups,
     seen: links.length > 0 ? [] : [running],
   }
 }

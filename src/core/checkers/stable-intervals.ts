@@ -1,5 +1,5 @@
-import { micros, type Micros, type NodeId } from '../engine/protocol.ts'
-import { getTraits, type Intervention } from '../engine/interventions.ts'
+import { msToMicros, type Micros, type NodeId } from '../engine/protocol.ts'
+import { getInterventionTraits, type Intervention } from '../engine/interventions.ts'
 import type { Plan } from '../engine/plan.ts'
 import { after, NO_FAULTS, groupsIn, withFault } from './active-faults.ts'
 import { atMs } from './strings.ts'
@@ -38,14 +38,16 @@ export function getStableIntervals(
   const turns = [{ from: 0, groups: groupsIn(weather, servers) }]
   for (const line of script.filter(endsStretch)) {
     weather = regroups && line.do === 'op' ? withFault(weather, line) : after(line, weather)
-    turns.push({ from: micros(line.atMs), groups: groupsIn(weather, servers) })
+    turns.push({ from: msToMicros(line.atMs), groups: groupsIn(weather, servers) })
   }
   const stretches = turns.map((turn, i) => ({ ...turn, to: turns[i + 1]?.from ?? Infinity }))
   return { servers, patience, stretches: stretches.filter(({ from, to }) => from < to) }
 }
 
 const endsStretch = (line: Intervention): boolean =>
-  line.do === 'op' ? line.node !== undefined : line.do === 'tamper' || getTraits(line.do).to !== 'message'
+  line.do === 'op'
+    ? line.node !== undefined
+    : line.do === 'tamper' || getInterventionTraits(line.do).target !== 'message'
 
 /** Those in which all servers run and reach each other. */
 export const wholeIn = ({ stretches, servers }: StableIntervals): readonly StableInterval[] =>

@@ -1,11 +1,11 @@
 import { groupBy } from '../../lib/lists.ts'
-import { millis } from '../engine/protocol.ts'
+import { microsToMs } from '../engine/protocol.ts'
 import type { StepInfo, Micros, Value } from '../engine/protocol.ts'
 import type { OperationRecord } from '../engine/world.ts'
 
 /** How the sentences of all checks name things. Ids stay as they are; whoever shows them may put names there. */
 
-export const atMs = (at: Micros): string => `${millis(at)} ms`
+export const atMs = (at: Micros): string => `${microsToMs(at)} ms`
 
 /** Matches a string that would read as a number, boolean, null or list without quotes. */
 const AMBIGUOUS = /^(-?\d+(\.\d+)?(e[+-]?\d+)?|true|false|null|nothing|\[.*\])$/

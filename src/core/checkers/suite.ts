@@ -1,7 +1,7 @@
 import { memoizeWeak } from '../../lib/memoize.ts'
-import type { Copy, Reducer, Metric, Protocol } from '../engine/protocol.ts'
-import { getReadability } from '../engine/readability.ts'
-import { rolesByState, rolesOf, type Roles } from '../engine/roles.ts'
+import type { ReplicaEntry, Reducer, Metric, Protocol } from '../engine/protocol.ts'
+import { getReadabilityReducer } from '../engine/program-readability.ts'
+import { createFastRoleReducer, getRoleReducer, type RoleReducer } from '../engine/role-history.ts'
 import type { Scenario } from '../engine/scenario.ts'
 import type { CheckInput } from './checker.ts'
 import { writeFates, type WriteFates } from './write-status.ts'
@@ -25,8 +25,8 @@ export interface Suite {
   readonly discards: ReturnType<typeof discardsFold>
   readonly duplicates: Reducer<Duplicates>
   readonly writers: Reducer<Writers>
-  readonly given: Reducer<readonly Copy[]>
-  readonly roles: Roles
+  readonly given: Reducer<readonly ReplicaEntry[]>
+  readonly roles: RoleReducer
   /** Only where clients ask for transactions. */
   readonly installed?: Reducer<Installed>
   readonly invariants: readonly {
@@ -46,12 +46,12 @@ export interface Suite {
 }
 
 /** `roles`: another one for a run that is shown. */
-export function suiteOf(protocol: Protocol, roles: Roles = rolesByState(protocol)): Suite {
+export function suiteOf(protocol: Protocol, roles: RoleReducer = createFastRoleReducer(protocol)): Suite {
   const changeOf = replicaChanges(protocol)
   const discards = discardsFold(changeOf)
   const writers = writersFold(protocol)
   const given = givenFold(protocol)
-  const hasTransactions = protocol.operations.some(({ does }) => does === 'txn')
+  const hasTransactions = protocol.operations.some(({ semantics: does }) => does === 'txn')
   const duplicates = duplicatesFold(changeOf, hasTransactions)
   const installed = hasTransactions ? [installedFold(protocol, changeOf)] : []
   const invariants = protocol.invariants.map((invariant) => ({
@@ -59,12 +59,12 @@ export function suiteOf(protocol: Protocol, roles: Roles = rolesByState(protocol
     title: invariant.title,
     ...(invariant.of !== undefined && { of: invariant.of }),
     watched: watch(invariant),
-    ...(invariant.tellsLast && { tellsLast: invariant.tellsLast }),
+    ...(invariant.reportsLatest && { tellsLast: invariant.reportsLatest }),
     ...(invariant.whyOpen && { whyOpen: (h: unknown) => invariant.whyOpen?.(h) }),
-    ...(invariant.whyUntested && { whyUntested: (h: unknown) => invariant.whyUntested?.(h) }),
+    ...(invariant.whyVacuous && { whyUntested: (h: unknown) => invariant.whyVacuous?.(h) }),
   }))
-  const { measures } = protocol
-  const readability = getReadability(protocol)
+  const { metrics: measures } = protocol
+  const readability = getReadabilityReducer(protocol)
   const fates = lastingFates(
     datedFates((facts) => writeFates(facts, discards)),
     discards,
@@ -98,7 +98,7 @@ export function suiteOf(protocol: Protocol, roles: Roles = rolesByState(protocol
 
 /** With what the checks of `optional-checkers.ts` remember, too. */
 export function withFurtherFolds(suite: Suite): Suite {
-  const roles = rolesOf(suite.protocol)
+  const roles = getRoleReducer(suite.protocol)
   const folds = suite.folds.map((fold) => (fold === suite.roles ? roles : fold))
   return { ...suite, roles, folds: [...folds, lastTalk, logsOf(suite.protocol)] }
 }
@@ -108,7 +108,7 @@ export const asking = (suite: Suite, { checks }: Pick<Scenario, 'checks'>): Suit
   checks ? { ...withFurtherFolds(suite), asked: checks } : suite
 
 /** What the disks held that the nodes brought. */
-function givenFold(protocol: Protocol): Reducer<readonly Copy[]> {
+function givenFold(protocol: Protocol): Reducer<readonly ReplicaEntry[]> {
   return {
     id: 'checks/given',
     start: (nodes) => nodes.flatMap((node) => protocol.replica(node)),

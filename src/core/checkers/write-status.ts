@@ -151,7 +151,7 @@ function threatTo({ id, key }: Op, { facts: { nodes, protocol }, fates, lostByRe
   if (fate === 'overwritten' || !protocol.clusterOf) return undefined
   const clustersOf = (servers: readonly NodeState[]) =>
     new Set(servers.flatMap((node) => protocol.clusterOf?.(node) ?? []))
-  const all = clustersOf(nodes.filter((node) => protocol.keepsCopies?.(node, key, nodes) ?? true))
+  const all = clustersOf(nodes.filter((node) => protocol.isReplica?.(node, key, nodes) ?? true))
   const holding = clustersOf(nodes.filter((node) => on.includes(node.id)))
   return all.size > 1 && all.size > holding.size ? 'splitBrain' : undefined
 }
@@ -182,7 +182,7 @@ function replacedIn(facts: CheckInput, discards: Discards, { holders, parted }: 
     const isGivenUp = typeof why === 'number' || (why === undefined && live.length === 0 && !mayReturn)
     if (live.length > 1 || !isGivenUp || !isAcknowledgedWrite(record, does)) continue
     const toldAt = typeof why === 'number' ? why : 0
-    const by = live.length > 0 ? LATEST : Math.max(toldAt, record.ret ?? 0)
+    const by = live.length > 0 ? LATEST : Math.max(toldAt, record.returnId ?? 0)
     if (!isRegister(does) && isTakenOut(record, by, facts)) replaced.add(record.op.id)
     else if (isRegister(does) || isOneThingAKey) written.push({ record, by })
   }
@@ -193,14 +193,14 @@ function replacedIn(facts: CheckInput, discards: Discards, { holders, parted }: 
 /** On how many servers there is to be a copy. Who holds no copies of others holds the only one. */
 function keepersByKey({ nodes, protocol }: CheckInput): (key?: string) => number {
   if (protocol.replicates === false) return () => 1
-  if (!protocol.keepsCopies) return () => nodes.length
+  if (!protocol.isReplica) return () => nodes.length
   const known = new Map<string | undefined, number>()
   return (key) => {
     const count =
       known.get(key) ??
       Math.max(
-        nodes.filter((node) => protocol.keepsCopies?.(node, key, nodes)).length,
-        ...nodes.map((node) => protocol.copiesOf?.(node, key ?? '') ?? 0),
+        nodes.filter((node) => protocol.isReplica?.(node, key, nodes)).length,
+        ...nodes.map((node) => protocol.replicationFactor?.(node, key ?? '') ?? 0),
       )
     known.set(key, count)
     return count
@@ -214,7 +214,7 @@ function isTakenOut(record: OperationRecord, by: number, { operations, protocol 
     (other) =>
       removals.some(({ op }) => op === other.op.op) &&
       other.outcome !== 'failed' &&
-      other.call < by &&
+      other.callId < by &&
       other.op.key === record.op.key &&
       JSON.stringify(other.op.value) === JSON.stringify(record.op.value) &&
       !wasOverBefore(other, record),
@@ -248,7 +248,7 @@ function whoHoldsWhat({ protocol, nodes }: CheckInput): ReadonlyMap<string, Hold
       holders.set(copy.op, held)
       const side = isLive(node, copy) ? held.live : held.aside
       if (side.at(-1) !== node.id) side.push(node.id)
-      held.mayReturn ||= node.up === 'down' && copy.fate !== 'undone'
+      held.mayReturn ||= node.up === 'down' && copy.state !== 'undone'
     }
   }
   return holders

@@ -1,330 +1,334 @@
 import { withOffset } from './clock.ts'
-import { micros, type Protocol } from './protocol.ts'
-import type { Armed, SimulationState, ScheduledEvent, Held, NodeRuntime } from './simulation-state.ts'
+import { msToMicros, type Protocol } from './protocol.ts'
+import type { ArmedSelector, SimulationState, ScheduledEvent, HeldMessage, NodeRuntime } from './simulation-state.ts'
 import {
-  switchKinds,
+  toggleFaultKinds,
   type Intervention,
   type InterventionKind,
   type InterventionOf,
   type ToggleFaultKind,
 } from './interventions.ts'
-import { crash } from './crash.ts'
-import * as life from './node-lifecycle.ts'
-import { beginLine, endLine } from './intervention-trace.ts'
-import { withFault } from './network.ts'
-import { addedNode, firstRole, roleOfAdded } from './plan.ts'
-import { stopBlocked } from './send-message.ts'
-import { newOp, order, request } from './requests.ts'
-import { latestOf } from './latest-leader.ts'
-import { plainEvent } from './machine-events.ts'
-import { handle } from './dispatch.ts'
-import { randomOfTimer, setDrift, stopTimer } from './timers.ts'
-import { applyMessageFault, treatHeld, type OneMessage } from './message-faults.ts'
+import { crashNode } from './crash.ts'
+import * as lifecycle from './node-lifecycle.ts'
+import { beginIntervention, endIntervention } from './intervention-trace.ts'
+import { addLinkFault } from './network.ts'
+import { planAddedNode, getDefaultRole, getAddedNodeRole } from './plan.ts'
+import { dropBlockedMessages } from './send-message.ts'
+import { createOp, submitOperatorCommand, submitClientOp } from './requests.ts'
+import { getHighestEpochLeader } from './latest-leader.ts'
+import { createMachineEvent } from './machine-events.ts'
+import { dispatchEvent } from './dispatch.ts'
+import { createTimerRandom, setClockDrift, stopNodeTimer } from './timers.ts'
+import { applyMessageFault, applyToHeldMessage, type MessageIntervention } from './message-faults.ts'
 
-const done = null
+const APPLIED = null
 
-/** What one line of the script does, on this shell and with this trace id as the cause. Returns why it does not apply, or null. */
-type Doing<K extends InterventionKind> = (
-  core: SimulationState,
-  line: InterventionOf<K>,
-  trace: number,
-  met: string[],
+/** Applies an intervention and adds its nodes to `affected`. Returns null, or why it was skipped. */
+type InterventionHandler<K extends InterventionKind> = (
+  sim: SimulationState,
+  intervention: InterventionOf<K>,
+  causeId: number,
+  affected: string[],
 ) => string | null
 
-/** A selector that waits for its message: armed when its instant began, carried out when the message is sent. */
-export const waitsForMessage = (line: Intervention): line is Waiting => isSelector(line) && line.do !== 'release'
+/** Returns true for a message selector that is armed at its time and applied when a match is sent. */
+export const waitsForMessage = (intervention: Intervention): intervention is SelectorIntervention =>
+  isSelector(intervention) && intervention.do !== 'release'
 
-type Waiting = Exclude<OneMessage, { do: 'release' }>
+type SelectorIntervention = Exclude<MessageIntervention, { do: 'release' }>
 
-/** Carries out a line whose time has come. */
-export function apply(core: SimulationState, line: Intervention): void {
-  const trace = beginLine(core, line, -1)
-  const met: string[] = []
-  const doing = doings[line.do] as Doing<InterventionKind>
-  endLine(core, line, trace, doing(core, line, trace, met), met)
+export function applyIntervention(sim: SimulationState, intervention: Intervention): void {
+  const causeId = beginIntervention(sim, intervention, -1)
+  const affected: string[] = []
+  const handler = handlers[intervention.do] as InterventionHandler<InterventionKind>
+  endIntervention(sim, intervention, causeId, handler(sim, intervention, causeId, affected), affected)
 }
 
-/** A line that does not apply, and is told so when its turn comes. */
-export function refuse(core: SimulationState, line: Intervention, reason: string): void {
-  endLine(core, line, beginLine(core, line, -1), reason, [])
+export function skipIntervention(sim: SimulationState, intervention: Intervention, reason: string): void {
+  endIntervention(sim, intervention, beginIntervention(sim, intervention, -1), reason, [])
 }
 
-/** The selectors of this instant start to count before its first event. Returns why this one does not, or null. */
-export function arm(core: SimulationState, line: Waiting): string | null {
-  const from = resolve(core, line.from)
-  const to = resolve(core, line.to)
+/** Starts counting matching messages for a selector. Returns null on success, or the reason why it cannot. */
+export function armSelector(sim: SimulationState, intervention: SelectorIntervention): string | null {
+  const from = resolveNode(sim, intervention.from)
+  const to = resolveNode(sim, intervention.to)
   if (typeof from === 'string') return from
   if (typeof to === 'string') return to
-  core.lineStates.set(line, { state: 'armed' })
-  const armed: Armed = {
-    line,
+  sim.statuses.set(intervention, { state: 'armed' })
+  const selector: ArmedSelector = {
+    intervention,
     from: from.index,
     to: to.index,
-    type: line.type ?? null,
-    skip: (line.nth ?? 1) - 1,
+    type: intervention.type ?? null,
+    skip: (intervention.nth ?? 1) - 1,
   }
-  core.armed = [...core.armed, armed]
-  return done
+  sim.armedSelectors = [...sim.armedSelectors, selector]
+  return APPLIED
 }
 
-const isSelector = (line: Intervention): line is OneMessage =>
-  (line.do === 'drop' ||
-    line.do === 'duplicate' ||
-    line.do === 'hold' ||
-    line.do === 'release' ||
-    line.do === 'tamper') &&
-  line.sentAtMs === undefined
+const isSelector = (intervention: Intervention): intervention is MessageIntervention =>
+  (intervention.do === 'drop' ||
+    intervention.do === 'duplicate' ||
+    intervention.do === 'hold' ||
+    intervention.do === 'release' ||
+    intervention.do === 'tamper') &&
+  intervention.sentAtMs === undefined
 
-/** A node by id, or the one that `@leader` and `@follower1` mean now; a string says why there is none. */
-function resolve(core: SimulationState, ref: string): NodeRuntime | string {
+/** Resolves a node id or a role such as `@leader`. Returns the reason as a string if nothing matches. */
+function resolveNode(sim: SimulationState, ref: string): NodeRuntime | string {
   if (!ref.startsWith('@')) {
-    const index = core.index.get(ref)
-    const shell = index === undefined ? undefined : core.nodes[index]
-    return shell && !shell.removed ? shell : `there is no ${ref} now`
+    const index = sim.indexById.get(ref)
+    const node = index === undefined ? undefined : sim.nodes[index]
+    return node && !node.removed ? node : `there is no ${ref} now`
   }
-  const servers = core.nodes.filter((shell) => !shell.planned.client && !shell.removed && shell.now.up === 'up')
-  const leader = leaderOf(core.plan.protocol, servers)
+  const servers = sim.nodes.filter((node) => !node.planned.client && !node.removed && node.state.up === 'up')
+  const leader = findLeader(sim.plan.protocol, servers)
   if (ref === '@leader') return leader ?? 'nobody leads'
   const nth = Number(ref.slice('@follower'.length))
-  return servers.filter((shell) => shell !== leader)[nth - 1] ?? `there is no running follower number ${nth}`
+  return servers.filter((node) => node !== leader)[nth - 1] ?? `there is no running follower number ${nth}`
 }
 
-/** What a node has sent is still on its way when the node itself has been taken away. */
-function resolveEnd(core: SimulationState, ref: string): NodeRuntime | string {
-  const index = core.index.get(ref)
-  return index === undefined ? resolve(core, ref) : core.nodeAt(index)
+/** Like `resolveNode`, but also finds removed nodes, whose messages may still be in flight. */
+function resolveEndpoint(sim: SimulationState, ref: string): NodeRuntime | string {
+  const index = sim.indexById.get(ref)
+  return index === undefined ? resolveNode(sim, ref) : sim.nodeAt(index)
 }
 
-function leaderOf(protocol: Protocol, servers: readonly NodeRuntime[]): NodeRuntime | undefined {
-  const views = servers.map((shell) => ({ shell, ...protocol.view(shell.now) }))
-  return latestOf(views.filter(({ kind }) => kind === 'leader'))?.shell
+function findLeader(protocol: Protocol, servers: readonly NodeRuntime[]): NodeRuntime | undefined {
+  const views = servers.map((node) => ({ node, ...protocol.view(node.state) }))
+  return getHighestEpochLeader(views.filter(({ kind }) => kind === 'leader'))?.node
 }
 
-/** For lines about one node. */
-const node =
+const nodeHandler =
   <K extends InterventionKind>(
-    act: (core: SimulationState, shell: NodeRuntime, line: InterventionOf<K>, trace: number) => string | null,
-  ): Doing<K> =>
-  (core, line, trace, met) => {
-    const shell = resolve(core, (line as { node: string }).node)
-    if (typeof shell === 'string') return shell
-    met.push(shell.planned.id)
-    return act(core, shell, line, trace)
+    apply: (sim: SimulationState, node: NodeRuntime, intervention: InterventionOf<K>, causeId: number) => string | null,
+  ): InterventionHandler<K> =>
+  (sim, intervention, causeId, affected) => {
+    const node = resolveNode(sim, (intervention as { node: string }).node)
+    if (typeof node === 'string') return node
+    affected.push(node.planned.id)
+    return apply(sim, node, intervention, causeId)
   }
 
-/** For lines about a link, one way or both. */
-const link =
+const linkHandler =
   <K extends 'cut' | 'lossy' | 'slowLink' | 'bandwidth'>(
-    act: (line: InterventionOf<K>) => Parameters<typeof withFault>[2],
-  ): Doing<K> =>
-  (core, line, trace, met) => {
-    const { from: a, to: b, oneWay = false } = line as InterventionOf<'bandwidth'>
-    const from = resolve(core, a)
-    const to = resolve(core, b)
+    toChange: (intervention: InterventionOf<K>) => Parameters<typeof addLinkFault>[2],
+  ): InterventionHandler<K> =>
+  (sim, intervention, causeId, affected) => {
+    const { from: a, to: b, oneWay = false } = intervention as InterventionOf<'bandwidth'>
+    const from = resolveNode(sim, a)
+    const to = resolveNode(sim, b)
     if (typeof from === 'string') return from
     if (typeof to === 'string') return to
-    met.push(from.planned.id, to.planned.id)
+    affected.push(from.planned.id, to.planned.id)
     for (const [x, y] of oneWay
       ? [[from, to] as const]
       : ([
           [from, to],
           [to, from],
         ] as const)) {
-      const one = core.links.get(x.index, y.index, core.nodes)
-      one.fault = withFault(one.fault, core.at, act(line))
+      const link = sim.links.get(x.index, y.index, sim.nodes)
+      link.fault = addLinkFault(link.fault, sim.at, toChange(intervention))
     }
-    stopBlocked(core, trace)
-    return done
+    dropBlockedMessages(sim, causeId)
+    return APPLIED
   }
 
-const message =
-  <K extends OneMessage['do']>(): Doing<K> =>
-  (core, anyLine, trace, met) => {
-    const line = anyLine as OneMessage
-    const from = resolveEnd(core, line.from)
-    const to = resolveEnd(core, line.to)
+const messageHandler =
+  <K extends MessageIntervention['do']>(): InterventionHandler<K> =>
+  (sim, untyped, causeId, affected) => {
+    const intervention = untyped as MessageIntervention
+    const from = resolveEndpoint(sim, intervention.from)
+    const to = resolveEndpoint(sim, intervention.to)
     if (typeof from === 'string') return from
     if (typeof to === 'string') return to
-    met.push(from.planned.id, to.planned.id)
-    const between = (due: ScheduledEvent): boolean =>
-      due.parcel !== null &&
-      due.parcel.from === from.index &&
-      due.parcel.to === to.index &&
-      (line.type === undefined || due.parcel.message.type === line.type)
-    if (line.sentAtMs === undefined) {
-      const oldestFirst = core.held.toSorted((a, b) => a.due.cause - b.due.cause)
-      const held = oldestFirst.filter((each) => between(each.due))[(line.nth ?? 1) - 1]
-      return held ? treatHeld(core, line, held, trace) : 'no such message is held'
+    affected.push(from.planned.id, to.planned.id)
+    const isOnLink = (event: ScheduledEvent): boolean =>
+      event.envelope !== null &&
+      event.envelope.from === from.index &&
+      event.envelope.to === to.index &&
+      (intervention.type === undefined || event.envelope.message.type === intervention.type)
+    if (intervention.sentAtMs === undefined) {
+      const oldestFirst = sim.heldMessages.toSorted((a, b) => a.event.cause - b.event.cause)
+      const held = oldestFirst.filter((other) => isOnLink(other.event))[(intervention.nth ?? 1) - 1]
+      return held ? applyToHeldMessage(sim, intervention, held, causeId) : 'no such message is held'
     }
-    const born = (due: ScheduledEvent): boolean =>
-      between(due) &&
-      due.parcel?.key.sentAt === micros(line.sentAtMs as number) &&
-      due.parcel.key.k === (line.k ?? 0) &&
-      due.parcel.copy === (line.copy ?? 0)
-    const held: Held | undefined = core.held.find((each) => born(each.due))
-    if (held) return treatHeld(core, line, held, trace)
-    const due = core.agenda.items.find((each) => each.kind === 'message' && !each.slowed && born(each))
-    if (due) return applyMessageFault(core, line, due, trace)
-    if (micros(line.sentAtMs) > core.at) return 'it has not been sent yet'
+    const hasId = (event: ScheduledEvent): boolean =>
+      isOnLink(event) &&
+      event.envelope?.key.sentAt === msToMicros(intervention.sentAtMs as number) &&
+      event.envelope.key.k === (intervention.k ?? 0) &&
+      event.envelope.copy === (intervention.copy ?? 0)
+    const held: HeldMessage | undefined = sim.heldMessages.find((other) => hasId(other.event))
+    if (held) return applyToHeldMessage(sim, intervention, held, causeId)
+    const event = sim.eventQueue.items.find((other) => other.kind === 'message' && !other.slowed && hasId(other))
+    if (event) return applyMessageFault(sim, intervention, event, causeId)
+    if (msToMicros(intervention.sentAtMs) > sim.at) return 'it has not been sent yet'
     return 'it is not under way: it was never sent, has arrived, or is gone'
   }
 
-/** What follows from it is decided where it matters: of disks, in `dispatch.ts`. */
-const turn = node<ToggleFaultKind>((_core, shell, line) => {
-  shell[line.do] = line.on
-  return done
+/** Sets a toggle fault's flag. The disk faults take effect in `dispatch.ts`. */
+const toggleHandler = nodeHandler<ToggleFaultKind>((_sim, node, intervention) => {
+  node[intervention.do] = intervention.on
+  return APPLIED
 })
 
-const doings: { readonly [K in InterventionKind]: Doing<K> } = {
-  crash: node((core, shell, _line, trace) => {
-    if (shell.now.up === 'down') return `${shell.planned.id} is down already`
-    crash(core, shell, trace)
-    return done
+const handlers: { readonly [K in InterventionKind]: InterventionHandler<K> } = {
+  crash: nodeHandler((sim, node, _intervention, causeId) => {
+    if (node.state.up === 'down') return `${node.planned.id} is down already`
+    crashNode(sim, node, causeId)
+    return APPLIED
   }),
-  restart: node((core, shell, _line, trace) => {
-    if (shell.now.up !== 'down') {
-      return `${shell.planned.id} is ${shell.now.up === 'paused' ? 'paused' : 'running'}`
+  restart: nodeHandler((sim, node, _intervention, causeId) => {
+    if (node.state.up !== 'down') {
+      return `${node.planned.id} is ${node.state.up === 'paused' ? 'paused' : 'running'}`
     }
-    life.restart(core, shell, trace)
-    return done
+    lifecycle.restartNode(sim, node, causeId)
+    return APPLIED
   }),
-  wipe: node((core, shell, _line, trace) => {
-    const running = shell.now.up !== 'down'
-    life.wipe(core, shell, trace)
-    if (running) life.restart(core, shell, trace)
-    return done
+  wipe: nodeHandler((sim, node, _intervention, causeId) => {
+    const running = node.state.up !== 'down'
+    lifecycle.wipeNode(sim, node, causeId)
+    if (running) lifecycle.restartNode(sim, node, causeId)
+    return APPLIED
   }),
-  pause: node((core, shell, _line, trace) => {
-    if (shell.now.up !== 'up') return `${shell.planned.id} is ${shell.now.up === 'down' ? 'down' : 'paused already'}`
-    life.pause(core, shell, trace)
-    return done
+  pause: nodeHandler((sim, node, _intervention, causeId) => {
+    if (node.state.up !== 'up') return `${node.planned.id} is ${node.state.up === 'down' ? 'down' : 'paused already'}`
+    lifecycle.pauseNode(sim, node, causeId)
+    return APPLIED
   }),
-  resume: node((core, shell, _line, trace) => {
-    if (shell.now.up !== 'paused') return `${shell.planned.id} is not paused`
-    life.resume(core, shell, trace)
-    return done
+  resume: nodeHandler((sim, node, _intervention, causeId) => {
+    if (node.state.up !== 'paused') return `${node.planned.id} is not paused`
+    lifecycle.resumeNode(sim, node, causeId)
+    return APPLIED
   }),
-  slow: node<'slow'>((_core, shell, line) => {
-    shell.slowBy = micros(line.delayMs)
-    return done
+  slow: nodeHandler<'slow'>((_sim, node, intervention) => {
+    node.slowUs = msToMicros(intervention.delayMs)
+    return APPLIED
   }),
-  skew: node<'skew'>((core, shell, line) => {
-    shell.clock = withOffset(shell.clock, core.at, micros(line.offsetMs))
-    return done
+  skew: nodeHandler<'skew'>((sim, node, intervention) => {
+    node.clock = withOffset(node.clock, sim.at, msToMicros(intervention.offsetMs))
+    return APPLIED
   }),
-  drift: node<'drift'>((core, shell, line) => {
-    setDrift(core, shell, line.driftPpm)
-    return done
+  drift: nodeHandler<'drift'>((sim, node, intervention) => {
+    setClockDrift(sim, node, intervention.driftPpm)
+    return APPLIED
   }),
-  timeout: node<'timeout'>((core, shell, line, trace) => {
-    const timer = shell.timers.find((each) => each.name === line.timer && each.running)
-    if (shell.now.up !== 'up') return `${shell.planned.id} is ${shell.now.up}`
-    if (!timer) return `${shell.planned.id}'s timer ${line.timer} is not running`
-    stopTimer(shell, timer.name)
-    core.trace?.push({
-      id: core.traced,
-      at: core.at,
-      step: core.steps,
-      cause: trace,
+  timeout: nodeHandler<'timeout'>((sim, node, intervention, causeId) => {
+    const timer = node.timers.find((other) => other.name === intervention.timer && other.running)
+    if (node.state.up !== 'up') return `${node.planned.id} is ${node.state.up}`
+    if (!timer) return `${node.planned.id}'s timer ${intervention.timer} is not running`
+    stopNodeTimer(node, timer.name)
+    sim.trace?.push({
+      id: sim.traceCount,
+      at: sim.at,
+      step: sim.steps,
+      cause: causeId,
       kind: 'timer',
-      node: shell.planned.id,
+      node: node.planned.id,
       name: timer.name,
       forced: true,
     })
-    const event = plainEvent(core, shell, randomOfTimer(timer), timer.event)
-    handle(core, shell, event, timer.eventHash, core.traced++)
-    return done
+    const event = createMachineEvent(sim, node, createTimerRandom(timer), timer.eventType)
+    dispatchEvent(sim, node, event, timer.eventHash, sim.traceCount++)
+    return APPLIED
   }),
-  ...(Object.fromEntries(switchKinds.map((kind) => [kind, turn])) as {
-    readonly [K in ToggleFaultKind]: Doing<K>
+  ...(Object.fromEntries(toggleFaultKinds.map((kind) => [kind, toggleHandler])) as {
+    readonly [K in ToggleFaultKind]: InterventionHandler<K>
   }),
-  add: (core, line, trace, met) => {
-    const known = core.index.get(line.node)
-    const shell = known === undefined ? undefined : core.nodes[known]
-    if (shell && !shell.removed) return `${line.node} is there already`
-    const { protocol } = core.plan
-    const wasClient = shell?.planned.client
-    if (shell && line.role !== undefined && (line.role === 'client') !== wasClient) {
-      return `${line.node} was a ${wasClient ? 'client' : firstRole(protocol)}`
+  add: (sim, intervention, causeId, affected) => {
+    const index = sim.indexById.get(intervention.node)
+    const node = index === undefined ? undefined : sim.nodes[index]
+    if (node && !node.removed) return `${intervention.node} is there already`
+    const { protocol } = sim.plan
+    const wasClient = node?.planned.client
+    if (node && intervention.role !== undefined && (intervention.role === 'client') !== wasClient) {
+      return `${intervention.node} was a ${wasClient ? 'client' : getDefaultRole(protocol)}`
     }
-    met.push(line.node)
-    const asked = line.role ?? (wasClient ? 'client' : firstRole(protocol))
-    const role = asked === 'client' ? asked : roleOfAdded(protocol, asked, shell !== undefined)
-    life.add(core, { ...(shell?.planned ?? addedNode(line.node, role)), role }, trace)
-    return done
+    affected.push(intervention.node)
+    const requested = intervention.role ?? (wasClient ? 'client' : getDefaultRole(protocol))
+    const role = requested === 'client' ? requested : getAddedNodeRole(protocol, requested, node !== undefined)
+    lifecycle.addSimNode(sim, { ...(node?.planned ?? planAddedNode(intervention.node, role)), role }, causeId)
+    return APPLIED
   },
-  remove: node((core, shell, _line, trace) => {
-    life.remove(core, shell, trace)
-    return done
+  remove: nodeHandler((sim, node, _intervention, causeId) => {
+    lifecycle.removeSimNode(sim, node, causeId)
+    return APPLIED
   }),
-  partition: (core, line, trace, met) => {
+  partition: (sim, intervention, causeId, affected) => {
     const sideOf = new Map<number, number>()
     const sides: string[][] = []
-    for (const [i, side] of line.sides.entries()) {
+    for (const [i, side] of intervention.sides.entries()) {
       sides.push([])
       for (const ref of side) {
-        const shell = resolve(core, ref)
-        if (typeof shell === 'string') return shell
-        if (sideOf.has(shell.index)) return `${shell.planned.id} is on two sides`
-        sideOf.set(shell.index, i)
-        sides[i]?.push(shell.planned.id)
-        met.push(shell.planned.id)
+        const node = resolveNode(sim, ref)
+        if (typeof node === 'string') return node
+        if (sideOf.has(node.index)) return `${node.planned.id} is on two sides`
+        sideOf.set(node.index, i)
+        sides[i]?.push(node.planned.id)
+        affected.push(node.planned.id)
       }
     }
-    // Once more the same: it has been so since then.
-    const { partition: old } = core
+    // Repeating the same partition keeps its original start time.
+    const { partition: old } = sim
     const isSame = old !== null && JSON.stringify(old.sides) === JSON.stringify(sides)
-    core.partition = { sides, sideOf, since: isSame ? old.since : core.at, along: line.along }
-    stopBlocked(core, trace)
-    return done
+    sim.partition = { sides, sideOf, since: isSame ? old.since : sim.at, path: intervention.along }
+    dropBlockedMessages(sim, causeId)
+    return APPLIED
   },
-  cut: link<'cut'>((line) => ({ do: 'cut', type: line.type ?? null })),
-  lossy: link<'lossy'>((line) => ({ do: 'lossy', type: line.type ?? null, pct: line.pct })),
-  slowLink: link<'slowLink'>((line) => ({
-    do: 'slowLink',
-    type: line.type ?? null,
-    by: micros(line.delayMs),
+  cut: linkHandler<'cut'>((intervention) => ({ do: 'cut', type: intervention.type ?? null })),
+  lossy: linkHandler<'lossy'>((intervention) => ({
+    do: 'lossy',
+    type: intervention.type ?? null,
+    pct: intervention.pct,
   })),
-  bandwidth: link<'bandwidth'>((line) => ({ do: 'bandwidth', kbps: line.kbps })),
-  heal: (core, line, trace, met) => {
-    const ends = [line.from, line.to].filter((end) => end !== undefined).map((end) => resolve(core, end))
+  slowLink: linkHandler<'slowLink'>((intervention) => ({
+    do: 'slowLink',
+    type: intervention.type ?? null,
+    delayUs: msToMicros(intervention.delayMs),
+  })),
+  bandwidth: linkHandler<'bandwidth'>((intervention) => ({ do: 'bandwidth', kbps: intervention.kbps })),
+  heal: (sim, intervention, causeId, affected) => {
+    const ends = [intervention.from, intervention.to]
+      .filter((end) => end !== undefined)
+      .map((end) => resolveNode(sim, end))
     const missing = ends.find((end) => typeof end === 'string')
     if (typeof missing === 'string') return missing
     const indexes = ends.map((end) => (end as NodeRuntime).index)
-    met.push(...ends.map((end) => (end as NodeRuntime).planned.id))
-    if (!line.partitionOnly) core.links.heal((from, to) => indexes.every((index) => index === from || index === to))
-    if (indexes.length === 0) core.partition = null
-    if (line.all === true) {
-      for (const shell of core.nodes) {
-        if (shell.removed || shell.now.up === 'up') continue
-        if (shell.now.up === 'paused') life.resume(core, shell, trace)
-        else life.restart(core, shell, trace)
+    affected.push(...ends.map((end) => (end as NodeRuntime).planned.id))
+    if (!intervention.partitionOnly)
+      sim.links.heal((from, to) => indexes.every((index) => index === from || index === to))
+    if (indexes.length === 0) sim.partition = null
+    if (intervention.all === true) {
+      for (const node of sim.nodes) {
+        if (node.removed || node.state.up === 'up') continue
+        if (node.state.up === 'paused') lifecycle.resumeNode(sim, node, causeId)
+        else lifecycle.restartNode(sim, node, causeId)
       }
     }
-    return done
+    return APPLIED
   },
-  drop: message<'drop'>(),
-  duplicate: message<'duplicate'>(),
-  hold: message<'hold'>(),
-  release: message<'release'>(),
-  tamper: message<'tamper'>(),
-  op: (core, line, trace, met) => {
-    const shell = resolve(core, line.client ?? line.node ?? '')
-    if (typeof shell === 'string') return shell
-    met.push(shell.planned.id)
-    const to = line.to === undefined ? undefined : resolve(core, line.to)
+  drop: messageHandler<'drop'>(),
+  duplicate: messageHandler<'duplicate'>(),
+  hold: messageHandler<'hold'>(),
+  release: messageHandler<'release'>(),
+  tamper: messageHandler<'tamper'>(),
+  op: (sim, intervention, causeId, affected) => {
+    const node = resolveNode(sim, intervention.client ?? intervention.node ?? '')
+    if (typeof node === 'string') return node
+    affected.push(node.planned.id)
+    const to = intervention.to === undefined ? undefined : resolveNode(sim, intervention.to)
     if (typeof to === 'string') return to
-    if (line.node !== undefined && shell.now.up !== 'up') return `${shell.planned.id} is ${shell.now.up}`
-    const op = newOp(core, shell, { ...line, ...(to && { to: to.planned.id }) })
-    if (line.node === undefined) request(core, shell, op, trace)
-    else order(core, shell, op, trace)
-    return done
+    if (intervention.node !== undefined && node.state.up !== 'up') return `${node.planned.id} is ${node.state.up}`
+    const op = createOp(sim, node, { ...intervention, ...(to && { to: to.planned.id }) })
+    if (intervention.node === undefined) submitClientOp(sim, node, op, causeId)
+    else submitOperatorCommand(sim, node, op, causeId)
+    return APPLIED
   },
-  set: (core, line) => {
-    core.config =
-      line.knob !== undefined
-        ? { ...core.config, [line.knob]: line.value }
-        : { ...core.config, rules: { ...core.config.rules, [line.rule ?? '']: line.on ?? true } }
-    return done
+  set: (sim, intervention) => {
+    sim.config =
+      intervention.knob !== undefined
+        ? { ...sim.config, [intervention.knob]: intervention.value }
+        : { ...sim.config, rules: { ...sim.config.rules, [intervention.rule ?? '']: intervention.on ?? true } }
+    return APPLIED
   },
 }

@@ -1,27 +1,27 @@
 import type { SimulationState, NodeRuntime } from './simulation-state.ts'
-import { finish, mixIn } from './random.ts'
+import { murmurFinalize, murmurMix } from './random.ts'
 
-/** The checksum covers (time, node, event) of everything that a node has been through. */
-export function addToSum(core: SimulationState, shell: NodeRuntime, typeHash: number): void {
-  const word = shell.planned.hash ^ typeHash
-  core.sumA = mixIn(mixIn(core.sumA, core.at), word)
-  core.sumB = mixIn(mixIn(core.sumB, word), core.at)
+/** Adds the current time, the node and the event type to the run's checksum. */
+export function addToChecksum(sim: SimulationState, node: NodeRuntime, typeHash: number): void {
+  const word = node.planned.hash ^ typeHash
+  sim.checksumA = murmurMix(murmurMix(sim.checksumA, sim.at), word)
+  sim.checksumB = murmurMix(murmurMix(sim.checksumB, word), sim.at)
 }
 
-/** Crockford's alphabet: no I, L, O or U to misread aloud. */
+/** Crockford's base32 alphabet, which omits the easily confused I, L, O and U. */
 const BASE32 = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
 
 /**
- * What nodes have been through, and what clients were answered, in twenty bits. Nothing of what a protocol keeps inside, so that the
- * characters in a link outlive the way in which it is written.
+ * Returns a 20-bit checksum of all handled events and client responses, as four characters. It excludes protocol state,
+ * so that checksums in links stay valid when a protocol is refactored.
  */
-export function checksumOf(core: SimulationState): string {
-  let sum = mixIn(core.sumA, core.sumB)
-  for (const { client, op, outcome, returnedAt, value, late } of core.operations) {
-    const answer = [outcome, returnedAt, op.key, value, late?.at, late?.outcome, late?.value]
-    sum = mixText(sum, `${client.toLowerCase()} ${JSON.stringify(answer)}`)
+export function computeChecksum(sim: SimulationState): string {
+  let sum = murmurMix(sim.checksumA, sim.checksumB)
+  for (const { client, op, outcome, returnedAt, value, late } of sim.operations) {
+    const response = [outcome, returnedAt, op.key, value, late?.at, late?.outcome, late?.value]
+    sum = mixText(sum, `${client.toLowerCase()} ${JSON.stringify(response)}`)
   }
-  const bits = finish(sum) >>> 12
+  const bits = murmurFinalize(sum) >>> 12
   let text = ''
   for (let shift = 15; shift >= 0; shift -= 5) text += BASE32[(bits >>> shift) & 31]
   return text
@@ -29,6 +29,6 @@ export function checksumOf(core: SimulationState): string {
 
 function mixText(sum: number, text: string): number {
   let mixed = sum
-  for (let i = 0; i < text.length; i++) mixed = mixIn(mixed, text.charCodeAt(i))
+  for (let i = 0; i < text.length; i++) mixed = murmurMix(mixed, text.charCodeAt(i))
   return mixed
 }

@@ -1,12 +1,21 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { at, empty, fromArray, last, push, replace, slice, truncate } from './chunked-list.ts'
-import type { Chunks } from './chunked-list.ts'
+import {
+  chunkedAt,
+  emptyChunkedList,
+  toChunkedList,
+  chunkedLast,
+  chunkedPush,
+  chunkedReplace,
+  chunkedSlice,
+  chunkedTruncate,
+} from './chunked-list.ts'
+import type { ChunkedList } from './chunked-list.ts'
 
-test('whoever pushes the same to the same list gets the same', () => {
-  const list = fromArray([1, 2])
-  expect(push(list, 3)).toBe(push(list, 3))
-  expect([push(list, 3), push(list, 4)].map((each) => slice(each))).toEqual([
+test('pushing the same item onto the same list returns the same object', () => {
+  const list = toChunkedList([1, 2])
+  expect(chunkedPush(list, 3)).toBe(chunkedPush(list, 3))
+  expect([chunkedPush(list, 3), chunkedPush(list, 4)].map((result) => chunkedSlice(result))).toEqual([
     [1, 2, 3],
     [1, 2, 4],
   ])
@@ -29,55 +38,65 @@ const edits = fc.array(
   { maxLength: 400, size: 'max' },
 )
 
-/** One edit, on the list and on a plain array. */
-function apply(list: Chunks<number>, plain: readonly number[], edit: Edit): [Chunks<number>, readonly number[]] {
-  if (edit.do === 'push') return [push(list, edit.item), [...plain, edit.item]]
-  if (edit.do === 'truncate') return [truncate(list, edit.length), plain.slice(0, edit.length)]
+/** Applies one edit to both the chunked list and a plain array. */
+function applyEdit(
+  list: ChunkedList<number>,
+  plain: readonly number[],
+  edit: Edit,
+): [ChunkedList<number>, readonly number[]] {
+  if (edit.do === 'push') return [chunkedPush(list, edit.item), [...plain, edit.item]]
+  if (edit.do === 'truncate') return [chunkedTruncate(list, edit.length), plain.slice(0, edit.length)]
   if (edit.index >= plain.length) return [list, plain]
-  return [replace(list, edit.index, edit.item), plain.with(edit.index, edit.item)]
+  return [chunkedReplace(list, edit.index, edit.item), plain.with(edit.index, edit.item)]
 }
 
 describe('a chunked list', () => {
-  test('holds what a plain array would hold, after any edits, and each version stays as it was', () => {
+  test('matches a plain array after any edits, and never mutates earlier versions', () => {
     fc.assert(
       fc.property(edits, (steps) => {
-        let list = empty<number>()
+        let list = emptyChunkedList<number>()
         let plain: readonly number[] = []
-        const versions: [Chunks<number>, readonly number[]][] = []
+        const versions: [ChunkedList<number>, readonly number[]][] = []
         for (const step of steps) {
-          ;[list, plain] = apply(list, plain, step)
+          ;[list, plain] = applyEdit(list, plain, step)
           versions.push([list, plain])
         }
-        // Compared by hand: there are hundreds of long ones.
-        const isAsItWas = ([version, then]: (typeof versions)[number]) =>
-          version.length === then.length && slice(version).every((item, i) => item === then[i])
-        expect(versions.filter((version) => !isAsItWas(version))).toEqual([])
-        expect(list).toEqual(fromArray(plain))
+        // Compare manually, because `toEqual` is too slow for hundreds of long lists.
+        const isUnchanged = ([version, expected]: (typeof versions)[number]) =>
+          version.length === expected.length && chunkedSlice(version).every((item, i) => item === expected[i])
+        expect(versions.filter((version) => !isUnchanged(version))).toEqual([])
+        expect(list).toEqual(toChunkedList(plain))
       }),
     )
   })
 
-  const hundreds = fromArray([...Array(200).keys()])
+  const longList = toChunkedList([...Array(200).keys()])
 
-  test('is read by index, from the end and by range', () => {
-    expect([at(hundreds, 0), at(hundreds, 64), at(hundreds, 199), last(hundreds)]).toEqual([0, 64, 199, 199])
-    expect([at(hundreds, -1), at(hundreds, 200), last(empty())]).toEqual([undefined, undefined, undefined])
-    expect(at(truncate(hundreds, 50), 113), 'a chunk further on').toBe(undefined)
-    expect(slice(hundreds, 62, 66)).toEqual([62, 63, 64, 65])
-    expect(slice(hundreds, 198, 300)).toEqual([198, 199])
+  test('supports access by index, last item and range', () => {
+    expect([chunkedAt(longList, 0), chunkedAt(longList, 64), chunkedAt(longList, 199), chunkedLast(longList)]).toEqual([
+      0, 64, 199, 199,
+    ])
+    expect([chunkedAt(longList, -1), chunkedAt(longList, 200), chunkedLast(emptyChunkedList())]).toEqual([
+      undefined,
+      undefined,
+      undefined,
+    ])
+    expect(chunkedAt(chunkedTruncate(longList, 50), 113), 'a chunk further on').toBe(undefined)
+    expect(chunkedSlice(longList, 62, 66)).toEqual([62, 63, 64, 65])
+    expect(chunkedSlice(longList, 198, 300)).toEqual([198, 199])
   })
 
-  test('shares its full chunks with the list it came from', () => {
-    const longer = push(hundreds, 200)
-    expect(longer.full[0]).toBe(hundreds.full[0])
-    expect(truncate(hundreds, 300)).toBe(hundreds)
+  test('shares full chunks with the previous version', () => {
+    const longer = chunkedPush(longList, 200)
+    expect(longer.full[0]).toBe(longList.full[0])
+    expect(chunkedTruncate(longList, 300)).toBe(longList)
   })
 
-  test('survives JSON', () => {
-    expect(JSON.parse(JSON.stringify(hundreds))).toEqual(hundreds)
+  test('survives a JSON round trip', () => {
+    expect(JSON.parse(JSON.stringify(longList))).toEqual(longList)
   })
 
-  test('refuses to replace what it does not hold', () => {
-    expect(() => replace(hundreds, 200, 0)).toThrow(RangeError)
+  test('throws when replacing an index that is out of range', () => {
+    expect(() => chunkedReplace(longList, 200, 0)).toThrow(RangeError)
   })
 })

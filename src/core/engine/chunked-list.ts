@@ -1,78 +1,75 @@
 /**
- * An immutable list that grows at its end, as plain data: a new list shares all full chunks with the one it came from, so that
- * keeping many versions of a long log is cheap. A push copies at most one chunk.
+ * An immutable, JSON-serializable list with structural sharing. Versions share their full chunks, so keeping many
+ * versions of a long log is cheap. A push copies at most one chunk.
  */
-export interface Chunks<T> {
+export interface ChunkedList<T> {
   readonly length: number
-  /** Each holds exactly `CHUNK` items. */
   readonly full: readonly (readonly T[])[]
-  /** The rest, fewer than `CHUNK`. */
   readonly tail: readonly T[]
 }
 
-const CHUNK = 64
+const CHUNK_SIZE = 64
 
-const nothing: Chunks<never> = { length: 0, full: [], tail: [] }
+const EMPTY: ChunkedList<never> = { length: 0, full: [], tail: [] }
 
-export const empty = <T>(): Chunks<T> => nothing
+export const emptyChunkedList = <T>(): ChunkedList<T> => EMPTY
 
-export function fromArray<T>(items: readonly T[]): Chunks<T> {
+export function toChunkedList<T>(items: readonly T[]): ChunkedList<T> {
   const full: T[][] = []
   let from = 0
-  for (; from + CHUNK <= items.length; from += CHUNK) full.push(items.slice(from, from + CHUNK))
+  for (; from + CHUNK_SIZE <= items.length; from += CHUNK_SIZE) full.push(items.slice(from, from + CHUNK_SIZE))
   return { length: items.length, full, tail: items.slice(from) }
 }
 
-/** The item at `index`, counted from 0; undefined outside the list. */
-export function at<T>(list: Chunks<T>, index: number): T | undefined {
+/** Returns the item at a zero-based index, or undefined if it is out of range. */
+export function chunkedAt<T>(list: ChunkedList<T>, index: number): T | undefined {
   if (index >= list.length) return undefined
-  const chunk = Math.floor(index / CHUNK)
-  return (chunk < list.full.length ? list.full[chunk] : list.tail)?.[index - chunk * CHUNK]
+  const chunk = Math.floor(index / CHUNK_SIZE)
+  return (chunk < list.full.length ? list.full[chunk] : list.tail)?.[index - chunk * CHUNK_SIZE]
 }
 
-export const last = <T>(list: Chunks<T>): T | undefined => at(list, list.length - 1)
+export const chunkedLast = <T>(list: ChunkedList<T>): T | undefined => chunkedAt(list, list.length - 1)
 
-export function push<T>(list: Chunks<T>, item: T): Chunks<T> {
-  if (list !== latest.list || item !== latest.item) latest = { list, item, longer: longerBy(list, item) }
-  return latest.longer as Chunks<T>
+export function chunkedPush<T>(list: ChunkedList<T>, item: T): ChunkedList<T> {
+  if (list !== lastPush.list || item !== lastPush.item) lastPush = { list, item, result: append(list, item) }
+  return lastPush.result as ChunkedList<T>
 }
 
-/** Servers that replicate a log push the same item to the same list, each in its turn: they share what comes of it. */
-interface Latest {
-  readonly list?: Chunks<unknown>
+/** The last push, cached because replicas push the same item onto the same list and can share the result. */
+interface PushCache {
+  readonly list?: ChunkedList<unknown>
   readonly item?: unknown
-  readonly longer?: Chunks<unknown>
+  readonly result?: ChunkedList<unknown>
 }
-let latest: Latest = {}
+let lastPush: PushCache = {}
 
-function longerBy<T>(list: Chunks<T>, item: T): Chunks<T> {
-  // Copies once, where a spread or `concat` takes twice as long.
+function append<T>(list: ChunkedList<T>, item: T): ChunkedList<T> {
+  // `toSpliced` is twice as fast as a spread or `concat`.
   const tail = list.tail.toSpliced(list.tail.length, 0, item)
   const length = list.length + 1
-  return tail.length < CHUNK ? { length, full: list.full, tail } : { length, full: [...list.full, tail], tail: [] }
+  return tail.length < CHUNK_SIZE ? { length, full: list.full, tail } : { length, full: [...list.full, tail], tail: [] }
 }
 
-/** The same list with another item at `index`, which must be inside it. */
-export function replace<T>(list: Chunks<T>, index: number, item: T): Chunks<T> {
-  const chunk = Math.floor(index / CHUNK)
+/** Returns the list with the item at `index` replaced. Throws a `RangeError` if `index` is out of range. */
+export function chunkedReplace<T>(list: ChunkedList<T>, index: number, item: T): ChunkedList<T> {
+  const chunk = Math.floor(index / CHUNK_SIZE)
   const old = chunk < list.full.length ? list.full[chunk] : list.tail
   if (old === undefined || index >= list.length) throw new RangeError(`No item ${index} in a list of ${list.length}`)
-  const changed = old.with(index - chunk * CHUNK, item)
+  const changed = old.with(index - chunk * CHUNK_SIZE, item)
   return chunk < list.full.length ? { ...list, full: list.full.with(chunk, changed) } : { ...list, tail: changed }
 }
 
-/** The first `length` items; the list itself if it has no more. */
-export function truncate<T>(list: Chunks<T>, length: number): Chunks<T> {
+export function chunkedTruncate<T>(list: ChunkedList<T>, length: number): ChunkedList<T> {
   if (length >= list.length) return list
-  const chunk = Math.floor(length / CHUNK)
-  const cut = chunk < list.full.length ? list.full[chunk] : list.tail
-  return { length, full: list.full.slice(0, chunk), tail: cut?.slice(0, length - chunk * CHUNK) ?? [] }
+  const chunk = Math.floor(length / CHUNK_SIZE)
+  const partial = chunk < list.full.length ? list.full[chunk] : list.tail
+  return { length, full: list.full.slice(0, chunk), tail: partial?.slice(0, length - chunk * CHUNK_SIZE) ?? [] }
 }
 
-/** The items from `from` up to, and without, `to`. */
-export function slice<T>(list: Chunks<T>, from = 0, to = list.length): T[] {
+/** Returns the items from `from` (inclusive) to `to` (exclusive) as an array. */
+export function chunkedSlice<T>(list: ChunkedList<T>, from = 0, to = list.length): T[] {
   const items: T[] = []
   const end = Math.min(to, list.length)
-  for (let index = Math.max(from, 0); index < end; index++) items.push(at(list, index) as T)
+  for (let index = Math.max(from, 0); index < end; index++) items.push(chunkedAt(list, index) as T)
   return items
 }

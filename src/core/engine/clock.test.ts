@@ -1,6 +1,14 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { monoAt, newClock, wallAt, whenMono, withDrift, withOffset, type Clock } from './clock.ts'
+import {
+  readMonotonicClock,
+  createClock,
+  readWallClock,
+  monotonicToTrueTime,
+  withDrift,
+  withOffset,
+  type Clock,
+} from './clock.ts'
 
 const SECOND = 1_000_000
 const HOUR = 3600 * SECOND
@@ -9,12 +17,12 @@ const drift = fc.integer({ min: -500_000, max: 1_000_000 })
 const offset = fc.integer({ min: -HOUR, max: HOUR })
 const time = fc.integer({ min: 0, max: HOUR })
 
-/** A clock that has been through some changes of rate and some steps of its wall time, the last of them at `since`. */
-const livedClock = fc
+/** Generates a clock after random drift and skew changes, the last of them at `since`. */
+const adjustedClock = fc
   .record({
     offset,
     driftPpm: drift,
-    acts: fc.array(
+    changes: fc.array(
       fc.tuple(
         time,
         fc.oneof(
@@ -27,83 +35,83 @@ const livedClock = fc
       },
     ),
   })
-  .map(({ offset: first, driftPpm, acts }): { clock: Clock; since: number } => {
-    let clock = newClock(first, driftPpm)
+  .map(({ offset: first, driftPpm, changes }): { clock: Clock; since: number } => {
+    let clock = createClock(first, driftPpm)
     let since = 0
-    for (const [at, act] of acts.toSorted(([a], [b]) => a - b)) {
-      clock = 'ppm' in act ? withDrift(clock, at, act.ppm) : withOffset(clock, at, act.by)
+    for (const [at, change] of changes.toSorted(([a], [b]) => a - b)) {
+      clock = 'ppm' in change ? withDrift(clock, at, change.ppm) : withOffset(clock, at, change.by)
       since = at
     }
     return { clock, since }
   })
 
-describe('`mono` drifts and never steps', () => {
-  test('a clock that does not drift shows the time since the node booted', () => {
-    expect(monoAt(newClock(0, 0), 12_345)).toBe(12_345)
+describe('monotonic clock', () => {
+  test('equals the true time if there is no drift', () => {
+    expect(readMonotonicClock(createClock(0, 0), 12_345)).toBe(12_345)
   })
 
-  test('a drift of 1,000 ppm gains a millisecond a second, in whole microseconds', () => {
-    expect(monoAt(newClock(0, 1000), SECOND)).toBe(SECOND + 1000)
-    expect(monoAt(newClock(0, -1000), SECOND)).toBe(SECOND - 1000)
-    expect(monoAt(newClock(0, 333_333), 7)).toBe(9)
+  test('gains 1 ms per second at 1,000 ppm, rounded to whole microseconds', () => {
+    expect(readMonotonicClock(createClock(0, 1000), SECOND)).toBe(SECOND + 1000)
+    expect(readMonotonicClock(createClock(0, -1000), SECOND)).toBe(SECOND - 1000)
+    expect(readMonotonicClock(createClock(0, 333_333), 7)).toBe(9)
   })
 
-  test('it never runs backwards, whatever is done to the node’s clock', () => {
+  test('never runs backwards after any drift and skew changes', () => {
     fc.assert(
-      fc.property(livedClock, time, time, ({ clock, since }, a, b) => {
+      fc.property(adjustedClock, time, time, ({ clock, since }, a, b) => {
         const [early, late] = a < b ? [a, b] : [b, a]
-        expect(monoAt(clock, since + early)).toBeLessThanOrEqual(monoAt(clock, since + late))
+        expect(readMonotonicClock(clock, since + early)).toBeLessThanOrEqual(readMonotonicClock(clock, since + late))
       }),
     )
   })
 
-  test('a change of its rate or of the wall time leaves it where it is', () => {
+  test('does not jump when the drift or the wall clock offset changes', () => {
     fc.assert(
-      fc.property(livedClock, time, drift, offset, ({ clock, since }, passed, ppm, by) => {
-        const at = since + passed
-        expect(monoAt(withDrift(clock, at, ppm), at)).toBe(monoAt(clock, at))
-        expect(monoAt(withOffset(clock, at, by), at)).toBe(monoAt(clock, at))
+      fc.property(adjustedClock, time, drift, offset, ({ clock, since }, elapsed, ppm, by) => {
+        const at = since + elapsed
+        expect(readMonotonicClock(withDrift(clock, at, ppm), at)).toBe(readMonotonicClock(clock, at))
+        expect(readMonotonicClock(withOffset(clock, at, by), at)).toBe(readMonotonicClock(clock, at))
       }),
     )
   })
 })
 
-describe('`wall` is `mono` plus an offset that `skew` moves', () => {
-  test('`skew { offsetMs }` is absolute: from the observer’s time, not from what the clock showed before', () => {
+describe('wall clock', () => {
+  test('skew sets the offset relative to true time, not to the previous reading', () => {
     fc.assert(
-      fc.property(livedClock, time, offset, offset, ({ clock, since }, passed, first, second) => {
-        const at = since + passed
+      fc.property(adjustedClock, time, offset, offset, ({ clock, since }, elapsed, first, second) => {
+        const at = since + elapsed
         const twice = withOffset(withOffset(clock, at, first), at, second)
-        expect(wallAt(twice, at) - at).toBe(second)
+        expect(readWallClock(twice, at) - at).toBe(second)
       }),
     )
   })
 
-  test('after a skew it goes on at the rate of `mono`', () => {
-    const clock = withOffset(newClock(0, 1000), SECOND, -5000)
-    expect(wallAt(clock, 2 * SECOND) - wallAt(clock, SECOND)).toBe(SECOND + 1000)
+  test("advances at the monotonic clock's rate after a skew", () => {
+    const clock = withOffset(createClock(0, 1000), SECOND, -5000)
+    expect(readWallClock(clock, 2 * SECOND) - readWallClock(clock, SECOND)).toBe(SECOND + 1000)
   })
 
-  test('a scenario may begin with a clock that is wrong', () => {
-    expect(wallAt(newClock(-250_000, 0), 0)).toBe(-250_000)
+  test('can start with an offset', () => {
+    expect(readWallClock(createClock(-250_000, 0), 0)).toBe(-250_000)
   })
 })
 
-describe('timers run on `mono`', () => {
-  test('whenMono is the first microsecond at which `mono` shows that much or more', () => {
+describe('monotonicToTrueTime', () => {
+  test('returns the first microsecond at which the monotonic clock reaches the target', () => {
     fc.assert(
-      fc.property(livedClock, time, ({ clock, since }, ahead) => {
-        const target = monoAt(clock, since) + ahead
-        const at = whenMono(clock, target)
+      fc.property(adjustedClock, time, ({ clock, since }, delta) => {
+        const target = readMonotonicClock(clock, since) + delta
+        const at = monotonicToTrueTime(clock, target)
         expect(Number.isInteger(at)).toBe(true)
-        expect(monoAt(clock, at)).toBeGreaterThanOrEqual(target)
-        expect(at === clock.since || monoAt(clock, at - 1) < target).toBe(true)
+        expect(readMonotonicClock(clock, at)).toBeGreaterThanOrEqual(target)
+        expect(at === clock.since || readMonotonicClock(clock, at - 1) < target).toBe(true)
       }),
     )
   })
 
-  test('a clock at half its rate makes a timer of 100 ms last 200 ms', () => {
-    expect(whenMono(newClock(0, -500_000), 100_000)).toBe(200_000)
-    expect(whenMono(newClock(0, 1_000_000), 100_000)).toBe(50_000)
+  test('a 100 ms timer takes 200 ms at half rate and 50 ms at double rate', () => {
+    expect(monotonicToTrueTime(createClock(0, -500_000), 100_000)).toBe(200_000)
+    expect(monotonicToTrueTime(createClock(0, 1_000_000), 100_000)).toBe(50_000)
   })
 })

@@ -1,48 +1,47 @@
 import type { Micros } from './protocol.ts'
 
 /**
- * What a node believes the time is. `mono` runs at its own rate and never steps; `wall` is `mono` plus an offset. The observer's
- * time, which no node sees, is the argument `at`. Everything is whole microseconds.
+ * A node's clocks, in whole microseconds. The monotonic clock (`mono`) can drift but never jumps, and the wall clock
+ * adds an offset to it. `at` is always the true simulation time, which no node can read.
  */
 export interface Clock {
-  /** At the observer's time `since`, the monotonic clock showed `mono`. */
+  /** The true time at which the monotonic clock read `mono`. */
   readonly since: Micros
   readonly mono: Micros
   readonly driftPpm: number
-  /** `wall` less `mono`. */
+  /** Wall clock minus monotonic clock. */
   readonly offset: Micros
 }
 
-export const newClock = (offset: Micros, driftPpm: number): Clock => ({ since: 0, mono: 0, driftPpm, offset })
+export const createClock = (offset: Micros, driftPpm: number): Clock => ({ since: 0, mono: 0, driftPpm, offset })
 
-export function monoAt(clock: Clock, at: Micros): Micros {
-  const passed = at - clock.since
-  if (clock.driftPpm === 0) return clock.mono + passed
-  return clock.mono + passed + Math.floor((passed * clock.driftPpm) / 1_000_000)
+export function readMonotonicClock(clock: Clock, at: Micros): Micros {
+  const elapsed = at - clock.since
+  if (clock.driftPpm === 0) return clock.mono + elapsed
+  return clock.mono + elapsed + Math.floor((elapsed * clock.driftPpm) / 1_000_000)
 }
 
-export const wallAt = (clock: Clock, at: Micros): Micros => monoAt(clock, at) + clock.offset
+export const readWallClock = (clock: Clock, at: Micros): Micros => readMonotonicClock(clock, at) + clock.offset
 
-/** The first observer's microsecond at which the monotonic clock shows `mono` or more. */
-export function whenMono(clock: Clock, mono: Micros): Micros {
-  const left = mono - clock.mono
-  if (clock.driftPpm === 0) return clock.since + left
-  let at = clock.since + Math.ceil((left * 1_000_000) / (1_000_000 + clock.driftPpm))
-  while (monoAt(clock, at) < mono) at++
-  while (at > clock.since && monoAt(clock, at - 1) >= mono) at--
+/** Returns the earliest true time at which the monotonic clock reads at least `mono`. */
+export function monotonicToTrueTime(clock: Clock, mono: Micros): Micros {
+  const remaining = mono - clock.mono
+  if (clock.driftPpm === 0) return clock.since + remaining
+  let at = clock.since + Math.ceil((remaining * 1_000_000) / (1_000_000 + clock.driftPpm))
+  while (readMonotonicClock(clock, at) < mono) at++
+  while (at > clock.since && readMonotonicClock(clock, at - 1) >= mono) at--
   return at
 }
 
-/** The same clock running at another rate from `at` on. */
 export const withDrift = (clock: Clock, at: Micros, driftPpm: number): Clock => ({
   since: at,
-  mono: monoAt(clock, at),
+  mono: readMonotonicClock(clock, at),
   driftPpm,
   offset: clock.offset,
 })
 
-/** The wall clock moved so that it differs from the observer's time by `offset` at `at`. */
+/** Returns the clock with its wall time set to the true time plus `offset`, as of `at`. */
 export const withOffset = (clock: Clock, at: Micros, offset: Micros): Clock => ({
   ...clock,
-  offset: at + offset - monoAt(clock, at),
+  offset: at + offset - readMonotonicClock(clock, at),
 })

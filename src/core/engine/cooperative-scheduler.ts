@@ -1,35 +1,36 @@
 /**
- * Interrupts long simulations between two steps, so that a page stays responsive. A run gets its scheduler with its `Budget`.
- * An interruption loses nothing and changes nothing: the same call, made again, continues where it stopped.
+ * Interrupts long simulations between two steps, so that a page stays responsive. A run gets its scheduler from its
+ * `RunBudget`. An interruption loses nothing: the same call, made again, continues where it stopped.
  *
- * A step of a student's program can take 10,000 times as long as a step of a built-in protocol. So a program is interrupted wherever it
- * runs, once it has used `turnFuel` (see `core/sandbox/fuel-meter.ts`). A built-in protocol is interrupted only inside `attempt`.
+ * A step of a student's program can take 10,000 times as long as a step of a built-in protocol. So a program is
+ * interrupted wherever it runs, once it has used `turnFuel` (see `core/sandbox/fuel-meter.ts`). A built-in protocol is
+ * interrupted only inside `attempt`.
  */
 export interface Scheduler {
-  /** Throws `Interrupted` if programs have used up the fuel of this turn. */
+  /** Throws `Interrupted` if student programs have used more than `turnFuel` since the last pause. */
   beforeProgramStep(): void
   chargeFuel(fuel: number): void
-  /** Called after a step whose result a timeline keeps. Throws `Interrupted` if the time slice of the current attempt is over. */
-  afterKeptStep(): void
+  /** Called after each step that a timeline records. Throws `Interrupted` if the time slice is over. */
+  afterRecordedStep(): void
   /** Runs `work` and returns false if it was interrupted. */
   attempt(work: () => void, sliceMs?: number): boolean
   /** Runs `work` as if no attempt were in progress. For callbacks that would not be called again. */
   outsideAttempt(work: () => void): void
   /** Attempts `work` after each pause until it completes. Calls `onCancel` if the user cancels. */
   retry(work: () => void, onCancel?: () => void): void
-  /** For work that must not stop halfway and is known to be short. */
+  /** Runs `work` without interruption. For short work that must not stop halfway. */
   withoutYielding(work: () => void): void
 }
 
 /** The fuel that a program has used in all its runs. Only the difference between two readings is meaningful. */
 export interface FuelUsage {
-  /** Counts every event, as if no result were cached. */
+  /** Fuel for all events, including those whose result was cached. */
   total: number
-  /** Leaves out the work that the cache has saved. */
+  /** Fuel actually spent, excluding cached results. */
   computed: number
 }
 
-/** The clock and the event loop, which the core does not access itself. */
+/** Provides the clock and the event loop to the scheduler, because `core` must not access them directly. */
 export interface SchedulerHost extends Pick<Scheduler, 'retry'> {
   /** The fuel that programs may use between two pauses. */
   readonly turnFuel: number
@@ -52,11 +53,11 @@ export class Interrupted extends Error {
   }
 }
 
-/** Never interrupts. For workers, the command line and tests. */
+/** A scheduler that never interrupts, for workers, the CLI and tests. */
 export const immediateScheduler: Scheduler = {
   beforeProgramStep: () => {},
   chargeFuel: () => {},
-  afterKeptStep: () => {},
+  afterRecordedStep: () => {},
   attempt: (work) => {
     work()
     return true
@@ -71,28 +72,28 @@ const DEFAULT_SLICE_MS = 400
 const STEPS_PER_CLOCK_READ = 8
 
 export function createScheduler(host: SchedulerHost): Scheduler {
-  let turnFuel = 0
-  let isPauseDue = false
+  let fuelUsed = 0
+  let isPauseScheduled = false
   let mayYield = true
   let slice: { readonly lengthMs: number; steps: number; endMs?: number } | undefined
   return {
     beforeProgramStep() {
-      if (!mayYield || turnFuel <= host.turnFuel) return
+      if (!mayYield || fuelUsed <= host.turnFuel) return
       // A caller that catches the error and continues with other work gets a new turn.
-      turnFuel = 0
+      fuelUsed = 0
       throw new Interrupted(host)
     },
     chargeFuel(fuel) {
       if (!mayYield) return
-      turnFuel += fuel
-      if (isPauseDue) return
-      isPauseDue = true
+      fuelUsed += fuel
+      if (isPauseScheduled) return
+      isPauseScheduled = true
       host.afterPause(() => {
-        isPauseDue = false
-        turnFuel = 0
+        isPauseScheduled = false
+        fuelUsed = 0
       })
     },
-    afterKeptStep() {
+    afterRecordedStep() {
       if (!slice || !mayYield || ++slice.steps % STEPS_PER_CLOCK_READ !== 0) return
       const nowMs = host.nowMs()
       slice.endMs ??= nowMs + slice.lengthMs

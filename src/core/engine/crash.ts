@@ -1,117 +1,116 @@
 import { abandonRequest } from './responses.ts'
-import { monoAt } from './clock.ts'
+import { readMonotonicClock } from './clock.ts'
 import type { StepInfo, NodeId, NodeState } from './protocol.ts'
-import { micros } from './protocol.ts'
+import { msToMicros } from './protocol.ts'
 import type { SimulationState, NodeRuntime } from './simulation-state.ts'
-import { addToSum } from './checksum.ts'
+import { addToChecksum } from './checksum.ts'
 import { hashType } from './machine-events.ts'
 import type { Plan } from './plan.ts'
-import { gone } from './send-message.ts'
+import { recordMessageLoss } from './send-message.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { EngineNote } from './trace.ts'
-import { startTimer } from './timers.ts'
+import { startNodeTimer } from './timers.ts'
 
-/** How a node goes down: by the script, or of its own accord. */
-
-/** Memory, timers and arrivals are gone; what was sent is on the wire and still arrives. */
-export function crash(core: SimulationState, shell: NodeRuntime, trace: number, isRemoval = false): void {
-  const arrivals = core.agenda.remove((due) => due.node === shell.index && due.slowed)
-  for (const { parcel } of [...arrivals, ...shell.waiting]) {
-    if (parcel) gone(core, parcel, 'refused', 1, trace)
+/** Crashes a node. It loses its memory, timers and queued messages, but messages that it sent still arrive. */
+export function crashNode(sim: SimulationState, node: NodeRuntime, causeId: number, isRemoval = false): void {
+  const arrivals = sim.eventQueue.remove((event) => event.nodeIndex === node.index && event.slowed)
+  for (const { envelope } of [...arrivals, ...node.deferred]) {
+    if (envelope) recordMessageLoss(sim, envelope, 'refused', 1, causeId)
   }
-  shell.waiting = []
-  // Their slots stay: two starts within one instant have different draws, though a crash lies between them.
-  for (const timer of shell.timers) {
+  node.deferred = []
+  // Keep the timer slots, so that two starts in the same instant draw different durations even across a crash.
+  for (const timer of node.timers) {
     timer.running = false
     timer.queued = null
   }
-  shell.busyUntil = core.at
-  if (shell.planned.client) abandonRequest(core, shell, trace)
-  shell.disk = shell.synced
-  change(core, shell, booted(core, shell, 'down'), 'crash', trace, isRemoval)
+  node.busyUntil = sim.at
+  if (node.planned.client) abandonRequest(sim, node, causeId)
+  node.disk = node.syncedDisk
+  applyLifecycleChange(sim, node, createBootState(sim, node, 'down'), 'crash', causeId, isRemoval)
 }
 
-/** It cannot make sense of what it was told: a program that meets nonsense dies of it. */
-export function crashOnBadInput(core: SimulationState, shell: NodeRuntime): void {
-  const trace = noteOwn(core, shell, 'choked', core.traced - 1)
-  if (shell.now.up !== 'down') crash(core, shell, trace)
+export function crashOnBadInput(sim: SimulationState, node: NodeRuntime): void {
+  const causeId = recordEngineNote(sim, node, 'choked', sim.traceCount - 1)
+  if (node.state.up !== 'down') crashNode(sim, node, causeId)
 }
 
-/** Returns the note's trace id. */
-function noteOwn(core: SimulationState, shell: NodeRuntime, note: EngineNote, cause: number): number {
-  core.trace?.push({
-    id: core.traced,
-    at: core.at,
-    step: core.steps,
+/** Adds an engine note to the trace and returns its trace id. */
+function recordEngineNote(sim: SimulationState, node: NodeRuntime, note: EngineNote, cause: number): number {
+  sim.trace?.push({
+    id: sim.traceCount,
+    at: sim.at,
+    step: sim.steps,
     cause,
     kind: 'note',
-    node: shell.planned.id,
+    node: node.planned.id,
     note,
     values: {},
     tier: 'surprising',
   })
-  return core.traced++
+  return sim.traceCount++
 }
 
-/** There or not: whoever forgot one of them would take fewer for a majority than the others do. */
-const membersIn = memoizeWeak((nodes: Plan['nodes']): readonly NodeId[] =>
+/** Returns the initial servers, even removed ones. Otherwise nodes would disagree on the size of a majority. */
+const getInitialMembers = memoizeWeak((nodes: Plan['nodes']): readonly NodeId[] =>
   nodes.flatMap(({ id, client }) => (client ? [] : [id])),
 )
 
-/** The node's memory as it is when it boots from what is on its disk. */
-export function booted(core: SimulationState, shell: NodeRuntime, up: NodeState['up']): NodeState {
-  const role = core.plan.protocol.roles[shell.planned.role]
-  const present = core.nodes.filter((each) => !each.removed)
+/** Returns the state that a node has after booting from its current disk. */
+export function createBootState(sim: SimulationState, node: NodeRuntime, up: NodeState['up']): NodeState {
+  const role = sim.plan.protocol.roles[node.planned.role]
+  const present = sim.nodes.filter((peer) => !peer.removed)
   const boot = {
-    self: shell.planned.id,
-    members: membersIn(core.plan.nodes),
-    clients: present.filter((each) => each.planned.client).map((each) => each.planned.id),
-    disk: shell.disk,
-    before: shell.now.context,
-    run: core.plan,
-    config: core.config,
+    self: node.planned.id,
+    members: getInitialMembers(sim.plan.nodes),
+    clients: present.filter((peer) => peer.planned.client).map((peer) => peer.planned.id),
+    disk: node.disk,
+    previousContext: node.state.context,
+    run: sim.plan,
+    config: sim.config,
   }
   return {
-    id: shell.planned.id,
-    role: shell.planned.role,
+    id: node.planned.id,
+    role: node.planned.role,
     up,
-    leaf: shell.stepper.initial,
+    leaf: node.stepper.initial,
     context: role?.start(boot as never),
   }
 }
 
-/** Nothing but the observer and the folds sees this. */
-export function change(
-  core: SimulationState,
-  shell: NodeRuntime,
+/** Sets a node's state for a crash, restart, wipe, pause or resume, without stepping its state machine. */
+export function applyLifecycleChange(
+  sim: SimulationState,
+  node: NodeRuntime,
   after: NodeState,
   type: string,
-  trace: number,
+  traceId: number,
   isRemoval = false,
 ): void {
-  const before = shell.now
-  shell.now = after
-  addToSum(core, shell, hashType(type))
-  const mono = monoAt(shell.clock, core.at)
-  const wall = mono + shell.clock.offset
-  const event: StepInfo = { at: core.at, mono, wall, step: core.steps, node: after.id, type, trace }
-  core.observe(isRemoval ? { ...event, isRemoval } : event, before, after)
+  const before = node.state
+  node.state = after
+  addToChecksum(sim, node, hashType(type))
+  const mono = readMonotonicClock(node.clock, sim.at)
+  const wall = mono + node.clock.offset
+  const event: StepInfo = { at: sim.at, mono, wall, step: sim.steps, node: after.id, type, traceId }
+  sim.stepReducers(isRemoval ? { ...event, isRemoval } : event, before, after)
 }
 
-/** Fixed: a timer's own time may be 0, and the run would stand still. */
-const AGAIN_AFTER = micros(100)
+/** A constant retry delay, because a timer's own duration can be 0, which would stop time from advancing. */
+const TIMER_RETRY_US = msToMicros(100)
 
 /**
- * A step that writes to a full disk never happened: whoever calls this has dropped its new state and its effects before anybody saw
- * them. Then the node is down, or goes on without what came, as its role has it. One that has just booted has nothing to go on from.
+ * Handles a step that tried to write to a full disk. The caller must already have discarded its state and effects.
+ *
+ * By default the node crashes. With `whenDiskIsFull: 'refuse'` it ignores the event instead, and a timer that fired is
+ * restarted. A node that is booting always crashes, because it has no earlier state to keep.
  */
-export function refuseStep(core: SimulationState, shell: NodeRuntime, type: string, trace: number): void {
-  const role = core.plan.protocol.roles[shell.planned.role]
-  if (type === 'start' || role?.whenDiskIsFull !== 'refuse') {
-    crash(core, shell, noteOwn(core, shell, 'outOfDisk', trace))
+export function handleDiskFull(sim: SimulationState, node: NodeRuntime, eventType: string, causeId: number): void {
+  const role = sim.plan.protocol.roles[node.planned.role]
+  if (eventType === 'start' || role?.whenDiskIsFull !== 'refuse') {
+    crashNode(sim, node, recordEngineNote(sim, node, 'outOfDisk', causeId))
     return
   }
-  const note = noteOwn(core, shell, 'notStored', trace)
-  const timer = shell.timers.find(({ event }) => event === type)
-  if (timer) startTimer(core, shell, timer.name, AGAIN_AFTER, AGAIN_AFTER, note)
+  const noteId = recordEngineNote(sim, node, 'notStored', causeId)
+  const timer = node.timers.find(({ eventType: event }) => event === eventType)
+  if (timer) startNodeTimer(sim, node, timer.name, TIMER_RETRY_US, TIMER_RETRY_US, noteId)
 }

@@ -1,152 +1,161 @@
 import type { EngineEffect, EventContext, StepInfo, Message, SendParams } from './protocol.ts'
 import type { SimulationState, NodeRuntime, ScheduledEvent, Envelope } from './simulation-state.ts'
-import { refuseStep } from './crash.ts'
-import { addToSum } from './checksum.ts'
-import { messageEvent } from './machine-events.ts'
-import { send, birthOf, gone } from './send-message.ts'
-import { endRequest } from './responses.ts'
-import { startTimer, stopTimer } from './timers.ts'
-import { meetArmed } from './message-faults.ts'
-import { randomOfMessage } from './network.ts'
-import type { Effect } from './statechart/machine.ts'
+import { handleDiskFull } from './crash.ts'
+import { addToChecksum } from './checksum.ts'
+import { createMessageEvent } from './machine-events.ts'
+import { transmitMessage, getMessageId, recordMessageLoss } from './send-message.ts'
+import { completeRequest } from './responses.ts'
+import { startNodeTimer, stopNodeTimer } from './timers.ts'
+import { applyArmedSelectors } from './message-faults.ts'
+import { drawForMessage } from './network.ts'
+import type { MachineEffect } from './statechart/machine.ts'
 
-/** Gives one event to one machine and carries out what it asks for. `trace` is the event's own trace id: the cause of the rest. */
-export function handle(
-  core: SimulationState,
-  shell: NodeRuntime,
+/** Steps a node's state machine with one event and executes the effects. `traceId` becomes their cause. */
+export function dispatchEvent(
+  sim: SimulationState,
+  node: NodeRuntime,
   event: Pick<EventContext, 'mono' | 'wall'> & { readonly type: string },
   typeHash: number,
-  trace: number,
+  traceId: number,
   from?: string,
   message?: Message,
 ): void {
-  const before = shell.now
-  const { leaf, context, effects } = shell.stepper.step(before, event)
-  addToSum(core, shell, typeHash)
-  if (shell.diskFull && effects.some(({ type }) => type === 'persist')) {
-    refuseStep(core, shell, event.type, trace)
+  const before = node.state
+  const { leaf, context, effects } = node.stepper.step(before, event)
+  addToChecksum(sim, node, typeHash)
+  if (node.diskFull && effects.some(({ type }) => type === 'persist')) {
+    handleDiskFull(sim, node, event.type, traceId)
     return
   }
   if (leaf !== before.leaf || context !== before.context) {
-    shell.now = { id: before.id, role: before.role, up: before.up, leaf, context }
+    node.state = { id: before.id, role: before.role, up: before.up, leaf, context }
   }
-  if (core.trace && leaf !== before.leaf) {
-    core.trace.push({
-      id: core.traced,
-      at: core.at,
-      step: core.steps,
-      cause: trace,
+  if (sim.trace && leaf !== before.leaf) {
+    sim.trace.push({
+      id: sim.traceCount,
+      at: sim.at,
+      step: sim.steps,
+      cause: traceId,
       kind: 'state',
       node: before.id,
       from: before.leaf.path,
       to: leaf.path,
     })
   }
-  if (leaf !== before.leaf) core.traced++
-  if (effects.length > 0) carryOut(core, shell, effects, trace)
-  if (core.folds.length > 0) {
-    core.observe(handled(core, shell, event, trace, from, message), before, shell.now)
+  if (leaf !== before.leaf) sim.traceCount++
+  if (effects.length > 0) executeEffects(sim, node, effects, traceId)
+  if (sim.reducers.length > 0) {
+    sim.stepReducers(createStepInfo(sim, node, event, traceId, from, message), before, node.state)
   }
 }
 
-const handled = (
-  core: SimulationState,
-  shell: NodeRuntime,
-  { type, mono, wall }: Parameters<typeof handle>[2],
-  trace: number,
+const createStepInfo = (
+  sim: SimulationState,
+  node: NodeRuntime,
+  { type, mono, wall }: Parameters<typeof dispatchEvent>[2],
+  traceId: number,
   from?: string,
   message?: Message,
 ): StepInfo => ({
-  at: core.at,
+  at: sim.at,
   mono,
   wall,
-  step: core.steps,
-  node: shell.planned.id,
+  step: sim.steps,
+  node: node.planned.id,
   type,
   ...(from !== undefined && { from }),
   ...(message !== undefined && { message }),
-  trace,
+  traceId,
 })
 
-/** Effects happen in order. */
-function carryOut(core: SimulationState, shell: NodeRuntime, effects: readonly Effect[], trace: number): void {
-  for (const each of effects) {
-    const effect = each as EngineEffect
+function executeEffects(
+  sim: SimulationState,
+  node: NodeRuntime,
+  effects: readonly MachineEffect[],
+  traceId: number,
+): void {
+  for (const untyped of effects) {
+    const effect = untyped as EngineEffect
     switch (effect.type) {
       case 'send':
-        sendAndMeet(core, shell, effect.params, trace)
+        sendAndApplySelectors(sim, node, effect.params, traceId)
         break
       case 'startTimer':
-        startTimer(core, shell, effect.params.name, effect.params.range[0], effect.params.range[1], trace)
+        startNodeTimer(sim, node, effect.params.name, effect.params.range[0], effect.params.range[1], traceId)
         break
       case 'stopTimer':
-        stopTimer(shell, effect.params.name)
+        stopNodeTimer(node, effect.params.name)
         break
       case 'persist':
-        persist(core, shell, effect.params.disk, trace)
+        persist(sim, node, effect.params.disk, traceId)
         break
       case 'reply':
-        endRequest(core, shell, effect.params, trace)
+        completeRequest(sim, node, effect.params, traceId)
         break
       case 'note': {
         const { note, values = {}, tier = 'significant' } = effect.params
-        core.trace?.push({
-          id: core.traced,
-          at: core.at,
-          step: core.steps,
-          cause: trace,
+        sim.trace?.push({
+          id: sim.traceCount,
+          at: sim.at,
+          step: sim.steps,
+          cause: traceId,
           kind: 'note',
-          node: shell.planned.id,
+          node: node.planned.id,
           note,
           values,
           tier,
         })
-        core.traced++
+        sim.traceCount++
         break
       }
       default:
-        throw new TypeError(`${core.plan.protocol.id}: the engine has no effect "${(each as { type: string }).type}"`)
+        throw new TypeError(`${sim.plan.protocol.id}: the engine has no effect "${(untyped as { type: string }).type}"`)
     }
   }
 }
 
-function sendAndMeet(core: SimulationState, shell: NodeRuntime, params: SendParams, trace: number): void {
-  const parcel = send(core, shell, params, trace)
-  if (parcel && core.armed.length > 0) meetArmed(core, parcel)
+function sendAndApplySelectors(sim: SimulationState, node: NodeRuntime, params: SendParams, traceId: number): void {
+  const envelope = transmitMessage(sim, node, params, traceId)
+  if (envelope && sim.armedSelectors.length > 0) applyArmedSelectors(sim, envelope)
 }
 
-function persist(core: SimulationState, shell: NodeRuntime, disk: unknown, trace: number): void {
-  core.trace?.push({
-    id: core.traced,
-    at: core.at,
-    step: core.steps,
-    cause: trace,
+function persist(sim: SimulationState, node: NodeRuntime, disk: unknown, traceId: number): void {
+  sim.trace?.push({
+    id: sim.traceCount,
+    at: sim.at,
+    step: sim.steps,
+    cause: traceId,
     kind: 'persist',
-    node: shell.planned.id,
+    node: node.planned.id,
   })
-  core.traced++
-  shell.disk = disk
-  if (!shell.noFsync) shell.synced = disk
+  sim.traceCount++
+  node.disk = disk
+  if (!node.noFsync) node.syncedDisk = disk
 }
 
-/** A message reaches its node, or the place where it ends. */
-export function deliver(core: SimulationState, shell: NodeRuntime, due: ScheduledEvent, parcel: Envelope): void {
-  if (parcel.doom) return gone(core, parcel, parcel.doom, 0.5, due.cause)
-  if (shell.now.up === 'down') return gone(core, parcel, 'refused', 1, due.cause)
-  const { message } = parcel
-  core.trace?.push({
-    id: core.traced,
-    at: core.at,
-    step: core.steps,
-    cause: due.cause,
+/** Delivers a message to its receiver, or records its loss if it is blocked or lost or the receiver is down. */
+export function deliverMessage(
+  sim: SimulationState,
+  node: NodeRuntime,
+  scheduled: ScheduledEvent,
+  envelope: Envelope,
+): void {
+  if (envelope.loss) return recordMessageLoss(sim, envelope, envelope.loss, 0.5, scheduled.cause)
+  if (node.state.up === 'down') return recordMessageLoss(sim, envelope, 'refused', 1, scheduled.cause)
+  const { message } = envelope
+  sim.trace?.push({
+    id: sim.traceCount,
+    at: sim.at,
+    step: sim.steps,
+    cause: scheduled.cause,
     kind: 'deliver',
-    node: shell.planned.id,
-    birth: birthOf(core, parcel),
+    node: node.planned.id,
+    birth: getMessageId(sim, envelope),
     message,
-    send: parcel.send,
+    send: envelope.sendId,
   })
-  const trace = core.traced++
-  const from = core.nodeAt(parcel.from).planned.id
-  const event = messageEvent(core, shell, () => randomOfMessage(parcel.key, parcel.copy), from, message)
-  handle(core, shell, event, parcel.key.flow.typeHash, trace, from, message)
+  const traceId = sim.traceCount++
+  const from = sim.nodeAt(envelope.from).planned.id
+  const event = createMessageEvent(sim, node, () => drawForMessage(envelope.key, envelope.copy), from, message)
+  dispatchEvent(sim, node, event, envelope.key.flow.typeHash, traceId, from, message)
 }

@@ -1,68 +1,81 @@
 import type { NodeId } from './protocol.ts'
 import type { NodeSpec, Scenario } from './scenario.ts'
 
-/** What people call the nodes of a scenario, and whom they mean by it: they write what they see. */
+/** Expands a node count into specs with the ids `n1`, `n2`, … or `c1`, `c2`, … Returns a list unchanged. */
+export const toNodeSpecs = (prefix: 'n' | 'c', nodes: Scenario['nodes']): readonly NodeSpec[] =>
+  typeof nodes === 'number' ? Array.from({ length: nodes }, (_, i) => ({ id: `${prefix}${i + 1}` })) : nodes
 
-/** Where a scenario only counts its nodes, they have these ids. */
-export const numbered = (letter: 'n' | 'c', given: Scenario['nodes']): readonly NodeSpec[] =>
-  typeof given === 'number' ? Array.from({ length: given }, (_, i) => ({ id: `${letter}${i + 1}` })) : given
-
-/** "S1 told Ana that x = 2 is safe" is a story; "n1 told c1" is not. */
-export const shownName = ({ id, name }: Pick<NodeSpec, 'id' | 'name'>, isClient: boolean): string =>
-  name ?? (isClient ? clientName(id) : id.replace(/^n(\d+)$/i, 'S$1'))
+/** Returns a node's display name. By default `n1` is shown as S1, and `c1` as Ana. */
+export const getDisplayName = ({ id, name }: Pick<NodeSpec, 'id' | 'name'>, isClient: boolean): string =>
+  name ?? (isClient ? getClientName(id) : id.replace(/^n(\d+)$/i, 'S$1'))
 
 const CLIENT_NAMES = ['Ana', 'Ben', 'Chi', 'Dana', 'Eli', 'Fay', 'Gus', 'Hana']
-function clientName(id: string): string {
+function getClientName(id: string): string {
   const number = Number(/^c(\d+)$/i.exec(id)?.[1])
   return CLIENT_NAMES[number - 1] ?? id
 }
 
-interface Named {
+interface NamedNode {
   readonly id: NodeId
   readonly name: string
 }
 
-/** Who is shown under a name, in small letters; null where several are. What is an id, or begins as a role does, is nobody's name. */
-export function calledIn(nodes: readonly Named[], ids: Iterable<NodeId>): ReadonlyMap<string, NodeId | null> {
-  const called = new Map<string, NodeId | null>()
+/** Maps lowercase display names to ids, or to null if ambiguous. Skips ids and names starting with `@`. */
+export function indexByDisplayName(
+  nodes: readonly NamedNode[],
+  ids: Iterable<NodeId>,
+): ReadonlyMap<string, NodeId | null> {
+  const idsByName = new Map<string, NodeId | null>()
   for (const { id, name } of nodes) {
-    const shown = name.toLowerCase()
-    if (!shown.startsWith('@')) called.set(shown, called.has(shown) ? null : id)
+    const key = name.toLowerCase()
+    if (!key.startsWith('@')) idsByName.set(key, idsByName.has(key) ? null : id)
   }
-  for (const id of ids) called.delete(id.toLowerCase())
-  return called
+  for (const id of ids) idsByName.delete(id.toLowerCase())
+  return idsByName
 }
 
-/** Fields that name nodes. */
-const naming: ReadonlySet<string> = new Set(['node', 'client', 'from', 'to', 'sides', 'topology', 'hides', 'nodes'])
+/** Scenario fields that contain node references. */
+const NODE_FIELDS: ReadonlySet<string> = new Set([
+  'node',
+  'client',
+  'from',
+  'to',
+  'sides',
+  'topology',
+  'hides',
+  'nodes',
+])
 
-/** The same scenario with ids wherever it names nodes as they are shown. What requests say is for their protocol to read. */
-export function byIds(scenario: Scenario): Scenario {
+/** Replaces display names with node ids throughout a scenario, except in the keys and values of requests. */
+export function resolveDisplayNames(scenario: Scenario): Scenario {
   const { workload, script, network, beats } = scenario
-  const named = (specs: readonly NodeSpec[], isClient: boolean): readonly Named[] =>
-    specs.map((spec) => ({ id: spec.id, name: shownName(spec, isClient) }))
-  const nodes = [...named(numbered('n', scenario.nodes), false), ...named(numbered('c', scenario.clients ?? 1), true)]
-  const added = script.flatMap((line) => (line.do === 'add' ? [line.node] : []))
-  const called = calledIn(nodes, [...nodes.map(({ id }) => id), ...added])
+  const toNamedNodes = (specs: readonly NodeSpec[], isClient: boolean): readonly NamedNode[] =>
+    specs.map((spec) => ({ id: spec.id, name: getDisplayName(spec, isClient) }))
+  const nodes = [
+    ...toNamedNodes(toNodeSpecs('n', scenario.nodes), false),
+    ...toNamedNodes(toNodeSpecs('c', scenario.clients ?? 1), true),
+  ]
+  const added = script.flatMap((intervention) => (intervention.do === 'add' ? [intervention.node] : []))
+  const idsByName = indexByDisplayName(nodes, [...nodes.map(({ id }) => id), ...added])
 
-  const meant = (value: unknown): unknown => {
-    if (Array.isArray(value)) return value.map(meant)
-    return typeof value === 'string' ? (called.get(value.toLowerCase()) ?? value) : value
+  const resolve = (value: unknown): unknown => {
+    if (Array.isArray(value)) return value.map(resolve)
+    return typeof value === 'string' ? (idsByName.get(value.toLowerCase()) ?? value) : value
   }
-  const inIds = <Part extends object>(part: Part): Part =>
+  const resolveFields = <Part extends object>(part: Part): Part =>
     Object.fromEntries(
-      Object.entries(part).map(([field, value]) => [field, naming.has(field) ? meant(value) : value]),
+      Object.entries(part).map(([field, value]) => [field, NODE_FIELDS.has(field) ? resolve(value) : value]),
     ) as Part
 
   return {
     ...scenario,
-    ...(workload && { workload: workload.map(inIds) }),
-    script: script.map(inIds),
+    ...(workload && { workload: workload.map(resolveFields) }),
+    script: script.map(resolveFields),
     ...(network && {
-      network: { ...inIds(network), ...(network.links && { links: network.links.map(inIds) }) },
+      network: { ...resolveFields(network), ...(network.links && { links: network.links.map(resolveFields) }) },
     }),
     ...(beats && {
-      beats: beats.map((beat) => ({ ...inIds(beat), ...(beat.eye && { eye: inIds(beat.eye) }) })),
+      beats: beats.map((cue) => ({ ...resolveFields(cue), ...(cue.eye && { eye: resolveFields(cue.eye) }) })),
     }),
   }
 }

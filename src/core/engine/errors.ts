@@ -1,4 +1,4 @@
-/** A scenario, a script line or a knob that cannot be used: one place, what was found there, what would be right. */
+/** A validation error in a scenario, intervention or knob, with its path and the found and expected values. */
 export class ScenarioError extends Error {
   readonly path: string
   readonly found: string
@@ -13,42 +13,42 @@ export class ScenarioError extends Error {
   }
 }
 
-/** It is more than there is room or time for: nothing else is wrong with it. */
+/** Thrown when otherwise valid input exceeds a size or step limit. */
 export class LimitExceededError extends ScenarioError {}
 
-/** `nodes[1].name`: a field of what stands at `path`. */
-export const placeIn = (path: string, keys: readonly unknown[]): string =>
+/** Appends `keys` to a property path, giving for example `nodes[1].name`. */
+export const formatPath = (path: string, keys: readonly unknown[]): string =>
   keys.reduce<string>(
     (text, key) => (typeof key === 'number' ? `${text}[${key}]` : `${text}${text && '.'}${String(key)}`),
     path,
   )
 
-const LONGEST = 60
+const MAX_VALUE_CHARS = 60
 
-/** A value as people write it, cut short. */
+/** Formats a value as truncated JSON for an error message. */
 export function formatValue(value: unknown): string {
   if (value === undefined) return 'nothing'
-  // JSON has no word for these
+  // `JSON.stringify` would print NaN and Infinity as null.
   if (typeof value === 'number' && !Number.isFinite(value)) return String(value)
   const text = JSON.stringify(value) ?? typeof value
-  return text.length > LONGEST ? `${text.slice(0, LONGEST)}…` : text
+  return text.length > MAX_VALUE_CHARS ? `${text.slice(0, MAX_VALUE_CHARS)}…` : text
 }
 
-/** `"a", "b" or "c"`; long lists are cut. */
-export function oneOf(names: readonly string[]): string {
-  const some = names.slice(0, 12).map((name) => `"${name}"`)
-  if (names.length > 12) return `one of ${some.join(', ')}, …`
-  if (some.length < 2) return some[0] ?? 'nothing: there are none'
-  return `${some.slice(0, -1).join(', ')} or ${some.at(-1)}`
+/** Formats allowed values for an error message: `"a", "b" or "c"`. Long lists are truncated. */
+export function formatChoices(names: readonly string[]): string {
+  const quoted = names.slice(0, 12).map((name) => `"${name}"`)
+  if (names.length > 12) return `one of ${quoted.join(', ')}, …`
+  if (quoted.length < 2) return quoted[0] ?? 'nothing: there are none'
+  return `${quoted.slice(0, -1).join(', ')} or ${quoted.at(-1)}`
 }
 
 export const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** What `make` gives; undefined where it finds something wrong with a scenario. Any other error is thrown on. */
-export function ifItFits<T>(make: () => T): T | undefined {
+/** Returns the result of `create`, or undefined if it throws a `ScenarioError`. Rethrows other errors. */
+export function ignoreScenarioError<T>(create: () => T): T | undefined {
   try {
-    return make()
+    return create()
   } catch (error) {
     if (error instanceof ScenarioError) return undefined
     throw error

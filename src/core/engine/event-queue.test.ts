@@ -1,12 +1,12 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { EventQueue, type Scheduled } from './event-queue.ts'
+import { EventQueue, type QueueEntry } from './event-queue.ts'
 
-const inOrder = (items: readonly Scheduled[]): readonly Scheduled[] =>
+const inOrder = (items: readonly QueueEntry[]): readonly QueueEntry[] =>
   items.toSorted((a, b) => a.at - b.at || a.seq - b.seq)
 
-/** Few times, so that many fall together. */
-const act = fc.oneof(
+/** Uses a small range of times, so that ties are common. */
+const operation = fc.oneof(
   { weight: 5, arbitrary: fc.record({ do: fc.constant('push' as const), at: fc.nat({ max: 20 }) }) },
   { weight: 3, arbitrary: fc.record({ do: fc.constant('pop' as const) }) },
   {
@@ -16,62 +16,62 @@ const act = fc.oneof(
   { weight: 1, arbitrary: fc.record({ do: fc.constant('copy' as const) }) },
 )
 
-function drain(agenda: EventQueue<Scheduled>): readonly Scheduled[] {
-  const items: Scheduled[] = []
-  for (let next = agenda.pop(); next; next = agenda.pop()) items.push(next)
+function drain(queue: EventQueue<QueueEntry>): readonly QueueEntry[] {
+  const items: QueueEntry[] = []
+  for (let next = queue.pop(); next; next = queue.pop()) items.push(next)
   return items
 }
 
-describe('what is due when', () => {
-  test('comes out by time, and within one instant in the order in which it was put there', () => {
-    const agenda = new EventQueue<Scheduled>()
-    for (const [seq, at] of [30, 10, 20, 10, 30, 10].entries()) agenda.push({ at, seq })
-    expect(drain(agenda).map(({ at, seq }) => `${at}/${seq}`)).toEqual(['10/1', '10/3', '10/5', '20/2', '30/0', '30/4'])
+describe('EventQueue', () => {
+  test('pops events by time, and in insertion order within one instant', () => {
+    const queue = new EventQueue<QueueEntry>()
+    for (const [seq, at] of [30, 10, 20, 10, 30, 10].entries()) queue.push({ at, seq })
+    expect(drain(queue).map(({ at, seq }) => `${at}/${seq}`)).toEqual(['10/1', '10/3', '10/5', '20/2', '30/0', '30/4'])
   })
 
-  test('an empty agenda has nothing next', () => {
-    const agenda = new EventQueue<Scheduled>()
-    expect(agenda.next).toBeUndefined()
-    expect(agenda.pop()).toBeUndefined()
+  test('returns undefined when it is empty', () => {
+    const queue = new EventQueue<QueueEntry>()
+    expect(queue.next).toBeUndefined()
+    expect(queue.pop()).toBeUndefined()
   })
 
-  test('it agrees with a sorted array through any mix of push, pop, remove and copy', () => {
+  test('matches a sorted array under any sequence of push, pop, remove and copy', () => {
     fc.assert(
-      fc.property(fc.array(act, { maxLength: 120 }), (acts) => {
-        let agenda = new EventQueue<Scheduled>()
-        let model: readonly Scheduled[] = []
-        const answers: [ours: unknown, theirs: unknown][] = []
-        for (const [seq, each] of acts.entries()) {
-          switch (each.do) {
+      fc.property(fc.array(operation, { maxLength: 120 }), (operations) => {
+        let queue = new EventQueue<QueueEntry>()
+        let model: readonly QueueEntry[] = []
+        const results: [ours: unknown, theirs: unknown][] = []
+        for (const [seq, op] of operations.entries()) {
+          switch (op.do) {
             case 'push':
-              agenda.push({ at: each.at, seq })
-              model = inOrder([...model, { at: each.at, seq }])
+              queue.push({ at: op.at, seq })
+              model = inOrder([...model, { at: op.at, seq }])
               break
             case 'pop':
-              answers.push([agenda.pop(), model[0]])
+              results.push([queue.pop(), model[0]])
               model = model.slice(1)
               break
             case 'remove': {
-              const unwanted = (item: Scheduled): boolean => item.seq % each.modulo === 0
-              answers.push([agenda.remove(unwanted), model.filter(unwanted)])
-              model = model.filter((item) => !unwanted(item))
+              const shouldRemove = (item: QueueEntry): boolean => item.seq % op.modulo === 0
+              results.push([queue.remove(shouldRemove), model.filter(shouldRemove)])
+              model = model.filter((item) => !shouldRemove(item))
               break
             }
             case 'copy':
-              agenda = new EventQueue(agenda.items)
+              queue = new EventQueue(queue.items)
           }
-          answers.push([agenda.next, model[0]])
+          results.push([queue.next, model[0]])
         }
-        answers.push([drain(agenda), model])
-        expect(answers.map(([ours]) => ours)).toEqual(answers.map(([, theirs]) => theirs))
+        results.push([drain(queue), model])
+        expect(results.map(([actual]) => actual)).toEqual(results.map(([, expected]) => expected))
       }),
     )
   })
 
-  test('a copy made of its items lives a life of its own', () => {
-    const agenda = new EventQueue<Scheduled>([{ at: 1, seq: 0 }])
-    const copy = new EventQueue(agenda.items)
+  test('a copy created from `items` is independent of the original', () => {
+    const queue = new EventQueue<QueueEntry>([{ at: 1, seq: 0 }])
+    const copy = new EventQueue(queue.items)
     copy.pop()
-    expect(agenda.next).toEqual({ at: 1, seq: 0 })
+    expect(queue.next).toEqual({ at: 1, seq: 0 })
   })
 })

@@ -1,14 +1,15 @@
 import type { Micros } from './protocol.ts'
 
-/** What is due when, ordered by (time, order in which it was put here). A binary heap. */
-export interface Scheduled {
+/** The sort key of an event: its time, with ties broken by sequence number. */
+export interface QueueEntry {
   readonly at: Micros
   readonly seq: number
 }
 
-const before = (a: Scheduled, b: Scheduled): boolean => a.at < b.at || (a.at === b.at && a.seq < b.seq)
+const precedes = (a: QueueEntry, b: QueueEntry): boolean => a.at < b.at || (a.at === b.at && a.seq < b.seq)
 
-export class EventQueue<T extends Scheduled> {
+/** A priority queue of scheduled events, implemented as a binary heap. */
+export class EventQueue<T extends QueueEntry> {
   private readonly heap: T[]
 
   constructor(items: readonly T[] = []) {
@@ -19,7 +20,7 @@ export class EventQueue<T extends Scheduled> {
     return this.heap[0]
   }
 
-  /** In heap order: the same order gives the same agenda again. */
+  /** The events in heap order. Passing them to the constructor recreates the queue. */
   get items(): readonly T[] {
     return this.heap
   }
@@ -30,9 +31,9 @@ export class EventQueue<T extends Scheduled> {
     heap.push(item)
     while (child > 0) {
       const parent = (child - 1) >> 1
-      const above = heap[parent] as T
-      if (!before(item, above)) break
-      heap[child] = above
+      const parentItem = heap[parent] as T
+      if (!precedes(item, parentItem)) break
+      heap[child] = parentItem
       child = parent
     }
     heap[child] = item
@@ -42,31 +43,31 @@ export class EventQueue<T extends Scheduled> {
     const heap = this.heap
     const first = heap[0]
     const last = heap.pop()
-    if (last !== undefined && heap.length > 0) this.sink(0, last)
+    if (last !== undefined && heap.length > 0) this.siftDown(0, last)
     return first
   }
 
-  /** Takes out what `unwanted` names and returns it in due order. Rare: rebuilds the heap. */
-  remove(unwanted: (item: T) => boolean): readonly T[] {
-    const gone = this.heap.filter(unwanted)
-    if (gone.length === 0) return gone
-    const kept = this.heap.filter((item) => !unwanted(item))
+  /** Removes the matching events and returns them in time order. Slow, because it rebuilds the heap. */
+  remove(predicate: (item: T) => boolean): readonly T[] {
+    const removed = this.heap.filter(predicate)
+    if (removed.length === 0) return removed
+    const remaining = this.heap.filter((item) => !predicate(item))
     this.heap.length = 0
-    for (const item of kept) this.push(item)
-    return gone.sort((a, b) => a.at - b.at || a.seq - b.seq)
+    for (const item of remaining) this.push(item)
+    return removed.sort((a, b) => a.at - b.at || a.seq - b.seq)
   }
 
-  private sink(from: number, item: T): void {
+  private siftDown(from: number, item: T): void {
     const heap = this.heap
     const size = heap.length
     let parent = from
     for (;;) {
       let child = 2 * parent + 1
       if (child >= size) break
-      if (child + 1 < size && before(heap[child + 1] as T, heap[child] as T)) child++
-      const below = heap[child] as T
-      if (!before(below, item)) break
-      heap[parent] = below
+      if (child + 1 < size && precedes(heap[child + 1] as T, heap[child] as T)) child++
+      const childItem = heap[child] as T
+      if (!precedes(childItem, item)) break
+      heap[parent] = childItem
       parent = child
     }
     heap[parent] = item

@@ -1,29 +1,31 @@
-import { micros, millis } from './protocol.ts'
+import { msToMicros, microsToMs } from './protocol.ts'
 import type { Intervention } from './interventions.ts'
-import { between, draw, hashId, purpose } from './random.ts'
+import { scaleToInteger, keyedDraw, hashId, drawPurpose } from './random.ts'
 
 /**
- * Faults that come at some time: a line with `withinMs` happens up to so much later than its `atMs`, as the seed draws it. Lines about the
- * same nodes with the same `withinMs` are put off alike: so a fault and its end stay as far apart as they were written.
+ * Delays each intervention that has `withinMs` by a seeded random time of up to that much. Interventions with the same
+ * nodes and `withinMs` get the same delay, so a fault and its repair stay the same time apart.
  */
-export function drawnIn(script: readonly Intervention[], seed: number): readonly Intervention[] {
+export function applyFaultJitter(script: readonly Intervention[], seed: number): readonly Intervention[] {
   if (!script.some(({ withinMs }) => withinMs !== undefined)) return script
-  const drawn = script.map((line): Intervention => {
-    const { withinMs, ...fixed } = line
-    if (withinMs === undefined) return line
-    const [a = 0, b = 0] = nodesOf(line)
+  const jittered = script.map((intervention): Intervention => {
+    const { withinMs, ...fixed } = intervention
+    if (withinMs === undefined) return intervention
+    const [a = 0, b = 0] = getTargetNodes(intervention)
       .map(hashId)
       .toSorted((x, y) => x - y)
-    const random = draw(seed, purpose.fault, a, b, 0, micros(withinMs), 0, 0)
+    const random = keyedDraw(seed, drawPurpose.fault, a, b, 0, msToMicros(withinMs), 0, 0)
     return {
       ...fixed,
-      atMs: millis(micros(line.atMs) + between(random, 0, micros(withinMs))),
+      atMs: microsToMs(msToMicros(intervention.atMs) + scaleToInteger(random, 0, msToMicros(withinMs))),
     }
   })
-  return drawn.toSorted((a, b) => a.atMs - b.atMs)
+  return jittered.toSorted((a, b) => a.atMs - b.atMs)
 }
 
-function nodesOf(line: Intervention): readonly string[] {
-  if ('node' in line && line.node !== undefined) return [line.node]
-  return 'from' in line && line.from !== undefined && line.to !== undefined ? [line.from, line.to] : []
+function getTargetNodes(intervention: Intervention): readonly string[] {
+  if ('node' in intervention && intervention.node !== undefined) return [intervention.node]
+  return 'from' in intervention && intervention.from !== undefined && intervention.to !== undefined
+    ? [intervention.from, intervention.to]
+    : []
 }

@@ -1,93 +1,98 @@
-import { isRecord, placeIn, ScenarioError, formatValue } from './errors.ts'
+import { isRecord, formatPath, ScenarioError, formatValue } from './errors.ts'
 
 const MiB = 1024 * 1024
 
 /**
- * How much of anything comes in from outside, whatever door it takes: a link, a file, another page, what a browser keeps, the command
- * line. Links hold less of some things: that is a part of their format (`runtime/share-link/fields.ts`).
+ * Size limits for all untrusted input: links, files, other windows, browser storage and the CLI. The link format has
+ * lower limits for some fields (see `runtime/share-link/fields.ts`).
  */
 export const inputLimits = {
-  /** Brackets inside each other. */
+  /** Maximum nesting depth of objects and arrays. */
   depth: 64,
-  /** Values in all. */
+  /** Maximum number of values in one input, including nested ones. */
   values: 1_000_000,
 
-  /** Characters of what is read at a glance (a title, a key, a region), of what takes a paragraph, and of one value with all that is in it. */
-  line: 300,
-  paragraph: 4000,
-  value: 4000,
-  /** Of the text of a program. */
-  program: 20_000,
-  /** Of an essay's Markdown; and its figures. */
-  essay: 50_000,
-  figures: 12,
-  /** Of a link, from # on. */
-  link: 100_000,
+  /** Maximum lengths of a short text (a title, key or region), of a paragraph, and of a value as JSON. */
+  lineChars: 300,
+  paragraphChars: 4000,
+  valueChars: 4000,
+  programChars: 20_000,
+  essayChars: 50_000,
+  essayFigures: 12,
+  /** Maximum length of a link's URL fragment. */
+  linkChars: 100_000,
 
-  /** Things in one list; and in one that is judged or read as a whole, as what a goal expects. */
-  items: 10_000,
-  few: 100,
+  /** Maximum length of any list, and of a list that is evaluated as a whole, such as a goal's conditions. */
+  listItems: 10_000,
+  shortListItems: 100,
 
-  /** Of a run. The stage has room for so many nodes, and so have the lanes; without a screen there may be `nodesUnseen`. */
+  /** Maximum number of nodes that the stage and timeline can draw. Headless runs may have `headlessNodes`. */
   nodes: 128,
-  nodesUnseen: 1000,
+  headlessNodes: 1000,
   requests: 6000,
-  /** Seconds on a laptop, and what a phone can hold. */
+  /** Maximum steps per run: takes seconds on a laptop and fits in a phone's memory. */
   steps: 100_000,
   /** Steps of a run that the user has extended by playing past its end. */
   extendedSteps: 1_000_000,
   /** Steps of all runs in one file of saved work, which are all kept in memory. */
   stepsInFile: 2_000_000,
-  /** Of a figure over many runs: how many for all its settings, and the steps of each. All that is played before an essay opens. */
-  runsBeforehand: 2000,
-  stepsOfMany: 5000,
-  stepsBeforehand: 1_000_000,
-  /** Steps × nodes: in many protocols a step looks at all of them. */
-  looks: 2_000_000,
-  /** The same of what is played out of sight after the end, to see which writes come back. */
-  looksMended: 200_000,
+  /** Limits for an essay's batch figure, which is simulated before the essay opens. */
+  precomputedRuns: 2000,
+  stepsPerBatchRun: 5000,
+  precomputedSteps: 1_000_000,
+  /** Maximum steps × nodes per run, because in many protocols a step visits every node. */
+  nodeSteps: 2_000_000,
+  /** Maximum of steps × nodes for the hidden run after the end that checks which writes are recoverable. */
+  recoveryNodeSteps: 200_000,
 
-  /** Of a log with vector clocks: the counts in all of its clocks, so hosts × events where every host knows of every other. */
-  counts: 2_000_000,
+  /** Maximum entries in all vector clocks of an imported log (at worst hosts × events). */
+  vectorClockEntries: 2_000_000,
 
-  /** Of a file with a scenario, a lecture or saved work; and of one with histories or clocks. */
-  workBytes: 16 * MiB,
-  recordBytes: 64 * MiB,
+  /** Maximum sizes of a scenario, lecture or saved-work file, and of a history or vector clock log file. */
+  workFileBytes: 16 * MiB,
+  logFileBytes: 64 * MiB,
 } as const
 
-/** Where a value stands: its key in what stands further out. */
-interface Place {
+/** The path to a nested value, as a linked list from the value up to the root. */
+interface PathSegment {
   readonly key: string | number
-  readonly outer: Place | undefined
+  readonly parent: PathSegment | undefined
 }
-const keysTo = (place: Place | undefined): readonly unknown[] => (place ? [...keysTo(place.outer), place.key] : [])
-const isProgram = (place: Place | undefined): boolean => place?.key === 'text' && place.outer?.key === 'program'
+const getPathKeys = (segment: PathSegment | undefined): readonly unknown[] =>
+  segment ? [...getPathKeys(segment.parent), segment.key] : []
+const isProgramText = (segment: PathSegment | undefined): boolean =>
+  segment?.key === 'text' && segment.parent?.key === 'program'
 
 /**
- * Refuses what nobody can look through: brackets within brackets fill the stack, what comes from another page or a browser's storage may
- * hold itself, or one thing in a million places, and a text that is longer than any line is measured and searched again and again.
- * `longest`: characters of each text, the names of fields included. Throws a `ScenarioError`.
+ * Throws a `ScenarioError` if `input` is too deep, has too many values, or has a string or key over `maxChars`.
+ *
+ * Deep nesting would overflow the stack, data from another window or from storage may be cyclic or share one object a
+ * million times, and long strings are slow to measure and search.
  */
-export function assertValueWithinLimits(input: unknown, path: string, longest: number = inputLimits.paragraph): void {
+export function assertValueWithinLimits(
+  input: unknown,
+  path: string,
+  maxChars: number = inputLimits.paragraphChars,
+): void {
   let count = 0
-  const look = (value: unknown, place: Place | undefined, depth: number): void => {
+  const visit = (value: unknown, segment: PathSegment | undefined, depth: number): void => {
     count += 1
     if (depth > inputLimits.depth) {
       throw new ScenarioError(path, `more than ${inputLimits.depth} brackets inside each other`, 'fewer')
     }
     if (count > inputLimits.values) throw new ScenarioError(path, `more than ${inputLimits.values} values`, 'fewer')
-    const most = isProgram(place) ? Math.max(longest, inputLimits.program) : longest
-    if (typeof value === 'string' && value.length > most) {
-      throw new ScenarioError(placeIn(path, keysTo(place)), formatValue(value), `at most ${most} characters`)
+    const limit = isProgramText(segment) ? Math.max(maxChars, inputLimits.programChars) : maxChars
+    if (typeof value === 'string' && value.length > limit) {
+      throw new ScenarioError(formatPath(path, getPathKeys(segment)), formatValue(value), `at most ${limit} characters`)
     }
     if (!isRecord(value) && !Array.isArray(value)) return
     for (const [key, child] of Array.isArray(value) ? value.entries() : Object.entries(value)) {
-      if (typeof key === 'string' && key.length > longest) {
+      if (typeof key === 'string' && key.length > maxChars) {
         const found = `a field with a name of ${key.length} characters`
-        throw new ScenarioError(placeIn(path, keysTo(place)), found, `at most ${longest}`)
+        throw new ScenarioError(formatPath(path, getPathKeys(segment)), found, `at most ${maxChars}`)
       }
-      look(child, { key, outer: place }, depth + 1)
+      visit(child, { key, parent: segment }, depth + 1)
     }
   }
-  look(input, undefined, 0)
+  visit(input, undefined, 0)
 }

@@ -1,33 +1,33 @@
 import type { SimulationState } from './simulation-state.ts'
 import type { Intervention } from './interventions.ts'
 
-/** A script line is carried out: its trace event comes first, so that everything it does has it as its cause. */
-export function beginLine(core: SimulationState, line: Intervention, cause: number): number {
-  core.trace?.push({
-    id: core.traced,
-    at: core.at,
-    step: core.steps,
+/** Traces an intervention before it is applied. Returns the trace id, which is the cause of its effects. */
+export function beginIntervention(sim: SimulationState, intervention: Intervention, cause: number): number {
+  sim.trace?.push({
+    id: sim.traceCount,
+    at: sim.at,
+    step: sim.steps,
     cause,
     kind: 'script',
-    line: core.plan.script.indexOf(line),
+    line: sim.plan.script.indexOf(intervention),
     applied: true,
     nodes: [],
   })
-  return core.traced++
+  return sim.traceCount++
 }
 
-/** Says how it went: `reason` tells why it did not apply. */
-export function endLine(
-  core: SimulationState,
-  line: Intervention,
+/** Records an intervention's result. `reason` says why it was skipped, or is null if it was applied. */
+export function endIntervention(
+  sim: SimulationState,
+  intervention: Intervention,
   id: number,
   reason: string | null,
   nodes: readonly string[],
 ): void {
-  core.lineStates.set(line, reason === null ? { state: 'applied' } : { state: 'unfit', reason })
-  const { trace } = core
-  const begun = trace?.[id]
-  if (trace && begun?.kind === 'script') {
-    trace[id] = { ...begun, nodes, ...(reason !== null && { applied: false, reason }) }
+  sim.statuses.set(intervention, reason === null ? { state: 'applied' } : { state: 'unfit', reason })
+  const { trace } = sim
+  const event = trace?.[id]
+  if (trace && event?.kind === 'script') {
+    trace[id] = { ...event, nodes, ...(reason !== null && { applied: false, reason }) }
   }
 }

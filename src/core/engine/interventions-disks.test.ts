@@ -2,67 +2,88 @@ import { describe, expect, test } from 'vitest'
 import type { Reducer, Protocol } from './protocol.ts'
 import type { Intervention } from './interventions.ts'
 import { Simulation } from './simulation.ts'
-import { counter } from './testing/counter.ts'
-import { lively } from './testing/lively.ts'
-import { play, pull } from './testing/play.ts'
-import { ask, contextOf, persist, puppet, puppets, reply, send, startTimer, tell, when } from './testing/puppet.ts'
+import { counterProtocol } from './testing/counter-protocol.ts'
+import { busyCounterScenario } from './testing/busy-counter-scenario.ts'
+import { runTestScenario, runPuppets } from './testing/test-run.ts'
+import {
+  runOnClient,
+  getPuppetContext,
+  persistCmd,
+  puppetProtocol,
+  puppetScenario,
+  replyCmd,
+  sendCmd,
+  startTimerCmd,
+  runOnNode,
+  onEventCmd,
+} from './testing/puppet-protocol.ts'
 
-const startingFrom = (kept: string): object => ({ nodes: [{ id: 'n1' }, { id: 'n2', disk: { kept } }] })
+const withDisk = (kept: string): object => ({ nodes: [{ id: 'n1' }, { id: 'n2', disk: { kept } }] })
 
-const full = { atMs: 5, do: 'diskFull', node: 'n2', on: true } as const
-const free = (atMs: number) => ({ atMs, do: 'diskFull', node: 'n2', on: false }) as const
-const write = [send('n1', 'before'), persist({ kept: 'new' }), send('n1', 'after'), startTimer('a', 5)]
+const fillDisk = { atMs: 5, do: 'diskFull', node: 'n2', on: true } as const
+const freeDisk = (atMs: number) => ({ atMs, do: 'diskFull', node: 'n2', on: false }) as const
+const write = [sendCmd('n1', 'before'), persistCmd({ kept: 'new' }), sendCmd('n1', 'after'), startTimerCmd('a', 5)]
 
-describe('`diskFull`: a step that writes never happened', () => {
-  test('no effect of it, no new state, and the node is down until it is started again', () => {
-    const played = pull(
-      [full, tell(10, 'n2', ...write), free(50), { atMs: 60, do: 'restart', node: 'n2' }],
-      startingFrom('old'),
+describe('`diskFull` discards a step that writes', () => {
+  test("drops the step's effects and state, and crashes the node until it is restarted", () => {
+    const run = runPuppets(
+      [fillDisk, runOnNode(10, 'n2', ...write), freeDisk(50), { atMs: 60, do: 'restart', node: 'n2' }],
+      withDisk('old'),
     )
-    const { now, disk } = played.node('n2', 40)
-    expect([now.up, contextOf(now).seen, disk]).toEqual(['down', [], { kept: 'old' }])
-    expect(['send', 'timer', 'persist'].flatMap((kind) => played.of(kind as 'send'))).toEqual([])
-    expect(played.notes()).toEqual(['outOfDisk n2@10'])
-    expect(played.node('n2').now.up).toBe('up')
-    expect(contextOf(played.node('n2').now).disk).toEqual({ kept: 'old' })
+    const { state, disk } = run.node('n2', 40)
+    expect([state.up, getPuppetContext(state).seen, disk]).toEqual(['down', [], { kept: 'old' }])
+    expect(['send', 'timer', 'persist'].flatMap((kind) => run.events(kind as 'send'))).toEqual([])
+    expect(run.notes()).toEqual(['outOfDisk n2@10'])
+    expect(run.node('n2').state.up).toBe('up')
+    expect(getPuppetContext(run.node('n2').state).disk).toEqual({ kept: 'old' })
   })
 
-  test('folds see a crash and nothing else', () => {
+  test('reducers see only the crash, not the discarded step', () => {
     const changes: Reducer<readonly string[]> = {
       id: 'changes',
       start: () => [],
-      step: (h, { type, node }, before, after) =>
-        node === 'n2' ? [...h, `${type} ${contextOf(before).seen.length} ${contextOf(after).seen.length}`] : h,
+      step: (log, { type, node }, before, after) =>
+        node === 'n2'
+          ? [...log, `${type} ${getPuppetContext(before).seen.length} ${getPuppetContext(after).seen.length}`]
+          : log,
     }
-    const played = pull([full, tell(10, 'n2', ...write)])
-    expect(played.watchedBy(changes)).toEqual(['start 0 1', 'crash 1 0'])
+    const run = runPuppets([fillDisk, runOnNode(10, 'n2', ...write)])
+    expect(run.replayWith(changes)).toEqual(['start 0 1', 'crash 1 0'])
   })
 
-  test('in a burst after a pause what comes later finds the node down', () => {
-    const played = pull([
-      full,
+  test('events deferred by a pause are refused once an earlier one crashes the node', () => {
+    const run = runPuppets([
+      fillDisk,
       { atMs: 5, do: 'pause', node: 'n2' },
-      tell(6, 'n1', send('n2', 'first', [persist({ kept: 'new' })]), send('n2', 'second')),
+      runOnNode(6, 'n1', sendCmd('n2', 'first', [persistCmd({ kept: 'new' })]), sendCmd('n2', 'second')),
       { atMs: 50, do: 'resume', node: 'n2' },
     ])
-    expect([played.arrivals('n2'), played.losses()]).toEqual([['first@50'], ['refused:second@50']])
+    expect([run.arrivals('n2'), run.losses()]).toEqual([['first@50'], ['refused:second@50']])
   })
 
-  test('a client that could not store what it was asked does not know what became of it', () => {
-    const played = pull([{ ...full, node: 'c1' }, ask(10, 'c1', persist({ kept: 'new' }), reply('c1@10', 'ok'))])
-    expect([played.node('c1').now.up, played.outcomes()]).toEqual(['down', ['unknown@0']])
+  test('a client that fails to persist ends its operation as `unknown`', () => {
+    const run = runPuppets([
+      { ...fillDisk, node: 'c1' },
+      runOnClient(10, 'c1', persistCmd({ kept: 'new' }), replyCmd('c1@10', 'ok')),
+    ])
+    expect([run.node('c1').state.up, run.outcomes()]).toEqual(['down', ['unknown@0']])
   })
 
-  test('who writes nothing notices nothing, and `on: false` ends it', () => {
-    const played = pull([full, tell(8, 'n2', send('n1', 'x')), free(9), tell(10, 'n2', persist({ kept: 'new' }))])
-    expect([played.arrivals(), played.node('n2').disk]).toEqual([['x@18'], { kept: 'new' }])
+  test('has no effect on steps that do not write, and ends with `on: false`', () => {
+    const run = runPuppets([
+      fillDisk,
+      runOnNode(8, 'n2', sendCmd('n1', 'x')),
+      freeDisk(9),
+      runOnNode(10, 'n2', persistCmd({ kept: 'new' })),
+    ])
+    expect([run.arrivals(), run.node('n2').disk]).toEqual([['x@18'], { kept: 'new' }])
   })
 
-  test('checkpoint and replay give what a straight run gives', () => {
-    const scenario = lively({
-      script: [{ ...full, atMs: 100 }, free(200), { atMs: 300, do: 'restart', node: 'n2' }],
+  test('replay from a checkpoint matches an uninterrupted run', () => {
+    const scenario = busyCounterScenario({
+      script: [{ ...fillDisk, atMs: 100 }, freeDisk(200), { atMs: 300, do: 'restart', node: 'n2' }],
     })
-    const { timeline } = play(scenario, counter)
+    const { timeline } = runTestScenario(scenario, counterProtocol)
     for (const atMs of [90, 150, 310, 600]) {
       const straight = new Simulation(timeline.plan)
       straight.runTo(atMs * 1000)
@@ -74,69 +95,74 @@ describe('`diskFull`: a step that writes never happened', () => {
   })
 })
 
-describe('`diskFull` where a role refuses', () => {
-  const { server } = puppet.roles
+describe('`diskFull` with `whenDiskIsFull: refuse`', () => {
+  const { server } = puppetProtocol.roles
   const refusing = {
-    ...puppet,
-    roles: { ...puppet.roles, server: { ...server, whenDiskIsFull: 'refuse' } },
+    ...puppetProtocol,
+    roles: { ...puppetProtocol.roles, server: { ...server, whenDiskIsFull: 'refuse' } },
   } as Protocol
-  const refuse = (script: readonly Intervention[]) => play(puppets({ script, ...startingFrom('old') }), refusing)
+  const runRefusing = (script: readonly Intervention[]) =>
+    runTestScenario(puppetScenario({ script, ...withDisk('old') }), refusing)
 
-  test('what came is dropped, and the node goes on as it was', () => {
-    const played = refuse([full, tell(10, 'n2', ...write), tell(20, 'n2', send('n1', 'x'))])
-    expect(played.seen('n2').map(({ type, mono }) => `${type}@${mono / 1000}`)).toEqual(['start@0', 'op@20'])
-    expect([played.arrivals(), played.notes()]).toEqual([['x@30'], ['notStored n2@10']])
-    expect(played.node('n2').disk).toEqual({ kept: 'old' })
+  test('ignores the event and keeps the node running with its previous state', () => {
+    const run = runRefusing([fillDisk, runOnNode(10, 'n2', ...write), runOnNode(20, 'n2', sendCmd('n1', 'x'))])
+    expect(run.seen('n2').map(({ type, mono }) => `${type}@${mono / 1000}`)).toEqual(['start@0', 'op@20'])
+    expect([run.arrivals(), run.notes()]).toEqual([['x@30'], ['notStored n2@10']])
+    expect(run.node('n2').disk).toEqual({ kept: 'old' })
   })
 
-  test('a timer that had run out runs out again, though its own time is 0', () => {
-    const again = when('aTimeout', persist({ kept: 'new' }))
-    const played = refuse([full, tell(10, 'n2', again, startTimer('a', 0)), free(250)])
-    expect(played.of('timer').map(({ at }) => at / 1000)).toEqual([10, 110, 210, 310])
-    expect(played.node('n2').disk).toEqual({ kept: 'new' })
+  test('retries an expired timer every 100 ms, even if its duration is 0', () => {
+    const persistOnTimeout = onEventCmd('aTimeout', persistCmd({ kept: 'new' }))
+    const run = runRefusing([fillDisk, runOnNode(10, 'n2', persistOnTimeout, startTimerCmd('a', 0)), freeDisk(250)])
+    expect(run.events('timer').map(({ at }) => at / 1000)).toEqual([10, 110, 210, 310])
+    expect(run.node('n2').disk).toEqual({ kept: 'new' })
   })
 
-  test('who cannot store its first step has nothing to go on from, and is down', () => {
-    const nodes = [{ id: 'n1' }, { id: 'n2', disk: { told: [persist({ told: [persist({})] })] } }]
+  test('crashes a node that cannot persist its `start` step', () => {
+    const nodes = [{ id: 'n1' }, { id: 'n2', disk: { told: [persistCmd({ told: [persistCmd({})] })] } }]
     const script: readonly Intervention[] = [
       { atMs: 4, do: 'crash', node: 'n2' },
-      full,
+      fillDisk,
       { atMs: 10, do: 'restart', node: 'n2' },
     ]
-    const played = play(puppets({ script, nodes }), refusing)
-    expect([played.node('n2').now.up, played.notes()]).toEqual(['down', ['outOfDisk n2@10']])
+    const run = runTestScenario(puppetScenario({ script, nodes }), refusing)
+    expect([run.node('n2').state.up, run.notes()]).toEqual(['down', ['outOfDisk n2@10']])
   })
 })
 
-describe('`noFsync`: a crash goes back to the last synced disk', () => {
-  test('though the node itself sees what it wrote', () => {
+describe('`noFsync`', () => {
+  test('a crash reverts to the last synced disk, even after the fault has ended', () => {
     const script = [
-      tell(10, 'n2', persist({ kept: 'synced' })),
+      runOnNode(10, 'n2', persistCmd({ kept: 'synced' })),
       { atMs: 15, do: 'noFsync', node: 'n2', on: true } as const,
-      tell(20, 'n2', persist({ kept: 'lost' })),
+      runOnNode(20, 'n2', persistCmd({ kept: 'lost' })),
       { atMs: 30, do: 'crash', node: 'n2' } as const,
       { atMs: 40, do: 'restart', node: 'n2' } as const,
     ]
-    expect(contextOf(pull(script).node('n2').now).disk).toEqual({ kept: 'synced' })
-    const again = pull([...script.slice(0, 3), { atMs: 25, do: 'noFsync', node: 'n2', on: false }, ...script.slice(3)])
-    expect(contextOf(again.node('n2').now).disk).toEqual({ kept: 'synced' })
+    expect(getPuppetContext(runPuppets(script).node('n2').state).disk).toEqual({ kept: 'synced' })
+    const faultEnded = runPuppets([
+      ...script.slice(0, 3),
+      { atMs: 25, do: 'noFsync', node: 'n2', on: false },
+      ...script.slice(3),
+    ])
+    expect(getPuppetContext(faultEnded.node('n2').state).disk).toEqual({ kept: 'synced' })
   })
 
-  test('the next write that is synced saves what came before it', () => {
-    const played = pull([
+  test('the next synced write makes earlier writes durable', () => {
+    const run = runPuppets([
       { atMs: 5, do: 'noFsync', node: 'n2', on: true },
-      tell(10, 'n2', persist({ kept: 'one' })),
+      runOnNode(10, 'n2', persistCmd({ kept: 'one' })),
       { atMs: 15, do: 'noFsync', node: 'n2', on: false },
-      tell(20, 'n2', persist({ kept: 'one and two' })),
+      runOnNode(20, 'n2', persistCmd({ kept: 'one and two' })),
       { atMs: 30, do: 'crash', node: 'n2' },
     ])
-    expect(contextOf(played.node('n2').now).disk).toEqual({ kept: 'one and two' })
+    expect(getPuppetContext(run.node('n2').state).disk).toEqual({ kept: 'one and two' })
   })
 })
 
 test('`persist` is durable before later sends of the same step leave', () => {
-  const played = pull([tell(10, 'n2', persist({ kept: 'new' }), send('n1', 'done'))])
-  const [persisted] = played.of('persist')
-  const [sent] = played.of('send')
+  const run = runPuppets([runOnNode(10, 'n2', persistCmd({ kept: 'new' }), sendCmd('n1', 'done'))])
+  const [persisted] = run.events('persist')
+  const [sent] = run.events('send')
   expect(persisted?.id).toBeLessThan(sent?.id ?? -1)
 })

@@ -1,57 +1,57 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from './interventions.ts'
-import { pull, type Played } from './testing/play.ts'
-import { look, send, tell } from './testing/puppet.ts'
+import { runPuppets, type TestRun } from './testing/test-run.ts'
+import { setRoleCmd, sendCmd, runOnNode } from './testing/puppet-protocol.ts'
 
-/** Three of a kind, 10 ms apart, and another. */
-const three = [
-  tell(10, 'n1', send('n2', 'x'), send('n2', 'y')),
-  tell(20, 'n1', send('n2', 'x')),
-  tell(30, 'n1', send('n2', 'x')),
+/** Sends three `x` messages 10 ms apart, and one `y`. */
+const sends = [
+  runOnNode(10, 'n1', sendCmd('n2', 'x'), sendCmd('n2', 'y')),
+  runOnNode(20, 'n1', sendCmd('n2', 'x')),
+  runOnNode(30, 'n1', sendCmd('n2', 'x')),
 ]
 const toN2 = { from: 'n1', to: 'n2' } as const
 const x10 = { ...toN2, type: 'x', sentAtMs: 10 } as const
-const lines = (played: Played): readonly string[] =>
-  played.lines().filter((_, i) => played.timeline.plan.script[i]?.do !== 'op')
+const faultStatuses = (run: TestRun): readonly string[] =>
+  run.statuses().filter((_, i) => run.timeline.plan.script[i]?.do !== 'op')
 
-describe('a message is named by its birth, which is what a click records', () => {
-  test('from, to, type, sentAtMs: the first of that type on that link in that instant', () => {
-    const played = pull([...three, { atMs: 12, do: 'drop', ...x10 }])
-    expect(played.arrivals()).toEqual(['y@20', 'x@30', 'x@40'])
-    expect(played.losses()).toEqual(['dropped:x@12'])
-    expect(played.of('gone')).toMatchObject([{ progress: 0.2 }])
-    expect(lines(played)).toEqual(['applied'])
+describe('targeting a message by id', () => {
+  test('from, to, type and sentAtMs identify the first such message of that instant', () => {
+    const run = runPuppets([...sends, { atMs: 12, do: 'drop', ...x10 }])
+    expect(run.arrivals()).toEqual(['y@20', 'x@30', 'x@40'])
+    expect(run.losses()).toEqual(['dropped:x@12'])
+    expect(run.events('gone')).toMatchObject([{ progress: 0.2 }])
+    expect(faultStatuses(run)).toEqual(['applied'])
   })
 
-  test('`k` counts that type on that link in that instant', () => {
-    const twice = tell(10, 'n1', send('n2', 'x'), send('n3', 'x'), send('n2', 'y'), send('n2', 'x'))
-    const births = pull([twice])
-      .of('send')
+  test('`k` numbers the messages of one type on one link in one instant', () => {
+    const twice = runOnNode(10, 'n1', sendCmd('n2', 'x'), sendCmd('n3', 'x'), sendCmd('n2', 'y'), sendCmd('n2', 'x'))
+    const ids = runPuppets([twice])
+      .events('send')
       .map(({ birth }) => `${birth.type} ${birth.to} ${birth.k}`)
-    expect(births).toEqual(['x n2 0', 'x n3 0', 'y n2 0', 'x n2 1'])
-    const played = pull([twice, { atMs: 12, do: 'drop', ...x10, k: 1 }])
-    expect(played.of('gone')).toMatchObject([{ birth: { k: 1 } }])
+    expect(ids).toEqual(['x n2 0', 'x n3 0', 'y n2 0', 'x n2 1'])
+    const run = runPuppets([twice, { atMs: 12, do: 'drop', ...x10, k: 1 }])
+    expect(run.events('gone')).toMatchObject([{ birth: { k: 1 } }])
   })
 
-  test('`copy` names a duplicate', () => {
-    const played = pull([...three, { atMs: 12, do: 'duplicate', ...x10 }, { atMs: 13, do: 'drop', ...x10, copy: 1 }])
-    expect(played.of('gone')).toMatchObject([{ birth: { type: 'x', sentAt: 10_000, copy: 1 } }])
-    expect(played.arrivals()).toEqual(['x@20', 'y@20', 'x@30', 'x@40'])
+  test('`copy` identifies a duplicate', () => {
+    const run = runPuppets([...sends, { atMs: 12, do: 'duplicate', ...x10 }, { atMs: 13, do: 'drop', ...x10, copy: 1 }])
+    expect(run.events('gone')).toMatchObject([{ birth: { type: 'x', sentAt: 10_000, copy: 1 } }])
+    expect(run.arrivals()).toEqual(['x@20', 'y@20', 'x@30', 'x@40'])
   })
 
-  test('it may be named with ids of any case, and by roles', () => {
-    const played = pull([
-      tell(5, 'n1', look('leader')),
-      ...three,
+  test('accepts node ids in any case, and role references', () => {
+    const run = runPuppets([
+      runOnNode(5, 'n1', setRoleCmd('leader')),
+      ...sends,
       { atMs: 12, do: 'drop', from: 'N1', to: 'N2', type: 'x', sentAtMs: 10 },
       { atMs: 22, do: 'drop', from: '@leader', to: '@follower1', type: 'x', sentAtMs: 20 },
     ])
-    expect(played.losses()).toEqual(['dropped:x@12', 'dropped:x@22'])
+    expect(run.losses()).toEqual(['dropped:x@12', 'dropped:x@22'])
   })
 
   test.each<[string, Intervention, string]>([
     [
-      'that has arrived',
+      'that has already arrived',
       { atMs: 25, do: 'drop', ...x10 },
       'it is not under way: it was never sent, has arrived, or is gone',
     ],
@@ -60,147 +60,150 @@ describe('a message is named by its birth, which is what a click records', () =>
       { atMs: 12, do: 'hold', ...toN2, type: 'z', sentAtMs: 10 },
       'it is not under way: it was never sent, has arrived, or is gone',
     ],
-    ['that is sent later', { atMs: 5, do: 'drop', ...x10 }, 'it has not been sent yet'],
-    ['whose node is nobody', { atMs: 12, do: 'drop', ...x10, from: '@leader' }, 'nobody leads'],
-  ])('a line about one %s does not apply, and is no error', (_, line, reason) => {
-    const played = pull([...three, line])
-    expect(lines(played)).toEqual([reason])
-    expect(played.arrivals()).toEqual(['x@20', 'y@20', 'x@30', 'x@40'])
+    ['that has not been sent yet', { atMs: 5, do: 'drop', ...x10 }, 'it has not been sent yet'],
+    ['whose sender cannot be resolved', { atMs: 12, do: 'drop', ...x10, from: '@leader' }, 'nobody leads'],
+  ])('skips an intervention on a message %s', (_, intervention, reason) => {
+    const run = runPuppets([...sends, intervention])
+    expect(faultStatuses(run)).toEqual([reason])
+    expect(run.arrivals()).toEqual(['x@20', 'y@20', 'x@30', 'x@40'])
   })
 
-  test('one that will be lost or is cut off can only be dropped', () => {
+  test('a message that will be lost or blocked can only be dropped', () => {
     const cut = { atMs: 5, do: 'cut', ...toN2 } as const
-    const met = (line: Intervention): readonly string[] => lines(pull([cut, ...three, line]))
-    expect(met({ atMs: 12, do: 'duplicate', ...x10 })).toEqual(['applied', 'its link is cut'])
-    expect(met({ atMs: 12, do: 'drop', ...x10 })).toEqual(['applied', 'applied'])
-    const lossy = pull([...three, { atMs: 12, do: 'hold', ...x10 }], { network: { lossPct: 100 } })
-    expect(lines(lossy)).toEqual(['it will be lost'])
+    const statusesAfter = (intervention: Intervention): readonly string[] =>
+      faultStatuses(runPuppets([cut, ...sends, intervention]))
+    expect(statusesAfter({ atMs: 12, do: 'duplicate', ...x10 })).toEqual(['applied', 'its link is cut'])
+    expect(statusesAfter({ atMs: 12, do: 'drop', ...x10 })).toEqual(['applied', 'applied'])
+    const lossy = runPuppets([...sends, { atMs: 12, do: 'hold', ...x10 }], { network: { lossPct: 100 } })
+    expect(faultStatuses(lossy)).toEqual(['it will be lost'])
   })
 
-  test('one sent into a cut is known not to arrive, even if the cut is healed meanwhile', () => {
+  test('a message sent on a cut link stays blocked even if the link heals', () => {
     const blocked = (script: readonly Intervention[]) =>
-      pull(script)
-        .at(14)
-        .flights.map(({ isBlocked }) => isBlocked === true)
+      runPuppets(script)
+        .worldAt(14)
+        .inFlight.map(({ isBlocked }) => isBlocked === true)
     const cut = { atMs: 5, do: 'cut', ...toN2 } as const
-    expect(blocked([...three])).toEqual([false, false])
-    expect(blocked([cut, ...three, { atMs: 12, do: 'heal' }])).toEqual([true, true])
+    expect(blocked([...sends])).toEqual([false, false])
+    expect(blocked([cut, ...sends, { atMs: 12, do: 'heal' }])).toEqual([true, true])
   })
 
-  test('dropped on its way to a cut, it has come half as far as it seems', () => {
-    const played = pull([{ atMs: 5, do: 'cut', ...toN2 }, ...three, { atMs: 12, do: 'drop', ...x10 }])
-    expect(played.of('gone')[0]).toMatchObject({ why: 'dropped', progress: 0.2 })
+  test('dropping a blocked message reports its progress along the whole link', () => {
+    const run = runPuppets([{ atMs: 5, do: 'cut', ...toN2 }, ...sends, { atMs: 12, do: 'drop', ...x10 }])
+    expect(run.events('gone')[0]).toMatchObject({ why: 'dropped', progress: 0.2 })
   })
 })
 
-describe('a selector waits for the nth original sent at or after `atMs`', () => {
+describe('targeting the nth message sent from `atMs` on with a selector', () => {
   const dropped = (selector: object): readonly string[] =>
-    pull([...three, { atMs: 0, do: 'drop', ...toN2, ...selector }]).losses()
+    runPuppets([...sends, { atMs: 0, do: 'drop', ...toN2, ...selector }]).losses()
 
-  test('the first by default, of any type or of one', () => {
+  test('matches the first message by default, and filters by `type` and `nth`', () => {
     expect(dropped({})).toEqual(['dropped:x@10'])
     expect(dropped({ type: 'y' })).toEqual(['dropped:y@10'])
     expect(dropped({ type: 'x', nth: 2 })).toEqual(['dropped:x@20'])
     expect(dropped({ nth: 3 })).toEqual(['dropped:x@20'])
   })
 
-  test('at or after: armed before the first event of its instant', () => {
+  test('matches messages sent at exactly `atMs`', () => {
     expect(dropped({ atMs: 10, type: 'x' })).toEqual(['dropped:x@10'])
     expect(dropped({ atMs: 10.001, type: 'x' })).toEqual(['dropped:x@20'])
   })
 
-  test('originals: copies do not count', () => {
-    const played = pull([...three, { atMs: 0, do: 'drop', ...toN2, type: 'x', nth: 2 }], {
+  test('does not count duplicates', () => {
+    const run = runPuppets([...sends, { atMs: 0, do: 'drop', ...toN2, type: 'x', nth: 2 }], {
       network: { duplicatePct: 100 },
     })
-    expect(played.of('gone')).toMatchObject([{ birth: { sentAt: 20_000, copy: 0 } }])
+    expect(run.events('gone')).toMatchObject([{ birth: { sentAt: 20_000, copy: 0 } }])
   })
 
-  test('lost ones count', () => {
-    const played = pull([
+  test('counts lost messages', () => {
+    const run = runPuppets([
       { atMs: 1, do: 'lossy', ...toN2, pct: 100 },
-      ...three,
+      ...sends,
       { atMs: 15, do: 'lossy', ...toN2, pct: 0 },
       { atMs: 5, do: 'drop', ...toN2, type: 'x', nth: 2 },
     ])
-    expect(played.losses()).toEqual(['lost:x@15', 'lost:y@15', 'dropped:x@20'])
+    expect(run.losses()).toEqual(['lost:x@15', 'lost:y@15', 'dropped:x@20'])
   })
 
-  test('two selectors of the same message both meet it, in their order', () => {
-    const played = pull([
-      ...three,
+  test('several selectors that match one message apply in script order', () => {
+    const run = runPuppets([
+      ...sends,
       { atMs: 0, do: 'hold', ...toN2, type: 'x' },
       { atMs: 0, do: 'duplicate', ...toN2, type: 'x' },
-      { atMs: 0, do: 'tamper', ...toN2, type: 'x', patch: { told: 1 } },
+      { atMs: 0, do: 'tamper', ...toN2, type: 'x', patch: { commands: 1 } },
       { atMs: 0, do: 'drop', ...toN2, type: 'x' },
       { atMs: 0, do: 'hold', ...toN2, type: 'x' },
     ])
-    expect(lines(played)).toEqual(['applied', 'applied', 'applied', 'applied', 'it has been dropped already'])
-    expect(played.losses()).toEqual(['dropped:x@10'])
-    expect(played.arrivals('n2')[0]).toBe('x@20')
-    expect(played.of('deliver')[0]).toMatchObject({ birth: { copy: 1 } })
+    expect(faultStatuses(run)).toEqual(['applied', 'applied', 'applied', 'applied', 'it has been dropped already'])
+    expect(run.losses()).toEqual(['dropped:x@10'])
+    expect(run.arrivals('n2')[0]).toBe('x@20')
+    expect(run.events('deliver')[0]).toMatchObject({ birth: { copy: 1 } })
   })
 
-  test('its line is carried out when the message is sent, which is its cause', () => {
-    const played = pull([...three, { atMs: 0, do: 'drop', ...toN2, type: 'x' }])
-    const met = played.of('script').find((event) => played.timeline.plan.script[event.line]?.do === 'drop')
-    expect(met).toMatchObject({ at: 10_000, applied: true, nodes: ['n1', 'n2'] })
-    expect(played.trace[met?.cause ?? -1]).toMatchObject({ kind: 'send', message: { type: 'x' } })
-    expect(played.of('gone')[0]?.cause).toBe(met?.id)
+  test('is applied when the message is sent, with the send as its cause', () => {
+    const run = runPuppets([...sends, { atMs: 0, do: 'drop', ...toN2, type: 'x' }])
+    const applied = run.events('script').find((event) => run.timeline.plan.script[event.line]?.do === 'drop')
+    expect(applied).toMatchObject({ at: 10_000, applied: true, nodes: ['n1', 'n2'] })
+    expect(run.trace[applied?.cause ?? -1]).toMatchObject({ kind: 'send', message: { type: 'x' } })
+    expect(run.events('gone')[0]?.cause).toBe(applied?.id)
   })
 
-  test('waits, and at the end of the run has not applied', () => {
-    const played = pull([...three, { atMs: 5, do: 'drop', ...toN2, type: 'z' }])
-    const state = (ms: number): unknown => played.at(ms).script[0]
+  test('stays armed without a match and is reported as skipped at the end of the run', () => {
+    const run = runPuppets([...sends, { atMs: 5, do: 'drop', ...toN2, type: 'z' }])
+    const state = (ms: number): unknown => run.worldAt(ms).script[0]
     expect(state(4)).toEqual({ state: 'future' })
     expect(state(5)).toEqual({ state: 'armed' })
     expect(state(999)).toEqual({ state: 'armed' })
     expect(state(1000)).toEqual({ state: 'unfit', reason: 'no such message was sent' })
   })
 
-  test('whose node is nobody, or has been taken away, says so in its turn', () => {
-    const played = pull([
+  test('is skipped in its own step if a node cannot be resolved or was removed', () => {
+    const run = runPuppets([
       { atMs: 5, do: 'remove', node: 'n3' },
       { atMs: 50, do: 'drop', from: '@leader', to: 'n2' },
       { atMs: 60, do: 'hold', from: 'n1', to: 'n3' },
     ])
-    expect(lines(played)).toEqual(['applied', 'nobody leads', 'there is no n3 now'])
-    const [, second, third] = played.of('script')
+    expect(faultStatuses(run)).toEqual(['applied', 'nobody leads', 'there is no n3 now'])
+    const [, second, third] = run.events('script')
     expect(second).toMatchObject({ at: 50_000, applied: false, reason: 'nobody leads' })
     expect(third).toMatchObject({ at: 60_000, applied: false })
-    // Each in a step of its own, which a moment can name.
-    const { timeline } = played
+    // Each skipped selector takes its own step, so that a `Moment` can refer to it.
+    const { timeline } = run
     expect(timeline.momentOfStep(second?.step ?? 0).at).toBe(50_000)
     expect(timeline.traceCount(timeline.momentOfStep(second?.step ?? 0))).toBe((second?.id ?? 0) + 1)
   })
 
-  test('`@leader` of a selector is who leads before the first event of its instant', () => {
-    const played = pull([
-      tell(5, 'n1', look('leader', 1)),
-      tell(10, 'n2', look('leader', 2)),
-      tell(20, 'n1', send('n3', 'x')),
-      tell(20, 'n2', send('n3', 'x')),
+  test('resolves `@leader` before the first event of its instant', () => {
+    const run = runPuppets([
+      runOnNode(5, 'n1', setRoleCmd('leader', 1)),
+      runOnNode(10, 'n2', setRoleCmd('leader', 2)),
+      runOnNode(20, 'n1', sendCmd('n3', 'x')),
+      runOnNode(20, 'n2', sendCmd('n3', 'x')),
       { atMs: 10, do: 'drop', from: '@leader', to: 'n3' },
     ])
-    expect(played.of('gone')).toMatchObject([{ birth: { from: 'n1' } }])
+    expect(run.events('gone')).toMatchObject([{ birth: { from: 'n1' } }])
   })
 })
 
 describe('duplicate', () => {
-  test('one more of the same, with a journey of its own', () => {
+  test('sends a copy with its own delay', () => {
     const network = { delayMs: [10, 30] as [number, number] }
-    const played = pull([...three, { atMs: 12, do: 'duplicate', ...x10 }], { network })
-    const journeys = played.of('deliver').filter((event) => event.message.type === 'x' && event.birth.sentAt === 10_000)
-    expect(journeys.map((event) => event.birth.copy).toSorted((a, b) => a - b)).toEqual([0, 1])
-    expect(new Set(journeys.map((event) => event.at)).size).toBe(2)
-    expect(played.of('send').find((event) => event.birth.copy === 1)?.cause).toBe(played.of('script').at(1)?.id)
+    const run = runPuppets([...sends, { atMs: 12, do: 'duplicate', ...x10 }], { network })
+    const deliveries = run
+      .events('deliver')
+      .filter((event) => event.message.type === 'x' && event.birth.sentAt === 10_000)
+    expect(deliveries.map((event) => event.birth.copy).toSorted((a, b) => a - b)).toEqual([0, 1])
+    expect(new Set(deliveries.map((event) => event.at)).size).toBe(2)
+    expect(run.events('send').find((event) => event.birth.copy === 1)?.cause).toBe(run.events('script').at(1)?.id)
   })
 
-  test('a birth names one message for ever: copies are numbered on, whatever became of the earlier ones', () => {
+  test('never reuses a copy number, even after earlier copies were delivered', () => {
     const slow = { network: { links: [{ ...toN2, delayMs: [100, 100] as [number, number] }] } }
-    const played = pull(
+    const run = runPuppets(
       [
-        tell(10, 'n1', send('n2', 'x')),
+        runOnNode(10, 'n1', sendCmd('n2', 'x')),
         { atMs: 12, do: 'duplicate', ...x10 },
         { atMs: 13, do: 'release', ...x10, copy: 1 },
         { atMs: 14, do: 'duplicate', ...x10 },
@@ -208,52 +211,52 @@ describe('duplicate', () => {
       ],
       slow,
     )
-    expect(played.arrivals()).toEqual(['x@13', 'x@110', 'x@110', 'x@110'])
-    expect(played.of('send').map((event) => event.birth.copy)).toEqual([0, 1, 2, 3])
+    expect(run.arrivals()).toEqual(['x@13', 'x@110', 'x@110', 'x@110'])
+    expect(run.events('send').map((event) => event.birth.copy)).toEqual([0, 1, 2, 3])
   })
 
-  test('after one made by chance it is number 2', () => {
-    const played = pull([...three, { atMs: 12, do: 'duplicate', ...x10 }], { network: { duplicatePct: 100 } })
-    const copies = played.of('send').filter(({ birth }) => birth.type === 'x' && birth.sentAt === 10_000)
+  test('uses copy number 2 if the network has already duplicated the message', () => {
+    const run = runPuppets([...sends, { atMs: 12, do: 'duplicate', ...x10 }], { network: { duplicatePct: 100 } })
+    const copies = run.events('send').filter(({ birth }) => birth.type === 'x' && birth.sentAt === 10_000)
     expect(copies.map((event) => event.birth.copy)).toEqual([0, 1, 2])
   })
 })
 
 describe('hold and release', () => {
-  test('a held message does not move; let go, it goes the rest of its way', () => {
-    const played = pull([
-      tell(10, 'n1', send('n2', 'x')),
+  test('a held message stops, and travels its remaining time after release', () => {
+    const run = runPuppets([
+      runOnNode(10, 'n1', sendCmd('n2', 'x')),
       { atMs: 14, do: 'hold', ...x10 },
       { atMs: 100, do: 'release', ...x10 },
     ])
-    expect(played.at(50).flights).toMatchObject([{ birth: { type: 'x' }, heldAt: 14_000 }])
-    expect(played.arrivals()).toEqual(['x@106'])
+    expect(run.worldAt(50).inFlight).toMatchObject([{ messageId: { type: 'x' }, heldAt: 14_000 }])
+    expect(run.arrivals()).toEqual(['x@106'])
   })
 
-  test('`forMs` lets it go by itself', () => {
-    const played = pull([tell(10, 'n1', send('n2', 'x')), { atMs: 14, do: 'hold', ...x10, forMs: 50 }])
-    expect(played.arrivals()).toEqual(['x@70'])
+  test('`forMs` releases the message automatically', () => {
+    const run = runPuppets([runOnNode(10, 'n1', sendCmd('n2', 'x')), { atMs: 14, do: 'hold', ...x10, forMs: 50 }])
+    expect(run.arrivals()).toEqual(['x@70'])
   })
 
   test('`forMs` of an earlier hold does not end a later one', () => {
-    const played = pull([
-      tell(10, 'n1', send('n2', 'x')),
+    const run = runPuppets([
+      runOnNode(10, 'n1', sendCmd('n2', 'x')),
       { atMs: 11, do: 'hold', ...x10, forMs: 50 },
       { atMs: 12, do: 'release', ...x10 },
       { atMs: 13, do: 'hold', ...x10 },
       { atMs: 200, do: 'release', ...x10 },
     ])
-    expect(lines(played)).toEqual(['applied', 'applied', 'applied', 'applied'])
-    expect(played.arrivals()).toEqual(['x@208'])
+    expect(faultStatuses(run)).toEqual(['applied', 'applied', 'applied', 'applied'])
+    expect(run.arrivals()).toEqual(['x@208'])
   })
 
-  test('by a selector, the message is held from the moment that it is sent', () => {
-    const played = pull([
-      ...three,
+  test('a selector holds the message from the moment it is sent', () => {
+    const run = runPuppets([
+      ...sends,
       { atMs: 0, do: 'hold', ...toN2, type: 'x', nth: 2 },
       { atMs: 100, do: 'release', ...toN2 },
     ])
-    expect(played.arrivals()).toEqual(['x@20', 'y@20', 'x@40', 'x@110'])
+    expect(run.arrivals()).toEqual(['x@20', 'y@20', 'x@40', 'x@110'])
   })
 
   test('a `release` selector counts the messages held at `atMs`, oldest first', () => {
@@ -265,8 +268,14 @@ describe('hold and release', () => {
       sentAtMs,
     })
     const released = (selector: object): readonly number[] =>
-      pull([...three, hold(20, 22), hold(10, 12), hold(30, 31), { atMs: 50, do: 'release', ...toN2, ...selector }])
-        .of('deliver')
+      runPuppets([
+        ...sends,
+        hold(20, 22),
+        hold(10, 12),
+        hold(30, 31),
+        { atMs: 50, do: 'release', ...toN2, ...selector },
+      ])
+        .events('deliver')
         .filter((event) => event.message.type === 'x')
         .map((event) => event.birth.sentAt)
     expect(released({})).toEqual([10_000])
@@ -275,42 +284,45 @@ describe('hold and release', () => {
     expect(released({ nth: 4 })).toEqual([])
   })
 
-  test('the oldest is the one that was sent first, not the one that was held first', () => {
-    const played = pull([
-      tell(10, 'n1', send('n2', 'x')),
-      tell(11, 'n1', send('n2', 'y')),
+  test('`release` orders held messages by send time, not by hold time', () => {
+    const run = runPuppets([
+      runOnNode(10, 'n1', sendCmd('n2', 'x')),
+      runOnNode(11, 'n1', sendCmd('n2', 'y')),
       { atMs: 12, do: 'hold', ...toN2, type: 'y', sentAtMs: 11 },
       { atMs: 13, do: 'hold', ...toN2, type: 'x', sentAtMs: 10 },
       { atMs: 50, do: 'release', ...toN2 },
     ])
-    expect(played.arrivals()).toEqual(['x@57'])
+    expect(run.arrivals()).toEqual(['x@57'])
   })
 
-  test('`release` of one that is not held delivers it now', () => {
-    const played = pull([tell(10, 'n1', send('n2', 'x')), { atMs: 12, do: 'release', ...x10 }])
-    expect(played.arrivals()).toEqual(['x@12'])
+  test('releasing a message that is not held delivers it immediately', () => {
+    const run = runPuppets([runOnNode(10, 'n1', sendCmd('n2', 'x')), { atMs: 12, do: 'release', ...x10 }])
+    expect(run.arrivals()).toEqual(['x@12'])
   })
 
-  test('a held one can be dropped, duplicated and tampered with, and not be held twice', () => {
-    const held = [tell(10, 'n1', send('n2', 'x')), { atMs: 11, do: 'hold', ...x10 }] as const
-    expect(pull([...held, { atMs: 50, do: 'drop', ...x10 }]).losses()).toEqual(['dropped:x@50'])
-    expect(pull([...held, { atMs: 50, do: 'duplicate', ...x10 }]).arrivals()).toEqual(['x@50'])
-    expect(lines(pull([...held, { atMs: 50, do: 'hold', ...x10 }]))).toEqual(['applied', 'it is held already'])
-    const tampered = pull([
+  test('a held message can be dropped, duplicated or tampered with, but not held again', () => {
+    const held = [runOnNode(10, 'n1', sendCmd('n2', 'x')), { atMs: 11, do: 'hold', ...x10 }] as const
+    expect(runPuppets([...held, { atMs: 50, do: 'drop', ...x10 }]).losses()).toEqual(['dropped:x@50'])
+    expect(runPuppets([...held, { atMs: 50, do: 'duplicate', ...x10 }]).arrivals()).toEqual(['x@50'])
+    expect(faultStatuses(runPuppets([...held, { atMs: 50, do: 'hold', ...x10 }]))).toEqual([
+      'applied',
+      'it is held already',
+    ])
+    const tampered = runPuppets([
       ...held,
       { atMs: 50, do: 'tamper', ...x10, patch: { mark: 1 } },
       { atMs: 60, do: 'release', ...x10 },
     ])
-    expect(tampered.of('deliver')).toMatchObject([{ at: 69_000, message: { type: 'x', mark: 1 } }])
+    expect(tampered.events('deliver')).toMatchObject([{ at: 69_000, message: { type: 'x', mark: 1 } }])
   })
 
-  test('nothing is held: says so', () => {
-    expect(lines(pull([{ atMs: 50, do: 'release', ...toN2 }]))).toEqual(['no such message is held'])
+  test('`release` is skipped if no message is held', () => {
+    expect(faultStatuses(runPuppets([{ atMs: 50, do: 'release', ...toN2 }]))).toEqual(['no such message is held'])
   })
 
-  test('a held message outlives its sender, and finds its receiver down', () => {
-    const played = pull([
-      tell(10, 'n1', send('n2', 'x'), send('n3', 'x')),
+  test("a held message survives its sender's crash and is refused by a crashed receiver", () => {
+    const run = runPuppets([
+      runOnNode(10, 'n1', sendCmd('n2', 'x'), sendCmd('n3', 'x')),
       { atMs: 11, do: 'hold', ...x10 },
       { atMs: 11, do: 'hold', ...x10, to: 'n3' },
       { atMs: 12, do: 'crash', node: 'n1' },
@@ -318,51 +330,57 @@ describe('hold and release', () => {
       { atMs: 50, do: 'release', ...toN2 },
       { atMs: 50, do: 'release', from: 'n1', to: 'n3' },
     ])
-    expect(played.arrivals()).toEqual(['x@59'])
-    expect(played.losses()).toEqual(['refused:x@59'])
+    expect(run.arrivals()).toEqual(['x@59'])
+    expect(run.losses()).toEqual(['refused:x@59'])
   })
 })
 
 describe('`tamper { patch }`', () => {
-  const marked = (patch: Record<string, unknown>): unknown =>
-    pull([tell(10, 'n1', send('n2', 'x', [look('leader', 7)])), { atMs: 12, do: 'tamper', ...x10, patch }])
-      .of('deliver')
+  const deliverPatched = (patch: Record<string, unknown>): unknown =>
+    runPuppets([
+      runOnNode(10, 'n1', sendCmd('n2', 'x', [setRoleCmd('leader', 7)])),
+      { atMs: 12, do: 'tamper', ...x10, patch },
+    ])
+      .events('deliver')
       .map((event) => event.message)
 
-  test('is a JSON merge patch on the message', () => {
-    expect(marked({ term: 9 })).toEqual([{ type: 'x', term: 9, told: [look('leader', 7)] }])
-    expect(marked({ told: null })).toEqual([{ type: 'x' }])
-    expect(marked({ told: [] })).toEqual([{ type: 'x', told: [] }])
+  test('applies a JSON merge patch to the message', () => {
+    expect(deliverPatched({ term: 9 })).toEqual([{ type: 'x', term: 9, commands: [setRoleCmd('leader', 7)] }])
+    expect(deliverPatched({ commands: null })).toEqual([{ type: 'x' }])
+    expect(deliverPatched({ commands: [] })).toEqual([{ type: 'x', commands: [] }])
   })
 
-  test('a node that cannot make sense of it crashes, and the run goes on', () => {
-    const played = pull([
-      tell(10, 'n1', send('n2', 'x')),
-      { atMs: 12, do: 'tamper', ...x10, patch: { told: [null] } },
-      tell(30, 'n1', send('n3', 'y')),
+  test('crashes a node that throws on the tampered message, and the run continues', () => {
+    const run = runPuppets([
+      runOnNode(10, 'n1', sendCmd('n2', 'x')),
+      { atMs: 12, do: 'tamper', ...x10, patch: { commands: [null] } },
+      runOnNode(30, 'n1', sendCmd('n3', 'y')),
     ])
-    expect(played.of('note')).toMatchObject([{ node: 'n2', note: 'choked' }])
-    expect(played.node('n2').now.up).toBe('down')
-    expect(played.arrivals()).toContain('y@40')
+    expect(run.events('note')).toMatchObject([{ node: 'n2', note: 'choked' }])
+    expect(run.node('n2').state.up).toBe('down')
+    expect(run.arrivals()).toContain('y@40')
   })
 
-  test('a machine that throws at what servers say is the protocol’s mistake, and stops the run', () => {
-    expect(() => pull([tell(10, 'n1', send('n2', 'x', [null as never]))])).toThrow(TypeError)
+  test('without tampering, an error in a state machine aborts the run', () => {
+    expect(() => runPuppets([runOnNode(10, 'n1', sendCmd('n2', 'x', [null as never]))])).toThrow(TypeError)
   })
 
-  test('leaves its type and its time alone', () => {
-    const played = pull([tell(10, 'n1', send('n2', 'x')), { atMs: 12, do: 'tamper', ...x10, patch: { type: 'y' } }])
-    expect(played.arrivals()).toEqual(['x@20'])
-  })
-
-  test('the receiver acts on what it gets; the sender’s own copy stays', () => {
-    const message = { type: 'x', told: [look('leader', 7)] }
-    const played = pull([
-      { atMs: 0, do: 'tamper', ...toN2, type: 'x', patch: { told: [look('leader', 9)] } },
-      tell(10, 'n1', send('n2', 'x', [look('leader', 7)])),
-      tell(50, 'n1', send('n2', 'again')),
+  test("does not change the message's type or arrival time", () => {
+    const run = runPuppets([
+      runOnNode(10, 'n1', sendCmd('n2', 'x')),
+      { atMs: 12, do: 'tamper', ...x10, patch: { type: 'y' } },
     ])
-    expect(played.of('send')[0]?.message).toEqual(message)
-    expect(played.timeline.plan.protocol.view(played.node('n2').now).epoch).toBe(9)
+    expect(run.arrivals()).toEqual(['x@20'])
+  })
+
+  test('changes the delivered message but not the one in the `send` event', () => {
+    const message = { type: 'x', commands: [setRoleCmd('leader', 7)] }
+    const run = runPuppets([
+      { atMs: 0, do: 'tamper', ...toN2, type: 'x', patch: { commands: [setRoleCmd('leader', 9)] } },
+      runOnNode(10, 'n1', sendCmd('n2', 'x', [setRoleCmd('leader', 7)])),
+      runOnNode(50, 'n1', sendCmd('n2', 'again')),
+    ])
+    expect(run.events('send')[0]?.message).toEqual(message)
+    expect(run.timeline.plan.protocol.view(run.node('n2').state).epoch).toBe(9)
   })
 })

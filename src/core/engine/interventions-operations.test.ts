@@ -1,26 +1,34 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from './interventions.ts'
 import type { Scenario } from './scenario.ts'
-import { play, pull, type Played } from './testing/play.ts'
-import { counter, counting } from './testing/counter.ts'
-import { ask, look, reply, send, startTimer, tell, when } from './testing/puppet.ts'
+import { runTestScenario, runPuppets, type TestRun } from './testing/test-run.ts'
+import { counterProtocol, counterScenario } from './testing/counter-protocol.ts'
+import {
+  runOnClient,
+  setRoleCmd,
+  replyCmd,
+  sendCmd,
+  startTimerCmd,
+  runOnNode,
+  onEventCmd,
+} from './testing/puppet-protocol.ts'
 
-const asked = (played: Played): readonly string[] =>
-  played.at(1000).operations.map(({ op, outcome, calledAt }) => `${op.id} ${outcome} called@${calledAt / 1000}`)
-const answerIn = (ms: number, id: string): readonly Parameters<typeof ask>[2][] => [
-  startTimer('a', ms),
-  when('aTimeout', reply(id, 'ok')),
+const history = (run: TestRun): readonly string[] =>
+  run.worldAt(1000).operations.map(({ op, outcome, calledAt }) => `${op.id} ${outcome} called@${calledAt / 1000}`)
+const replyAfter = (ms: number, id: string): readonly Parameters<typeof runOnClient>[2][] => [
+  startTimerCmd('a', ms),
+  onEventCmd('aTimeout', replyCmd(id, 'ok')),
 ]
 
-describe('the engine hands a client `op { id, … }` and records the call; only the client ends it', () => {
-  test('as ok, failed or unknown, with a value', () => {
-    const played = pull([
-      ask(10, 'c1', reply('c1@10', 'ok', 7)),
-      ask(20, 'c1', reply('c1@20', 'failed')),
-      ask(30, 'c1', reply('c1@30', 'unknown')),
-      ask(40, 'c1'),
+describe('client operations', () => {
+  test('stay open until the client ends them as ok, failed or unknown', () => {
+    const run = runPuppets([
+      runOnClient(10, 'c1', replyCmd('c1@10', 'ok', 7)),
+      runOnClient(20, 'c1', replyCmd('c1@20', 'failed')),
+      runOnClient(30, 'c1', replyCmd('c1@30', 'unknown')),
+      runOnClient(40, 'c1'),
     ])
-    expect(played.at(1000).operations).toMatchObject([
+    expect(run.worldAt(1000).operations).toMatchObject([
       {
         op: { id: 'c1@10', op: 'ask' },
         client: 'c1',
@@ -33,140 +41,145 @@ describe('the engine hands a client `op { id, … }` and records the call; only 
       { outcome: 'unknown' },
       { outcome: 'open' },
     ])
-    expect(played.at(1000).operations[3]).not.toHaveProperty('returnedAt')
+    expect(run.worldAt(1000).operations[3]).not.toHaveProperty('returnedAt')
   })
 
-  test('call and return are in the trace, where the record points', () => {
-    const played = pull([ask(10, 'c1', ...answerIn(30, 'c1@10'))])
-    const [record] = played.at(1000).operations
-    expect(played.trace[record?.call ?? -1]).toMatchObject({
+  test('record the trace ids of their call and return', () => {
+    const run = runPuppets([runOnClient(10, 'c1', ...replyAfter(30, 'c1@10'))])
+    const [record] = run.worldAt(1000).operations
+    expect(run.trace[record?.callId ?? -1]).toMatchObject({
       kind: 'call',
       at: 10_000,
       op: { id: 'c1@10' },
       operator: false,
     })
-    expect(played.trace[record?.ret ?? -1]).toMatchObject({
+    expect(run.trace[record?.returnId ?? -1]).toMatchObject({
       kind: 'return',
       at: 40_000,
       op: 'c1@10',
       late: false,
     })
-    expect(played.at(39).operations).toMatchObject([{ outcome: 'open' }])
+    expect(run.worldAt(39).operations).toMatchObject([{ outcome: 'open' }])
   })
 
-  test('the id is client, due time and k: two in one instant are told apart', () => {
-    const script = [ask(10, 'c1', reply('c1@10', 'ok')), ask(10, 'c1'), ask(10.5, 'c2'), ask(10, 'c2')]
+  test('get unique ids from the client, the time and a counter within the instant', () => {
+    const script = [
+      runOnClient(10, 'c1', replyCmd('c1@10', 'ok')),
+      runOnClient(10, 'c1'),
+      runOnClient(10.5, 'c2'),
+      runOnClient(10, 'c2'),
+    ]
     expect(
-      pull(script, { clients: 2 })
-        .at(1000)
+      runPuppets(script, { clients: 2 })
+        .worldAt(1000)
         .operations.map(({ op }) => op.id),
     ).toEqual(['c1@10', 'c1@10.1', 'c2@10'])
   })
 
-  test('an answer to what was never asked says nothing', () => {
-    const played = pull([ask(10, 'c1', reply('c1@9', 'ok'), reply('c2@10', 'ok'))])
-    expect(asked(played)).toEqual(['c1@10 open called@10'])
-    expect(played.of('return')).toEqual([])
+  test('ignore a reply with an unknown operation id', () => {
+    const run = runPuppets([runOnClient(10, 'c1', replyCmd('c1@9', 'ok'), replyCmd('c2@10', 'ok'))])
+    expect(history(run)).toEqual(['c1@10 open called@10'])
+    expect(run.events('return')).toEqual([])
   })
 })
 
-describe('one operation at a time; later ones wait in the engine, and the call is recorded when the client gets it', () => {
-  test('they wait, and keep the id of their due time', () => {
-    const played = pull([
-      ask(10, 'c1', ...answerIn(30, 'c1@10')),
-      ask(20, 'c1', reply('c1@20', 'ok')),
-      ask(25, 'c1', reply('c1@25', 'ok')),
+describe('a client runs one operation at a time', () => {
+  test('queued operations start later but keep the id of their scheduled time', () => {
+    const run = runPuppets([
+      runOnClient(10, 'c1', ...replyAfter(30, 'c1@10')),
+      runOnClient(20, 'c1', replyCmd('c1@20', 'ok')),
+      runOnClient(25, 'c1', replyCmd('c1@25', 'ok')),
     ])
-    expect(asked(played)).toEqual(['c1@10 ok called@10', 'c1@20 ok called@40', 'c1@25 ok called@40'])
-    expect(played.at(30).operations).toHaveLength(1)
+    expect(history(run)).toEqual(['c1@10 ok called@10', 'c1@20 ok called@40', 'c1@25 ok called@40'])
+    expect(run.worldAt(30).operations).toHaveLength(1)
   })
 
-  test('other clients are not held up', () => {
-    const played = pull([ask(10, 'c1'), ask(20, 'c2', reply('c2@20', 'ok'))], { clients: 2 })
-    expect(asked(played)).toEqual(['c1@10 open called@10', 'c2@20 ok called@20'])
+  test('an open operation does not block other clients', () => {
+    const run = runPuppets([runOnClient(10, 'c1'), runOnClient(20, 'c2', replyCmd('c2@20', 'ok'))], { clients: 2 })
+    expect(history(run)).toEqual(['c1@10 open called@10', 'c2@20 ok called@20'])
   })
 
-  test('a client that is down gets it when it is back', () => {
-    const played = pull([
+  test('a crashed client starts its queued operations after the restart', () => {
+    const run = runPuppets([
       { atMs: 5, do: 'crash', node: 'c1' },
-      ask(10, 'c1', reply('c1@10', 'ok')),
-      ask(15, 'c1', reply('c1@15', 'ok')),
+      runOnClient(10, 'c1', replyCmd('c1@10', 'ok')),
+      runOnClient(15, 'c1', replyCmd('c1@15', 'ok')),
       { atMs: 50, do: 'restart', node: 'c1' },
     ])
-    expect(asked(played)).toEqual(['c1@10 ok called@50', 'c1@15 ok called@50'])
+    expect(history(run)).toEqual(['c1@10 ok called@50', 'c1@15 ok called@50'])
   })
 
-  test('one that is paused gets it at resume, in due order', () => {
-    const played = pull([
+  test('a paused client handles operations and messages in order on resume', () => {
+    const run = runPuppets([
       { atMs: 5, do: 'pause', node: 'c1' },
-      tell(8, 'n1', send('c1', 'early')),
-      ask(20, 'c1', reply('c1@20', 'ok')),
-      tell(28, 'n1', send('c1', 'late')),
-      ask(40, 'c1', reply('c1@40', 'ok')),
+      runOnNode(8, 'n1', sendCmd('c1', 'early')),
+      runOnClient(20, 'c1', replyCmd('c1@20', 'ok')),
+      runOnNode(28, 'n1', sendCmd('c1', 'late')),
+      runOnClient(40, 'c1', replyCmd('c1@40', 'ok')),
       { atMs: 100, do: 'resume', node: 'c1' },
     ])
-    expect(played.seen('c1').map((event) => event.type)).toEqual(['start', 'early', 'op', 'late', 'op'])
-    expect(asked(played)).toEqual(['c1@20 ok called@100', 'c1@40 ok called@100'])
+    expect(run.seen('c1').map((event) => event.type)).toEqual(['start', 'early', 'op', 'late', 'op'])
+    expect(history(run)).toEqual(['c1@20 ok called@100', 'c1@40 ok called@100'])
   })
 
-  test('a slow one gets it that much later', () => {
-    const played = pull([
+  test('a slow client starts each operation `delayMs` later', () => {
+    const run = runPuppets([
       { atMs: 5, do: 'slow', node: 'c1', delayMs: 30 },
-      ask(10, 'c1', reply('c1@10', 'ok')),
-      ask(20, 'c1', reply('c1@20', 'ok')),
+      runOnClient(10, 'c1', replyCmd('c1@10', 'ok')),
+      runOnClient(20, 'c1', replyCmd('c1@20', 'ok')),
     ])
-    expect(asked(played)).toEqual(['c1@10 ok called@40', 'c1@20 ok called@70'])
+    expect(history(run)).toEqual(['c1@10 ok called@40', 'c1@20 ok called@70'])
   })
 
-  test('and, slow no more, not before what it has been given already', () => {
-    const played = pull([
+  test('an operation does not overtake events queued while the client was slow', () => {
+    const run = runPuppets([
       { atMs: 5, do: 'slow', node: 'c1', delayMs: 30 },
-      tell(10, 'n1', send('c1', 'x')),
+      runOnNode(10, 'n1', sendCmd('c1', 'x')),
       { atMs: 20, do: 'slow', node: 'c1', delayMs: 0 },
-      ask(25, 'c1', reply('c1@25', 'ok')),
+      runOnClient(25, 'c1', replyCmd('c1@25', 'ok')),
     ])
-    expect(asked(played)).toEqual(['c1@25 ok called@42'])
-    expect(played.arrivals('c1')).toEqual(['x@42'])
+    expect(history(run)).toEqual(['c1@25 ok called@42'])
+    expect(run.arrivals('c1')).toEqual(['x@42'])
   })
 
-  test('one that crashes while it is paused loses no request', () => {
-    const played = pull([
+  test('a client that crashes while paused keeps its queued operations', () => {
+    const run = runPuppets([
       { atMs: 5, do: 'pause', node: 'c1' },
-      ask(10, 'c1', reply('c1@10', 'ok')),
+      runOnClient(10, 'c1', replyCmd('c1@10', 'ok')),
       { atMs: 20, do: 'crash', node: 'c1' },
       { atMs: 30, do: 'restart', node: 'c1' },
     ])
-    expect(asked(played)).toEqual(['c1@10 ok called@30'])
+    expect(history(run)).toEqual(['c1@10 ok called@30'])
   })
 })
 
-describe('after `unknown` the client continues as a new process', () => {
-  test('which no two clients share', () => {
+describe('the `unknown` outcome', () => {
+  test('gives the client a new, globally unique process id', () => {
     const script = ['c1', 'c2'].flatMap((client) =>
-      [10, 20, 30].map((at) => ask(at, client, reply(`${client}@${at}`, at === 30 ? 'ok' : 'unknown'))),
+      [10, 20, 30].map((at) => runOnClient(at, client, replyCmd(`${client}@${at}`, at === 30 ? 'ok' : 'unknown'))),
     )
-    const { operations } = pull(script, { clients: 2 }).at(1000)
+    const { operations } = runPuppets(script, { clients: 2 }).worldAt(1000)
     const processes = operations.map((record) => `${record.client} ${record.process}`)
     expect(new Set(processes).size).toBe(6)
     expect(new Set(operations.map((record) => record.process)).size).toBe(6)
   })
 
-  test('ok and failed leave it the same', () => {
-    const { operations } = pull([
-      ask(10, 'c1', reply('c1@10', 'ok')),
-      ask(20, 'c1', reply('c1@20', 'failed')),
-      ask(30, 'c1'),
-    ]).at(1000)
+  test('is the only outcome that changes the process id', () => {
+    const { operations } = runPuppets([
+      runOnClient(10, 'c1', replyCmd('c1@10', 'ok')),
+      runOnClient(20, 'c1', replyCmd('c1@20', 'failed')),
+      runOnClient(30, 'c1'),
+    ]).worldAt(1000)
     expect(new Set(operations.map((record) => record.process)).size).toBe(1)
   })
 
-  test('a late answer only annotates the ledger', () => {
-    const played = pull([
-      ask(10, 'c1', reply('c1@10', 'unknown')),
-      ask(20, 'c1', reply('c1@10', 'ok', 5)),
-      tell(30, 'n1', send('c1', 'more', [reply('c1@10', 'failed')])),
+  test('is kept when a late response arrives, which is only recorded as `late`', () => {
+    const run = runPuppets([
+      runOnClient(10, 'c1', replyCmd('c1@10', 'unknown')),
+      runOnClient(20, 'c1', replyCmd('c1@10', 'ok', 5)),
+      runOnNode(30, 'n1', sendCmd('c1', 'more', [replyCmd('c1@10', 'failed')])),
     ])
-    expect(played.at(1000).operations).toMatchObject([
+    expect(run.worldAt(1000).operations).toMatchObject([
       {
         op: { id: 'c1@10' },
         outcome: 'unknown',
@@ -175,98 +188,99 @@ describe('after `unknown` the client continues as a new process', () => {
       },
       { op: { id: 'c1@20' }, outcome: 'open' },
     ])
-    expect(played.of('return').map((event) => `${event.op} ${event.outcome} ${event.late}`)).toEqual([
+    expect(run.events('return').map((event) => `${event.op} ${event.outcome} ${event.late}`)).toEqual([
       'c1@10 unknown false',
       'c1@10 ok true',
     ])
   })
 
-  test('a second answer to what ended as ok says nothing', () => {
-    const played = pull([ask(10, 'c1', reply('c1@10', 'ok', 1), reply('c1@10', 'ok', 2))])
-    expect(played.at(1000).operations).toMatchObject([{ outcome: 'ok', value: 1 }])
-    expect(played.at(1000).operations[0]).not.toHaveProperty('late')
-    expect(played.of('return')).toHaveLength(1)
+  test('a second response to an acknowledged operation is ignored', () => {
+    const run = runPuppets([runOnClient(10, 'c1', replyCmd('c1@10', 'ok', 1), replyCmd('c1@10', 'ok', 2))])
+    expect(run.worldAt(1000).operations).toMatchObject([{ outcome: 'ok', value: 1 }])
+    expect(run.worldAt(1000).operations[0]).not.toHaveProperty('late')
+    expect(run.events('return')).toHaveLength(1)
   })
 
-  test('a client that crashes never learns what became of its operation', () => {
-    const played = pull([
-      ask(10, 'c1', ...answerIn(30, 'c1@10')),
-      ask(15, 'c1', reply('c1@15', 'ok')),
+  test('is recorded for the open operation when a client crashes', () => {
+    const run = runPuppets([
+      runOnClient(10, 'c1', ...replyAfter(30, 'c1@10')),
+      runOnClient(15, 'c1', replyCmd('c1@15', 'ok')),
       { atMs: 20, do: 'crash', node: 'c1' },
       { atMs: 100, do: 'restart', node: 'c1' },
     ])
-    expect(asked(played)).toEqual(['c1@10 unknown called@10', 'c1@15 ok called@100'])
-    const [first, second] = played.at(1000).operations
+    expect(history(run)).toEqual(['c1@10 unknown called@10', 'c1@15 ok called@100'])
+    const [first, second] = run.worldAt(1000).operations
     expect(first?.returnedAt).toBe(20_000)
     expect(second?.process).not.toBe(first?.process)
-    expect(played.trace[played.of('return')[0]?.cause ?? -1]).toMatchObject({ kind: 'script' })
+    expect(run.trace[run.events('return')[0]?.cause ?? -1]).toMatchObject({ kind: 'script' })
   })
 })
 
-describe('the line `op`: a client’s request, or an operator’s act', () => {
-  test('`to` may be a role, resolved at that instant', () => {
-    const played = play(
-      counting({ workload: [], script: [{ atMs: 100, do: 'op', client: 'c1', op: 'add', to: '@leader' }] }),
-      counter,
+describe('the `op` intervention', () => {
+  test('resolves a role reference in `to` when it is applied', () => {
+    const run = runTestScenario(
+      counterScenario({ workload: [], script: [{ atMs: 100, do: 'op', client: 'c1', op: 'add', to: '@leader' }] }),
+      counterProtocol,
     )
-    expect(played.of('call')).toMatchObject([{ op: { to: 'n1' } }])
-    expect(played.at(1000).operations).toMatchObject([{ outcome: 'ok', value: 1 }])
+    expect(run.events('call')).toMatchObject([{ op: { to: 'n1' } }])
+    expect(run.worldAt(1000).operations).toMatchObject([{ outcome: 'ok', value: 1 }])
   })
 
-  test('an operator’s act goes to a node and has no place in the clients’ history', () => {
-    const played = pull([tell(10, 'n2', look('leader'))])
-    expect(played.of('call')).toMatchObject([{ node: 'n2', operator: true, op: { id: 'n2@10' } }])
-    expect(played.at(1000).operations).toEqual([])
+  test('an operator command is traced but is not in the client history', () => {
+    const run = runPuppets([runOnNode(10, 'n2', setRoleCmd('leader'))])
+    expect(run.events('call')).toMatchObject([{ node: 'n2', operator: true, op: { id: 'n2@10' } }])
+    expect(run.worldAt(1000).operations).toEqual([])
   })
 
-  test('on a node that is not running it does not apply; on a slow one it waits its turn', () => {
-    const played = pull([
+  test('an operator command is skipped on a stopped node and queued on a slow one', () => {
+    const run = runPuppets([
       { atMs: 5, do: 'crash', node: 'n1' },
-      tell(10, 'n1', send('n3', 'never')),
+      runOnNode(10, 'n1', sendCmd('n3', 'never')),
       { atMs: 5, do: 'pause', node: 'n2' },
-      tell(10, 'n2', send('n3', 'never')),
+      runOnNode(10, 'n2', sendCmd('n3', 'never')),
       { atMs: 5, do: 'slow', node: 'n3', delayMs: 30 },
-      tell(10, 'n3', send('c1', 'slowly')),
+      runOnNode(10, 'n3', sendCmd('c1', 'slowly')),
     ])
-    expect(played.lines().slice(3)).toEqual(['n1 is down', 'n2 is paused', 'applied'])
-    expect(played.arrivals()).toEqual(['slowly@42'])
+    expect(run.statuses().slice(3)).toEqual(['n1 is down', 'n2 is paused', 'applied'])
+    expect(run.arrivals()).toEqual(['slowly@42'])
   })
 
-  test('where there is nobody to ask it of', () => {
-    const lines: readonly Intervention[] = [
+  test('is skipped if its node or client does not exist', () => {
+    const script: readonly Intervention[] = [
       { atMs: 10, do: 'op', node: '@leader', op: 'tell', value: '[]' },
       { atMs: 20, do: 'remove', node: 'c1' },
       { atMs: 30, do: 'op', client: 'c1', op: 'ask', value: '[]' },
     ]
-    expect(pull(lines).lines()).toEqual(['nobody leads', 'applied', 'there is no c1 now'])
+    expect(runPuppets(script).statuses()).toEqual(['nobody leads', 'applied', 'there is no c1 now'])
   })
 })
 
 describe('the workload', () => {
-  const adds = (change: Partial<Scenario>): Played => play(counting({ clients: 2, ...change }), counter)
-  const times = (played: Played, client = 'c1'): readonly number[] =>
-    played.of('call').flatMap((event) => (event.node === client ? [event.at / 1000] : []))
+  const runCounter = (overrides: Partial<Scenario>): TestRun =>
+    runTestScenario(counterScenario({ clients: 2, ...overrides }), counterProtocol)
+  const times = (run: TestRun, client = 'c1'): readonly number[] =>
+    run.events('call').flatMap((event) => (event.node === client ? [event.at / 1000] : []))
 
-  test('an operation at its time, by the first client if nobody else is named', () => {
-    const played = adds({
+  test('issues a request at `atMs`, from the first client by default', () => {
+    const run = runCounter({
       workload: [
         { atMs: 33, op: 'add' },
         { op: 'add', client: 'c2' },
       ],
     })
-    expect(times(played)).toEqual([33])
-    expect(times(played, 'c2')).toEqual([0])
+    expect(times(run)).toEqual([33])
+    expect(times(run, 'c2')).toEqual([0])
   })
 
-  test('`every`: the first at `atMs`, then every so many ms, before `untilMs`, or before the end', () => {
-    expect(times(adds({ workload: [{ atMs: 5, every: 300, op: 'add' }] }))).toEqual([5, 305, 605, 905])
-    expect(times(adds({ workload: [{ every: 300, untilMs: 600, op: 'add' }] }))).toEqual([0, 300])
-    expect(times(adds({ endMs: 900, workload: [{ every: 300, op: 'add' }] }))).toEqual([0, 300, 600])
+  test('`every` repeats from `atMs` until before `untilMs` or the end of the run', () => {
+    expect(times(runCounter({ workload: [{ atMs: 5, every: 300, op: 'add' }] }))).toEqual([5, 305, 605, 905])
+    expect(times(runCounter({ workload: [{ every: 300, untilMs: 600, op: 'add' }] }))).toEqual([0, 300])
+    expect(times(runCounter({ endMs: 900, workload: [{ every: 300, op: 'add' }] }))).toEqual([0, 300, 600])
   })
 
-  test('`poissonPerSecond` comes at exponential intervals, the same in every run of a seed', () => {
+  test('`poissonPerSecond` gives exponential intervals that depend only on the seed', () => {
     const poisson = (seed: number): readonly number[] =>
-      times(adds({ seed, endMs: 20_000, workload: [{ poissonPerSecond: 20, op: 'add', atMs: 100 }] }))
+      times(runCounter({ seed, endMs: 20_000, workload: [{ poissonPerSecond: 20, op: 'add', atMs: 100 }] }))
     const at = poisson(3)
     expect(poisson(3)).toEqual(at)
     expect(poisson(4)).not.toEqual(at)
@@ -277,30 +291,30 @@ describe('the workload', () => {
     expect(Math.abs(gaps.filter((gap) => gap > mean).length / gaps.length - 1 / Math.E)).toBeLessThan(0.08)
   })
 
-  test('goes its own way, whatever state its client is in: times and ids stay', () => {
+  test('keeps its operation ids when the client is paused, crashed or slow', () => {
     const ids = (script: readonly Intervention[]): readonly string[] =>
-      adds({ workload: [{ atMs: 5, every: 100, op: 'add' }], script })
-        .at(1000)
+      runCounter({ workload: [{ atMs: 5, every: 100, op: 'add' }], script })
+        .worldAt(1000)
         .operations.map((record) => record.op.id)
-    const plain = ids([])
-    expect(plain).toEqual(Array.from({ length: 10 }, (_, i) => `c1@${5 + 100 * i}`))
+    const baseline = ids([])
+    expect(baseline).toEqual(Array.from({ length: 10 }, (_, i) => `c1@${5 + 100 * i}`))
     expect(
       ids([
         { atMs: 150, do: 'pause', node: 'c1' },
         { atMs: 430, do: 'resume', node: 'c1' },
       ]),
-    ).toEqual(plain)
+    ).toEqual(baseline)
     expect(
       ids([
         { atMs: 150, do: 'crash', node: 'c1' },
         { atMs: 430, do: 'restart', node: 'c1' },
       ]),
-    ).toEqual(plain)
-    expect(ids([{ atMs: 150, do: 'slow', node: 'c1', delayMs: 20 }])).toEqual(plain)
+    ).toEqual(baseline)
+    expect(ids([{ atMs: 150, do: 'slow', node: 'c1', delayMs: 20 }])).toEqual(baseline)
   })
 
-  test('an operator’s acts: nothing happens on a node that is down, or not there yet', () => {
-    const played = adds({
+  test('skips operator commands for a node that is down or absent', () => {
+    const run = runCounter({
       workload: [{ atMs: 50, every: 100, node: 'n4', op: 'order' }],
       script: [
         { atMs: 100, do: 'add', node: 'n4' },
@@ -311,10 +325,10 @@ describe('the workload', () => {
         { atMs: 800, do: 'remove', node: 'n4' },
       ],
     })
-    expect(played.of('note').map((event) => event.at / 1000)).toEqual([150, 250, 550, 690, 750])
+    expect(run.events('note').map((event) => event.at / 1000)).toEqual([150, 250, 550, 690, 750])
   })
 
-  test('a client that has been removed is asked no more; one that is added later is asked from then on', () => {
+  test('issues requests only while the client exists', () => {
     const workload = [
       { every: 100, client: 'c1', op: 'add' },
       { every: 100, client: 'c9', op: 'add' },
@@ -324,54 +338,58 @@ describe('the workload', () => {
       { atMs: 450, do: 'add', node: 'c9', role: 'client' },
       { atMs: 750, do: 'add', node: 'c1' },
     ]
-    const played = adds({ workload, script })
-    expect(times(played)).toEqual([0, 100, 200, 800, 900])
-    expect(times(played, 'c9')).toEqual([500, 600, 700, 800, 900])
+    const run = runCounter({ workload, script })
+    expect(times(run)).toEqual([0, 100, 200, 800, 900])
+    expect(times(run, 'c9')).toEqual([500, 600, 700, 800, 900])
   })
 
-  test('values count 1, 2, 3 … unless one is given', () => {
+  test('numbers the values 1, 2, 3, … unless a value is given', () => {
     const protocol = {
-      ...counter,
+      ...counterProtocol,
       operations: [{ op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'] } as const],
     }
     const values = (value?: number): readonly unknown[] =>
-      play(
-        counting({
+      runTestScenario(
+        counterScenario({
           endMs: 300,
           workload: [{ every: 100, op: 'write', key: 'x', ...(value !== undefined && { value }) }],
         }),
         protocol,
       )
-        .of('call')
+        .events('call')
         .map((event) => event.op.value)
     expect(values()).toEqual([1, 2, 3])
     expect(values(9)).toEqual([9, 9, 9])
   })
 })
 
-describe('`set` changes a knob or a rule mid-run, seen as `config`', () => {
-  test('by every machine, from its next event on', () => {
-    const played = pull([tell(10, 'n1'), { atMs: 20, do: 'set', knob: 'tone', value: 'loud' }, tell(30, 'n1')])
-    expect(played.seen('n1').map((event) => event.tone)).toEqual(['calm', 'calm', 'loud'])
-    expect(played.at(19).config).toMatchObject({ tone: 'calm' })
-    expect(played.at(20).config).toMatchObject({ tone: 'loud' })
+describe('the `set` intervention', () => {
+  test('changes a knob for all later events', () => {
+    const run = runPuppets([
+      runOnNode(10, 'n1'),
+      { atMs: 20, do: 'set', knob: 'tone', value: 'loud' },
+      runOnNode(30, 'n1'),
+    ])
+    expect(run.seen('n1').map((event) => event.tone)).toEqual(['calm', 'calm', 'loud'])
+    expect(run.worldAt(19).config).toMatchObject({ tone: 'calm' })
+    expect(run.worldAt(20).config).toMatchObject({ tone: 'loud' })
   })
 
-  test('rules by their id', () => {
-    const played = pull([
+  test('switches a safety rule off and on by id', () => {
+    const run = runPuppets([
       { atMs: 20, do: 'set', rule: 'obey', on: false },
       { atMs: 30, do: 'set', rule: 'obey', on: true },
     ])
-    expect([10, 20, 30].map((ms) => played.at(ms).config.rules)).toEqual([
+    expect([10, 20, 30].map((ms) => run.worldAt(ms).config.rules)).toEqual([
       { obey: true },
       { obey: false },
       { obey: true },
     ])
   })
 
-  test('a node that restarts boots with it', () => {
-    const beats = play(
-      counting({
+  test('applies to a node that restarts later', () => {
+    const timers = runTestScenario(
+      counterScenario({
         nodes: 1,
         workload: [],
         endMs: 300,
@@ -381,8 +399,8 @@ describe('`set` changes a knob or a rule mid-run, seen as `config`', () => {
           { atMs: 30, do: 'restart', node: 'n1' },
         ],
       }),
-      counter,
-    ).of('timer')
-    expect(beats.map((event) => event.at / 1000)).toEqual([110, 190, 270])
+      counterProtocol,
+    ).events('timer')
+    expect(timers.map((event) => event.at / 1000)).toEqual([110, 190, 270])
   })
 })

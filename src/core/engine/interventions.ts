@@ -1,210 +1,221 @@
 import * as v from 'valibot'
 import {
-  drift,
-  flag,
+  driftPpmSchema,
+  booleanSchema,
   idSchema,
-  ms,
-  nonNegativeMs,
+  msSchema,
+  nonNegativeMsSchema,
   opFields,
-  percent,
-  positive,
-  record,
-  refSchema,
-  strict,
-  text,
-  wholeFrom,
-  type Frozen,
+  percentSchema,
+  positiveSchema,
+  recordSchema,
+  nodeRefSchema,
+  strictObjectSchema,
+  textSchema,
+  integerRangeSchema,
+  type DeepReadonly,
 } from './schema.ts'
 
 /**
- * Every fault and every user act, as data: `{ atMs, do, … }`. With `withinMs` it comes at some time after `atMs`: see `fault-jitter.ts`.
- * To add one, see `docs/extending.md`.
- * Nodes are named by their ids or as they are shown; a `node` may be `@leader` or `@follower1`, `@follower2`, …, resolved at that instant.
+ * Schemas for interventions (faults, repairs, requests and settings), each of the form `{ atMs, do, … }`. `withinMs`
+ * adds a random delay (see `fault-jitter.ts`). To add a kind, see `docs/extending.md`.
+ *
+ * A node is given by id or display name, or as `@leader`, `@follower1`, …, which are resolved when the intervention is
+ * applied.
  */
 
-const counted = wholeFrom(0, Number.MAX_SAFE_INTEGER)
-/** A message named by its birth (what a click records), or a selector that waits for the nth one sent from `atMs` on. */
-const messageRef = {
-  from: refSchema,
-  to: refSchema,
-  type: v.optional(text),
-  sentAtMs: v.optional(nonNegativeMs),
-  k: v.optional(counted),
-  copy: v.optional(counted),
-  nth: v.optional(wholeFrom(1, Number.MAX_SAFE_INTEGER)),
+const indexSchema = integerRangeSchema(0, Number.MAX_SAFE_INTEGER)
+/** Identifies a message by its id, or by a selector: the nth matching message sent from `atMs` on. */
+const messageFields = {
+  from: nodeRefSchema,
+  to: nodeRefSchema,
+  type: v.optional(textSchema),
+  sentAtMs: v.optional(nonNegativeMsSchema),
+  k: v.optional(indexSchema),
+  copy: v.optional(indexSchema),
+  nth: v.optional(integerRangeSchema(1, Number.MAX_SAFE_INTEGER)),
 }
-const node = { node: refSchema }
-const link = { from: refSchema, to: refSchema, oneWay: v.optional(flag) }
-/** `cut`, `lossy` and `slowLink` may concern one kind of message only. */
-const linkFault = { ...link, type: v.optional(text) }
-const twoSides = 'two sides or more, each a list of nodes'
-const sides = v.pipe(v.array(v.array(refSchema, 'a list of nodes'), twoSides), v.minLength(2, twoSides))
+const nodeFields = { node: nodeRefSchema }
+const linkFields = { from: nodeRefSchema, to: nodeRefSchema, oneWay: v.optional(booleanSchema) }
+/** `cut`, `lossy` and `slowLink` can be restricted to one message type. */
+const linkFaultFields = { ...linkFields, type: v.optional(textSchema) }
+const sidesMessage = 'two sides or more, each a list of nodes'
+const sidesSchema = v.pipe(
+  v.array(v.array(nodeRefSchema, 'a list of nodes'), sidesMessage),
+  v.minLength(2, sidesMessage),
+)
 
-/** Of a line drawn across the stage: its points, in hundredths of the stage's width and height. */
-const drawn = v.pipe(v.array(v.strictTuple([percent, percent])), v.minLength(2), v.maxLength(12))
-export type Drawn = Frozen<v.InferOutput<typeof drawn>>
+/** The points of a partition line that the user drew, in percent of the stage's width and height. */
+const partitionPathSchema = v.pipe(
+  v.array(v.strictTuple([percentSchema, percentSchema])),
+  v.minLength(2),
+  v.maxLength(12),
+)
+export type PartitionPath = DeepReadonly<v.InferOutput<typeof partitionPathSchema>>
 
-const line = <const Do extends string, const Fields extends v.ObjectEntries>(name: Do, fields: Fields) =>
-  strict({ atMs: nonNegativeMs, do: v.literal(name), ...fields, withinMs: v.optional(positive) })
+const kindSchema = <const Do extends string, const Fields extends v.ObjectEntries>(name: Do, fields: Fields) =>
+  strictObjectSchema({
+    atMs: nonNegativeMsSchema,
+    do: v.literal(name),
+    ...fields,
+    withinMs: v.optional(positiveSchema),
+  })
 
-const lines = [
-  line('crash', node),
-  line('restart', node),
-  line('wipe', node),
-  line('pause', node),
-  line('resume', node),
-  line('slow', { ...node, delayMs: nonNegativeMs }),
-  line('skew', { ...node, offsetMs: ms }),
-  line('drift', { ...node, driftPpm: drift }),
-  line('timeout', { ...node, timer: text }),
-  line('diskFull', { ...node, on: flag }),
-  line('noFsync', { ...node, on: flag }),
-  line('add', { node: idSchema, role: v.optional(text) }),
-  line('remove', node),
-  line('partition', { sides, along: v.optional(drawn) }),
-  line('cut', linkFault),
-  line('lossy', { ...linkFault, pct: percent }),
-  line('slowLink', { ...linkFault, delayMs: nonNegativeMs }),
-  line('bandwidth', { ...link, kbps: v.nullable(positive) }),
-  // With `partitionOnly`, it ends the partition and keeps the faults of individual links.
-  line('heal', {
-    from: v.optional(refSchema),
-    to: v.optional(refSchema),
-    all: v.optional(flag),
-    partitionOnly: v.optional(flag),
+const kindSchemas = [
+  kindSchema('crash', nodeFields),
+  kindSchema('restart', nodeFields),
+  kindSchema('wipe', nodeFields),
+  kindSchema('pause', nodeFields),
+  kindSchema('resume', nodeFields),
+  kindSchema('slow', { ...nodeFields, delayMs: nonNegativeMsSchema }),
+  kindSchema('skew', { ...nodeFields, offsetMs: msSchema }),
+  kindSchema('drift', { ...nodeFields, driftPpm: driftPpmSchema }),
+  kindSchema('timeout', { ...nodeFields, timer: textSchema }),
+  kindSchema('diskFull', { ...nodeFields, on: booleanSchema }),
+  kindSchema('noFsync', { ...nodeFields, on: booleanSchema }),
+  kindSchema('add', { node: idSchema, role: v.optional(textSchema) }),
+  kindSchema('remove', nodeFields),
+  kindSchema('partition', { sides: sidesSchema, along: v.optional(partitionPathSchema) }),
+  kindSchema('cut', linkFaultFields),
+  kindSchema('lossy', { ...linkFaultFields, pct: percentSchema }),
+  kindSchema('slowLink', { ...linkFaultFields, delayMs: nonNegativeMsSchema }),
+  kindSchema('bandwidth', { ...linkFields, kbps: v.nullable(positiveSchema) }),
+  // With `partitionOnly`, `heal` ends the partition but keeps the faults of individual links.
+  kindSchema('heal', {
+    from: v.optional(nodeRefSchema),
+    to: v.optional(nodeRefSchema),
+    all: v.optional(booleanSchema),
+    partitionOnly: v.optional(booleanSchema),
   }),
-  line('drop', messageRef),
-  line('duplicate', messageRef),
-  line('hold', { ...messageRef, forMs: v.optional(nonNegativeMs) }),
-  line('release', messageRef),
-  line('tamper', { ...messageRef, patch: record }),
-  line('op', { client: v.optional(refSchema), node: v.optional(refSchema), ...opFields }),
-  line('set', {
-    knob: v.optional(text),
+  kindSchema('drop', messageFields),
+  kindSchema('duplicate', messageFields),
+  kindSchema('hold', { ...messageFields, forMs: v.optional(nonNegativeMsSchema) }),
+  kindSchema('release', messageFields),
+  kindSchema('tamper', { ...messageFields, patch: recordSchema }),
+  kindSchema('op', { client: v.optional(nodeRefSchema), node: v.optional(nodeRefSchema), ...opFields }),
+  kindSchema('set', {
+    knob: v.optional(textSchema),
     value: v.optional(v.unknown()),
-    rule: v.optional(text),
-    on: v.optional(flag),
+    rule: v.optional(textSchema),
+    on: v.optional(booleanSchema),
   }),
 ] as const
 
-export const interventionKinds = lines.map((each) => each.entries.do.literal)
+export const interventionKinds = kindSchemas.map((schema) => schema.entries.do.literal)
 
-export const interventionSchema = v.variant('do', lines, ({ expected }) =>
+export const interventionSchema = v.variant('do', kindSchemas, ({ expected }) =>
   expected === 'Object' ? 'a line { atMs, do, … }' : `one of ${interventionKinds.join(', ')}`,
 )
 
-export type Intervention = Frozen<v.InferOutput<typeof interventionSchema>>
+export type Intervention = DeepReadonly<v.InferOutput<typeof interventionSchema>>
 export type InterventionKind = Intervention['do']
 export type InterventionOf<K extends InterventionKind> = Extract<Intervention, { do: K }>
 
-// ---------------------------------------------------------------- what kind of thing each of them is
-
-/** A fault that lasts until another line of its kind ends it; of a link, also until it is healed. */
-interface Lasting<Line> {
-  /** Whether something is wrong from then on: `on: false` or a delay of 0 ends what was. */
-  isOn(line: Line): boolean
+/** A fault that lasts until another intervention of the same kind ends it, or until its link is healed. */
+interface LastingFault<I> {
+  /** Returns true if the intervention starts the fault, false if it ends it (`on: false`, or a delay of 0). */
+  isActive(intervention: I): boolean
 }
 
-interface LastingOnNode<Line> extends Lasting<Line> {
-  /** A server that rests does not show it. */
+interface LastingNodeFault<I> extends LastingFault<I> {
+  /** Node states in which the fault has no visible effect. */
   readonly hiddenWhile: readonly ('down' | 'paused')[]
-  /** What has to happen to the node before it shows; null: it shows at once. */
-  readonly awaits: 'persist' | 'timer' | 'start' | 'anything' | null
+  /** The event on the node that first makes the fault observable, or null if it is observable immediately. */
+  readonly takesEffectOn: 'persist' | 'timer' | 'start' | 'anything' | null
 }
 
-/** All that judges, draws or tells a line asks here what it is: a new kind has to answer all of it. */
-type Nature<Line> = {
-  /** Not what mends, what clients ask, or what an operator does. */
+/** Static metadata of an intervention kind, used by checkers, rendering and narration. */
+type InterventionTraits<I> = {
+  /** False for repairs, client requests and operator commands. */
   readonly isFault: boolean
-  /** It sets something that may have been so before, and the world shows whether it was. */
-  readonly sets: boolean
+  /** True if the intervention sets state that is visible in the `World`, so that a no-op can be detected. */
+  readonly setsState: boolean
 } & (
-  | { readonly to: 'node' | 'link' | 'network' | 'message' | 'settings'; readonly lasts: null }
-  | { readonly to: 'node'; readonly lasts: LastingOnNode<Line> }
-  | { readonly to: 'link'; readonly lasts: Lasting<Line> }
+  | { readonly target: 'node' | 'link' | 'network' | 'message' | 'settings'; readonly lasting: null }
+  | { readonly target: 'node'; readonly lasting: LastingNodeFault<I> }
+  | { readonly target: 'link'; readonly lasting: LastingFault<I> }
 )
 
-const natures = {
-  crash: { to: 'node', isFault: true, sets: false, lasts: null },
-  restart: { to: 'node', isFault: false, sets: false, lasts: null },
-  wipe: { to: 'node', isFault: true, sets: false, lasts: null },
-  pause: { to: 'node', isFault: true, sets: false, lasts: null },
-  resume: { to: 'node', isFault: false, sets: false, lasts: null },
+const traitsByKind = {
+  crash: { target: 'node', isFault: true, setsState: false, lasting: null },
+  restart: { target: 'node', isFault: false, setsState: false, lasting: null },
+  wipe: { target: 'node', isFault: true, setsState: false, lasting: null },
+  pause: { target: 'node', isFault: true, setsState: false, lasting: null },
+  resume: { target: 'node', isFault: false, setsState: false, lasting: null },
   slow: {
-    to: 'node',
+    target: 'node',
     isFault: true,
-    sets: true,
-    lasts: { isOn: ({ delayMs }) => delayMs > 0, hiddenWhile: ['down', 'paused'], awaits: 'anything' },
+    setsState: true,
+    lasting: { isActive: ({ delayMs }) => delayMs > 0, hiddenWhile: ['down', 'paused'], takesEffectOn: 'anything' },
   },
   skew: {
-    to: 'node',
+    target: 'node',
     isFault: true,
-    sets: true,
-    lasts: { isOn: ({ offsetMs }) => offsetMs !== 0, hiddenWhile: ['down'], awaits: null },
+    setsState: true,
+    lasting: { isActive: ({ offsetMs }) => offsetMs !== 0, hiddenWhile: ['down'], takesEffectOn: null },
   },
   drift: {
-    to: 'node',
+    target: 'node',
     isFault: true,
-    sets: true,
-    lasts: { isOn: ({ driftPpm }) => driftPpm !== 0, hiddenWhile: ['down'], awaits: 'timer' },
+    setsState: true,
+    lasting: { isActive: ({ driftPpm }) => driftPpm !== 0, hiddenWhile: ['down'], takesEffectOn: 'timer' },
   },
-  timeout: { to: 'node', isFault: true, sets: false, lasts: null },
+  timeout: { target: 'node', isFault: true, setsState: false, lasting: null },
   diskFull: {
-    to: 'node',
+    target: 'node',
     isFault: true,
-    sets: true,
-    lasts: { isOn: ({ on }) => on, hiddenWhile: ['down'], awaits: 'persist' },
+    setsState: true,
+    lasting: { isActive: ({ on }) => on, hiddenWhile: ['down'], takesEffectOn: 'persist' },
   },
   noFsync: {
-    to: 'node',
+    target: 'node',
     isFault: true,
-    sets: true,
-    lasts: { isOn: ({ on }) => on, hiddenWhile: ['down', 'paused'], awaits: 'start' },
+    setsState: true,
+    lasting: { isActive: ({ on }) => on, hiddenWhile: ['down', 'paused'], takesEffectOn: 'start' },
   },
-  add: { to: 'node', isFault: false, sets: false, lasts: null },
-  remove: { to: 'node', isFault: false, sets: false, lasts: null },
-  partition: { to: 'network', isFault: true, sets: true, lasts: null },
-  // The world does not show which messages a cut stops.
-  cut: { to: 'link', isFault: true, sets: false, lasts: { isOn: () => true } },
-  lossy: { to: 'link', isFault: true, sets: true, lasts: { isOn: ({ pct }) => pct > 0 } },
-  slowLink: { to: 'link', isFault: true, sets: true, lasts: { isOn: ({ delayMs }) => delayMs > 0 } },
-  bandwidth: { to: 'link', isFault: true, sets: true, lasts: { isOn: ({ kbps }) => kbps !== null } },
-  heal: { to: 'network', isFault: false, sets: true, lasts: null },
-  drop: { to: 'message', isFault: true, sets: false, lasts: null },
-  duplicate: { to: 'message', isFault: true, sets: false, lasts: null },
-  hold: { to: 'message', isFault: true, sets: false, lasts: null },
-  release: { to: 'message', isFault: false, sets: false, lasts: null },
-  tamper: { to: 'message', isFault: true, sets: false, lasts: null },
-  op: { to: 'node', isFault: false, sets: false, lasts: null },
-  set: { to: 'settings', isFault: false, sets: true, lasts: null },
-} as const satisfies { readonly [K in InterventionKind]: Nature<InterventionOf<K>> } & {
-  readonly [K in ToggleFaultKind]: { readonly to: 'node'; readonly lasts: object }
+  add: { target: 'node', isFault: false, setsState: false, lasting: null },
+  remove: { target: 'node', isFault: false, setsState: false, lasting: null },
+  partition: { target: 'network', isFault: true, setsState: true, lasting: null },
+  // `setsState` is false because the `World` does not show which message types a cut blocks.
+  cut: { target: 'link', isFault: true, setsState: false, lasting: { isActive: () => true } },
+  lossy: { target: 'link', isFault: true, setsState: true, lasting: { isActive: ({ pct }) => pct > 0 } },
+  slowLink: { target: 'link', isFault: true, setsState: true, lasting: { isActive: ({ delayMs }) => delayMs > 0 } },
+  bandwidth: { target: 'link', isFault: true, setsState: true, lasting: { isActive: ({ kbps }) => kbps !== null } },
+  heal: { target: 'network', isFault: false, setsState: true, lasting: null },
+  drop: { target: 'message', isFault: true, setsState: false, lasting: null },
+  duplicate: { target: 'message', isFault: true, setsState: false, lasting: null },
+  hold: { target: 'message', isFault: true, setsState: false, lasting: null },
+  release: { target: 'message', isFault: false, setsState: false, lasting: null },
+  tamper: { target: 'message', isFault: true, setsState: false, lasting: null },
+  op: { target: 'node', isFault: false, setsState: false, lasting: null },
+  set: { target: 'settings', isFault: false, setsState: true, lasting: null },
+} as const satisfies { readonly [K in InterventionKind]: InterventionTraits<InterventionOf<K>> } & {
+  readonly [K in ToggleFaultKind]: { readonly target: 'node'; readonly lasting: object }
 }
 
-export const getTraits = (kind: InterventionKind): Nature<Intervention> => natures[kind]
+export const getInterventionTraits = (kind: InterventionKind): InterventionTraits<Intervention> => traitsByKind[kind]
 
 type KindsWith<Trait> = {
-  [K in InterventionKind]: (typeof natures)[K] extends Trait ? K : never
+  [K in InterventionKind]: (typeof traitsByKind)[K] extends Trait ? K : never
 }[InterventionKind]
 
 export type FaultKind = KindsWith<{ readonly isFault: true }>
 
-/**
- * A fault of one node that is switched on and off: `{ node, on }`. Who can see a node sees the switch under the same name, and the
- * menu, the panel and the timeline take it from there.
- */
+/** An on/off fault of one node. `NodeView` has a flag of the same name. */
 export type ToggleFault = Extract<Intervention, { readonly node: string; readonly on: boolean }>
 export type ToggleFaultKind = ToggleFault['do']
-export type Switches = Readonly<Record<ToggleFaultKind, boolean>>
+export type ToggleFaultFlags = Readonly<Record<ToggleFaultKind, boolean>>
 
-export const switchKinds = lines
+export const toggleFaultKinds = kindSchemas
   .filter(({ entries }) => 'node' in entries && 'on' in entries)
   .map(({ entries }) => entries.do.literal as ToggleFaultKind)
 
-export const allOff = Object.fromEntries(switchKinds.map((kind) => [kind, false])) as Switches
+export const NO_TOGGLE_FAULTS = Object.fromEntries(toggleFaultKinds.map((kind) => [kind, false])) as ToggleFaultFlags
 
-export const isToggleFaultKind = (kind: InterventionKind): kind is ToggleFaultKind => Object.hasOwn(allOff, kind)
-export const isSwitch = (one: Intervention): one is ToggleFault => isToggleFaultKind(one.do)
+export const isToggleFaultKind = (kind: InterventionKind): kind is ToggleFaultKind =>
+  Object.hasOwn(NO_TOGGLE_FAULTS, kind)
+export const isToggleFault = (intervention: Intervention): intervention is ToggleFault =>
+  isToggleFaultKind(intervention.do)
 
 export const isFaultKind = (kind: string): kind is FaultKind =>
-  Object.hasOwn(natures, kind) && getTraits(kind as InterventionKind).isFault
+  Object.hasOwn(traitsByKind, kind) && getInterventionTraits(kind as InterventionKind).isFault

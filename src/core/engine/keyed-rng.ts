@@ -1,28 +1,28 @@
-import { between, pick, uniform } from './random.ts'
+import { scaleToInteger, pickRandom, drawUniform } from './random.ts'
 
-/** Draws of one seed, named by what they are for, so that one more does not change the others. */
+/** A seeded random number generator with named draws, so that adding a draw does not change the others. */
 export interface KeyedRng {
   readonly seed: number
-  readonly one: <T>(name: string, items: readonly T[]) => T
-  /** Both ends included. */
+  readonly pick: <T>(name: string, items: readonly T[]) => T
+  /** Returns an integer from `min` to `max`, inclusive. */
   readonly integer: (name: string, min: number, max: number) => number
-  /** In [0, 1). */
-  readonly share: (name: string) => number
+  /** Returns a number in [0, 1). */
+  readonly fraction: (name: string) => number
   readonly chance: (name: string, probability: number) => boolean
-  /** Those of one part, which has its own names. */
-  readonly of: (part: string | number) => KeyedRng
+  /** Returns a child generator with its own namespace of keys. */
+  readonly scope: (prefix: string | number) => KeyedRng
 }
 
-/** `seed`: a whole number below 2³². */
-export function createKeyedRng(seed: number, part = ''): KeyedRng {
+/** Creates a `KeyedRng`. `seed` must be an integer below 2³². */
+export function createKeyedRng(seed: number, prefix = ''): KeyedRng {
   const random = seed / 4_294_967_296
-  const share = (name: string) => uniform(random, part + name)
+  const fraction = (name: string) => drawUniform(random, prefix + name)
   return {
     seed,
-    share,
-    one: (name, items) => pick(random, part + name, items),
-    integer: (name, min, max) => between(share(name), min, max),
-    chance: (name, probability) => share(name) < probability,
-    of: (inner) => createKeyedRng(seed, `${part}${inner}/`),
+    fraction,
+    pick: (name, items) => pickRandom(random, prefix + name, items),
+    integer: (name, min, max) => scaleToInteger(fraction(name), min, max),
+    chance: (name, probability) => fraction(name) < probability,
+    scope: (name) => createKeyedRng(seed, `${prefix}${name}/`),
   }
 }

@@ -1,8 +1,8 @@
 import type { Knob, Protocol } from './protocol.ts'
-import { oneOf, ScenarioError, formatValue } from './errors.ts'
+import { formatChoices, ScenarioError, formatValue } from './errors.ts'
 
-/** The value, if the protocol has such a knob and it may be set so. Throws a `ScenarioError` that says what it takes. */
-export function checkKnob(
+/** Returns `value` if the protocol has this knob and the value is valid, else throws a `ScenarioError`. */
+export function validateKnob(
   protocol: Protocol,
   name: string,
   value: unknown,
@@ -10,12 +10,16 @@ export function checkKnob(
 ): unknown {
   const knob = Object.hasOwn(protocol.knobs, name) ? protocol.knobs[name] : undefined
   if (!knob)
-    throw new ScenarioError(path.name, `the unknown knob ${formatValue(name)}`, oneOf(Object.keys(protocol.knobs)))
-  if (!fits(knob, value)) throw new ScenarioError(path.value, formatValue(value), takes(knob))
+    throw new ScenarioError(
+      path.name,
+      `the unknown knob ${formatValue(name)}`,
+      formatChoices(Object.keys(protocol.knobs)),
+    )
+  if (!isValidValue(knob, value)) throw new ScenarioError(path.value, formatValue(value), describeValidValues(knob))
   return value
 }
 
-function fits(knob: Knob, value: unknown): boolean {
+function isValidValue(knob: Knob, value: unknown): boolean {
   switch (knob.kind) {
     case 'number':
       return isWithin(value, knob)
@@ -33,7 +37,7 @@ function fits(knob: Knob, value: unknown): boolean {
 const isWithin = (value: unknown, { min, max }: { readonly min: number; readonly max: number }): boolean =>
   typeof value === 'number' && value >= min && value <= max
 
-function takes(knob: Knob): string {
+function describeValidValues(knob: Knob): string {
   const unit = knob.unit ? ` ${knob.unit}` : ''
   switch (knob.kind) {
     case 'number':
@@ -41,7 +45,7 @@ function takes(knob: Knob): string {
     case 'range':
       return `[min, max] with ${knob.min} ≤ min ≤ max ≤ ${knob.max}${unit}`
     case 'choice':
-      return oneOf(knob.choices)
+      return formatChoices(knob.choices)
     case 'flag':
       return 'true or false'
   }

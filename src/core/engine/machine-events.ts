@@ -1,49 +1,46 @@
-import { monoAt } from './clock.ts'
+import { readMonotonicClock } from './clock.ts'
 import type { EventContext, Message, NodeId } from './protocol.ts'
 import type { SimulationState, NodeRuntime } from './simulation-state.ts'
 import { hashId } from './random.ts'
 
-/**
- * Events as machines get them: the two clocks, the configuration, the draw, and their own fields. Written out, since spreading costs
- * more than the step itself.
- */
-export function messageEvent(
-  core: SimulationState,
-  shell: NodeRuntime,
+/** Creates the event for a delivered message. Avoids object spread, which costs more than the step. */
+export function createMessageEvent(
+  sim: SimulationState,
+  node: NodeRuntime,
   random: EventContext['random'],
   from: NodeId,
   message: Message,
-): EventContext & Sent {
-  const mono = monoAt(shell.clock, core.at)
+): EventContext & MessageFields {
+  const mono = readMonotonicClock(node.clock, sim.at)
   return {
     type: message.type,
     from,
     message,
-    wall: mono + shell.clock.offset,
+    wall: mono + node.clock.offset,
     mono,
-    config: core.config,
+    config: sim.config,
     random,
   }
 }
 
-export function plainEvent(
-  core: SimulationState,
-  shell: NodeRuntime,
+export function createMachineEvent(
+  sim: SimulationState,
+  node: NodeRuntime,
   random: EventContext['random'],
   type: string,
 ): EventContext & { readonly type: string } {
-  const mono = monoAt(shell.clock, core.at)
-  return { type, wall: mono + shell.clock.offset, mono, config: core.config, random }
+  const mono = readMonotonicClock(node.clock, sim.at)
+  return { type, wall: mono + node.clock.offset, mono, config: sim.config, random }
 }
 
-interface Sent {
+interface MessageFields {
   readonly type: string
   readonly from: NodeId
   readonly message: Message
 }
 
 const typeHashes = new Map<string, number>()
-/** Hashes of event and message types are asked for over and over. */
+/** Returns the hash of an event or message type, memoized because it is needed on every step. */
 export function hashType(type: string): number {
   let hash = typeHashes.get(type)
   if (hash === undefined) {

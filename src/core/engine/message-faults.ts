@@ -1,98 +1,123 @@
-import { micros } from './protocol.ts'
-import { ScheduledEvent, type Armed, type SimulationState, type Held, type Envelope } from './simulation-state.ts'
+import { msToMicros } from './protocol.ts'
+import {
+  ScheduledEvent,
+  type ArmedSelector,
+  type SimulationState,
+  type HeldMessage,
+  type Envelope,
+} from './simulation-state.ts'
 import type { InterventionOf } from './interventions.ts'
-import { beginLine, endLine } from './intervention-trace.ts'
-import { isDuplicated } from './network.ts'
-import { gone, heldProgress, postCopy, progressOf } from './send-message.ts'
+import { beginIntervention, endIntervention } from './intervention-trace.ts'
+import { isMessageDuplicated } from './network.ts'
+import { recordMessageLoss, getHeldProgress, sendDuplicate, getMessageProgress } from './send-message.ts'
 import { mergePatch } from './parse-scenario.ts'
 
-/** What the learner does to one message. */
+/** Interventions that target a single message: drop, duplicate, hold, release and tamper. */
 
-export type OneMessage = InterventionOf<'drop' | 'duplicate' | 'hold' | 'release' | 'tamper'>
+export type MessageIntervention = InterventionOf<'drop' | 'duplicate' | 'hold' | 'release' | 'tamper'>
 
-/** A new original passes the selectors that wait for one. */
-export function meetArmed(core: SimulationState, parcel: Envelope): void {
-  const meets = (armed: Armed): boolean =>
-    armed.from === parcel.from && armed.to === parcel.to && (armed.type === null || armed.type === parcel.message.type)
-  const met = core.armed.filter(meets)
-  if (met.length === 0) return
-  core.armed = core.armed.flatMap((armed) => {
-    if (!meets(armed)) return [armed]
-    return armed.skip > 0 ? [{ ...armed, skip: armed.skip - 1 }] : []
+/** Counts a newly sent message against the armed selectors, and applies those that were waiting for it. */
+export function applyArmedSelectors(sim: SimulationState, envelope: Envelope): void {
+  const matches = (selector: ArmedSelector): boolean =>
+    selector.from === envelope.from &&
+    selector.to === envelope.to &&
+    (selector.type === null || selector.type === envelope.message.type)
+  const matching = sim.armedSelectors.filter(matches)
+  if (matching.length === 0) return
+  sim.armedSelectors = sim.armedSelectors.flatMap((selector) => {
+    if (!matches(selector)) return [selector]
+    return selector.skip > 0 ? [{ ...selector, skip: selector.skip - 1 }] : []
   })
-  for (const { line, skip } of met) {
+  for (const { intervention, skip } of matching) {
     if (skip > 0) continue
-    const nodes = [core.nodeAt(parcel.from).planned.id, core.nodeAt(parcel.to).planned.id]
-    const id = beginLine(core, line, parcel.send)
-    endLine(core, line, id, treatSent(core, line as OneMessage, parcel, id), nodes)
+    const nodes = [sim.nodeAt(envelope.from).planned.id, sim.nodeAt(envelope.to).planned.id]
+    const id = beginIntervention(sim, intervention, envelope.sendId)
+    endIntervention(
+      sim,
+      intervention,
+      id,
+      applyToSentMessage(sim, intervention as MessageIntervention, envelope, id),
+      nodes,
+    )
   }
 }
 
-/** An earlier selector may have stopped it. */
-function treatSent(core: SimulationState, line: OneMessage, { send }: Envelope, cause: number): string | null {
-  const held = core.held.find((each) => each.due.cause === send)
-  if (held) return treatHeld(core, line, held, cause)
-  const due = core.agenda.items.find((each) => each.kind === 'message' && each.cause === send)
-  return due ? applyMessageFault(core, line, due, cause) : 'it has been dropped already'
-}
-
-/** Does what a line says to a message that is under way. Returns why not, or null. */
-export function applyMessageFault(
-  core: SimulationState,
-  line: OneMessage,
-  due: ScheduledEvent,
+/** Looks the message up first, because an earlier selector may already have held or dropped it. */
+function applyToSentMessage(
+  sim: SimulationState,
+  intervention: MessageIntervention,
+  { sendId }: Envelope,
   cause: number,
 ): string | null {
-  const { parcel } = due
-  if (!parcel) return 'it is no message'
-  if (parcel.doom && line.do !== 'drop') return parcel.doom === 'blocked' ? 'its link is cut' : 'it will be lost'
-  switch (line.do) {
+  const held = sim.heldMessages.find((other) => other.event.cause === sendId)
+  if (held) return applyToHeldMessage(sim, intervention, held, cause)
+  const event = sim.eventQueue.items.find((other) => other.kind === 'message' && other.cause === sendId)
+  return event ? applyMessageFault(sim, intervention, event, cause) : 'it has been dropped already'
+}
+
+/** Applies an intervention to an in-flight message. Returns null, or the reason why it was skipped. */
+export function applyMessageFault(
+  sim: SimulationState,
+  intervention: MessageIntervention,
+  event: ScheduledEvent,
+  cause: number,
+): string | null {
+  const { envelope } = event
+  if (!envelope) return 'it is no message'
+  if (envelope.loss && intervention.do !== 'drop')
+    return envelope.loss === 'blocked' ? 'its link is cut' : 'it will be lost'
+  switch (intervention.do) {
     case 'drop':
-      core.agenda.remove((each) => each === due)
-      gone(core, parcel, 'dropped', progressOf(core, due), cause)
+      sim.eventQueue.remove((other) => other === event)
+      recordMessageLoss(sim, envelope, 'dropped', getMessageProgress(sim, event), cause)
       return null
     case 'duplicate':
-      duplicate(core, parcel, cause)
+      duplicateMessage(sim, envelope, cause)
       return null
     case 'tamper':
-      core.tampered = true
-      replace(core, due, withParcel(due, tampered(parcel, line.patch)))
+      sim.wasTampered = true
+      replaceEvent(sim, event, withEnvelope(event, patchEnvelope(envelope, intervention.patch)))
       return null
     case 'release':
-      replace(core, due, due.moved(core.at, core.seq++))
+      replaceEvent(sim, event, event.reschedule(sim.at, sim.seq++))
       return null
     case 'hold': {
-      core.agenda.remove((each) => each === due)
-      const held: Held = { due, at: core.at, left: due.at - core.at }
-      core.held = [...core.held, held]
-      if (line.forMs !== undefined) {
-        const until = core.at + micros(line.forMs)
-        core.agenda.push(new ScheduledEvent(until, core.seq++, 'letGo', parcel.to, parcel.send, parcel))
+      sim.eventQueue.remove((other) => other === event)
+      const held: HeldMessage = { event, heldAt: sim.at, remainingUs: event.at - sim.at }
+      sim.heldMessages = [...sim.heldMessages, held]
+      if (intervention.forMs !== undefined) {
+        const until = sim.at + msToMicros(intervention.forMs)
+        sim.eventQueue.push(new ScheduledEvent(until, sim.seq++, 'letGo', envelope.to, envelope.sendId, envelope))
       }
       return null
     }
   }
 }
 
-/** The same for a message that is held: let it go on its way, drop it, copy it, change it. */
-export function treatHeld(core: SimulationState, line: OneMessage, held: Held, cause: number): string | null {
-  const { parcel } = held.due
-  if (!parcel) return 'it is no message'
-  switch (line.do) {
+/** Applies an intervention to a held message. Returns null, or the reason why it was skipped. */
+export function applyToHeldMessage(
+  sim: SimulationState,
+  intervention: MessageIntervention,
+  held: HeldMessage,
+  cause: number,
+): string | null {
+  const { envelope } = held.event
+  if (!envelope) return 'it is no message'
+  switch (intervention.do) {
     case 'release':
-      letGo(core, held)
+      releaseHeldMessage(sim, held)
       return null
     case 'drop':
-      unhold(core, held)
-      gone(core, parcel, 'dropped', heldProgress(held), cause)
+      removeHold(sim, held)
+      recordMessageLoss(sim, envelope, 'dropped', getHeldProgress(held), cause)
       return null
     case 'duplicate':
-      duplicate(core, parcel, cause)
+      duplicateMessage(sim, envelope, cause)
       return null
     case 'tamper': {
-      core.tampered = true
-      const due = withParcel(held.due, tampered(parcel, line.patch))
-      core.held = core.held.map((each) => (each === held ? { ...held, due } : each))
+      sim.wasTampered = true
+      const event = withEnvelope(held.event, patchEnvelope(envelope, intervention.patch))
+      sim.heldMessages = sim.heldMessages.map((other) => (other === held ? { ...held, event } : other))
       return null
     }
     case 'hold':
@@ -100,36 +125,46 @@ export function treatHeld(core: SimulationState, line: OneMessage, held: Held, c
   }
 }
 
-/** It goes the rest of its way. */
-export function letGo(core: SimulationState, held: Held): void {
-  unhold(core, held)
-  core.agenda.push(held.due.moved(core.at + held.left, core.seq++))
+/** Releases a held message, which arrives after its remaining travel time. */
+export function releaseHeldMessage(sim: SimulationState, held: HeldMessage): void {
+  removeHold(sim, held)
+  sim.eventQueue.push(held.event.reschedule(sim.at + held.remainingUs, sim.seq++))
 }
 
-/** Holding it once more begins anew: its old `forMs` is over. */
-function unhold(core: SimulationState, held: Held): void {
-  core.held = core.held.filter((each) => each !== held)
-  core.agenda.remove((due) => due.kind === 'letGo' && due.cause === held.due.cause)
+/** Removes the hold and cancels its `forMs` release, which must not end a later hold of the same message. */
+function removeHold(sim: SimulationState, held: HeldMessage): void {
+  sim.heldMessages = sim.heldMessages.filter((other) => other !== held)
+  sim.eventQueue.remove((event) => event.kind === 'letGo' && event.cause === held.event.cause)
 }
 
-/** A JSON merge patch, like every patch of a scenario. What kind of message it is stays. */
-const tampered = (parcel: Envelope, patch: Readonly<Record<string, unknown>>): Envelope => ({
-  ...parcel,
-  message: { ...(mergePatch(parcel.message, patch) as object), type: parcel.message.type },
+/** Applies a JSON merge patch to the message, but keeps its `type`. */
+const patchEnvelope = (envelope: Envelope, patch: Readonly<Record<string, unknown>>): Envelope => ({
+  ...envelope,
+  message: { ...(mergePatch(envelope.message, patch) as object), type: envelope.message.type },
 })
 
-const withParcel = (due: ScheduledEvent, parcel: Envelope): ScheduledEvent =>
-  new ScheduledEvent(due.at, due.seq, due.kind, due.node, due.cause, parcel, due.timer, due.request, due.slowed)
+const withEnvelope = (event: ScheduledEvent, envelope: Envelope): ScheduledEvent =>
+  new ScheduledEvent(
+    event.at,
+    event.seq,
+    event.kind,
+    event.nodeIndex,
+    event.cause,
+    envelope,
+    event.timer,
+    event.request,
+    event.slowed,
+  )
 
-function replace(core: SimulationState, due: ScheduledEvent, by: ScheduledEvent): void {
-  core.agenda.remove((each) => each === due)
-  core.agenda.push(by)
+function replaceEvent(sim: SimulationState, event: ScheduledEvent, replacement: ScheduledEvent): void {
+  sim.eventQueue.remove((other) => other === event)
+  sim.eventQueue.push(replacement)
 }
 
-/** Copies are numbered for as long as the run lasts: a birth names one message, whatever has become of the others. */
-function duplicate(core: SimulationState, parcel: Envelope, cause: number): void {
-  const { params } = core.links.get(parcel.from, parcel.to, core.nodes)
-  const last = core.copies.get(parcel.key) ?? (isDuplicated(params, parcel.key) ? 1 : 0)
-  core.copies = new Map(core.copies).set(parcel.key, last + 1)
-  postCopy(core, parcel, last + 1, parcel.key.sentAt, cause)
+/** Copy numbers are never reused, so a message id stays unique even after other copies are gone. */
+function duplicateMessage(sim: SimulationState, envelope: Envelope, cause: number): void {
+  const { params } = sim.links.get(envelope.from, envelope.to, sim.nodes)
+  const last = sim.duplicateCounts.get(envelope.key) ?? (isMessageDuplicated(params, envelope.key) ? 1 : 0)
+  sim.duplicateCounts = new Map(sim.duplicateCounts).set(envelope.key, last + 1)
+  sendDuplicate(sim, envelope, last + 1, envelope.key.sentAt, cause)
 }

@@ -1,11 +1,11 @@
-import { micros, type Micros } from './protocol.ts'
-import { drawnMs } from './distribution.ts'
-import { between, drawFrom, hashId, lanesOf, purpose } from './random.ts'
-import type { Lanes } from './random.ts'
+import { msToMicros, type Micros } from './protocol.ts'
+import { sampleDelayMs } from './distribution.ts'
+import { scaleToInteger, drawWithPrefix, hashId, hashDrawPrefix, drawPurpose } from './random.ts'
+import type { DrawPrefix } from './random.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { LinkSpec, NetworkSpec, NodeSpec } from './scenario.ts'
 
-/** How one directed link is made, before anything is done to it. Delays in whole microseconds. */
+/** The configured properties of a directed link, without faults. Delays are in microseconds. */
 export interface LinkParams {
   readonly exists: boolean
   readonly delay: readonly [Micros, Micros]
@@ -17,11 +17,11 @@ export interface LinkParams {
   readonly fifo: boolean
 }
 
-/** What has been done to a directed link; null type: every kind of message. The list grows by each act and ends with `heal`. */
+/** The active faults of a directed link. A null `type` matches every message type. Cleared by `heal`. */
 export interface LinkFault {
   readonly cut: readonly (string | null)[]
   readonly loss: readonly { readonly type: string | null; readonly pct: number }[]
-  readonly slow: readonly { readonly type: string | null; readonly by: Micros }[]
+  readonly slow: readonly { readonly type: string | null; readonly delayUs: Micros }[]
   readonly kbps?: number
   readonly since: Micros
 }
@@ -29,28 +29,31 @@ export interface LinkFault {
 const DEFAULT_DELAY_MS = [10, 10] as const
 const DEFAULT_CLIENT_DELAY_MS = [2, 2] as const
 
-type Place = Pick<NodeSpec, 'id' | 'region'> & { readonly client: boolean }
+type Endpoint = Pick<NodeSpec, 'id' | 'region'> & { readonly client: boolean }
 
-const range = ([min, max]: readonly [number, number]): readonly [Micros, Micros] => [micros(min), micros(max)]
+const toMicrosRange = ([min, max]: readonly [number, number]): readonly [Micros, Micros] => [
+  msToMicros(min),
+  msToMicros(max),
+]
 
-/** Ids in any spelling, regions in one. */
-const endsKey = (a: string, b: string): string => `${a.toLowerCase()} ${b.toLowerCase()}`
+/** Node ids are case-insensitive, but region names are not. */
+const linkKey = (a: string, b: string): string => `${a.toLowerCase()} ${b.toLowerCase()}`
 const regionsKey = (a: string, b: string): string => JSON.stringify([a, b])
 
-/** What a network says of two ends, by them: every pair of nodes asks, and a network may say it of thousands. */
-interface Known {
+/** Lookup tables for a network spec, which may list thousands of links and is queried per node pair. */
+interface NetworkIndex {
   readonly links: ReadonlyMap<string, Partial<LinkSpec>>
-  /** Undefined: all are linked. */
+  /** The connected pairs, or undefined if all nodes are connected. */
   readonly linked: ReadonlySet<string> | undefined
   readonly regions: ReadonlyMap<string, readonly [number, number]>
 }
-const knownOf = memoizeWeak((network: NetworkSpec): Known => {
+const indexNetwork = memoizeWeak((network: NetworkSpec): NetworkIndex => {
   const links = new Map<string, Partial<LinkSpec>>()
   for (const link of network.links ?? []) {
     const { from, to, both } = link
-    // What is said later of the same link beats what was said before.
-    for (const each of new Set([endsKey(from, to), ...(both ? [endsKey(to, from)] : [])])) {
-      links.set(each, Object.assign(links.get(each) ?? {}, link))
+    // Later entries for the same link override earlier ones.
+    for (const key of new Set([linkKey(from, to), ...(both ? [linkKey(to, from)] : [])])) {
+      links.set(key, Object.assign(links.get(key) ?? {}, link))
     }
   }
   const regions = new Map<string, readonly [number, number]>()
@@ -59,21 +62,21 @@ const knownOf = memoizeWeak((network: NetworkSpec): Known => {
   }
   return {
     links,
-    linked: network.topology && new Set(network.topology.flatMap(([a, b]) => [endsKey(a, b), endsKey(b, a)])),
+    linked: network.topology && new Set(network.topology.flatMap(([a, b]) => [linkKey(a, b), linkKey(b, a)])),
     regions,
   }
 })
 
-/** A link's own setting beats its regions', which beat the default. */
-export function linkParams(network: NetworkSpec, from: Place, to: Place): LinkParams {
-  const { links, linked, regions } = knownOf(network)
-  const own = links.get(endsKey(from.id, to.id))
-  const merged = { ...network, ...own }
-  const tail = merged.tail && { pct: merged.tail.pct, delay: range(merged.tail.delayMs) }
+/** Resolves a link's parameters. Per-link settings override region delays, which override the defaults. */
+export function getLinkParams(network: NetworkSpec, from: Endpoint, to: Endpoint): LinkParams {
+  const { links, linked, regions } = indexNetwork(network)
+  const override = links.get(linkKey(from.id, to.id))
+  const merged = { ...network, ...override }
+  const tail = merged.tail && { pct: merged.tail.pct, delay: toMicrosRange(merged.tail.delayMs) }
   return {
-    exists: linked === undefined || linked.has(endsKey(from.id, to.id)),
-    delay: range(
-      own?.delayMs ??
+    exists: linked === undefined || linked.has(linkKey(from.id, to.id)),
+    delay: toMicrosRange(
+      override?.delayMs ??
         (from.region !== undefined && to.region !== undefined
           ? regions.get(regionsKey(from.region, to.region))
           : undefined) ??
@@ -94,135 +97,146 @@ function defaultDelay(network: NetworkSpec, withClient: boolean): readonly [numb
   return withClient ? DEFAULT_CLIENT_DELAY_MS : DEFAULT_DELAY_MS
 }
 
-/** Roughly what a message takes, to choose a pace or a scale by. */
-export const usualTime = ({ delay: [min, max], extraDelays }: LinkParams): Micros =>
-  (min + max) / 2 + (extraDelays ? usualExtra(extraDelays) : 0)
+/** Estimates a link's typical message delay, for choosing a playback speed or a scale. */
+export const getTypicalDelay = ({ delay: [min, max], extraDelays }: LinkParams): Micros =>
+  (min + max) / 2 + (extraDelays ? getTypicalExtraDelay(extraDelays) : 0)
 
-/** The median of five draws from each. */
-const usualExtra = memoizeWeak((extraDelays: NonNullable<LinkParams['extraDelays']>): Micros => {
-  const drawn = extraDelays.flatMap(({ mix }) => [0.1, 0.3, 0.5, 0.7, 0.9].map((u) => drawnMs(mix, u)))
-  return micros(drawn.sort((a, b) => a - b)[drawn.length >> 1] ?? 0)
+/** Estimates the median extra delay from five quantiles of each distribution. */
+const getTypicalExtraDelay = memoizeWeak((extraDelays: NonNullable<LinkParams['extraDelays']>): Micros => {
+  const samples = extraDelays.flatMap(({ mix }) => [0.1, 0.3, 0.5, 0.7, 0.9].map((u) => sampleDelayMs(mix, u)))
+  return msToMicros(samples.sort((a, b) => a - b)[samples.length >> 1] ?? 0)
 })
 
-/** The messages of one type over one directed link: what all their births have in common. */
-export class Flow {
+/** The messages of one type on one directed link. Numbers them and draws their random values. */
+export class MessageFlow {
   readonly type: string
   readonly typeHash: number
-  private readonly lanesFor: (what: number) => Lanes
-  /** By purpose. */
-  private readonly lanes: Lanes[] = []
+  private readonly prefixFor: (purpose: number) => DrawPrefix
+  /** Cached key prefixes, indexed by `drawPurpose`. */
+  private readonly prefixes: DrawPrefix[] = []
   private lastSentAt: Micros = -1
-  private sentThen = 0
+  private sentAtSameTime = 0
 
-  /** `from` and `to` are the ends' hashes. */
+  /** `from` and `to` are the hashes of the two node ids. */
   constructor(type: string, seed: number, from: number, to: number) {
     const typeHash = hashId(type)
     this.type = type
     this.typeHash = typeHash
-    this.lanesFor = (what) => lanesOf(seed, what, from, to, typeHash)
+    this.prefixFor = (purpose) => hashDrawPrefix(seed, purpose, from, to, typeHash)
   }
 
-  /** One more message, sent at `at`. */
-  next(at: Micros): BirthKey {
-    if (at !== this.lastSentAt) this.sentThen = 0
+  /** Returns the key for the next message, which is sent at `at`. */
+  next(at: Micros): MessageKey {
+    if (at !== this.lastSentAt) this.sentAtSameTime = 0
     this.lastSentAt = at
-    return { flow: this, sentAt: at, k: this.sentThen++ }
+    return { flow: this, sentAt: at, k: this.sentAtSameTime++ }
   }
 
-  draw(what: number, { sentAt, k }: BirthKey, copy: number): number {
-    return drawFrom((this.lanes[what] ??= this.lanesFor(what)), sentAt, k, copy)
+  draw(purpose: number, { sentAt, k }: MessageKey, copy: number): number {
+    return drawWithPrefix((this.prefixes[purpose] ??= this.prefixFor(purpose)), sentAt, k, copy)
   }
 }
 
-/** What names a message for the draws. */
-export interface BirthKey {
-  readonly flow: Flow
+/** Identifies a message for keyed random draws. */
+export interface MessageKey {
+  readonly flow: MessageFlow
   readonly sentAt: Micros
   readonly k: number
 }
 
-const drawFor = (what: number, key: BirthKey, copy: number): number => key.flow.draw(what, key, copy)
+const drawForKey = (purpose: number, key: MessageKey, copy: number): number => key.flow.draw(purpose, key, copy)
 
-export const randomOfMessage = (key: BirthKey, copy: number): number => drawFor(purpose.randomOfMessage, key, copy)
+export const drawForMessage = (key: MessageKey, copy: number): number =>
+  drawForKey(drawPurpose.randomOfMessage, key, copy)
 
-/** How long this copy travels, queueing and slowness left aside. */
-export function travelTime(link: LinkParams, key: BirthKey, copy: number): Micros {
+/** Draws the network delay of one copy of a message, excluding bandwidth queueing and `slowLink` faults. */
+export function drawTravelTime(link: LinkParams, key: MessageKey, copy: number): Micros {
   const extra =
     link.extraDelays?.find(({ type }) => type === key.flow.type) ?? link.extraDelays?.find(({ type }) => !type)
-  const extraMs = extra ? drawnMs(extra.mix, drawFor(purpose.extraDelay, key, copy)) : 0
-  return plainTime(link, key, copy) + micros(extraMs)
+  const extraMs = extra ? sampleDelayMs(extra.mix, drawForKey(drawPurpose.extraDelay, key, copy)) : 0
+  return drawBaseDelay(link, key, copy) + msToMicros(extraMs)
 }
 
-function plainTime({ delay, tail }: LinkParams, key: BirthKey, copy: number): Micros {
-  if (tail && drawFor(purpose.tail, key, copy) * 100 < tail.pct) {
-    return between(drawFor(purpose.tailDelay, key, copy), tail.delay[0], tail.delay[1])
+function drawBaseDelay({ delay, tail }: LinkParams, key: MessageKey, copy: number): Micros {
+  if (tail && drawForKey(drawPurpose.tail, key, copy) * 100 < tail.pct) {
+    return scaleToInteger(drawForKey(drawPurpose.tailDelay, key, copy), tail.delay[0], tail.delay[1])
   }
-  return delay[0] === delay[1] ? delay[0] : between(drawFor(purpose.delay, key, copy), delay[0], delay[1])
+  return delay[0] === delay[1] ? delay[0] : scaleToInteger(drawForKey(drawPurpose.delay, key, copy), delay[0], delay[1])
 }
 
-const concerns = (type: string | null, message: string): boolean => type === null || type === message
+const matchesType = (type: string | null, messageType: string): boolean => type === null || type === messageType
 
-export const isCut = (fault: LinkFault | null, type: string): boolean =>
-  fault !== null && fault.cut.some((kind) => concerns(kind, type))
+export const isLinkCut = (fault: LinkFault | null, type: string): boolean =>
+  fault !== null && fault.cut.some((cutType) => matchesType(cutType, type))
 
-export function slownessOf(fault: LinkFault | null, type: string): Micros {
+export function getFaultDelay(fault: LinkFault | null, type: string): Micros {
   if (fault === null) return 0
-  return fault.slow.reduce((sum, slow) => (concerns(slow.type, type) ? sum + slow.by : sum), 0)
+  return fault.slow.reduce((sum, slow) => (matchesType(slow.type, type) ? sum + slow.delayUs : sum), 0)
 }
 
-/** Lost by chance: the link's own loss and each loss laid upon it are independent, and one draw decides them together. */
-export function isLost(link: LinkParams, fault: LinkFault | null, key: BirthKey, copy: number, type: string): boolean {
+/** Decides random loss. The link's loss rate and `lossy` faults are independent but share one draw. */
+export function isMessageLost(
+  link: LinkParams,
+  fault: LinkFault | null,
+  key: MessageKey,
+  copy: number,
+  type: string,
+): boolean {
   if (link.lossPct === 0 && (fault === null || fault.loss.length === 0)) return false
-  let survives = 1 - link.lossPct / 100
-  for (const loss of fault?.loss ?? []) if (concerns(loss.type, type)) survives *= 1 - loss.pct / 100
-  return survives < 1 && drawFor(purpose.loss, key, copy) >= survives
+  let deliveryChance = 1 - link.lossPct / 100
+  for (const loss of fault?.loss ?? []) if (matchesType(loss.type, type)) deliveryChance *= 1 - loss.pct / 100
+  return deliveryChance < 1 && drawForKey(drawPurpose.loss, key, copy) >= deliveryChance
 }
 
-export const isDuplicated = (link: LinkParams, key: BirthKey): boolean =>
-  link.duplicatePct > 0 && drawFor(purpose.duplicate, key, 0) * 100 < link.duplicatePct
+export const isMessageDuplicated = (link: LinkParams, key: MessageKey): boolean =>
+  link.duplicatePct > 0 && drawForKey(drawPurpose.duplicate, key, 0) * 100 < link.duplicatePct
 
-/** How long `bytes` take to get onto the wire. 1 kbit/s is one bit a millisecond. */
-export const wireTime = (bytes: number, kbps: number): Micros => Math.ceil((bytes * 8 * 1000) / kbps)
+/** Returns the time to transmit `bytes` at the given bandwidth. 1 kbit/s is one bit per millisecond. */
+export const getTransmissionTime = (bytes: number, kbps: number): Micros => Math.ceil((bytes * 8 * 1000) / kbps)
 
 const NO_FAULT: LinkFault = { cut: [], loss: [], slow: [], since: 0 }
 
-/** The fault after one more act; null when nothing is left of it. Setting one kind of message anew replaces what it had. */
-export function withFault(
+/** Returns a link's faults after `change` (which replaces one of its kind and type), or null if none. */
+export function addLinkFault(
   fault: LinkFault | null,
   at: Micros,
-  act:
+  change:
     | { readonly do: 'cut'; readonly type: string | null }
     | { readonly do: 'lossy'; readonly type: string | null; readonly pct: number }
-    | { readonly do: 'slowLink'; readonly type: string | null; readonly by: Micros }
+    | { readonly do: 'slowLink'; readonly type: string | null; readonly delayUs: Micros }
     | { readonly do: 'bandwidth'; readonly kbps: number | null },
 ): LinkFault | null {
-  const was = fault ?? NO_FAULT
+  const current = fault ?? NO_FAULT
   const next = ((): LinkFault => {
-    switch (act.do) {
+    switch (change.do) {
       case 'cut':
-        return { ...was, since: at, cut: [...was.cut.filter((type) => type !== act.type), act.type] }
+        return { ...current, since: at, cut: [...current.cut.filter((type) => type !== change.type), change.type] }
       case 'lossy': {
-        const others = was.loss.filter((loss) => loss.type !== act.type)
+        const others = current.loss.filter((loss) => loss.type !== change.type)
         return {
-          ...was,
+          ...current,
           since: at,
-          loss: act.pct > 0 ? [...others, { type: act.type, pct: act.pct }] : others,
+          loss: change.pct > 0 ? [...others, { type: change.type, pct: change.pct }] : others,
         }
       }
       case 'slowLink': {
-        const others = was.slow.filter((slow) => slow.type !== act.type)
-        return { ...was, since: at, slow: act.by > 0 ? [...others, { type: act.type, by: act.by }] : others }
+        const others = current.slow.filter((slow) => slow.type !== change.type)
+        return {
+          ...current,
+          since: at,
+          slow: change.delayUs > 0 ? [...others, { type: change.type, delayUs: change.delayUs }] : others,
+        }
       }
       case 'bandwidth':
         return {
-          cut: was.cut,
-          loss: was.loss,
-          slow: was.slow,
+          cut: current.cut,
+          loss: current.loss,
+          slow: current.slow,
           since: at,
-          ...(act.kbps !== null && { kbps: act.kbps }),
+          ...(change.kbps !== null && { kbps: change.kbps }),
         }
     }
   })()
-  const ends = next.cut.length + next.loss.length + next.slow.length === 0 && next.kbps === undefined
-  return ends ? null : next
+  const isEmpty = next.cut.length + next.loss.length + next.slow.length === 0 && next.kbps === undefined
+  return isEmpty ? null : next
 }

@@ -1,128 +1,126 @@
-import { newClock } from './clock.ts'
+import { createClock } from './clock.ts'
 import { ScheduledEvent, type SimulationState, type NodeRuntime } from './simulation-state.ts'
-import { booted, change, crash } from './crash.ts'
-import { hashType, plainEvent } from './machine-events.ts'
-import { handle } from './dispatch.ts'
-import { allOff } from './interventions.ts'
+import { createBootState, applyLifecycleChange, crashNode } from './crash.ts'
+import { hashType, createMachineEvent } from './machine-events.ts'
+import { dispatchEvent } from './dispatch.ts'
+import { NO_TOGGLE_FAULTS } from './interventions.ts'
 import type { PlannedNode } from './plan.ts'
-import { draw, purpose } from './random.ts'
-import { postpone } from './timers.ts'
+import { keyedDraw, drawPurpose } from './random.ts'
+import { postponeEvent } from './timers.ts'
 
-/** How a node begins, ends, sleeps and wakes. */
-
-/** How a machine is that nothing has happened to. */
-const blank = {
+/** The runtime fields of a new node, with an empty disk and no faults. */
+const FRESH_NODE = {
   disk: undefined,
-  synced: undefined,
-  ...allOff,
-  slowBy: 0,
+  syncedDisk: undefined,
+  ...NO_TOGGLE_FAULTS,
+  slowUs: 0,
   removed: false,
 }
 
-function stepperOf({ plan }: SimulationState, { role }: PlannedNode): NodeRuntime['stepper'] {
+function getStepper({ plan }: SimulationState, { role }: PlannedNode): NodeRuntime['stepper'] {
   const stepper = plan.steppers[role]
   if (!stepper) throw new RangeError(`no role ${role}`)
   return stepper
 }
 
-export function newShell(core: SimulationState, planned: PlannedNode): NodeRuntime {
-  const stepper = stepperOf(core, planned)
-  const shell: NodeRuntime = {
-    index: core.nodes.length,
+export function createNodeRuntime(sim: SimulationState, planned: PlannedNode): NodeRuntime {
+  const stepper = getStepper(sim, planned)
+  const node: NodeRuntime = {
+    index: sim.nodes.length,
     planned,
     stepper,
-    now: { id: planned.id, role: planned.role, up: 'up', leaf: stepper.initial, context: undefined },
-    clock: newClock(planned.offset, planned.driftPpm),
+    state: { id: planned.id, role: planned.role, up: 'up', leaf: stepper.initial, context: undefined },
+    clock: createClock(planned.offset, planned.driftPpm),
     timers: [],
-    ...blank,
+    ...FRESH_NODE,
     disk: planned.disk,
-    synced: planned.disk,
+    syncedDisk: planned.disk,
     busyUntil: 0,
-    waiting: [],
-    boots: 0,
-    queue: [],
-    open: -1,
-    life: 0,
+    deferred: [],
+    bootCount: 0,
+    pendingOps: [],
+    openOpIndex: -1,
+    generation: 0,
     lastRequestAt: -1,
-    requestsThen: 0,
+    requestSeq: 0,
   }
-  core.nodes.push(shell)
-  core.index.set(planned.id, shell.index)
-  return shell
+  sim.nodes.push(node)
+  sim.indexById.set(planned.id, node.index)
+  return node
 }
 
-/** A scenario gives a disk in short. What its node makes of it is what is on it, and what a crash would leave. */
-export function bootFirst(core: SimulationState, shell: NodeRuntime): void {
-  shell.now = booted(core, shell, 'up')
-  if (shell.disk === undefined) return
-  const { disk = shell.disk } = (shell.now.context ?? {}) as { readonly disk?: unknown }
-  shell.disk = disk
-  shell.synced = disk
+/** Boots a scenario's node, and replaces the scenario's short-form disk with the node's expanded one. */
+export function bootInitialNode(sim: SimulationState, node: NodeRuntime): void {
+  node.state = createBootState(sim, node, 'up')
+  if (node.disk === undefined) return
+  const { disk = node.disk } = (node.state.context ?? {}) as { readonly disk?: unknown }
+  node.disk = disk
+  node.syncedDisk = disk
 }
 
-/** The `start` event. */
-export function start(core: SimulationState, shell: NodeRuntime, cause: number): void {
-  const again = shell.boots > 0
-  shell.boots++
-  core.trace?.push({
-    id: core.traced,
-    at: core.at,
-    step: core.steps,
+/** Dispatches the `'start'` event to a node that has just booted. */
+export function startNode(sim: SimulationState, node: NodeRuntime, cause: number): void {
+  const again = node.bootCount > 0
+  node.bootCount++
+  sim.trace?.push({
+    id: sim.traceCount,
+    at: sim.at,
+    step: sim.steps,
     cause,
     kind: 'start',
-    node: shell.planned.id,
+    node: node.planned.id,
     again,
   })
-  const trace = core.traced++
-  const { at } = core
-  const { boots, planned } = shell
-  const random = () => draw(core.plan.seed, purpose.randomOfStart, planned.hash, 0, 0, at, boots, 0)
-  handle(core, shell, plainEvent(core, shell, random, 'start'), hashType('start'), trace)
+  const causeId = sim.traceCount++
+  const { at } = sim
+  const { bootCount, planned } = node
+  const random = () => keyedDraw(sim.plan.seed, drawPurpose.randomOfStart, planned.hash, 0, 0, at, bootCount, 0)
+  dispatchEvent(sim, node, createMachineEvent(sim, node, random, 'start'), hashType('start'), causeId)
 }
 
-/** The disk is gone too. */
-export function wipe(core: SimulationState, shell: NodeRuntime, trace: number): void {
-  if (shell.now.up !== 'down') crash(core, shell, trace)
-  shell.disk = undefined
-  shell.synced = undefined
-  change(core, shell, booted(core, shell, 'down'), 'wipe', trace)
+/** Crashes a node, if it is not already down, and erases its disk. */
+export function wipeNode(sim: SimulationState, node: NodeRuntime, causeId: number): void {
+  if (node.state.up !== 'down') crashNode(sim, node, causeId)
+  node.disk = undefined
+  node.syncedDisk = undefined
+  applyLifecycleChange(sim, node, createBootState(sim, node, 'down'), 'wipe', causeId)
 }
 
-export function restart(core: SimulationState, shell: NodeRuntime, trace: number): void {
-  change(core, shell, booted(core, shell, 'up'), 'restart', trace)
-  start(core, shell, trace)
-  if (shell.queue.length > 0) core.agenda.push(new ScheduledEvent(core.at, core.seq++, 'nextOp', shell.index, trace))
+export function restartNode(sim: SimulationState, node: NodeRuntime, causeId: number): void {
+  applyLifecycleChange(sim, node, createBootState(sim, node, 'up'), 'restart', causeId)
+  startNode(sim, node, causeId)
+  if (node.pendingOps.length > 0)
+    sim.eventQueue.push(new ScheduledEvent(sim.at, sim.seq++, 'nextOp', node.index, causeId))
 }
 
-/** A new machine of that name: nothing of an earlier one is left. */
-export function add(core: SimulationState, planned: PlannedNode, trace: number): void {
-  const index = core.index.get(planned.id)
-  const shell = index === undefined ? newShell(core, planned) : core.nodeAt(index)
-  Object.assign(shell, blank, { planned, stepper: stepperOf(core, planned) })
-  shell.clock = newClock(0, 0)
-  shell.now = booted(core, shell, 'down')
-  restart(core, shell, trace)
+/** Adds and starts a node. If the id was used before, the old node's disk, clock and faults are reset. */
+export function addSimNode(sim: SimulationState, planned: PlannedNode, causeId: number): void {
+  const index = sim.indexById.get(planned.id)
+  const node = index === undefined ? createNodeRuntime(sim, planned) : sim.nodeAt(index)
+  Object.assign(node, FRESH_NODE, { planned, stepper: getStepper(sim, planned) })
+  node.clock = createClock(0, 0)
+  node.state = createBootState(sim, node, 'down')
+  restartNode(sim, node, causeId)
 }
 
-export function remove(core: SimulationState, shell: NodeRuntime, trace: number): void {
-  if (shell.now.up !== 'down') crash(core, shell, trace, true)
-  shell.queue = []
-  shell.removed = true
+export function removeSimNode(sim: SimulationState, node: NodeRuntime, causeId: number): void {
+  if (node.state.up !== 'down') crashNode(sim, node, causeId, true)
+  node.pendingOps = []
+  node.removed = true
 }
 
-export function pause(core: SimulationState, shell: NodeRuntime, trace: number): void {
-  change(core, shell, { ...shell.now, up: 'paused' }, 'pause', trace)
+export function pauseNode(sim: SimulationState, node: NodeRuntime, causeId: number): void {
+  applyLifecycleChange(sim, node, { ...node.state, up: 'paused' }, 'pause', causeId)
 }
 
-/** What waited is handled in a burst, in due order. */
-export function resume(core: SimulationState, shell: NodeRuntime, trace: number): void {
-  change(core, shell, { ...shell.now, up: 'up' }, 'resume', trace)
-  const { waiting } = shell
-  shell.waiting = []
-  for (const due of waiting) postpone(core, shell, due, due.moved(core.at, core.seq++))
+/** Resumes a paused node. Its deferred events are handled immediately, in their original order. */
+export function resumeNode(sim: SimulationState, node: NodeRuntime, causeId: number): void {
+  applyLifecycleChange(sim, node, { ...node.state, up: 'up' }, 'resume', causeId)
+  const { deferred } = node
+  node.deferred = []
+  for (const event of deferred) postponeEvent(sim, node, event, event.reschedule(sim.at, sim.seq++))
 }
 
-/** All nodes boot at time 0, in scenario order. */
-export function scheduleStart(core: SimulationState, shell: NodeRuntime): void {
-  core.agenda.push(new ScheduledEvent(0, core.seq++, 'start', shell.index, -1))
+export function scheduleNodeStart(sim: SimulationState, node: NodeRuntime): void {
+  sim.eventQueue.push(new ScheduledEvent(0, sim.seq++, 'start', node.index, -1))
 }

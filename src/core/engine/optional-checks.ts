@@ -1,5 +1,3 @@
-/** What a protocol says of the checks that are made only where a scenario asks for them: see `core/checkers/optional-checkers.ts`. */
-
 export type OptionalCheckId =
   | 'answers-say-what-was-asked'
   | 'answers-differ'
@@ -13,15 +11,16 @@ export type OptionalCheckId =
   | 'seen-writes-survive'
   | 'falls-silent'
 
-/** The operations that a check goes by: the one that changes something, the one that takes that back, and the one that shows it. */
-export interface Requests {
+/** Names of the operations that an optional checker observes: an update, its inverse, and a read. */
+export interface CheckedOperations {
   readonly change: string
   readonly undo?: string
   readonly read: string
 }
 
-export interface Further {
+/** An optional checker that a protocol supports. See `core/checkers/optional-checkers.ts`. */
+export interface OptionalCheckSpec {
   readonly check: OptionalCheckId
-  /** Left out: `write` and `read`. */
-  readonly requests?: Requests
+  /** The operations to observe. Default: `write` and `read`. */
+  readonly requests?: CheckedOperations
 }

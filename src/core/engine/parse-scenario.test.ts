@@ -1,32 +1,32 @@
 import { describe, expect, test } from 'vitest'
 import { ScenarioError } from './errors.ts'
 import { interventionKinds } from './interventions.ts'
-import { applyVariant, mergePatch, readIntervention, readScenario } from './parse-scenario.ts'
-import { full } from './testing/full.ts'
+import { applyVariant, mergePatch, parseIntervention, parseScenario } from './parse-scenario.ts'
+import { allFieldsScenario } from './testing/all-fields-scenario.ts'
 
-/** What is said about a scenario in which one field is something else. */
-function complaint(read: () => unknown): string {
+/** Returns the message of the `ScenarioError` that `parse` throws, or `accepted`. */
+function errorMessage(parse: () => unknown): string {
   try {
-    read()
-  } catch (thrown) {
-    if (thrown instanceof ScenarioError) return thrown.message
-    throw thrown
+    parse()
+  } catch (error) {
+    if (error instanceof ScenarioError) return error.message
+    throw error
   }
   return 'accepted'
 }
 
-const scenario = full()
+const scenario = allFieldsScenario()
 const node = (fields: object): object => ({ nodes: [{ id: 'n1', ...fields }] })
-const line = (fields: object): object => ({ script: [{ atMs: 10, ...fields }] })
+const intervention = (fields: object): object => ({ script: [{ atMs: 10, ...fields }] })
 const variant = (fields: object): object => ({
   variants: [{ id: 'fixed', title: 'Fixed', patch: {}, expect: [], ...fields }],
 })
 
-test('a scenario with every field of the format is accepted, and comes out as it was', () => {
-  expect(readScenario(scenario)).toEqual(scenario)
+test('accepts a scenario with all fields and returns it unchanged', () => {
+  expect(parseScenario(scenario)).toEqual(scenario)
 })
 
-describe('a malformed scenario is refused with the path of the field, what was found and what would be right', () => {
+describe('rejects a malformed scenario with the path, found value and expected value', () => {
   test.each<[object, string]>([
     [{ v: 2 }, 'v: found 2; expected 1, the version of the format'],
     [{ v: undefined }, 'v: found nothing; expected 1, the version of the format'],
@@ -54,8 +54,8 @@ describe('a malformed scenario is refused with the path of the field, what was f
     [{ pace: 0 }, 'pace: found 0; expected a number above 0'],
     [{ knobs: [] }, 'knobs: found []; expected an object { name: value, … }'],
     [{ rulesOff: ['a', 1] }, 'rulesOff[1]: found 1; expected text'],
-  ])('%j', (change, message) => {
-    expect(complaint(() => readScenario({ ...scenario, ...change }))).toBe(message)
+  ])('%j', (overrides, message) => {
+    expect(errorMessage(() => parseScenario({ ...scenario, ...overrides }))).toBe(message)
   })
 
   test.each<[unknown, string]>([
@@ -66,7 +66,7 @@ describe('a malformed scenario is refused with the path of the field, what was f
     [null, 'null; expected a whole number from 1 to 1000, or a list of so many nodes'],
     [[], '[]; expected a whole number from 1 to 1000, or a list of so many nodes'],
   ])('nodes: %j', (nodes, message) => {
-    expect(complaint(() => readScenario({ ...scenario, nodes }))).toBe(`nodes: found ${message}`)
+    expect(errorMessage(() => parseScenario({ ...scenario, nodes }))).toBe(`nodes: found ${message}`)
   })
 
   test.each<[object, string]>([
@@ -83,8 +83,8 @@ describe('a malformed scenario is refused with the path of the field, what was f
     [{ at: [1, -Infinity] }, 'at[1]: found -Infinity; expected a finite number'],
     [{ clock: [] }, 'clock: found []; expected an object { offsetMs, driftPpm }'],
     [{ clock: { driftPpm: -2e6 } }, 'clock.driftPpm: found -2000000; expected a number from -500000 to 1000000'],
-  ])('a node: %j', (fields, message) => {
-    expect(complaint(() => readScenario({ ...scenario, ...node(fields) }))).toBe(`nodes[0].${message}`)
+  ])('node: %j', (fields, message) => {
+    expect(errorMessage(() => parseScenario({ ...scenario, ...node(fields) }))).toBe(`nodes[0].${message}`)
   })
 
   test.each<[object, string]>([
@@ -99,8 +99,8 @@ describe('a malformed scenario is refused with the path of the field, what was f
     [{ topology: [['n1']] }, 'topology[0][1]: found nothing; expected the id or the name of a node'],
     [{ topology: [['n1', 'n2', 'n3']] }, 'topology[0][2]: found "n3"; expected a pair of nodes'],
     [{ links: [{ from: 'n1' }] }, 'links[0].to: found nothing; expected the id or the name of a node'],
-  ])('the network: %j', (network, message) => {
-    expect(complaint(() => readScenario({ ...scenario, network }))).toBe(`network.${message}`)
+  ])('network: %j', (network, message) => {
+    expect(errorMessage(() => parseScenario({ ...scenario, network }))).toBe(`network.${message}`)
   })
 
   test.each<[object, string]>([
@@ -119,8 +119,8 @@ describe('a malformed scenario is refused with the path of the field, what was f
       { op: 'txn', txn: [{ do: 'undo' }] },
       'txn[0].do: found "undo"; expected "begin", "read", "write", "select", "commit" or "abort"',
     ],
-  ])('an operation: %j', (op, message) => {
-    expect(complaint(() => readScenario({ ...scenario, workload: [op] }))).toBe(`workload[0].${message}`)
+  ])('operation: %j', (op, message) => {
+    expect(errorMessage(() => parseScenario({ ...scenario, workload: [op] }))).toBe(`workload[0].${message}`)
   })
 
   test.each<[object, string]>([
@@ -147,9 +147,9 @@ describe('a malformed scenario is refused with the path of the field, what was f
     [{ do: 'drop', from: 'n1', to: 'n2', nth: 0 }, '.nth: found 0; expected a whole number from 1 to 9007199254740991'],
     [{ do: 'tamper', from: 'n1', to: 'n2', patch: [] }, '.patch: found []; expected an object { name: value, … }'],
     [{ do: 'diskFull', node: 'n1' }, '.on: found nothing; expected true or false'],
-  ])('a line: %j', (fields, message) => {
-    expect(complaint(() => readScenario({ ...scenario, ...line(fields) }))).toBe(`script[0]${message}`)
-    expect(complaint(() => readIntervention({ atMs: 10, ...fields }, 'line'))).toBe(`line${message}`)
+  ])('intervention: %j', (fields, message) => {
+    expect(errorMessage(() => parseScenario({ ...scenario, ...intervention(fields) }))).toBe(`script[0]${message}`)
+    expect(errorMessage(() => parseIntervention({ atMs: 10, ...fields }, 'line'))).toBe(`line${message}`)
   })
 
   test.each<[object, string]>([
@@ -177,19 +177,21 @@ describe('a malformed scenario is refused with the path of the field, what was f
       { variants: ['one', 'ONE'].map((id) => ({ id, title: '', patch: {}, expect: [] })) },
       'variants[1].id: found "ONE"; expected an id that no earlier variant has',
     ],
-  ])('the lesson: %j', (change, message) => {
-    expect(complaint(() => readScenario({ ...scenario, ...change }))).toBe(message)
+  ])('other fields: %j', (overrides, message) => {
+    expect(errorMessage(() => parseScenario({ ...scenario, ...overrides }))).toBe(message)
   })
 
-  test.each([null, 'a scenario', 5, [], [scenario]])('something else altogether: %j', (input) => {
-    expect(complaint(() => readScenario(input))).toMatch(/^scenario: found .*; expected an object \{ v, id, title, /)
+  test.each([null, 'a scenario', 5, [], [scenario]])('input that is not an object: %j', (input) => {
+    expect(errorMessage(() => parseScenario(input))).toMatch(
+      /^scenario: found .*; expected an object \{ v, id, title, /,
+    )
   })
 
   test.each(['colour', '__proto__', 'constructor', 'toString', 'hasOwnProperty', 'prototype'])(
-    'the unknown field %s is not thrown away',
+    'the unknown field %s is reported, not ignored',
     (name) => {
       const text = JSON.stringify(scenario).replace('{', `{"${name}":{"polluted":true},`)
-      expect(complaint(() => readScenario(JSON.parse(text)))).toMatch(
+      expect(errorMessage(() => parseScenario(JSON.parse(text)))).toMatch(
         new RegExp(`^${name}: found the unknown field "${name}"; expected one of v, id, title, `),
       )
       expect({}).not.toHaveProperty('polluted')
@@ -197,7 +199,7 @@ describe('a malformed scenario is refused with the path of the field, what was f
   )
 })
 
-describe('`patch` is a JSON merge patch: the examples of RFC 7396, appendix A', () => {
+describe('mergePatch (examples from RFC 7396, appendix A)', () => {
   test.each<[unknown, unknown, unknown]>([
     [{ a: 'b' }, { a: 'c' }, { a: 'c' }],
     [{ a: 'b' }, { b: 'c' }, { a: 'b', b: 'c' }],
@@ -224,15 +226,15 @@ describe('`patch` is a JSON merge patch: the examples of RFC 7396, appendix A', 
     expect(JSON.stringify([target, patch])).toBe(before)
   })
 
-  test('`__proto__` is a field like any other', () => {
+  test('treats `__proto__` as an ordinary key', () => {
     const merged = mergePatch({}, JSON.parse('{"__proto__":{"polluted":true}}'))
     expect(Object.keys(merged as object)).toEqual(['__proto__'])
     expect(merged).not.toHaveProperty('polluted')
   })
 })
 
-describe('a variant', () => {
-  const varied = full({
+describe('applyVariant', () => {
+  const withVariants = allFieldsScenario({
     network: { delayMs: [5, 15], lossPct: 2 },
     expect: [{ check: 'acked-writes-survive', holds: false }],
     variants: [
@@ -247,9 +249,9 @@ describe('a variant', () => {
     ],
   })
 
-  test('patches the scenario, brings its own expectations, and has neither variants nor what is told of the other run', () => {
-    const fixed = applyVariant(varied, 'fixed')
-    const { pace: _, variants: __, stops: ___, lesson, ...rest } = varied
+  test('applies the patch and expectations, and drops variants, stops and notes', () => {
+    const fixed = applyVariant(withVariants, 'fixed')
+    const { pace: _, variants: __, stops: ___, lesson, ...rest } = withVariants
     const { notes: ____, ...general } = lesson ?? {}
     expect(fixed).toEqual({
       ...rest,
@@ -262,17 +264,17 @@ describe('a variant', () => {
   })
 
   test('ids are case-insensitive', () => {
-    expect(applyVariant(varied, 'FIXED')).toEqual(applyVariant(varied, 'fixed'))
+    expect(applyVariant(withVariants, 'FIXED')).toEqual(applyVariant(withVariants, 'fixed'))
   })
 
-  test('that there is none of that name is said with those that there are', () => {
-    expect(complaint(() => applyVariant(varied, 'mended'))).toBe(
+  test('lists the available variants if the id is unknown', () => {
+    expect(errorMessage(() => applyVariant(withVariants, 'mended'))).toBe(
       'variant: found "mended"; expected one of full\'s variants: fixed, wrong',
     )
   })
 
-  test('whose patch makes no scenario is refused like any other', () => {
-    expect(complaint(() => applyVariant(varied, 'wrong'))).toBe(
+  test('rejects a patch that produces an invalid scenario', () => {
+    expect(errorMessage(() => applyVariant(withVariants, 'wrong'))).toBe(
       'seed: found "x"; expected a whole number from 0 to 9007199254740991',
     )
   })

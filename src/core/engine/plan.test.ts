@@ -2,30 +2,30 @@ import fc from 'fast-check'
 import { describe, expect, test, vi } from 'vitest'
 import type { Protocol } from './protocol.ts'
 import { isRecord, ScenarioError } from './errors.ts'
-import { makePlan, withScript, type Plan } from './plan.ts'
+import { createPlan, withScript, type Plan } from './plan.ts'
 import type { Scenario } from './scenario.ts'
 import { Simulation } from './simulation.ts'
-import { counter, counting } from './testing/counter.ts'
-import { full } from './testing/full.ts'
+import { counterProtocol, counterScenario } from './testing/counter-protocol.ts'
+import { allFieldsScenario } from './testing/all-fields-scenario.ts'
 import { unlimitedBudget } from './budget.ts'
 
 vi.setConfig({ testTimeout: 60_000 })
 
-function complaint(make: () => unknown): string {
+function errorMessage(create: () => unknown): string {
   try {
-    make()
-  } catch (thrown) {
-    if (thrown instanceof ScenarioError) return thrown.message
-    throw thrown
+    create()
+  } catch (error) {
+    if (error instanceof ScenarioError) return error.message
+    throw error
   }
   return 'accepted'
 }
 
-const about = (change: object, protocol: Protocol = counter): string =>
-  complaint(() => makePlan({ ...counting(), ...change }, protocol))
+const planError = (overrides: object, protocol: Protocol = counterProtocol): string =>
+  errorMessage(() => createPlan({ ...counterScenario(), ...overrides }, protocol))
 const ids = (plan: Plan): readonly string[] => plan.nodes.map((node) => node.id)
 
-describe('a scenario is checked against its protocol, and refused in words', () => {
+describe('createPlan rejects a scenario that does not match its protocol', () => {
   test.each<[object, string]>([
     [{ protocol: 'raft' }, 'protocol: found "raft"; expected "counter"'],
     [
@@ -70,8 +70,8 @@ describe('a scenario is checked against its protocol, and refused in words', () 
       { network: { topology: [['n1', 'x1']] } },
       'network.topology[0][1]: found the unknown node "x1"; expected "n1", "n2", "n3" or "c1"',
     ],
-  ])('%j', (change, message) => {
-    expect(about(change)).toBe(message)
+  ])('%j', (overrides, message) => {
+    expect(planError(overrides)).toBe(message)
   })
 
   test.each<[object, string]>([
@@ -91,12 +91,12 @@ describe('a scenario is checked against its protocol, and refused in words', () 
       { op: 'add', every: 5, poissonPerSecond: 2 },
       'poissonPerSecond: found 2; expected either every or poissonPerSecond',
     ],
-  ])('the workload: %j', (op, message) => {
-    expect(about({ workload: [op] })).toBe(`workload[0].${message}`)
+  ])('workload: %j', (op, message) => {
+    expect(planError({ workload: [op] })).toBe(`workload[0].${message}`)
   })
 
-  test('a workload without anybody who could ask', () => {
-    expect(about({ clients: 0 })).toBe('workload[0].client: found "c1"; expected a client: the scenario has none')
+  test('a workload without any client', () => {
+    expect(planError({ clients: 0 })).toBe('workload[0].client: found "c1"; expected a client: the scenario has none')
   })
 
   test.each<[object, string]>([
@@ -139,88 +139,88 @@ describe('a scenario is checked against its protocol, and refused in words', () 
     ],
     [{ do: 'op', op: 'fly' }, '.op: found "fly"; expected "add" or "order"'],
     [{ do: 'op', op: 'add', client: '@leader' }, '.client: found "@leader"; expected "c1"'],
-  ])('a line: %j', (fields, message) => {
-    const line = { atMs: 10, ...fields }
-    expect(about({ script: [line] })).toBe(`script[0]${message}`)
-    const plan = makePlan(counting(), counter)
-    expect(complaint(() => withScript(plan, [line as never]))).toBe(`script[0]${message}`)
+  ])('intervention: %j', (fields, message) => {
+    const intervention = { atMs: 10, ...fields }
+    expect(planError({ script: [intervention] })).toBe(`script[0]${message}`)
+    const plan = createPlan(counterScenario(), counterProtocol)
+    expect(errorMessage(() => withScript(plan, [intervention as never]))).toBe(`script[0]${message}`)
   })
 
-  test('a line that comes later is checked like any other: its shape too', () => {
-    const plan = makePlan(counting(), counter)
+  test('`withScript` also validates the shape of a new intervention', () => {
+    const plan = createPlan(counterScenario(), counterProtocol)
     const wrong = { atMs: 1.00001, do: 'explode' } as never
-    expect(complaint(() => withScript(plan, [wrong]))).toMatch(
+    expect(errorMessage(() => withScript(plan, [wrong]))).toMatch(
       /^script\[0\]\.do: found "explode"; expected one of crash, /,
     )
   })
 })
 
-describe('whatever it is given, it makes a plan that plays or says in words what is wrong', () => {
-  const plays = (input: unknown): boolean => {
+describe('any input gives a runnable plan or a readable `ScenarioError`', () => {
+  const canRun = (input: unknown): boolean => {
     try {
-      const plan = makePlan(input as Scenario, counter, undefined, unlimitedBudget)
+      const plan = createPlan(input as Scenario, counterProtocol, undefined, unlimitedBudget)
       const simulation = new Simulation(plan)
       simulation.runTo(Math.min(plan.endsAt, 200_000))
       simulation.world()
       return true
-    } catch (thrown) {
-      if (!(thrown instanceof ScenarioError)) throw thrown
-      expect(thrown.message).toBe(`${thrown.path || 'scenario'}: found ${thrown.found}; expected ${thrown.expected}`)
-      // No word of the library's, none of the language's.
-      expect(thrown.message.replaceAll(/"(?:[^"\\]|\\.)*"/g, '')).not.toMatch(/Invalid|received|undefined|\[object/)
+    } catch (error) {
+      if (!(error instanceof ScenarioError)) throw error
+      expect(error.message).toBe(`${error.path || 'scenario'}: found ${error.found}; expected ${error.expected}`)
+      // The message must not leak Valibot's or JavaScript's own wording.
+      expect(error.message.replaceAll(/"(?:[^"\\]|\\.)*"/g, '')).not.toMatch(/Invalid|received|undefined|\[object/)
       return false
     }
   }
 
   test('arbitrary JSON', () => {
-    fc.assert(fc.property(fc.jsonValue({ maxDepth: 4 }), (input) => !plays(input)))
+    fc.assert(fc.property(fc.jsonValue({ maxDepth: 4 }), (input) => !canRun(input)))
   })
 
   const paths = (value: unknown, at: readonly string[] = []): readonly (readonly string[])[] =>
     typeof value === 'object' && value !== null
-      ? [at, ...Object.entries(value).flatMap(([key, each]) => paths(each, [...at, key]))]
+      ? [at, ...Object.entries(value).flatMap(([key, child]) => paths(child, [...at, key]))]
       : [at]
-  const replaced = (value: unknown, [key, ...rest]: readonly string[], by: unknown): unknown => {
-    if (key === undefined) return by
+  const replaced = (value: unknown, [key, ...rest]: readonly string[], replacement: unknown): unknown => {
+    if (key === undefined) return replacement
     const copy = structuredClone(value) as Record<string, unknown>
-    copy[key] = replaced(copy[key], rest, by)
+    copy[key] = replaced(copy[key], rest, replacement)
     return copy
   }
-  const other = fc.oneof(
+  const anyValue = fc.oneof(
     { weight: 3, arbitrary: fc.jsonValue({ maxDepth: 2 }) },
     fc.constantFrom<unknown>(undefined, NaN, Infinity, -0, 0.5, 1e13, '@leader', 'n1', 'C2', '__proto__', [], {}, [[]]),
     fc.integer({ min: -3, max: 200 }),
   )
 
-  test('a good scenario in which something, somewhere, is something else', () => {
-    const good = full({ nodes: 3 })
-    const places = paths(full()).map((path) => ({ scenario: full(), path }))
-    const more = paths(good).map((path) => ({ scenario: good, path }))
+  test('a valid scenario with one value replaced at random', () => {
+    const valid = allFieldsScenario({ nodes: 3 })
+    const allPaths = paths(allFieldsScenario()).map((path) => ({ scenario: allFieldsScenario(), path }))
+    const validPaths = paths(valid).map((path) => ({ scenario: valid, path }))
     let accepted = 0
     fc.assert(
-      fc.property(fc.constantFrom(...places, ...more), other, ({ scenario, path }, by) => {
-        if (plays(replaced(scenario, path, by))) accepted++
+      fc.property(fc.constantFrom(...allPaths, ...validPaths), anyValue, ({ scenario, path }, replacement) => {
+        if (canRun(replaced(scenario, path, replacement))) accepted++
       }),
       { numRuns: 300 },
     )
     expect(accepted).toBeGreaterThan(10)
   })
 
-  test('a client that is asked for far more than it can do', () => {
-    const hasty = { atMs: 0, poissonPerSecond: 1e9, client: 'c1', op: 'add', key: 'x' } as const
-    expect(plays({ ...full(), workload: [hasty] })).toBe(true)
+  test('a workload far beyond what the client can handle', () => {
+    const flood = { atMs: 0, poissonPerSecond: 1e9, client: 'c1', op: 'add', key: 'x' } as const
+    expect(canRun({ ...allFieldsScenario(), workload: [flood] })).toBe(true)
   })
 
-  test('a field that nobody knows, anywhere', () => {
-    const scenario = full()
-    // What stands in a patch is a scenario's only once the variant is chosen.
+  test('an unknown field in any object', () => {
+    const scenario = allFieldsScenario()
+    // Skip variant patches, which are validated only when the variant is applied.
     const valueAt = (path: readonly string[]): unknown =>
       path.reduce<unknown>((value, key) => (value as Record<string, unknown>)[key], scenario)
     const objects = paths(scenario).filter((path) => !path.includes('patch') && isRecord(valueAt(path)))
     fc.assert(
       fc.property(fc.constantFrom(...objects), (path) => {
         const input = replaced(scenario, [...path, 'colour'], 'red')
-        expect(complaint(() => makePlan(input as Scenario, counter))).toMatch(
+        expect(errorMessage(() => createPlan(input as Scenario, counterProtocol))).toMatch(
           /colour: found the unknown (field|knob) "colour"; expected /,
         )
       }),
@@ -228,28 +228,37 @@ describe('whatever it is given, it makes a plan that plays or says in words what
   })
 })
 
-describe('a plan', () => {
-  test('has servers first, then clients, in scenario order; a number gives n1, n2, … and c1, c2, …', () => {
-    expect(ids(makePlan(counting({ nodes: 2, clients: 2 }), counter))).toEqual(['n1', 'n2', 'c1', 'c2'])
-    expect(ids(makePlan(counting({ nodes: [{ id: 'b' }, { id: 'a' }] }), counter))).toEqual(['b', 'a', 'c1'])
+describe('Plan', () => {
+  test('lists servers before clients, and expands counts to n1, n2, … and c1, c2, …', () => {
+    expect(ids(createPlan(counterScenario({ nodes: 2, clients: 2 }), counterProtocol))).toEqual([
+      'n1',
+      'n2',
+      'c1',
+      'c2',
+    ])
+    expect(ids(createPlan(counterScenario({ nodes: [{ id: 'b' }, { id: 'a' }] }), counterProtocol))).toEqual([
+      'b',
+      'a',
+      'c1',
+    ])
   })
 
   test('has one client by default', () => {
-    expect(makePlan(counting(), counter).nodes.filter((node) => node.client)).toHaveLength(1)
-    expect(ids(makePlan(counting({ clients: 0, workload: [] }), counter))).toEqual(['n1', 'n2', 'n3'])
+    expect(createPlan(counterScenario(), counterProtocol).nodes.filter((node) => node.client)).toHaveLength(1)
+    expect(ids(createPlan(counterScenario({ clients: 0, workload: [] }), counterProtocol))).toEqual(['n1', 'n2', 'n3'])
   })
 
-  test('`name` is shown; without one, n1 is S1 and clients are people', () => {
-    const plan = makePlan(
-      counting({ nodes: [{ id: 'n1' }, { id: 'n2', name: 'Primary' }, { id: 'zk' }], clients: 2 }),
-      counter,
+  test('uses `name` as the display name, defaulting to S1, S2, … and Ana, Ben, …', () => {
+    const plan = createPlan(
+      counterScenario({ nodes: [{ id: 'n1' }, { id: 'n2', name: 'Primary' }, { id: 'zk' }], clients: 2 }),
+      counterProtocol,
     )
     expect(plan.nodes.map((node) => node.name)).toEqual(['S1', 'Primary', 'zk', 'Ana', 'Ben'])
   })
 
-  test('ids are case-insensitive, and come out in the scenario’s own spelling', () => {
-    const plan = makePlan(
-      counting({
+  test("normalizes ids in any case to the scenario's spelling", () => {
+    const plan = createPlan(
+      counterScenario({
         nodes: [{ id: 'Node1' }, { id: 'n2' }],
         workload: [{ op: 'add', client: 'C1', to: 'NODE1' }],
         script: [
@@ -261,7 +270,7 @@ describe('a plan', () => {
           { atMs: 6, do: 'op', client: 'C1', op: 'add', to: 'noDE1' },
         ],
       }),
-      counter,
+      counterProtocol,
     )
     expect(plan.workload).toMatchObject([{ client: 'c1', to: 'Node1' }])
     expect(plan.script).toMatchObject([
@@ -274,22 +283,24 @@ describe('a plan', () => {
     ])
   })
 
-  test('has every knob and every rule: defaults, what the scenario sets, and which rules are off', () => {
-    expect(makePlan(counting(), counter).config).toEqual({
+  test("merges the scenario's knobs and `rulesOff` with the defaults", () => {
+    expect(createPlan(counterScenario(), counterProtocol).config).toEqual({
       beatMs: [50, 50],
       loud: false,
       rules: { 'count-on-disk': true },
     })
-    expect(makePlan(counting({ knobs: { loud: true }, rulesOff: ['count-on-disk'] }), counter).config).toEqual({
+    expect(
+      createPlan(counterScenario({ knobs: { loud: true }, rulesOff: ['count-on-disk'] }), counterProtocol).config,
+    ).toEqual({
       beatMs: [50, 50],
       loud: true,
       rules: { 'count-on-disk': false },
     })
   })
 
-  test('has its script by time; lines of one instant in the order in which they were written', () => {
-    const plan = makePlan(
-      counting({
+  test('sorts the script by time and keeps the order of ties', () => {
+    const plan = createPlan(
+      counterScenario({
         script: [
           { atMs: 20, do: 'crash', node: 'n1' },
           { atMs: 10, do: 'crash', node: 'n2' },
@@ -297,9 +308,9 @@ describe('a plan', () => {
           { atMs: 10, do: 'restart', node: 'n2' },
         ],
       }),
-      counter,
+      counterProtocol,
     )
-    expect(plan.script.map((line) => `${line.atMs} ${line.do}`)).toEqual([
+    expect(plan.script.map((intervention) => `${intervention.atMs} ${intervention.do}`)).toEqual([
       '10 crash',
       '10 restart',
       '20 crash',
@@ -308,15 +319,18 @@ describe('a plan', () => {
     expect(plan.scenario.script).toBe(plan.script)
   })
 
-  test('`quietMs` is 1,000 by default; by default the median delay takes 700 ms at 1×', () => {
-    const plan = makePlan(counting({ network: { delayMs: [10, 18] } }), counter)
-    expect(plan.quiet).toBe(1_000_000)
+  test('defaults `quietMs` to 1,000 and plays the median delay in 700 ms', () => {
+    const plan = createPlan(counterScenario({ network: { delayMs: [10, 18] } }), counterProtocol)
+    expect(plan.quietUs).toBe(1_000_000)
     expect(plan.pace).toBeCloseTo(20, 10)
-    expect(makePlan(counting({ pace: 3, quietMs: 0.5 }), counter)).toMatchObject({ pace: 3, quiet: 500 })
+    expect(createPlan(counterScenario({ pace: 3, quietMs: 0.5 }), counterProtocol)).toMatchObject({
+      pace: 3,
+      quietUs: 500,
+    })
   })
 
-  test('with another script keeps the lines that it knows as they are, and resolves the rest', () => {
-    const plan = makePlan(counting({ script: [{ atMs: 20, do: 'crash', node: 'N1' }] }), counter)
+  test('`withScript` keeps existing interventions by identity and resolves new ones', () => {
+    const plan = createPlan(counterScenario({ script: [{ atMs: 20, do: 'crash', node: 'N1' }] }), counterProtocol)
     const next = withScript(plan, [...plan.script, { atMs: 10, do: 'crash', node: 'N2' }], 5_000_000)
     expect(next.script).toMatchObject([{ node: 'n2' }, { node: 'n1' }])
     expect(next.script[1]).toBe(plan.script[0])

@@ -1,105 +1,125 @@
-import { calledIn, numbered, shownName } from './display-names.ts'
-import { compile, type Stepper } from './statechart.ts'
-import { micros, type Config, type Micros, type NodeId, type Protocol } from './protocol.ts'
-import { oneOf, ScenarioError, formatValue } from './errors.ts'
+import { indexByDisplayName, toNodeSpecs, getDisplayName } from './display-names.ts'
+import { compileStatechart, type Stepper } from './statechart.ts'
+import { msToMicros, type Config, type Micros, type NodeId, type Protocol } from './protocol.ts'
+import { formatChoices, ScenarioError, formatValue } from './errors.ts'
 import type { Intervention } from './interventions.ts'
-import { checkKnob } from './knobs.ts'
-import { drawnIn } from './fault-jitter.ts'
-import { linkParams, usualTime, type LinkParams } from './network.ts'
+import { validateKnob } from './knobs.ts'
+import { applyFaultJitter } from './fault-jitter.ts'
+import { getLinkParams, getTypicalDelay, type LinkParams } from './network.ts'
 import { hashId } from './random.ts'
-import { among, readIntervention, readScenario, withoutBeats, wordsElsewhere } from './parse-scenario.ts'
+import {
+  createStopMatcher,
+  parseIntervention,
+  parseScenario,
+  withoutCaptions,
+  withoutLesson,
+} from './parse-scenario.ts'
 import type { LinkSpec, NetworkSpec, NodeSpec, OpSpec, Scenario } from './scenario.ts'
-import { checkDisk, checkRole, checkWorkload, idOf, resolveLine, unknownNode, type Names } from './references.ts'
+import {
+  parseDisk,
+  assertValidRole,
+  resolveWorkloadOp,
+  findNodeId,
+  resolveIntervention,
+  createUnknownNodeError,
+  type ReferenceScope,
+} from './validate-references.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
-import { defaultBudget, type Budget } from './budget.ts'
+import { defaultBudget, type RunBudget } from './budget.ts'
 
-/** A scenario made ready to run: every reference checked, ids in one spelling, knobs complete. */
+/** A validated scenario that is ready to run, with normalized ids and a value for every knob. */
 export interface Plan {
   readonly scenario: Scenario
   /**
-   * The run that its words were written for: what its stops, notes and prices say is true of that. A stop of `scenario` that it has not is
-   * somebody's own, and stays whatever is done.
+   * The scenario before user edits, which its stops, notes and costs describe. A stop that is only in `scenario` was
+   * written by the user and survives edits.
    */
   readonly authored: Scenario
   readonly protocol: Protocol
-  /** Servers first, then clients, in scenario order. */
+  /** All initial nodes: servers first, then clients, in scenario order. */
   readonly nodes: readonly PlannedNode[]
   readonly config: Config
   readonly workload: readonly OpSpec[]
-  /** By time; lines of one instant in the order in which they were written. Where the seed draws a time, it has been drawn. */
+  /** The interventions in time order, with `withinMs` jitter applied. Ties keep their original order. */
   readonly script: readonly Intervention[]
   readonly seed: number
   readonly endsAt: Micros
-  readonly quiet: Micros
-  /** Virtual milliseconds a second at 1×. */
+  readonly quietUs: Micros
+  /** Virtual milliseconds per real second at 1× speed. */
   readonly pace: number
   readonly steppers: Readonly<Record<string, Stepper<unknown>>>
-  readonly budget: Budget
+  readonly budget: RunBudget
 }
 
 export interface PlannedNode {
   readonly id: NodeId
-  /** What people call it: Ana, S1. */
   readonly name: string
   readonly client: boolean
   readonly role: string
   readonly hash: number
   readonly region?: string
   readonly at?: readonly [number, number]
-  readonly upright?: readonly [number, number]
+  readonly portraitAt?: readonly [number, number]
   readonly disk?: unknown
   readonly offset: Micros
   readonly driftPpm: number
 }
 
-/** With all that are added in the course of a run. */
-export const NODES_EVER = 2048
+/** The maximum number of distinct nodes in a run, including those that the script adds. */
+export const MAX_NODES_PER_RUN = 2048
 
-const HOP_MS = 700
-const QUIET_MS = 1000
+/** The real time that a typical message takes to cross its link at 1× speed. */
+const HOP_PLAYBACK_MS = 700
+const DEFAULT_QUIET_MS = 1000
 
 /**
- * Checks everything: shape, knobs, rules, nodes, timers, operations, disks, script. Throws a `ScenarioError` for the first thing
- * that is wrong, and a `StatechartRefusal` for a machine that the stepper does not support. `told`: see `Plan`; left out, it is the run itself.
+ * Validates a scenario against its protocol and prepares it to run. Throws a `ScenarioError` for the first problem.
+ * `authored` is the scenario before user edits, and defaults to `input`.
  */
-export function makePlan(input: Scenario, protocol: Protocol, told?: Scenario, budget = defaultBudget): Plan {
-  const scenario = readScenario(input)
+export function createPlan(input: Scenario, protocol: Protocol, authored?: Scenario, budget = defaultBudget): Plan {
+  const scenario = parseScenario(input)
   if (scenario.protocol.toLowerCase() !== protocol.id.toLowerCase()) {
-    throw new ScenarioError('protocol', formatValue(scenario.protocol), oneOf([protocol.id]))
+    throw new ScenarioError('protocol', formatValue(scenario.protocol), formatChoices([protocol.id]))
   }
   const nodes = planNodes(scenario, protocol)
-  const names = namesOf(nodes, scenario.script, protocol)
-  const workload = (scenario.workload ?? []).map((op, i) => checkWorkload(op, `workload[${i}]`, names))
-  const script = byTime(scenario.script.map((line, i) => resolveLine(line, `script[${i}]`, names)))
-  checkNetwork(scenario, names)
-  checkBeats(scenario, names)
-  checkGoal(scenario, names)
-  const whole = { ...scenario, script }
+  const scope = createReferenceScope(nodes, scenario.script, protocol)
+  const workload = (scenario.workload ?? []).map((op, i) => resolveWorkloadOp(op, `workload[${i}]`, scope))
+  const script = sortByTime(
+    scenario.script.map((intervention, i) => resolveIntervention(intervention, `script[${i}]`, scope)),
+  )
+  validateNetwork(scenario, scope)
+  validateCaptions(scenario, scope)
+  validateGoal(scenario, scope)
+  const resolved = { ...scenario, script }
   return {
-    scenario: whole,
-    authored: told === undefined ? whole : makePlan(told, protocol).scenario,
+    scenario: resolved,
+    authored: authored === undefined ? resolved : createPlan(authored, protocol).scenario,
     protocol,
     nodes,
     config: planConfig(scenario, protocol),
     workload,
-    script: drawnIn(script, scenario.seed),
+    script: applyFaultJitter(script, scenario.seed),
     seed: scenario.seed,
-    endsAt: micros(scenario.endMs),
-    quiet: micros(scenario.quietMs ?? QUIET_MS),
-    pace: scenario.pace ?? paceOf(scenario, nodes),
-    steppers: steppersOf(protocol),
+    endsAt: msToMicros(scenario.endMs),
+    quietUs: msToMicros(scenario.quietMs ?? DEFAULT_QUIET_MS),
+    pace: scenario.pace ?? getDefaultPace(scenario, nodes),
+    steppers: compileRoles(protocol),
     budget,
   }
 }
 
 /**
- * The same plan with another script. Lines that are kept must be the same objects: that is how a fork knows them. Throws a
- * `ScenarioError` for a new line that is wrong.
+ * Returns the plan with a new script. Unchanged interventions must keep their identity, because forks compare by
+ * reference. Throws a `ScenarioError` if a new intervention is invalid.
  */
 export function withScript(plan: Plan, script: readonly Intervention[], endsAt = plan.endsAt): Plan {
-  const names = namesOf(plan.nodes, [...plan.script, ...script], plan.protocol)
+  const scope = createReferenceScope(plan.nodes, [...plan.script, ...script], plan.protocol)
   const known = new Set(plan.script)
-  const checked = byTime(script.map((line, i) => (known.has(line) ? line : checkedLine(line, `script[${i}]`, names))))
+  const checked = sortByTime(
+    script.map((intervention, i) =>
+      known.has(intervention) ? intervention : validateIntervention(intervention, `script[${i}]`, scope),
+    ),
+  )
   return {
     ...plan,
     script: checked,
@@ -108,11 +128,11 @@ export function withScript(plan: Plan, script: readonly Intervention[], endsAt =
   }
 }
 
-/** The same scenario under another seed: nothing of it need be read again. */
+/** Returns the plan with a different seed, without validating the scenario again. */
 export function withSeed(plan: Plan, seed: number): Plan {
   if (seed === plan.seed) return plan
   const scenario = { ...plan.scenario, seed }
-  const script = drawnIn(scenario.script, seed)
+  const script = applyFaultJitter(scenario.script, seed)
   return {
     ...plan,
     seed,
@@ -122,36 +142,33 @@ export function withSeed(plan: Plan, seed: number): Plan {
   }
 }
 
-/** What is said of a run, which never changes what happens in it. `isElsewhere`: the run is not the one that it was a story of. */
-export type Annotations = Partial<Pick<Scenario, 'title' | 'stops'>> & { readonly isElsewhere?: boolean }
+/** A run's title and stops. `isDifferentRun` is true if the authored lesson no longer applies. */
+export type Annotations = Partial<Pick<Scenario, 'title' | 'stops'>> & { readonly isDifferentRun?: boolean }
 
-/**
- * The same plan, told otherwise: new stops are about the run as it is now, and take the place of the story's own sentences. Throws a
- * `ScenarioError` for what no scenario can have.
- */
-export function withAnnotations(plan: Plan, { isElsewhere = false, ...telling }: Annotations): Plan {
-  const { title, stops } = readScenario({ ...plan.scenario, ...telling })
-  if (telling.stops === undefined) return { ...plan, scenario: { ...plan.scenario, title } }
-  const scenario = { ...withoutBeats(plan.scenario), title, ...(stops && { stops }) }
+/** Returns the plan with a new title or stops (which replace the captions). May throw `ScenarioError`. */
+export function withAnnotations(plan: Plan, { isDifferentRun = false, ...annotations }: Annotations): Plan {
+  const { title, stops } = parseScenario({ ...plan.scenario, ...annotations })
+  if (annotations.stops === undefined) return { ...plan, scenario: { ...plan.scenario, title } }
+  const scenario = { ...withoutCaptions(plan.scenario), title, ...(stops && { stops }) }
   const { endMs, question, lesson } = plan.authored
-  const words = isElsewhere || !lesson ? wordsElsewhere(scenario) : { ...scenario, question, lesson }
+  const annotated = isDifferentRun || !lesson ? withoutLesson(scenario) : { ...scenario, question, lesson }
   return {
     ...plan,
     scenario,
-    authored: { ...words, endMs, stops: plan.authored.stops?.filter(among(stops)) },
+    authored: { ...annotated, endMs, stops: plan.authored.stops?.filter(createStopMatcher(stops)) },
   }
 }
 
-const checkedLine = (line: Intervention, path: string, names: Names): Intervention =>
-  resolveLine(readIntervention(line, path), path, names)
+const validateIntervention = (intervention: Intervention, path: string, scope: ReferenceScope): Intervention =>
+  resolveIntervention(parseIntervention(intervention, path), path, scope)
 
-/** The parameters of every link between planned nodes, and of links to nodes that are added later. */
-export function linkBetween(plan: Plan, from: PlannedNode, to: PlannedNode): LinkParams {
-  return linkParams(plan.scenario.network ?? {}, from, to)
+/** Returns the parameters of the link between two nodes, including nodes that the script adds. */
+export function getPlannedLink(plan: Plan, from: PlannedNode, to: PlannedNode): LinkParams {
+  return getLinkParams(plan.scenario.network ?? {}, from, to)
 }
 
-/** A node that the script adds: no place, region or disk of its own. */
-export const addedNode = (id: NodeId, role: string): PlannedNode => ({
+/** Describes a node that the script adds. It has no position, region or initial disk. */
+export const planAddedNode = (id: NodeId, role: string): PlannedNode => ({
   id,
   name: id.toUpperCase(),
   client: role === 'client',
@@ -161,87 +178,92 @@ export const addedNode = (id: NodeId, role: string): PlannedNode => ({
   driftPpm: 0,
 })
 
-/** Lines of one instant keep their order. */
-export const byTime = (script: readonly Intervention[]): readonly Intervention[] =>
+export const sortByTime = (script: readonly Intervention[]): readonly Intervention[] =>
   script.toSorted((a, b) => a.atMs - b.atMs)
 
-const steppersOf = memoizeWeak((protocol: Protocol): Plan['steppers'] => {
+const compileRoles = memoizeWeak((protocol: Protocol): Plan['steppers'] => {
   return Object.fromEntries(
-    Object.entries(protocol.roles).map(([role, { machine }]) => [role, compile<unknown>(machine)]),
+    Object.entries(protocol.roles).map(([role, { machine }]) => [role, compileStatechart<unknown>(machine)]),
   )
 })
 
-export const firstRole = (protocol: Protocol): string =>
+export const getDefaultRole = (protocol: Protocol): string =>
   Object.keys(protocol.roles).find((role) => role !== 'client') ?? 'client'
 
 /**
- * What a server is that the script adds. Under a name that there was before, the others would take it for the old one, which has promised
- * them things that it knows nothing of.
+ * Returns the role of a server that the script adds, or `newcomer` if it cannot join. Reusing an id is unsafe in some
+ * protocols: peers would mistake the server for the old one, whose commitments it has lost.
  */
-export function roleOfAdded({ roles, takesIn }: Protocol, asked: string, hadName: boolean): string {
-  const canJoin = takesIn === 'all' || (takesIn === 'new' && !hadName)
-  return canJoin || !('newcomer' in roles) ? asked : 'newcomer'
+export function getAddedNodeRole({ roles, takesIn }: Protocol, requested: string, isReusedId: boolean): string {
+  const canJoin = takesIn === 'all' || (takesIn === 'new' && !isReusedId)
+  return canJoin || !('newcomer' in roles) ? requested : 'newcomer'
 }
 
-/** The servers and clients of a scenario, with their disks not checked yet. */
-export function listNodes(scenario: Scenario, protocol: Protocol): readonly PlannedNode[] {
+/** Lists a scenario's servers and clients, without validating their disks. */
+export function listPlannedNodes(scenario: Scenario, protocol: Protocol): readonly PlannedNode[] {
   const seen = new Map<string, string>()
-  const planned = (spec: NodeSpec, path: string, client: boolean): PlannedNode => {
+  const planNode = (spec: NodeSpec, path: string, client: boolean): PlannedNode => {
     const earlier = seen.get(spec.id.toLowerCase())
     if (earlier)
       throw new ScenarioError(`${path}.id`, formatValue(spec.id), `an id that ${earlier} does not have already`)
     if (spec.id.startsWith('@')) throw new ScenarioError(`${path}.id`, formatValue(spec.id), 'an id without @')
     seen.set(spec.id.toLowerCase(), path)
-    const role = spec.role ?? (client ? 'client' : firstRole(protocol))
-    checkRole(role, `${path}.role`, protocol)
+    const role = spec.role ?? (client ? 'client' : getDefaultRole(protocol))
+    assertValidRole(role, `${path}.role`, protocol)
     return {
       id: spec.id,
-      name: shownName(spec, client),
+      name: getDisplayName(spec, client),
       client,
       role,
       hash: hashId(spec.id),
       ...(spec.region !== undefined && { region: spec.region }),
       ...(spec.at && { at: spec.at }),
-      ...(spec.upright && { upright: spec.upright }),
+      ...(spec.upright && { portraitAt: spec.upright }),
       ...(spec.disk !== undefined && { disk: spec.disk }),
-      offset: micros(spec.clock?.offsetMs ?? 0),
+      offset: msToMicros(spec.clock?.offsetMs ?? 0),
       driftPpm: spec.clock?.driftPpm ?? 0,
     }
   }
   return [
-    ...numbered('n', scenario.nodes).map((spec, i) => planned(spec, `nodes[${i}]`, false)),
-    ...numbered('c', scenario.clients ?? 1).map((spec, i) => planned(spec, `clients[${i}]`, true)),
+    ...toNodeSpecs('n', scenario.nodes).map((spec, i) => planNode(spec, `nodes[${i}]`, false)),
+    ...toNodeSpecs('c', scenario.clients ?? 1).map((spec, i) => planNode(spec, `clients[${i}]`, true)),
   ]
 }
 
 function planNodes(scenario: Scenario, protocol: Protocol): readonly PlannedNode[] {
-  const nodes = listNodes(scenario, protocol)
+  const nodes = listPlannedNodes(scenario, protocol)
   const deleted = new Set(scenario.deletedServers)
-  // A disk may name nodes that come after its own.
-  const names = namesOf(nodes, scenario.script, protocol)
+  // A disk may refer to nodes that are listed later.
+  const scope = createReferenceScope(nodes, scenario.script, protocol)
   const members = nodes.flatMap(({ id, client }) => (client ? [] : [id]))
   return nodes.map((node, i) => {
     const role = protocol.roles[node.role]
     if (node.disk === undefined || !role) return node
     const path = node.client ? `clients[${i - members.length}].disk` : `nodes[${i}].disk`
-    return { ...node, disk: checkDisk(node.disk, role, { self: node.id, members }, path, names, deleted) }
+    return { ...node, disk: parseDisk(node.disk, role, { self: node.id, members }, path, scope, deleted) }
   })
 }
 
-export function namesOf(nodes: readonly PlannedNode[], script: readonly Intervention[], protocol: Protocol): Names {
-  const added = script.flatMap((line) => (line.do === 'add' ? [{ id: line.node, client: line.role === 'client' }] : []))
+export function createReferenceScope(
+  nodes: readonly PlannedNode[],
+  script: readonly Intervention[],
+  protocol: Protocol,
+): ReferenceScope {
+  const added = script.flatMap((intervention) =>
+    intervention.do === 'add' ? [{ id: intervention.node, client: intervention.role === 'client' }] : [],
+  )
   const ids = new Map<string, NodeId>()
   const clients: NodeId[] = []
   for (const { id, client } of [...nodes, ...added]) {
-    // A node that comes back keeps its spelling.
+    // A node that is added again keeps the original spelling of its id.
     if (ids.has(id.toLowerCase())) continue
     ids.set(id.toLowerCase(), id)
     if (client) clients.push(id)
   }
-  if (ids.size > NODES_EVER) {
-    throw new ScenarioError('script', `${ids.size} nodes with those that are added`, `at most ${NODES_EVER}`)
+  if (ids.size > MAX_NODES_PER_RUN) {
+    throw new ScenarioError('script', `${ids.size} nodes with those that are added`, `at most ${MAX_NODES_PER_RUN}`)
   }
-  return { ids, called: calledIn(nodes, ids.values()), clients, protocol }
+  return { ids, idsByName: indexByDisplayName(nodes, ids.values()), clients, protocol }
 }
 
 function planConfig(scenario: Scenario, protocol: Protocol): Config {
@@ -249,87 +271,91 @@ function planConfig(scenario: Scenario, protocol: Protocol): Config {
   for (const [name, knob] of Object.entries(protocol.knobs)) config[name] = knob.default
   for (const [name, value] of Object.entries(scenario.knobs ?? {})) {
     const path = `knobs.${name}`
-    config[name] = checkKnob(protocol, name, value, { name: path, value: path })
+    config[name] = validateKnob(protocol, name, value, { name: path, value: path })
   }
   const off = scenario.rulesOff ?? []
   for (const [i, rule] of off.entries()) {
-    if (!protocol.rules.some((each) => each.id === rule)) {
-      throw new ScenarioError(`rulesOff[${i}]`, formatValue(rule), oneOf(protocol.rules.map((each) => each.id)))
+    if (!protocol.rules.some((candidate) => candidate.id === rule)) {
+      throw new ScenarioError(
+        `rulesOff[${i}]`,
+        formatValue(rule),
+        formatChoices(protocol.rules.map((candidate) => candidate.id)),
+      )
     }
   }
   const rules = Object.fromEntries(protocol.rules.map((rule) => [rule.id, !off.includes(rule.id)]))
   return { ...config, rules }
 }
 
-/** A goal names nodes and settings that there are, with values that they take. */
-function checkGoal({ lesson }: Scenario, names: Names): void {
-  const { protocol } = names
+/** Checks that a goal refers only to existing nodes and settings, and that its values are valid. */
+function validateGoal({ lesson }: Scenario, scope: ReferenceScope): void {
+  const { protocol } = scope
   for (const [i, id] of (lesson?.reached?.keepsApart ?? []).entries())
-    checkNode(id, `lesson.reached.keepsApart[${i}]`, names)
+    assertNodeExists(id, `lesson.reached.keepsApart[${i}]`, scope)
   for (const [name, value] of Object.entries(lesson?.reached?.settings ?? {})) {
     const path = `lesson.reached.settings.${name}`
     if (protocol.rules.some(({ id }) => id === name)) {
       if (value !== null && typeof value !== 'boolean')
         throw new ScenarioError(path, formatValue(value), 'true, false or null')
     } else {
-      const set = value ?? protocol.knobs[name]?.default
-      checkKnob(protocol, name, set, { name: path, value: path })
+      const effective = value ?? protocol.knobs[name]?.default
+      validateKnob(protocol, name, effective, { name: path, value: path })
     }
   }
 }
 
-/** A delay for a type of message that nobody listens to would be left out in silence. A program listens to all (`*`). */
-function checkDelayed(link: NetworkSpec | LinkSpec | undefined, path: string, protocol: Protocol): void {
+/** Rejects an extra delay for an unknown message type, which would otherwise be silently ignored. */
+function validateExtraDelays(link: NetworkSpec | LinkSpec | undefined, path: string, protocol: Protocol): void {
   for (const [i, { type }] of (link?.extraDelays ?? []).entries()) {
     if (type === undefined) continue
-    const heard = new Set(Object.values(protocol.roles).flatMap(({ machine }) => machine.events))
-    const types = [...heard].filter((each) => each !== 'start' && !each.endsWith('Timeout'))
-    if (!heard.has(type) && !heard.has('*'))
-      throw new ScenarioError(`${path}.extraDelays[${i}].type`, formatValue(type), oneOf(types))
+    const handled = new Set(Object.values(protocol.roles).flatMap(({ machine }) => machine.events))
+    const types = [...handled].filter((candidate) => candidate !== 'start' && !candidate.endsWith('Timeout'))
+    if (!handled.has(type) && !handled.has('*'))
+      throw new ScenarioError(`${path}.extraDelays[${i}].type`, formatValue(type), formatChoices(types))
   }
 }
 
-function checkNetwork(scenario: Scenario, names: Names): void {
-  const delayed = [
+function validateNetwork(scenario: Scenario, scope: ReferenceScope): void {
+  const linkSpecs = [
     ['network', scenario.network] as const,
     ...(scenario.network?.links ?? []).map((link, i) => [`network.links[${i}]`, link] as const),
   ]
-  for (const [path, link] of delayed) checkDelayed(link, path, names.protocol)
+  for (const [path, link] of linkSpecs) validateExtraDelays(link, path, scope.protocol)
   for (const [i, link] of (scenario.network?.links ?? []).entries()) {
-    checkNode(link.from, `network.links[${i}].from`, names)
-    checkNode(link.to, `network.links[${i}].to`, names)
+    assertNodeExists(link.from, `network.links[${i}].from`, scope)
+    assertNodeExists(link.to, `network.links[${i}].to`, scope)
   }
   for (const [i, pair] of (scenario.network?.topology ?? []).entries()) {
-    for (const [j, id] of pair.entries()) checkNode(id, `network.topology[${i}][${j}]`, names)
+    for (const [j, id] of pair.entries()) assertNodeExists(id, `network.topology[${i}][${j}]`, scope)
   }
 }
 
-function checkBeats({ beats = [], stage }: Scenario, names: Names): void {
-  for (const [i, id] of (stage?.covered ?? []).entries()) checkNode(id, `stage.covered[${i}]`, names)
+function validateCaptions({ beats = [], stage }: Scenario, scope: ReferenceScope): void {
+  for (const [i, id] of (stage?.covered ?? []).entries()) assertNodeExists(id, `stage.covered[${i}]`, scope)
   for (const [i, { hides = [], eye }] of beats.entries()) {
-    for (const [j, id] of hides.entries()) checkNode(id, `beats[${i}].hides[${j}]`, names)
-    for (const [j, id] of (eye?.nodes ?? []).entries()) checkNode(id, `beats[${i}].eye.nodes[${j}]`, names)
+    for (const [j, id] of hides.entries()) assertNodeExists(id, `beats[${i}].hides[${j}]`, scope)
+    for (const [j, id] of (eye?.nodes ?? []).entries()) assertNodeExists(id, `beats[${i}].eye.nodes[${j}]`, scope)
   }
 }
 
-function checkNode(id: string, path: string, names: Names): void {
-  if (idOf(id, names) === undefined) throw unknownNode(id, path, names, [...names.ids.values()])
+function assertNodeExists(id: string, path: string, scope: ReferenceScope): void {
+  if (findNodeId(id, scope) === undefined) throw createUnknownNodeError(id, path, scope, [...scope.ids.values()])
 }
 
-/** Among a thousand there are a million links, and their median is that of any of them. */
-const SAMPLE = 64
+/** The number of servers sampled for the median delay. 1,000 servers would have a million links. */
+const PACE_SAMPLE_SIZE = 64
 
-/** By default the median delay takes 700 ms of the viewer's time. */
-function paceOf(scenario: Scenario, nodes: readonly PlannedNode[]): number {
-  const servers = nodes.filter((node) => !node.client).slice(0, SAMPLE)
+/** Returns the pace at which the median message delay plays in `HOP_PLAYBACK_MS` of real time. */
+function getDefaultPace(scenario: Scenario, nodes: readonly PlannedNode[]): number {
+  const servers = nodes.filter((node) => !node.client).slice(0, PACE_SAMPLE_SIZE)
   const delays: number[] = []
   for (const from of servers.length > 1 ? servers : nodes) {
     for (const to of servers.length > 1 ? servers : nodes) {
       if (from === to) continue
-      delays.push(usualTime(linkParams(scenario.network ?? {}, from, to)) / 1000)
+      delays.push(getTypicalDelay(getLinkParams(scenario.network ?? {}, from, to)) / 1000)
     }
   }
   delays.sort((a, b) => a - b)
   const median = delays[Math.floor(delays.length / 2)] ?? 10
-  return (Math.max(median, 0.001) * 1000) / HOP_MS
+  return (Math.max(median, 0.001) * 1000) / HOP_PLAYBACK_MS
 }

@@ -1,24 +1,24 @@
 import type { FuelUsage } from './cooperative-scheduler.ts'
-import type { Further } from './optional-checks.ts'
+import type { OptionalCheckSpec } from './optional-checks.ts'
 import type { AnyStateMachine } from 'xstate'
 import type { GenericSchema } from 'valibot'
 import type { FaultKind } from './interventions.ts'
 import type { Visual } from './visuals.ts'
-import type { Leaf } from './statechart.ts'
+import type { LeafState } from './statechart.ts'
 
-/** Virtual time: an integer number of microseconds since the run began. People and scenarios speak milliseconds. */
+/** Virtual time in whole microseconds since the start of the run. Scenarios and the UI use milliseconds. */
 export type Micros = number
 export type NodeId = string
 
-export const micros = (ms: number): Micros => Math.round(ms * 1000)
-export const millis = (us: Micros): number => us / 1000
+export const msToMicros = (ms: number): Micros => Math.round(ms * 1000)
+export const microsToMs = (us: Micros): number => us / 1000
 
-/** What a machine sends. Immutable, plain JSON, small. */
+/** A message between nodes. It must be small, immutable and JSON-serializable. */
 export interface Message {
   readonly type: string
 }
 
-/** What a client, or with `node` an operator, asks for. `id` stays the same over retries. */
+/** A client request or an operator command. `id` stays the same across retries. */
 export interface Op {
   readonly id: string
   readonly op: string
@@ -37,42 +37,37 @@ interface TxnStep {
   readonly if?: { readonly step: number; readonly min?: number; readonly max?: number }
 }
 
-// ---------------------------------------------------------------- what a machine gets
-
-/** Knob values by name, and every safety rule: on or switched off. */
+/** The current knob values by name, and whether each safety rule is enabled. */
 export type Config<K = Readonly<Record<string, unknown>>> = K & {
   readonly rules: Readonly<Record<string, boolean>>
 }
 
-/** Carried by every event. `mono` never steps; `wall` is `mono` plus what `skew` moved; a machine has no other clock. */
+/** Fields common to all state machine events. `mono` is the monotonic clock; `wall` includes skew. */
 export interface EventContext<C = Config> {
   readonly wall: Micros
   readonly mono: Micros
   readonly config: C
-  /** A draw in [0, 1) keyed by the event's origin, the same each time; `random.ts` derives choices from it. */
+  /** Returns a number in [0, 1) that is fixed for this event. Use `random.ts` to derive several choices from it. */
   readonly random: () => number
 }
 
-/** The node has just booted: begin. */
 export type StartEvent<C = Config> = EventContext<C> & { readonly type: 'start' }
-/** A message arrived; its own type is the event's type. */
+/** The event for a delivered message. The event has the same `type` as the message. */
 export type MessageEventOf<M extends Message, C = Config> = M extends Message
   ? EventContext<C> & { readonly type: M['type']; readonly from: NodeId; readonly message: M }
   : never
-/** The timer `election` arrives as `electionTimeout`. */
+/** The event for an expired timer: the timer `election` fires `electionTimeout`. */
 export type TimerEvent<T extends string, C = Config> = EventContext<C> & { readonly type: `${T}Timeout` }
-/** A client's request, or an operator's act on a server. */
+/** The event for a client request, or for an operator command on a server. */
 export type OpEvent<C = Config> = EventContext<C> & { readonly type: 'op'; readonly op: Op }
-
-// ---------------------------------------------------------------- what a machine gives
 
 export interface SendParams {
   readonly to: NodeId
   readonly message: Message
-  /** Counts against a link's bandwidth; 200 if left out. */
+  /** The message size, which counts against the link's bandwidth. Default: 200. */
   readonly bytes?: number
 }
-/** Restarting a running timer replaces it. The duration is drawn uniformly from `range`, on the node's own clock. */
+/** Starts or restarts a timer. Its duration is drawn uniformly from `range` and runs on the node's own clock. */
 interface StartTimerParams {
   readonly name: string
   readonly range: readonly [minUs: Micros, maxUs: Micros]
@@ -80,24 +75,21 @@ interface StartTimerParams {
 interface StopTimerParams {
   readonly name: string
 }
-/**
- * Durable before later sends of the same step leave. What was persisted last is what a crash leaves. Where the disk is full, nothing of
- * the step happens.
- */
+/** Writes `disk` durably before the step's later sends. A full disk discards the whole step. */
 interface PersistParams {
   readonly disk: unknown
 }
 export type Outcome = 'ok' | 'failed' | 'unknown'
-/** Clients only: ends the operation. `failed` means certainly no effect. */
+/** Completes a client's operation. `failed` means that the operation definitely had no effect. */
 export interface ReplyParams {
   readonly id: string
   readonly outcome: Outcome
   readonly value?: Value
-  /** Where it is stored, if the service has chosen that. */
+  /** The key under which the value was stored, if the service chose it. */
   readonly key?: string
 }
 export type NoteTier = 'routine' | 'significant' | 'surprising'
-/** Something worth telling; `words[note]` of the protocol is its sentence. Significant if `tier` is left out. */
+/** A notable protocol event, described by `Protocol.noteTemplates[note]`. `tier` defaults to `significant`. */
 interface NoteParams {
   readonly note: string
   readonly values?: Readonly<Record<string, string | number>>
@@ -111,128 +103,127 @@ export type EngineEffect =
   | { readonly type: 'reply'; readonly params: ReplyParams }
   | { readonly type: 'note'; readonly params: NoteParams }
 
-// ---------------------------------------------------------------- a protocol
-
-/** One node at one moment. Immutable: an event replaces it. */
+/** The immutable state of one node at one moment. */
 export interface NodeState<Context = unknown> {
   readonly id: NodeId
   readonly role: string
   readonly up: 'up' | 'down' | 'paused'
-  readonly leaf: Leaf
+  readonly leaf: LeafState
   readonly context: Context
 }
 
-export interface Boot<C = Config> {
+export interface BootInfo<C = Config> {
   readonly self: NodeId
-  /** The servers that the scenario begins with, and the clients, in its order. Who is added belongs to nothing until it is taken in. */
+  /** The scenario's initial servers and the current clients, in order. Servers added later are not members. */
   readonly members: readonly NodeId[]
   readonly clients: readonly NodeId[]
-  /** What the last life left on disk, or the scenario gives; undefined: from nothing. */
+  /** The disk contents from the previous incarnation or from the scenario. Undefined for an empty disk. */
   readonly disk: unknown
-  /** The context in which the last life ended. A crash takes it: this is for what others still know of that life. */
-  readonly before?: unknown
-  /** One object for all nodes of a run. Its seed is for what was drawn before the run began, and is the same for all. */
+  /** The context before the crash. A real node loses it, so use it only to model what other nodes know. */
+  readonly previousContext?: unknown
+  /** One object shared by all nodes of a run. Use its seed for random choices that all nodes must agree on. */
   readonly run: { readonly seed: number }
   readonly config: C
 }
 
 export interface Role {
   readonly machine: AnyStateMachine
-  /** The context of a node that boots. A part named `disk` is what survives a crash. */
-  start(boot: Boot<never>): unknown
+  /** Returns the initial context of a booting node. Only its `disk` field survives a crash. */
+  start(boot: BootInfo<never>): unknown
   /**
    * The schema of the `disk` that a scenario gives to `node`. It must reject contents that the protocol would ignore or cannot have written.
    * `serverId` accepts the id or name of a server and returns its id. If omitted, any `disk` is rejected.
    */
-  disk?(this: void, serverId: GenericSchema<string>, node: Pick<Boot, 'self' | 'members'>): GenericSchema
+  disk?(this: void, serverId: GenericSchema<string>, node: Pick<BootInfo, 'self' | 'members'>): GenericSchema
   /**
-   * What becomes of a node that would have to write to a full disk. Left out: it stops, until it is started again. `refuse`: it goes on
-   * as if what came had never come, and a timer that had run out runs out again; not for clients, whose operations would stay open.
+   * The reaction to a write on a full disk. By default the node crashes. With `refuse` it ignores the event, and a
+   * timer that fired is restarted. Clients must not use `refuse`, because their operations would never end.
    */
   readonly whenDiskIsFull?: 'refuse'
 }
 
 export type Knob =
-  | KnobOf<'number', number, { readonly min: number; readonly max: number; readonly step?: number }>
-  | KnobOf<'range', readonly [number, number], { readonly min: number; readonly max: number }>
-  | KnobOf<'choice', string, { readonly choices: readonly string[] }>
-  | KnobOf<'flag', boolean, object>
-type KnobOf<Kind, V, More> = More & {
+  | KnobSpec<'number', number, { readonly min: number; readonly max: number; readonly step?: number }>
+  | KnobSpec<'range', readonly [number, number], { readonly min: number; readonly max: number }>
+  | KnobSpec<'choice', string, { readonly choices: readonly string[] }>
+  | KnobSpec<'flag', boolean, object>
+type KnobSpec<Kind, V, Extra> = Extra & {
   readonly kind: Kind
   readonly default: V
   readonly label: string
   readonly unit?: string
-  /** What turning it costs, in words. */
-  readonly costs?: string
+  /** A description of the trade-off of changing this knob. */
+  readonly cost?: string
 }
 
 /** A safety rule that can be switched off. */
 export interface SafetyRule {
   readonly id: string
   readonly title: string
-  /** What goes wrong without it, in a sentence. */
+  /** One sentence on what goes wrong without the rule. */
   readonly why: string
   readonly source: string
 }
 
-export interface Operation {
+export interface OperationSpec {
   readonly op: string
   readonly label: string
-  /** Who asks: a client of the service, or an operator on one node. */
+  /** The issuer: a client of the service, or an operator acting on one node. */
   readonly by: 'client' | 'operator'
   readonly takes: readonly ('key' | 'value')[]
-  /** How the checks read it; left out: it has no place in the clients' history. */
-  readonly does?: Does
-  /** What of that name it is about, where several things share one: a set x and a register x are two. Left out: the one that is read. */
+  /** How checkers interpret the operation. If omitted, it is excluded from the client history. */
+  readonly semantics?: OpSemantics
+  /** The data type, if several share a key (a set x and a register x). Default: the type that is read. */
   readonly of?: string
-  /** It takes out what was added under that name, of the same value: whoever added it misses nothing. */
+  /** The operation removes a value that was added under the same key, so that value does not count as lost. */
   readonly removes?: true
-  /** It only asks, whatever the checks take it for: nobody minds whether it was done. A `read` need not say so. */
+  /** `false` marks a read-only operation, whatever its `semantics`. A `read` is always read-only. */
   readonly changes?: false
-  /** A request as people say it, with `{key}`, `{value}` and `{to}`: `take {value} from {key}`. Left out: what it does, or its label. */
-  readonly says?: string
-  /** Left out: neither its key nor its value names a server. */
-  readonly names?: Naming
-  /** Its value may be the id of a server, or anything else. */
-  readonly mayName?: true
-  /** Only a server that leads does it. */
-  readonly onLeader?: true
+  /** A description with `{key}`, `{value}` and `{to}` placeholders. Default: based on `semantics` or `label`. */
+  readonly template?: string
+  /** Set if the operation's key or value identifies servers. */
+  readonly serverArgument?: ServerArgument
+  /** The operation's value can be a server id or any other value. */
+  readonly valueMayBeServer?: true
+  /** Only a leader performs the operation. */
+  readonly leaderOnly?: true
 }
 
-/** Servers that are named in a request, by their ids: people choose them by their names. */
-export interface Naming {
-  /** The key names one, the value as many as one likes, in a list; `pair`: the key names two, `n2>n3`. */
+/** Describes an operation argument that holds server ids. The UI lets users pick the servers by name. */
+export interface ServerArgument {
+  /** `key`: the key is one server. `value`: the value is a list of servers. `pair`: the key is two, as `n2>n3`. */
   readonly in: 'key' | 'value' | 'pair'
-  /** What people choose: `Members`. */
   readonly label: string
-  /** Who cannot be named: the server that is asked, or the first, which has a job of its own. Left out: all can. */
-  readonly but?: 'asked' | 'first'
-  /** What the server that is asked knows of it: who can be named now; of several, who is named already. Left out: nothing. */
-  now?(asked: NodeState): readonly NodeId[]
+  /** A server that cannot be picked: the request's target (`'asked'`), or the first, which has a special job. */
+  readonly except?: 'asked' | 'first'
+  /** Returns the servers that can be picked according to `target`. For a list, returns those already selected. */
+  candidates?(target: NodeState): readonly NodeId[]
 }
 
 /**
- * read, write: a register, also one that the service chooses where the operation takes no key · cas: a pair [expected, next], false where it did not match · append: at the end of a list, of a kv's
- * text · add: to a set · acquire, release: a lock · txn: steps [does, key, value], or [select, predicate, rows], in its input, with
- * what was read in its output.
+ * The meaning of an operation for checkers.
+ * - `read`, `write`: a register. If the operation takes no key, the service chooses one.
+ * - `cas`: the value is `[expected, next]`, and the result is false on a mismatch.
+ * - `append`: appends to a list or string. `add`: adds to a set. `acquire`, `release`: a lock.
+ * - `txn`: the input has steps `[kind, key, value]` or `[select, predicate, rows]`; the output has the reads.
  */
-export type Does = 'read' | 'write' | 'cas' | 'append' | 'add' | 'acquire' | 'release' | 'txn'
+export type OpSemantics = 'read' | 'write' | 'cas' | 'append' | 'add' | 'acquire' | 'release' | 'txn'
 
 export interface Violation {
-  /** One sentence for people, ids of nodes as they are. */
+  /** A one-sentence explanation for users. Nodes appear by their ids. */
   readonly why: string
   readonly nodes: readonly NodeId[]
-  /** Entries, terms, indexes: whatever shows it. */
+  /** Evidence of the violation, such as log entries, terms or indexes. */
   readonly entries?: readonly string[]
 }
 
-/** What has just been handled by a node. `crash`, `restart`, `wipe`, `pause` and `resume` come here too. */
+/** An event that a node has just handled. Also covers `crash`, `restart`, `wipe`, `pause` and `resume`. */
 export interface StepInfo {
   readonly at: Micros
   /** Readings of the node's monotonic clock and wall clock at that moment. */
   readonly mono: Micros
   readonly wall: Micros
-  /** The how-many-eth step of the run this is. */
+  /** The number of this step within the run. */
   readonly step: number
   readonly node: NodeId
   readonly type: string
@@ -240,161 +231,155 @@ export interface StepInfo {
   readonly isRemoval?: true
   readonly from?: NodeId
   readonly message?: Message
-  /** The trace event that this is. */
-  readonly trace: number
+  readonly traceId: number
 }
 
-/** Something remembered along the run: immutable, part of every checkpoint. Looks only at the node that was touched; `S` is its state. */
-export interface Reducer<H, S = unknown> {
+/** Accumulates immutable, checkpointed state over the steps of a run. `S` is the node's context type. */
+export interface Reducer<State, S = unknown> {
   readonly id: string
-  start(nodes: readonly NodeState<S>[], config: Config): H
-  /** Returns the same `h` when nothing changed. */
-  step(h: H, event: StepInfo, before: NodeState<S>, after: NodeState<S>, config: Config): H
+  start(nodes: readonly NodeState<S>[], config: Config): State
+  step(state: State, event: StepInfo, before: NodeState<S>, after: NodeState<S>, config: Config): State
 }
 
-/** A fold that can be broken. */
-export interface Invariant<H, S = unknown> {
+/** A safety property that is checked after every step: a reducer that can report a violation. */
+export interface Invariant<State, S = unknown> {
   readonly id: string
   readonly title: string
-  start(nodes: readonly NodeState<S>[], config: Config): H
+  start(nodes: readonly NodeState<S>[], config: Config): State
   step(
-    h: H,
+    state: State,
     event: StepInfo,
     before: NodeState<S>,
     after: NodeState<S>,
     config: Config,
-  ): { readonly h: H; readonly violation?: Violation }
-  /** The clients’ operation that it is about: where nobody asks for that, nothing is said of it. Left out: it is about every run. */
+  ): { readonly state: State; readonly violation?: Violation }
+  /** The client operation that the invariant applies to. If set, runs without that operation do not report it. */
   readonly of?: string
-  /** Whether what it found is over with this step, after which `h` is remembered. Left out: what was done cannot be undone. */
-  isOver?(violation: Violation, before: NodeState<S>, after: NodeState<S>, h: H): boolean
-  /** What it finds again once the first violation is over is told beside that. Left out: only the first is told. */
-  readonly tellsLast?: true
-  /** Why it cannot be called kept yet, though nothing has broken it; left out: it always can. */
-  whyOpen?(h: H): string | undefined
-  /** Why nothing could have broken it yet: then it is neither kept nor open. Left out: every run puts it to the test. */
-  whyUntested?(h: H): string | undefined
+  /** Returns true if this step resolves the violation. `state` is the new state. Default: never. */
+  isResolved?(violation: Violation, before: NodeState<S>, after: NodeState<S>, state: State): boolean
+  /** Also reports the latest violation after the first is resolved. Default: only the first. */
+  readonly reportsLatest?: true
+  /** Returns why the invariant is still undecided although it was not violated, or undefined if it holds. */
+  whyOpen?(state: State): string | undefined
+  /** Returns why the invariant holds only vacuously so far, or undefined if the run has exercised it. */
+  whyVacuous?(state: State): string | undefined
 }
 
-export interface Metric<H, S = unknown> extends Reducer<H, S> {
-  /** What people call it: `Keys moved, %`. Left out: its id in words; of times the unit is added. */
+export interface Metric<State, S = unknown> extends Reducer<State, S> {
+  /** The display name, such as `Keys moved, %`. Default: derived from `id`, plus the unit for durations. */
   readonly title?: string
   readonly unit: string
-  /** The clients’ operation that it is about: of runs in which nobody asks for that it is not told. Left out: it is told of every run. */
+  /** The client operation that the metric applies to. If set, runs without that operation do not report it. */
   readonly of?: string
-  /** The value at a moment; null where there is nothing to measure yet. */
-  value(h: H, at: Micros): number | null
+  /** Returns the metric's value at time `at`, or null if there is nothing to measure yet. */
+  value(state: State, at: Micros): number | null
   /**
-   * Where what it measures has begun and is not over: the least that it can come to; otherwise null. Many runs call that "not yet". Left
-   * out: a value in ms is not over while it grows with `at` alone, and any other value is.
+   * Returns a lower bound while the measured interval is still open (a censored value), otherwise null. If omitted, a
+   * value in ms counts as censored while it grows with `at` alone, and other values never do.
    */
-  soFar?(h: H, at: Micros): number | null
+  lowerBound?(state: State, at: Micros): number | null
 }
 
 export type CopyState = 'stored' | 'committed' | 'undone'
 
-/** A node's copy of a write. `undone`: set aside (a rollback), no longer served. */
-export interface Copy {
+/** A write as stored on one node. `undone` means that it was rolled back and is no longer served. */
+export interface ReplicaEntry {
   readonly key: string
   readonly value: Value
-  /** The id of the operation that wrote it. */
+  /** The id of the client operation that wrote the entry. */
   readonly op?: string
-  readonly fate: CopyState
+  readonly state: CopyState
 }
 
 export interface View {
   readonly kind: 'leader' | 'candidate' | 'follower' | 'client' | 'other'
-  /** A term, view, epoch or ballot. */
+  /** The node's term, view, epoch or ballot number. */
   readonly epoch?: number
-  /** `LEADER T4`. */
+  /** The role text shown on the node, such as `LEADER T4`. */
   readonly label: string
-  /** `2/3` votes; what a client was shown. */
+  /** A short status, such as `2/3` votes or the value that a client read. */
   readonly badge?: string
-  /** The badge says what should not be: somebody else's row. */
-  readonly amiss?: boolean
+  /** True if the badge shows a wrong result, such as another client's row. */
+  readonly isBadgeError?: boolean
 }
 
-/** Where in its text a program does what: `protocol.source`. */
-export interface Source {
+/** The source text of a user's program, with the line numbers of its handlers and sends. */
+export interface ProgramSource {
   readonly text: string
-  /** The line at which each handler is declared: `serve write`, `on news`, `on start`, `timer gossip` (also of `every`). */
+  /** The line number of each handler: `serve write`, `on news`, `on start`, `timer gossip` (also for `every`). */
   readonly handlers: Readonly<Record<string, number>>
-  /** The line that sent a message, or undefined for a client's message. For a multi-line call, it may be any of its lines. */
-  lineOf(message: Message): number | undefined
-  /** The program gave it a field `type` of its own, which its name has replaced. */
-  hasLostType(message: Message): boolean
+  /** Returns the line that sent a message (any line of a multi-line call), or undefined for a client's message. */
+  getSendLine(message: Message): number | undefined
+  /** Returns true if the program gave the message its own `type` field, which the message name overwrote. */
+  hasOverwrittenType(message: Message): boolean
   readonly fuelUsage: Readonly<FuelUsage>
 }
 
-/** What is written on a packet. */
-export interface Label {
+/** How a message is labelled on the stage. */
+export interface MessageLabel {
   readonly text: string
-  /** Routine packets are drawn thin (heartbeats, plain acknowledgements). */
+  /** True for heartbeats and plain acknowledgements, which are drawn thin. */
   readonly routine: boolean
-  /** The operations whose things it brings along, by the `op` of these: it looks like them, and they come out of it. Left out: none. */
+  /** The `Item.op` ids of the items that the message carries. The stage draws the message like those items. */
   readonly carries?: readonly string[]
 }
 
 export interface Protocol {
   readonly id: string
-  /** Raised whenever the same scenario would run differently. */
+  /** Incremented whenever a change makes an existing scenario run differently. */
   readonly version: number
   readonly title: string
-  /** The program that it was read from. Left out: it is built in. */
-  readonly source?: Source
-  /** What a second of virtual time stands for, where it is not itself: whoever tells a time tells it so. */
-  readonly secondIs?: 'day'
-  /** The operations for which some rule reads the time of day. Left out: all only count seconds, and a clock that is set wrong changes nothing. */
-  readonly readsTimeOfDay?: readonly string[]
-  /** What a client's own clock decides beyond its patience, set wrong (`skew`) or at another pace (`drift`). Left out: nothing. */
-  clientsGoBy?(config: Config): readonly ('skew' | 'drift')[]
-  /** Do clients choose by themselves whom to ask, whomever a request names in `to`? Left out: they ask that one. */
-  clientsChoose?(config: Config): boolean
-  /**
-   * What whoever leads is, as people say it: `primary`, `in command`. Null: it was appointed, and nobody ever takes over. Left out: it
-   * leads.
-   */
+  /** The user program that defines the protocol. Undefined for built-in protocols. */
+  readonly source?: ProgramSource
+  /** If set, one virtual second represents one day, and times are displayed in days. */
+  readonly timeUnit?: 'day'
+  /** The operations that depend on the wall clock. If omitted, clock skew has no effect on the protocol. */
+  readonly wallClockOps?: readonly string[]
+  /** Returns the clock faults that affect a client's behaviour, apart from its timeouts. Default: none. */
+  clientClockFaults?(config: Config): readonly ('skew' | 'drift')[]
+  /** Returns true if clients choose the server themselves and ignore a request's `to`. Default: false. */
+  clientsPickServer?(config: Config): boolean
+  /** The protocol's word for its leader, such as `primary`. Null if the leader is fixed and there is no failover. */
   readonly leaderTitle?: string | null
-  /** The first role is that of nodes which name none; `client` that of clients; `newcomer` that of servers which the script adds. */
+  /** Node roles. The first is the servers' default; `client` and `newcomer` (not yet joined) are special. */
   readonly roles: Readonly<Record<string, Role>>
-  /** Servers that are added and have the first role: those with a new name, or all. Left out: none, they stay a `newcomer`. */
+  /** Which added servers can join: those with a `new` id, or `all`. By default they keep the role `newcomer`. */
   readonly takesIn?: 'new' | 'all'
   readonly knobs: Readonly<Record<string, Knob>>
   readonly rules: readonly SafetyRule[]
-  /** Warnings about unsafe or useless settings, one sentence each. `disks` has the initial disk, if any, of each server of the scenario. */
-  doubts?(config: Config, servers: number, disks?: ReadonlyMap<NodeId, unknown>): readonly string[]
+  /** Returns one-sentence warnings about unsafe or useless settings. `disks` has the servers' initial disks. */
+  configWarnings?(config: Config, servers: number, disks?: ReadonlyMap<NodeId, unknown>): readonly string[]
   readonly timers: readonly string[]
-  readonly operations: readonly Operation[]
-  /** Under these, and any mix of them, the invariants hold with all rules on. */
+  readonly operations: readonly OperationSpec[]
+  /** The faults under which, in any combination, the invariants hold if all safety rules are on. */
   readonly tolerates: readonly (FaultKind | 'restart')[]
-  // oxlint-disable-next-line no-explicit-any -- each fold has a memory of its own type
+  // oxlint-disable-next-line no-explicit-any -- each invariant has its own state type
   readonly invariants: readonly Invariant<any>[]
   // oxlint-disable-next-line no-explicit-any
-  readonly measures: readonly Metric<any>[]
+  readonly metrics: readonly Metric<any>[]
   view(node: NodeState): View
-  /** What it has, apart from what it is. Left out: nothing. */
-  marks?(node: NodeState): readonly Visual[]
-  /** Who holds what. */
-  replica(node: NodeState): readonly Copy[]
-  /** The same in pieces, for logs that grow long: a piece in which nothing has changed is the same object as before. */
-  replicaInPieces?(node: NodeState): readonly (readonly Copy[])[]
-  /** The further checks that a scenario may ask for. Left out: none. */
-  readonly further?: readonly Further[]
-  /** Do servers hold copies of one another? Left out: they do. Where not, none lacks what others have, and none is asked to agree. */
+  visuals?(node: NodeState): readonly Visual[]
+  /** Returns the writes that the node stores. */
+  replica(node: NodeState): readonly ReplicaEntry[]
+  /** Like `replica`, but in chunks, for long logs. An unchanged chunk keeps its identity. */
+  replicaChunks?(node: NodeState): readonly (readonly ReplicaEntry[])[]
+  /** The optional checkers that a scenario can enable. */
+  readonly optionalChecks?: readonly OptionalCheckSpec[]
+  /** False if servers do not replicate each other's data, so they are not expected to converge. Default: true. */
   readonly replicates?: boolean
-  /** Is this one of the `servers` there to keep what clients write, under this key or at all? Left out: it is. If not, it lacks nothing. */
-  keepsCopies?(node: NodeState, key?: string, servers?: readonly NodeState[]): boolean
-  /** On how many servers there is to be a copy of what lies under this key, as this one knows it. Left out: on all that keep any. */
-  copiesOf?(node: NodeState, key: string): number
-  /** Whom will it still tell of something that it holds, as often as it takes? Left out: what one timer does not tell nobody will. */
-  owes?(node: NodeState): readonly NodeId[]
-  /** Does this node take writes on its own authority now, or those of one key: which? Left out: none ever does, or all may at once. */
-  takesWrites?(node: NodeState): boolean | string
-  /** The cluster that this server runs, if any, in protocols where a split brain can last. Different clusters accept writes independently. */
+  /** Returns true if the node is meant to store `key`, or any client data if `key` is omitted. Default: true. */
+  isReplica?(node: NodeState, key?: string, servers?: readonly NodeState[]): boolean
+  /** Returns how many replicas `key` should have, according to `node`. Default: all servers that store data. */
+  replicationFactor?(node: NodeState, key: string): number
+  /** Returns the peers to which the node keeps resending updates. If omitted, one timer period suffices. */
+  pendingPeers?(node: NodeState): readonly NodeId[]
+  /** Returns whether (or for which key) the node accepts writes on its own. Omit if all nodes or none may. */
+  acceptsWrites?(node: NodeState): boolean | string
+  /** Returns the server's cluster after a lasting split brain. Clusters accept writes independently. */
   clusterOf?(node: NodeState): string | undefined
-  /** The ids of the writes that read repair would overwrite, because another of these servers holds a higher version. */
+  /** Returns the ids of writes that read repair would overwrite, because another server has a higher version. */
   repairOverwrites?(servers: readonly NodeState[], config: Config): readonly string[]
-  label(message: Message): Label
-  /** A template for each note, cause first, with named placeholders: `{node} did not hear from {leader} for {silentMs} ms …`. */
-  readonly words: Readonly<Record<string, string>>
+  label(message: Message): MessageLabel
+  /** A sentence template for each note, cause first: `{node} did not hear from {leader} for {silentMs} ms …`. */
+  readonly noteTemplates: Readonly<Record<string, string>>
 }

@@ -2,130 +2,128 @@ import type { NodeId, Protocol } from './protocol.ts'
 import type { KeyedRng } from './keyed-rng.ts'
 import type { Intervention } from './interventions.ts'
 
-/** Random faults, for the storms of tests and for the search. Each of them aims in its own way; what a fault is stands here. */
+/** Builds random faults for tests and for the fault search. The caller chooses the time and target. */
 
-/** Whom faults may hit. */
-export interface Cast {
+export interface FaultTargets {
   readonly servers: readonly NodeId[]
   readonly clients: readonly NodeId[]
-  /** Timers of servers that may be fired early. */
+  /** The server timers that may be fired early. */
   readonly timers: readonly string[]
 }
 
-/** When and where: each kind takes what it needs. */
-export interface Aim {
+/** The time and target of a random fault. Each kind of fault uses only some of the fields. */
+export interface FaultPlacement {
   readonly atMs: number
-  /** What lasts is over then. */
-  readonly laterMs: number
-  readonly heldMs: number
+  readonly recoverAtMs: number
+  readonly holdMs: number
   readonly node: NodeId
-  /** A partition parts this server from some other. */
-  readonly cutOff: NodeId
+  /** The server that a partition separates from at least one other node. */
+  readonly isolated: NodeId
   readonly from: NodeId
   readonly to: NodeId
-  /** Which of the messages on that link. */
-  readonly which: { readonly nth?: number; readonly type?: string }
+  /** Selects the message on the link from `from` to `to`. */
+  readonly selector: { readonly nth?: number; readonly type?: string }
 }
 
-/** The lines of one fault. Whatever lasts ends again: whoever crashed or sleeps comes back, cuts heal, disks have room, links are quick. */
-export function faultOf(
+/** Returns the interventions for one fault and its repair at `recoverAtMs`. Clock faults are not repaired. */
+export function buildRandomFault(
   kind: Protocol['tolerates'][number],
-  aim: Aim,
-  cast: Cast,
-  dice: KeyedRng,
+  placement: FaultPlacement,
+  targets: FaultTargets,
+  rng: KeyedRng,
 ): readonly Intervention[] {
-  const { atMs, laterMs, node, from, to } = aim
-  const { timers } = cast
-  const oneWay = dice.chance('oneWay', 0.5)
-  const message = { from, to, ...aim.which }
+  const { atMs, recoverAtMs, node, from, to } = placement
+  const { timers } = targets
+  const oneWay = rng.chance('oneWay', 0.5)
+  const message = { from, to, ...placement.selector }
   switch (kind) {
     case 'crash':
       return [
         { atMs, do: 'crash', node },
-        { atMs: laterMs, do: 'restart', node },
+        { atMs: recoverAtMs, do: 'restart', node },
       ]
     case 'restart':
       return [{ atMs, do: 'restart', node }]
     case 'wipe':
       return [
         { atMs, do: 'wipe', node },
-        { atMs: laterMs, do: 'restart', node },
+        { atMs: recoverAtMs, do: 'restart', node },
       ]
     case 'pause':
       return [
         { atMs, do: 'pause', node },
-        { atMs: laterMs, do: 'resume', node },
+        { atMs: recoverAtMs, do: 'resume', node },
       ]
     case 'slow':
       return [
-        { atMs, do: 'slow', node, delayMs: dice.integer('delay', 1, 30) },
-        { atMs: laterMs, do: 'slow', node, delayMs: 0 },
+        { atMs, do: 'slow', node, delayMs: rng.integer('delay', 1, 30) },
+        { atMs: recoverAtMs, do: 'slow', node, delayMs: 0 },
       ]
     case 'skew':
-      return [{ atMs, do: 'skew', node, offsetMs: dice.integer('offset', -5000, 5000) }]
+      return [{ atMs, do: 'skew', node, offsetMs: rng.integer('offset', -5000, 5000) }]
     case 'drift':
-      return [{ atMs, do: 'drift', node, driftPpm: dice.integer('drift', -100_000, 100_000) }]
+      return [{ atMs, do: 'drift', node, driftPpm: rng.integer('drift', -100_000, 100_000) }]
     case 'partition':
       return [
-        { atMs, do: 'partition', sides: split(cast, aim.cutOff, dice) },
-        { atMs: laterMs, do: 'heal' },
+        { atMs, do: 'partition', sides: drawPartitionSides(targets, placement.isolated, rng) },
+        { atMs: recoverAtMs, do: 'heal' },
       ]
     case 'cut':
       return [
         { atMs, do: 'cut', from, to, oneWay },
-        { atMs: laterMs, do: 'heal', from, to },
+        { atMs: recoverAtMs, do: 'heal', from, to },
       ]
     case 'slowLink':
       return [
-        { atMs, do: 'slowLink', from, to, oneWay, delayMs: dice.integer('delay', 1, 400) },
-        { atMs: laterMs, do: 'slowLink', from, to, delayMs: 0 },
+        { atMs, do: 'slowLink', from, to, oneWay, delayMs: rng.integer('delay', 1, 400) },
+        { atMs: recoverAtMs, do: 'slowLink', from, to, delayMs: 0 },
       ]
     case 'lossy':
       return [
-        { atMs, do: 'lossy', from, to, oneWay, pct: dice.integer('loss', 5, 90) },
-        { atMs: laterMs, do: 'lossy', from, to, pct: 0 },
+        { atMs, do: 'lossy', from, to, oneWay, pct: rng.integer('loss', 5, 90) },
+        { atMs: recoverAtMs, do: 'lossy', from, to, pct: 0 },
       ]
     case 'bandwidth':
       return [
-        { atMs, do: 'bandwidth', from, to, oneWay, kbps: dice.integer('kbps', 10, 500) },
-        { atMs: laterMs, do: 'bandwidth', from, to, kbps: null },
+        { atMs, do: 'bandwidth', from, to, oneWay, kbps: rng.integer('kbps', 10, 500) },
+        { atMs: recoverAtMs, do: 'bandwidth', from, to, kbps: null },
       ]
     case 'drop':
       return [{ atMs, do: 'drop', ...message }]
     case 'duplicate':
       return [{ atMs, do: 'duplicate', ...message }]
     case 'hold':
-      return [{ atMs, do: 'hold', ...message, forMs: aim.heldMs }]
+      return [{ atMs, do: 'hold', ...message, forMs: placement.holdMs }]
     case 'tamper':
-      return [] // what to put in a message's place is for its protocol to say
+      return [] // a meaningful patch would depend on the protocol
     case 'timeout':
-      return timers.length === 0 ? [] : [{ atMs, do: 'timeout', node, timer: dice.one('timer', timers) }]
+      return timers.length === 0 ? [] : [{ atMs, do: 'timeout', node, timer: rng.pick('timer', timers) }]
     case 'diskFull':
-      // Who could not store something may have stopped for good: with room again it is started again.
+      // A node may have stalled after a failed write, so restart it once the disk has space again.
       return [
         { atMs, do: 'diskFull', node, on: true },
-        { atMs: laterMs, do: 'diskFull', node, on: false },
-        { atMs: laterMs, do: 'crash', node },
-        { atMs: laterMs, do: 'restart', node },
+        { atMs: recoverAtMs, do: 'diskFull', node, on: false },
+        { atMs: recoverAtMs, do: 'crash', node },
+        { atMs: recoverAtMs, do: 'restart', node },
       ]
     default:
       return [
         { atMs, do: kind, node, on: true },
-        { atMs: laterMs, do: kind, node, on: false },
+        { atMs: recoverAtMs, do: kind, node, on: false },
       ]
   }
 }
 
-/** Two sides, neither without a server if there are two. */
-function split({ servers, clients }: Cast, first: NodeId, dice: KeyedRng): NodeId[][] {
-  const second = dice.one('second', othersThan(first, { servers, clients }))
-  const isLeft = (id: NodeId): boolean => id === first || (id !== second && dice.chance(`side/${id}`, 0.5))
+/** Splits the nodes into two random sides. If there are two or more servers, each side has at least one. */
+function drawPartitionSides({ servers, clients }: FaultTargets, first: NodeId, rng: KeyedRng): NodeId[][] {
+  const second = rng.pick('second', getOtherNodes(first, { servers, clients }))
+  const isLeft = (id: NodeId): boolean => id === first || (id !== second && rng.chance(`side/${id}`, 0.5))
   const all = [...servers, ...clients]
   return [all.filter(isLeft), all.filter((id) => !isLeft(id))]
 }
 
-/** The other servers; where there are none, the clients. */
-export function othersThan(id: NodeId, { servers, clients }: Omit<Cast, 'timers'>): readonly NodeId[] {
-  const others = servers.filter((each) => each !== id)
+/** Returns the servers other than `id`, or the clients if there are none. */
+export function getOtherNodes(id: NodeId, { servers, clients }: Omit<FaultTargets, 'timers'>): readonly NodeId[] {
+  const others = servers.filter((server) => server !== id)
   return others.length > 0 ? others : clients
 }

@@ -1,9 +1,9 @@
 /**
- * Keyed draws. A draw depends on the seed, on what it is for and on the moment, never on how many draws came before. This is a
- * file format: links rely on every bit of it, so it never changes. `random.test.ts` pins values.
+ * Keyed random numbers. A draw depends on the seed, its purpose and the time, never on the number of earlier draws.
+ * Share links depend on the exact values, so they must never change; `random.test.ts` pins them.
  *
- * Words (32-bit integers) are mixed into two lanes by MurmurHash3's block and finalizer steps (Appleby 2011, public domain);
- * both lanes together give 53 bits.
+ * 32-bit words are mixed into two hash lanes with MurmurHash3's block and finalizer steps (Appleby 2011, public
+ * domain). The two lanes together give 53 bits.
  */
 
 const C1 = 0xcc9e2d51
@@ -11,20 +11,20 @@ const C2 = 0x1b873593
 const LANE_A = 0x9747b28c
 const LANE_B = 0x3c6ef372
 
-export const mixIn = (hash: number, word: number): number => stir(hash, scrambled(word))
+export const murmurMix = (hash: number, word: number): number => combine(hash, scramble(word))
 
-/** What a word comes to before it meets a lane: the same for both. */
-function scrambled(word: number): number {
+/** Applies the first half of MurmurHash3's block step, which both lanes share. */
+function scramble(word: number): number {
   const k = Math.imul(word, C1)
   return Math.imul((k << 15) | (k >>> 17), C2)
 }
 
-function stir(hash: number, word: number): number {
+function combine(hash: number, word: number): number {
   const h = hash ^ word
   return (Math.imul((h << 13) | (h >>> 19), 5) + 0xe6546b64) | 0
 }
 
-export function finish(hash: number): number {
+export function murmurFinalize(hash: number): number {
   let h = hash
   h ^= h >>> 16
   h = Math.imul(h, 0x85ebca6b)
@@ -33,22 +33,21 @@ export function finish(hash: number): number {
   return h ^ (h >>> 16)
 }
 
-/** 2 to the 53rd. */
-const SPAN = 9_007_199_254_740_992
+const TWO_53 = 9_007_199_254_740_992
 const TWO_32 = 4_294_967_296
 
-const join = (a: number, b: number): number => ((a >>> 5) * 67_108_864 + (b >>> 6)) / SPAN
+const toUnitFloat = (a: number, b: number): number => ((a >>> 5) * 67_108_864 + (b >>> 6)) / TWO_53
 
-/** Ids are case-insensitive: lower-cased, then hashed by UTF-16 unit. */
+/** Hashes the UTF-16 code units of an id, ignoring case. */
 export function hashId(id: string): number {
   const text = id.toLowerCase()
   let h = LANE_A
-  for (let i = 0; i < text.length; i++) h = mixIn(h, text.charCodeAt(i))
-  return finish(h ^ text.length)
+  for (let i = 0; i < text.length; i++) h = murmurMix(h, text.charCodeAt(i))
+  return murmurFinalize(h ^ text.length)
 }
 
-/** What a draw is for. The numbers are part of the format. */
-export const purpose = {
+/** Codes that separate the random streams. Share links depend on these numbers, so do not change them. */
+export const drawPurpose = {
   delay: 1,
   loss: 2,
   tail: 3,
@@ -64,73 +63,79 @@ export const purpose = {
   extraDelay: 14,
 } as const
 
-/** Both lanes after the words that many draws begin with: they are mixed once. */
-export interface Lanes {
+/** The state of both hash lanes after a key prefix that many draws share, so that it is hashed only once. */
+export interface DrawPrefix {
   readonly x: number
   readonly y: number
 }
 
-/** All draws for one purpose about a message, timer or whatever else is named by up to two ids and a kind. */
-export function lanesOf(seed: number, what: number, a: number, b: number, kind: number): Lanes {
+/** Hashes the constant part of a draw's key: the seed, the purpose, up to two id hashes and a kind. */
+export function hashDrawPrefix(seed: number, purpose: number, a: number, b: number, kind: number): DrawPrefix {
   let x = LANE_A
   let y = LANE_B
-  for (const each of [seed, what ^ ((seed / TWO_32) << 8), a, b, kind]) {
-    const word = scrambled(each)
-    x = stir(x, word)
-    y = stir(y, word)
+  for (const value of [seed, purpose ^ ((seed / TWO_32) << 8), a, b, kind]) {
+    const word = scramble(value)
+    x = combine(x, word)
+    y = combine(y, word)
   }
   return { x, y }
 }
 
-/** The draw in [0, 1) that is named by a time in µs and two counts. */
-export function drawFrom({ x, y }: Lanes, at: number, k: number, copy: number): number {
-  const low = scrambled(at)
-  const high = scrambled((at / TWO_32) ^ (copy << 20))
-  const count = scrambled(k)
-  return join(finish(stir(stir(stir(x, low), high), count)), finish(stir(stir(stir(y, low), high), count)))
+/** Returns the number in [0, 1) for a key prefix, a time in µs and two counters. */
+export function drawWithPrefix({ x, y }: DrawPrefix, at: number, k: number, copy: number): number {
+  const low = scramble(at)
+  const high = scramble((at / TWO_32) ^ (copy << 20))
+  const count = scramble(k)
+  return toUnitFloat(
+    murmurFinalize(combine(combine(combine(x, low), high), count)),
+    murmurFinalize(combine(combine(combine(y, low), high), count)),
+  )
 }
 
-/** A draw for something that is drawn for once. */
-export const draw = (
+/** Returns the number in [0, 1) for a complete key. Use `drawWithPrefix` for repeated draws. */
+export const keyedDraw = (
   seed: number,
-  what: number,
+  purpose: number,
   a: number,
   b: number,
   kind: number,
   at: number,
   k: number,
   copy: number,
-): number => drawFrom(lanesOf(seed, what, a, b, kind), at, k, copy)
+): number => drawWithPrefix(hashDrawPrefix(seed, purpose, a, b, kind), at, k, copy)
 
-/** A further draw in [0, 1) from an event's `random`, for the purpose that `label` names. */
-export function uniform(random: number, label: string): number {
-  const whole = random * SPAN
-  const low = scrambled(whole | 0)
-  const high = scrambled((whole / TWO_32) | 0)
-  const name = scrambled(hashId(label))
-  return join(finish(stir(stir(stir(LANE_A, low), high), name)), finish(stir(stir(stir(LANE_B, low), high), name)))
+/** Derives an independent number in [0, 1) for `label` from an event's `random` value. */
+export function drawUniform(random: number, label: string): number {
+  const bits = random * TWO_53
+  const low = scramble(bits | 0)
+  const high = scramble((bits / TWO_32) | 0)
+  const name = scramble(hashId(label))
+  return toUnitFloat(
+    murmurFinalize(combine(combine(combine(LANE_A, low), high), name)),
+    murmurFinalize(combine(combine(combine(LANE_B, low), high), name)),
+  )
 }
 
-/** An integer from `min` to `max`, both included, from a draw in [0, 1). */
-export const between = (u: number, min: number, max: number): number => min + Math.floor(u * (max - min + 1))
+/** Maps `u` in [0, 1) to an integer from `min` to `max`, inclusive. */
+export const scaleToInteger = (u: number, min: number, max: number): number => min + Math.floor(u * (max - min + 1))
 
-/** One of `items`. */
-export function pick<T>(random: number, label: string, items: readonly T[]): T {
-  if (items.length === 0) throw new RangeError(`pick(${label}): nothing to pick from`)
-  return items[between(uniform(random, label), 0, items.length - 1)] as T
+export function pickRandom<T>(random: number, label: string, items: readonly T[]): T {
+  if (items.length === 0) throw new RangeError(`pickRandom(${label}): nothing to pick from`)
+  return items[scaleToInteger(drawUniform(random, label), 0, items.length - 1)] as T
 }
 
 /**
- * Exponential with mean 1, by von Neumann's comparisons (1951): no logarithm, whose last bit differs between machines. Runs of
- * falling uniforms; an odd run is accepted with its first member as the fraction, an even one adds 1.
+ * Draws from the exponential distribution with mean 1, by von Neumann's comparison method (1951). This avoids
+ * `Math.log`, whose last bit differs between platforms. A decreasing run of odd length yields its first value as the
+ * fraction; a run of even length adds 1.
  */
-export function exponential(random: number, label: string): number {
+export function drawExponential(random: number, label: string): number {
   for (let whole = 0, draws = 0; whole < 64; whole++) {
-    const first = uniform(random, `${label}/${draws++}`)
+    const first = drawUniform(random, `${label}/${draws++}`)
     let last = first
     let length = 1
     for (;;) {
-      const next = uniform(random, `${label}/${draws++}`)
+      const next = drawUniform(random, `${label}/${draws++}`)
       if (next >= last) break
       last = next
       length++

@@ -1,30 +1,30 @@
 import type { Op } from './protocol.ts'
-import { ScheduledEvent, type SimulationState, type Round, type NodeRuntime } from './simulation-state.ts'
-import { hashType, plainEvent } from './machine-events.ts'
-import { handle } from './dispatch.ts'
-import { NODES_EVER } from './plan.ts'
-import { draw, exponential, hashId, purpose } from './random.ts'
+import { ScheduledEvent, type SimulationState, type WorkloadCursor, type NodeRuntime } from './simulation-state.ts'
+import { hashType, createMachineEvent } from './machine-events.ts'
+import { dispatchEvent } from './dispatch.ts'
+import { MAX_NODES_PER_RUN } from './plan.ts'
+import { keyedDraw, drawExponential, hashId, drawPurpose } from './random.ts'
 import type { OpSpec } from './scenario.ts'
 
-/** Clients do one operation at a time; later ones wait here. */
+/** Client requests and operator commands. A client runs one operation at a time and queues the others. */
 
-/** Processes of one client are this far apart, so that no two clients share one. */
-const PROCESSES = NODES_EVER
+/** The gap between a client's successive process ids, so that no two clients share one. */
+const PROCESS_ID_STRIDE = MAX_NODES_PER_RUN
 
-/** Somebody wants something: `c1@1000` is client c1's operation due at 1,000 ms. */
-export function newOp(
-  core: SimulationState,
-  shell: NodeRuntime,
+/** Creates an operation with a unique id. For example, `c1@1000` is client c1's operation at 1,000 ms. */
+export function createOp(
+  sim: SimulationState,
+  node: NodeRuntime,
   spec: Pick<OpSpec, 'op' | 'key' | 'value' | 'to' | 'txn'>,
 ): Op {
-  if (shell.lastRequestAt !== core.at) {
-    shell.lastRequestAt = core.at
-    shell.requestsThen = 0
+  if (node.lastRequestAt !== sim.at) {
+    node.lastRequestAt = sim.at
+    node.requestSeq = 0
   }
-  const k = shell.requestsThen++
+  const k = node.requestSeq++
   const { op, key, value, to, txn } = spec
   return {
-    id: `${shell.planned.id}@${core.at / 1000}${k > 0 ? `.${k}` : ''}`,
+    id: `${node.planned.id}@${sim.at / 1000}${k > 0 ? `.${k}` : ''}`,
     op,
     ...(key !== undefined && { key }),
     ...(value !== undefined && { value }),
@@ -33,114 +33,116 @@ export function newOp(
   }
 }
 
-/** An operation has come due: the client gets it now, or when it is up, free and at rest. */
-export function request(core: SimulationState, shell: NodeRuntime, op: Op, cause: number): void {
-  const isFirst = shell.open < 0 && shell.queue.length === 0
-  if (isFirst && isAtRest(core, shell)) return give(core, shell, op, cause)
-  shell.queue.push(op)
-  if (isFirst && shell.now.up !== 'down')
-    core.agenda.push(new ScheduledEvent(core.at, core.seq++, 'nextOp', shell.index, cause))
+/** Starts a client operation now, or queues it until the client is up and idle. */
+export function submitClientOp(sim: SimulationState, node: NodeRuntime, op: Op, cause: number): void {
+  const isFirst = node.openOpIndex < 0 && node.pendingOps.length === 0
+  if (isFirst && isIdle(sim, node)) return startClientOp(sim, node, op, cause)
+  node.pendingOps.push(op)
+  if (isFirst && node.state.up !== 'down')
+    sim.eventQueue.push(new ScheduledEvent(sim.at, sim.seq++, 'nextOp', node.index, cause))
 }
 
-/** Neither down, nor paused, nor busy with what came before. */
-const isAtRest = (core: SimulationState, { now, slowBy, busyUntil }: NodeRuntime): boolean =>
-  now.up === 'up' && slowBy === 0 && busyUntil <= core.at
+/** Returns true if the node is running and is neither slow nor busy. */
+const isIdle = (sim: SimulationState, { state, slowUs, busyUntil }: NodeRuntime): boolean =>
+  state.up === 'up' && slowUs === 0 && busyUntil <= sim.at
 
-/** The client is free: it gets the next one that waits. */
-export function giveNext(core: SimulationState, shell: NodeRuntime, cause: number): void {
-  if (shell.open >= 0 || shell.now.up !== 'up') return
-  const first = shell.queue.shift()
-  if (first) give(core, shell, first, cause)
+/** Starts the client's next queued operation, if the client is up and has none open. */
+export function startNextClientOp(sim: SimulationState, node: NodeRuntime, cause: number): void {
+  if (node.openOpIndex >= 0 || node.state.up !== 'up') return
+  const first = node.pendingOps.shift()
+  if (first) startClientOp(sim, node, first, cause)
 }
 
-function give(core: SimulationState, shell: NodeRuntime, op: Op, cause: number): void {
-  recordCall(core, shell, op, cause, false)
-  const trace = core.traced++
-  shell.open = core.operations.length
-  core.operations.push({
+function startClientOp(sim: SimulationState, node: NodeRuntime, op: Op, cause: number): void {
+  recordCall(sim, node, op, cause, false)
+  const traceId = sim.traceCount++
+  node.openOpIndex = sim.operations.length
+  sim.operations.push({
     op,
-    client: shell.planned.id,
-    process: shell.index + PROCESSES * shell.life,
-    calledAt: core.at,
-    call: trace,
+    client: node.planned.id,
+    process: node.index + PROCESS_ID_STRIDE * node.generation,
+    calledAt: sim.at,
+    callId: traceId,
     outcome: 'open',
   })
-  handleOp(core, shell, op, trace)
+  handleOp(sim, node, op, traceId)
 }
 
-/** An operator's act goes straight to its node: it waits where every event waits, and finds a node that is down silent. */
-export function order(core: SimulationState, shell: NodeRuntime, op: Op, cause: number): void {
-  if (isAtRest(core, shell)) operate(core, shell, op, cause)
-  else if (shell.now.up !== 'down') {
-    core.agenda.push(new ScheduledEvent(core.at, core.seq++, 'op', shell.index, cause, null, null, op))
+/** Runs an operator command on a node. Queued if the node is paused or busy; ignored if it is down. */
+export function submitOperatorCommand(sim: SimulationState, node: NodeRuntime, op: Op, cause: number): void {
+  if (isIdle(sim, node)) runOperatorCommand(sim, node, op, cause)
+  else if (node.state.up !== 'down') {
+    sim.eventQueue.push(new ScheduledEvent(sim.at, sim.seq++, 'op', node.index, cause, null, null, op))
   }
 }
 
-/** It has no place in the clients' history. */
-export function operate(core: SimulationState, shell: NodeRuntime, op: Op, cause: number): void {
-  recordCall(core, shell, op, cause, true)
-  handleOp(core, shell, op, core.traced++)
+/** Runs an operator command immediately. It is traced, but is not part of the client history. */
+export function runOperatorCommand(sim: SimulationState, node: NodeRuntime, op: Op, cause: number): void {
+  recordCall(sim, node, op, cause, true)
+  handleOp(sim, node, op, sim.traceCount++)
 }
 
-function recordCall(core: SimulationState, shell: NodeRuntime, op: Op, cause: number, operator: boolean): void {
-  core.trace?.push({
-    id: core.traced,
-    at: core.at,
-    step: core.steps,
+function recordCall(sim: SimulationState, node: NodeRuntime, op: Op, cause: number, operator: boolean): void {
+  sim.trace?.push({
+    id: sim.traceCount,
+    at: sim.at,
+    step: sim.steps,
     cause,
     kind: 'call',
-    node: shell.planned.id,
+    node: node.planned.id,
     op,
     operator,
   })
 }
 
-function handleOp(core: SimulationState, shell: NodeRuntime, op: Op, trace: number): void {
-  const { at } = core
-  const random = () => draw(core.plan.seed, purpose.randomOfOperation, hashId(op.id), shell.planned.hash, 0, at, 0, 0)
-  const event = Object.assign(plainEvent(core, shell, random, 'op'), { op })
-  handle(core, shell, event, hashType('op'), trace)
+function handleOp(sim: SimulationState, node: NodeRuntime, op: Op, traceId: number): void {
+  const { at } = sim
+  const random = () =>
+    keyedDraw(sim.plan.seed, drawPurpose.randomOfOperation, hashId(op.id), node.planned.hash, 0, at, 0, 0)
+  const event = Object.assign(createMachineEvent(sim, node, random, 'op'), { op })
+  dispatchEvent(sim, node, event, hashType('op'), traceId)
 }
 
-// ---------------------------------------------------------------- the workload
-
-/** Puts every line of the workload on the agenda, in the order in which they are written. */
-export function scheduleWorkload(core: SimulationState): void {
-  core.plan.workload.forEach((spec, index) => {
+/** Schedules the first request of each workload entry, in scenario order. */
+export function scheduleWorkload(sim: SimulationState): void {
+  sim.plan.workload.forEach((spec, index) => {
     const first = Math.round((spec.atMs ?? 0) * 1000)
-    const at = spec.poissonPerSecond === undefined ? first : first + gap(core, spec, index, 0)
-    scheduleRound(core, spec, index, 0, at)
+    const at = spec.poissonPerSecond === undefined ? first : first + getRequestInterval(sim, spec, index, 0)
+    scheduleRequest(sim, spec, index, 0, at)
   })
 }
 
-function scheduleRound(core: SimulationState, spec: OpSpec, line: number, round: number, at: number): void {
+function scheduleRequest(sim: SimulationState, spec: OpSpec, specIndex: number, round: number, at: number): void {
   const repeats = spec.every !== undefined || spec.poissonPerSecond !== undefined
-  const until = spec.untilMs === undefined ? core.plan.endsAt : Math.round(spec.untilMs * 1000)
+  const until = spec.untilMs === undefined ? sim.plan.endsAt : Math.round(spec.untilMs * 1000)
   if (repeats && at >= until) return
-  core.agenda.push(new ScheduledEvent(at, core.seq++, 'ask', 0, -1, null, null, { line, round }))
+  sim.eventQueue.push(new ScheduledEvent(at, sim.seq++, 'ask', 0, -1, null, null, { specIndex, round }))
 }
 
-/** A line of the workload has come due: asks, and asks again later if it repeats. Values count 1, 2, 3 … unless one is given. */
-export function ask(core: SimulationState, { line, round }: Round): void {
-  const spec = core.plan.workload[line]
+/** Issues a workload request and schedules its next repetition. Repeated values default to 1, 2, 3, … */
+export function issueWorkloadRequest(sim: SimulationState, { specIndex, round }: WorkloadCursor): void {
+  const spec = sim.plan.workload[specIndex]
   if (!spec) return
   const repeats = spec.every !== undefined || spec.poissonPerSecond !== undefined
-  if (repeats) scheduleRound(core, spec, line, round + 1, core.at + gap(core, spec, line, round + 1))
-  const index = core.index.get(spec.client ?? spec.node ?? '')
-  const shell = index === undefined ? undefined : core.nodeAt(index)
-  if (!shell || shell.removed) return
-  const takesValue = core.plan.protocol.operations.some((each) => each.op === spec.op && each.takes.includes('value'))
-  const op = newOp(
-    core,
-    shell,
+  if (repeats)
+    scheduleRequest(sim, spec, specIndex, round + 1, sim.at + getRequestInterval(sim, spec, specIndex, round + 1))
+  const index = sim.indexById.get(spec.client ?? spec.node ?? '')
+  const node = index === undefined ? undefined : sim.nodeAt(index)
+  if (!node || node.removed) return
+  const takesValue = sim.plan.protocol.operations.some(
+    (operation) => operation.op === spec.op && operation.takes.includes('value'),
+  )
+  const op = createOp(
+    sim,
+    node,
     repeats && spec.value === undefined && takesValue ? { ...spec, value: round + 1 } : spec,
   )
-  if (shell.planned.client) request(core, shell, op, -1)
-  else order(core, shell, op, -1)
+  if (node.planned.client) submitClientOp(sim, node, op, -1)
+  else submitOperatorCommand(sim, node, op, -1)
 }
 
-function gap(core: SimulationState, spec: OpSpec, index: number, round: number): number {
+function getRequestInterval(sim: SimulationState, spec: OpSpec, index: number, round: number): number {
   if (spec.every !== undefined) return Math.round(spec.every * 1000)
-  const random = draw(core.plan.seed, purpose.workload, index, round, 0, 0, 0, 0)
-  return Math.max(1, Math.round((exponential(random, 'gap') * 1_000_000) / (spec.poissonPerSecond ?? 1)))
+  const random = keyedDraw(sim.plan.seed, drawPurpose.workload, index, round, 0, 0, 0, 0)
+  return Math.max(1, Math.round((drawExponential(random, 'gap') * 1_000_000) / (spec.poissonPerSecond ?? 1)))
 }

@@ -3,60 +3,62 @@ import { ScheduledEvent, type SimulationState, type NodeRuntime } from './simula
 import type { OperationRecord } from './world.ts'
 
 /**
- * A client ends its operation. The first answer after `unknown` only annotates; another one, or one to what this client never asked
- * (a message may have been tampered with), says nothing.
+ * Records the outcome of a client's operation. The first response after `unknown` is stored in `late`. Further
+ * responses are ignored, as are responses to unknown ids, which tampering can cause.
  */
-export function endRequest(
-  core: SimulationState,
-  shell: NodeRuntime,
+export function completeRequest(
+  sim: SimulationState,
+  node: NodeRuntime,
   { id, outcome: claimed, value, key }: ReplyParams,
   cause: number,
 ): void {
   // A response that was tampered with can contain anything.
   const outcome: Outcome = claimed === 'ok' || claimed === 'failed' ? claimed : 'unknown'
-  const open = core.operations[shell.open]
+  const open = sim.operations[node.openOpIndex]
   const late = open?.op.id !== id
-  const place = late ? lateFor(core, shell, id) : shell.open
-  if (place < 0) return
-  core.trace?.push({
-    id: core.traced,
-    at: core.at,
-    step: core.steps,
+  const index = late ? findUnknownOp(sim, node, id) : node.openOpIndex
+  if (index < 0) return
+  sim.trace?.push({
+    id: sim.traceCount,
+    at: sim.at,
+    step: sim.steps,
     cause,
     kind: 'return',
-    node: shell.planned.id,
+    node: node.planned.id,
     op: id,
     outcome,
     ...(value !== undefined && { value }),
     ...(key !== undefined && { key }),
     late,
   })
-  const ret = core.traced++
-  const record = placed(core.operations[place] as OperationRecord, key)
-  const given = { outcome, ...(value !== undefined && { value }) }
+  const returnId = sim.traceCount++
+  const record = withKey(sim.operations[index] as OperationRecord, key)
+  const result = { outcome, ...(value !== undefined && { value }) }
   if (late) {
-    core.operations[place] = { ...record, late: { at: core.at, ...given } }
+    sim.operations[index] = { ...record, late: { at: sim.at, ...result } }
     return
   }
-  // Quicker than a spread, and each request ends here.
-  core.operations[place] = Object.assign({}, record, given, { ret, returnedAt: core.at })
-  shell.open = -1
-  if (outcome === 'unknown') shell.life++
-  if (shell.queue.length > 0) core.agenda.push(new ScheduledEvent(core.at, core.seq++, 'nextOp', shell.index, ret))
+  // `Object.assign` is faster than a spread, and this runs for every request.
+  sim.operations[index] = Object.assign({}, record, result, { returnId, returnedAt: sim.at })
+  node.openOpIndex = -1
+  if (outcome === 'unknown') node.generation++
+  if (node.pendingOps.length > 0)
+    sim.eventQueue.push(new ScheduledEvent(sim.at, sim.seq++, 'nextOp', node.index, returnId))
 }
 
-/** From now on it is known which key it is about. */
-const placed = (record: OperationRecord, key: string | undefined): OperationRecord =>
+/** Records the key that the service chose for the operation. */
+const withKey = (record: OperationRecord, key: string | undefined): OperationRecord =>
   key === undefined ? record : { ...record, op: { ...record.op, key } }
 
-/** The place of this client's operation that ended as unknown and has had no answer since; -1 if there is none. */
-const lateFor = (core: SimulationState, shell: NodeRuntime, id: string): number =>
-  core.operations.findLastIndex(
-    (each) => each.op.id === id && each.client === shell.planned.id && each.outcome === 'unknown' && !each.late,
+/** Returns the index of the client's `unknown` operation with this id and no late response yet, or -1. */
+const findUnknownOp = (sim: SimulationState, node: NodeRuntime, id: string): number =>
+  sim.operations.findLastIndex(
+    (record) =>
+      record.op.id === id && record.client === node.planned.id && record.outcome === 'unknown' && !record.late,
   )
 
-/** A client that crashes never learns what became of its operation. */
-export function abandonRequest(core: SimulationState, shell: NodeRuntime, cause: number): void {
-  const open = core.operations[shell.open]
-  if (open) endRequest(core, shell, { id: open.op.id, outcome: 'unknown' }, cause)
+/** Ends the open operation of a crashing client with the outcome `unknown`. */
+export function abandonRequest(sim: SimulationState, node: NodeRuntime, cause: number): void {
+  const open = sim.operations[node.openOpIndex]
+  if (open) completeRequest(sim, node, { id: open.op.id, outcome: 'unknown' }, cause)
 }

@@ -1,338 +1,348 @@
 import * as v from 'valibot'
 import { inputLimits } from './input-limits.ts'
-import { mixSchema } from './distribution.ts'
-import { isRecord, oneOf } from './errors.ts'
+import { mixtureSchema } from './distribution.ts'
+import { isRecord, formatChoices } from './errors.ts'
 import { interventionKinds, interventionSchema } from './interventions.ts'
-import { stakesSchema } from './impact.ts'
+import { impactMetricSchema } from './impact-metric.ts'
 import {
-  count,
-  drift,
-  fewOf,
-  fields,
-  flag,
+  countSchema,
+  driftPpmSchema,
+  shortListSchema,
+  objectSchema,
+  booleanSchema,
   idSchema,
-  listOf,
-  ms,
-  nonNegativeMs,
-  number,
+  listSchema,
+  msSchema,
+  nonNegativeMsSchema,
+  numberSchema,
   opFields,
-  percent,
-  positive,
-  positiveMs,
-  rangeMs,
-  record,
-  refSchema,
-  text,
-  textUpTo,
-  wholeFrom,
-  type Frozen,
+  percentSchema,
+  positiveSchema,
+  positiveMsSchema,
+  rangeMsSchema,
+  recordSchema,
+  nodeRefSchema,
+  textSchema,
+  boundedTextSchema,
+  integerRangeSchema,
+  type DeepReadonly,
 } from './schema.ts'
 
-/**
- * What a scenario is. A file `scenarios/<id>-<slug>.ts` exports `scenario: Scenario`, pure data; the same shape as JSON is what
- * the command line and links accept.
- */
+/** The scenario format: plain data, defined in `scenarios/` or given as JSON in links and the CLI. */
 
-const shortText = text
-const longText = textUpTo(inputLimits.paragraph)
+const shortTextSchema = textSchema
+const longTextSchema = boundedTextSchema(inputLimits.paragraphChars)
 export const logOrders = ['clock', 'request', 'cause'] as const
-const pair = v.strictTuple([number, number], 'a pair of numbers')
+const pairSchema = v.strictTuple([numberSchema, numberSchema], 'a pair of numbers')
 
-const nodeSpec = fields({
+const nodeSchema = objectSchema({
   id: idSchema,
-  /** Shown instead of the id: Ana, S1. */
-  name: v.optional(textUpTo(40)),
-  role: v.optional(text),
-  region: v.optional(text),
-  /** The place on the stage, as shares of its width and height. */
-  at: v.optional(pair),
-  /** The same on a stage that is hardly wider than high, as a phone's. It counts where all nodes have one. */
-  upright: v.optional(pair),
-  /** What is on its disk when the run begins; checked by the protocol. Of most clients: the servers that they may ask. */
+  name: v.optional(boundedTextSchema(40)),
+  role: v.optional(textSchema),
+  region: v.optional(textSchema),
+  /** The position on the stage, as fractions of its width and height. */
+  at: v.optional(pairSchema),
+  /** The position on a narrow stage, such as a phone's. Used only if all nodes have one. */
+  upright: v.optional(pairSchema),
+  /** The initial disk contents, validated by the protocol. For most clients, the servers that they may contact. */
   disk: v.optional(v.unknown()),
-  clock: v.optional(fields({ offsetMs: v.optional(ms), driftPpm: v.optional(drift) })),
+  clock: v.optional(objectSchema({ offsetMs: v.optional(msSchema), driftPpm: v.optional(driftPpmSchema) })),
 })
-const NODES_MAX = inputLimits.nodesUnseen
-/** How many, or which. */
-const nodesFrom = (min: number) => {
-  const takes = `a whole number from ${min} to ${NODES_MAX}, or a list of so many nodes`
-  const howMany = v.pipe(v.number(takes), v.integer(takes), v.minValue(min, takes), v.maxValue(NODES_MAX, takes))
-  const list = v.pipe(v.array(nodeSpec), v.minLength(min, takes), v.maxLength(NODES_MAX, takes))
-  return v.lazy((input) => (Array.isArray(input) ? list : howMany))
+const MAX_NODES = inputLimits.headlessNodes
+/** Creates a schema for either a node count or a list of nodes. */
+const nodeListSchema = (min: number) => {
+  const expectation = `a whole number from ${min} to ${MAX_NODES}, or a list of so many nodes`
+  const nodeCount = v.pipe(
+    v.number(expectation),
+    v.integer(expectation),
+    v.minValue(min, expectation),
+    v.maxValue(MAX_NODES, expectation),
+  )
+  const list = v.pipe(v.array(nodeSchema), v.minLength(min, expectation), v.maxLength(MAX_NODES, expectation))
+  return v.lazy((input) => (Array.isArray(input) ? list : nodeCount))
 }
 
 const linkFields = {
-  delayMs: v.optional(rangeMs),
-  tail: v.optional(fields({ pct: percent, delayMs: rangeMs })),
-  /** Drawn for each message and added to its delay: by the first of these that names its type, or else the first that names none. */
-  extraDelays: v.optional(fewOf(fields({ type: v.optional(text), mix: mixSchema }))),
-  lossPct: v.optional(percent),
-  duplicatePct: v.optional(percent),
-  kbps: v.optional(positive),
-  fifo: v.optional(flag),
+  delayMs: v.optional(rangeMsSchema),
+  tail: v.optional(objectSchema({ pct: percentSchema, delayMs: rangeMsSchema })),
+  /** Extra random delays. The first entry for a message's type applies, or else the first without a type. */
+  extraDelays: v.optional(shortListSchema(objectSchema({ type: v.optional(textSchema), mix: mixtureSchema }))),
+  lossPct: v.optional(percentSchema),
+  duplicatePct: v.optional(percentSchema),
+  kbps: v.optional(positiveSchema),
+  fifo: v.optional(booleanSchema),
 }
-const linkSpec = fields({ from: refSchema, to: refSchema, both: v.optional(flag), ...linkFields })
-const networkSchema = fields({
+const linkSchema = objectSchema({
+  from: nodeRefSchema,
+  to: nodeRefSchema,
+  both: v.optional(booleanSchema),
   ...linkFields,
-  /** Links with a client at one end. A scenario that gives no delays at all has 10 ms between servers and 2 ms to clients. */
-  clientDelayMs: v.optional(rangeMs),
-  regions: v.optional(listOf(fields({ a: text, b: text, delayMs: rangeMs }))),
-  /** Settings of one directed link; `both` sets its way back too. They beat its regions', which beat the default. */
-  links: v.optional(listOf(linkSpec)),
-  /** The links that exist, both ways; all, if left out. */
-  topology: v.optional(listOf(v.strictTuple([refSchema, refSchema], 'a pair of nodes'))),
+})
+const networkSchema = objectSchema({
+  ...linkFields,
+  /** The delay of links to and from clients. Defaults: `delayMs` if set, else 2 ms (10 ms between servers). */
+  clientDelayMs: v.optional(rangeMsSchema),
+  regions: v.optional(listSchema(objectSchema({ a: textSchema, b: textSchema, delayMs: rangeMsSchema }))),
+  /** Per-link settings, which override region delays and the defaults. `both` also sets the reverse direction. */
+  links: v.optional(listSchema(linkSchema)),
+  /** The pairs of nodes that are connected in both directions. Default: all pairs. */
+  topology: v.optional(listSchema(v.strictTuple([nodeRefSchema, nodeRefSchema], 'a pair of nodes'))),
 })
 
-const opSpec = fields({
-  atMs: v.optional(nonNegativeMs),
-  /** Repeats: the first at `atMs`, then every so many ms, before `untilMs` (or `endMs`), or as a Poisson stream. */
-  every: v.optional(positiveMs),
-  poissonPerSecond: v.optional(positive),
-  untilMs: v.optional(nonNegativeMs),
-  client: v.optional(refSchema),
-  node: v.optional(refSchema),
+const opSchema = objectSchema({
+  atMs: v.optional(nonNegativeMsSchema),
+  /** Repeats the operation at this interval in ms, from `atMs` until before `untilMs` (or `endMs`). */
+  every: v.optional(positiveMsSchema),
+  poissonPerSecond: v.optional(positiveSchema),
+  untilMs: v.optional(nonNegativeMsSchema),
+  client: v.optional(nodeRefSchema),
+  node: v.optional(nodeRefSchema),
   ...opFields,
 })
 
-const noted = fields({ note: text, nth: v.optional(count) }, 'a time in ms, or { note, nth }')
-export const whenSchema = v.lazy((input) => (typeof input === 'number' ? nonNegativeMs : noted))
-export const stopSchema = fields({
-  when: whenSchema,
-  say: longText,
-  ask: v.optional(longText),
-  options: v.optional(fewOf(fields({ say: shortText, right: v.optional(flag) }))),
-  because: v.optional(longText),
-  /** For whoever presents it, never for the audience. */
-  note: v.optional(longText),
-  /** Something was changed before it after it was written, and nobody has said since that it is true all the same. */
-  mayBeUntrue: v.optional(flag),
+const atNoteSchema = objectSchema({ note: textSchema, nth: v.optional(countSchema) }, 'a time in ms, or { note, nth }')
+export const stopTimeSchema = v.lazy((input) => (typeof input === 'number' ? nonNegativeMsSchema : atNoteSchema))
+export const stopSchema = objectSchema({
+  when: stopTimeSchema,
+  say: longTextSchema,
+  ask: v.optional(longTextSchema),
+  options: v.optional(shortListSchema(objectSchema({ say: shortTextSchema, right: v.optional(booleanSchema) }))),
+  because: v.optional(longTextSchema),
+  /** A speaker note that is never shown to the audience. */
+  note: v.optional(longTextSchema),
+  /** Set if the run was edited before this stop and the author has not confirmed the text since. */
+  mayBeUntrue: v.optional(booleanSchema),
 })
 
-/** Nodes with all that lies on them and passes between them; and what lies on no node, by the keys of its marks. */
-const eyeSchema = fields({ nodes: v.optional(listOf(refSchema)), marks: v.optional(listOf(text)) })
-
-/** What is said while the run as it is told plays, one sentence at a time; each stays until the next one comes. */
-const beatSchema = fields({
-  atMs: nonNegativeMs,
-  say: shortText,
-  /** It tells of a broken promise. */
-  isBroken: v.optional(flag),
-  /** Until the first question is answered, nobody is shown what has become of these nodes since then. */
-  hides: v.optional(listOf(refSchema)),
-  /** What to look at meanwhile: the rest of the stage fades. Left out: nothing does. */
-  eye: v.optional(eyeSchema),
+/** The focus of a caption: nodes with their visuals and messages, and overlay visual keys (`marks`). */
+const cueFocusSchema = objectSchema({
+  nodes: v.optional(listSchema(nodeRefSchema)),
+  marks: v.optional(listSchema(textSchema)),
 })
 
-const word = textUpTo(40)
-const wordsByName = v.pipe(
-  v.record(word, word, 'an object { name: words, … }'),
-  v.maxEntries(inputLimits.few, `at most ${inputLimits.few} names`),
+/** A one-sentence caption for the authored run. It is shown until the next caption starts. */
+const captionCueSchema = objectSchema({
+  atMs: nonNegativeMsSchema,
+  say: shortTextSchema,
+  /** True if the caption reports a violated guarantee. */
+  isBroken: v.optional(booleanSchema),
+  /** Nodes whose state from this time on is hidden until the user answers the first question. */
+  hides: v.optional(listSchema(nodeRefSchema)),
+  /** The elements to highlight while the caption is shown. The rest of the stage fades. */
+  eye: v.optional(cueFocusSchema),
+})
+
+const labelSchema = boundedTextSchema(40)
+const labelsSchema = v.pipe(
+  v.record(labelSchema, labelSchema, 'an object { name: words, … }'),
+  v.maxEntries(inputLimits.shortListItems, `at most ${inputLimits.shortListItems} names`),
 )
 
-/** How the stage shows a run, where a text beside it has words and people of its own. Nothing of it changes what happens. */
-export const stagingSchema = fields({
-  /** Other words for what a server is: `{ primary: leader }`. An empty one says nothing. */
-  roles: v.optional(wordsByName),
+/** Display options that adapt the stage to an accompanying text. They do not affect the simulation. */
+export const stageOptionsSchema = objectSchema({
+  /** Replacement labels for server roles, such as `{ primary: 'leader' }`. An empty string hides the label. */
+  roles: v.optional(labelsSchema),
   /**
-   * By the name of an operation, how its answer is written beside the client, with `{key}`, `{value}` and `{answer}`: `{ order: 'seat {answer}' }`.
-   * Empty: in the usual words. The answers to questions stay there without this.
+   * Templates for the response shown beside a client, by operation, with `{key}`, `{value}` and `{answer}`: `{ order:
+   * 'seat {answer}' }`. An empty template uses the default text. Responses to read-only operations are shown even
+   * without an entry.
    */
-  answers: v.optional(wordsByName),
-  /** Servers show their clocks, also while these are right. */
-  clocks: v.optional(flag),
-  /** Not drawn: nodes by their ids, and servers for as long as they are called so (`no shard`). */
-  without: v.optional(listOf(word)),
-  /** A row that is too wide goes on in further lines, where all of it finds room; else its oldest cells give way. */
-  wraps: v.optional(flag),
-  /** Places are meant as they are written. Else only their proportions count: the picture is centred, and stretched to fill the stage. */
-  exact: v.optional(flag),
-  /** False: no red thread is drawn, where the text is about something that a check takes for a fault. */
-  thread: v.optional(flag),
-  /** Nothing is shown of what becomes of these nodes or of their links, but the messages that get through. */
-  covered: v.optional(listOf(refSchema)),
+  answers: v.optional(labelsSchema),
+  /** Shows the servers' clocks even when they are correct. */
+  clocks: v.optional(booleanSchema),
+  /** Nodes to hide, by id or by their current label (such as `no shard`). */
+  without: v.optional(listSchema(labelSchema)),
+  /** Wraps a row that is too wide, if all of it then fits. Otherwise its oldest cells are hidden. */
+  wraps: v.optional(booleanSchema),
+  /** Uses node positions as given. By default the layout is centred and stretched to fill the stage. */
+  exact: v.optional(booleanSchema),
+  /** `false` hides the red conflict line, for texts about behaviour that a checker reports as a violation. */
+  thread: v.optional(booleanSchema),
+  /** Nodes whose state and link faults are hidden. Only the messages that get through are shown. */
+  covered: v.optional(listSchema(nodeRefSchema)),
 })
 
-/** What a formula gives, or a source has found, for that very share or mean. */
-const published = fields({ value: number, says: shortText })
-const over = fields({
-  seeds: wholeFrom(1, 1_000_000),
-  share: v.optional(pair),
-  mean: v.optional(pair),
-  published: v.optional(published),
+/** A theoretical or published value to compare with the measured `share` or `mean`. */
+const publishedSchema = objectSchema({ value: numberSchema, says: shortTextSchema })
+const overSeedsSchema = objectSchema({
+  seeds: integerRangeSchema(1, 1_000_000),
+  share: v.optional(pairSchema),
+  mean: v.optional(pairSchema),
+  published: v.optional(publishedSchema),
 })
-const ofCheck = { check: text, holds: flag, over: v.optional(over) }
-const ofMeasure = {
-  measure: text,
-  min: v.optional(number),
-  max: v.optional(number),
-  over: v.optional(over),
+const checkFields = { check: textSchema, holds: booleanSchema, over: v.optional(overSeedsSchema) }
+const metricFields = {
+  measure: textSchema,
+  min: v.optional(numberSchema),
+  max: v.optional(numberSchema),
+  over: v.optional(overSeedsSchema),
 }
-const has = (input: unknown, field: string): boolean => isRecord(input) && Object.hasOwn(input, field)
-const measureExpected = fields(ofMeasure)
-const checkExpected = fields(ofCheck)
-const expectationSchema = v.lazy((input) => (has(input, 'measure') ? measureExpected : checkExpected))
+const hasField = (input: unknown, field: string): boolean => isRecord(input) && Object.hasOwn(input, field)
+const metricExpectation = objectSchema(metricFields)
+const checkExpectation = objectSchema(checkFields)
+const expectationSchema = v.lazy((input) => (hasField(input, 'measure') ? metricExpectation : checkExpectation))
 
-/** `says`: the price in the runs that are told, as a sentence. */
-const measured = fields({ measure: text, says: v.optional(longText) }, '{ measure } or { words }')
-const inWords = fields({ words: longText })
-const variantSchema = fields({
+/** The cost of a fix as a metric. `says` describes that cost in the authored runs. */
+const metricCostSchema = objectSchema(
+  { measure: textSchema, says: v.optional(longTextSchema) },
+  '{ measure } or { words }',
+)
+const textCostSchema = objectSchema({ words: longTextSchema })
+const variantSchema = objectSchema({
   id: idSchema,
-  title: shortText,
-  /** A JSON merge patch (RFC 7396) on the scenario; arrays replace. */
-  patch: record,
-  expect: fewOf(expectationSchema),
-  price: v.optional(v.lazy((input) => (has(input, 'words') ? inWords : measured))),
+  title: shortTextSchema,
+  /** A JSON merge patch (RFC 7396) for the scenario. Arrays are replaced, not merged. */
+  patch: recordSchema,
+  expect: shortListSchema(expectationSchema),
+  price: v.optional(v.lazy((input) => (hasField(input, 'words') ? textCostSchema : metricCostSchema))),
 })
 
-const script = listOf(interventionSchema)
+const scriptSchema = listSchema(interventionSchema)
 
-/**
- * `missed`: what is said of a run in which it is not so; `{came}` stands for what was measured. `by`: measured as if only this client had
- * asked for anything.
- */
-const missed = { missed: v.optional(longText) }
-/** `nothing`: what is said where there was nothing to measure. */
-const measureWanted = fields({
-  ...ofMeasure,
-  ...missed,
-  nothing: v.optional(longText),
+/** `missed` is the message for a run that fails the condition, with `{came}` for the measured value. */
+const missedFields = { missed: v.optional(longTextSchema) }
+/** `nothing` is the message if there was nothing to measure. `by` restricts the metric to one client's requests. */
+const metricCondition = objectSchema({
+  ...metricFields,
+  ...missedFields,
+  nothing: v.optional(longTextSchema),
   by: v.optional(idSchema),
 })
-const checkWanted = fields({ ...ofCheck, ...missed })
-const wantedSchema = v.lazy((input) => (has(input, 'measure') ? measureWanted : checkWanted))
+const checkCondition = objectSchema({ ...checkFields, ...missedFields })
+const goalConditionSchema = v.lazy((input) => (hasField(input, 'measure') ? metricCondition : checkCondition))
 
-const kindsSchema = listOf(v.picklist(interventionKinds, oneOf(interventionKinds)))
+const kindsSchema = listSchema(v.picklist(interventionKinds, formatChoices(interventionKinds)))
 
 /**
- * What a learner may do besides adding faults, ending those, and turning settings. What is left out may not be done: lines of the story
- * stay as they are, nobody asks for anything else, and no promise breaks that the story keeps.
+ * The edits that a goal permits besides adding or ending faults and changing settings. By default the learner may not
+ * edit authored interventions, add requests, or violate a guarantee that holds in the authored run.
  */
-const leaveSchema = fields({
-  /** Lines of these kinds may come at another time, and be the same otherwise; so may requests, by the names of the operations. */
-  move: v.optional(listOf(text)),
-  /** They may hit something else, or harder, or ask another server, at about the same time. */
-  alter: v.optional(listOf(text)),
-  /** Lines of these kinds may be moved, altered and taken away; and those that are no faults may be added. */
+const permissionsSchema = objectSchema({
+  /** Intervention kinds and operations whose time may be changed, but nothing else. */
+  move: v.optional(listSchema(textSchema)),
+  /** Intervention kinds and operations whose target or parameters may be changed, at about the same time. */
+  alter: v.optional(listSchema(textSchema)),
+  /** Intervention kinds that may be moved, altered or removed, and also added if they are not faults. */
   change: v.optional(kindsSchema),
-  /** So may requests of clients and acts of operators, by the names of the operations. */
-  ask: v.optional(listOf(text)),
-  /** The checks whose promises may break. Those that `expect` wants broken need no mention. */
-  break: v.optional(listOf(text)),
+  /** Client and operator operations that may be added, moved, altered or removed. */
+  ask: v.optional(listSchema(textSchema)),
+  /** Ids of checks that may be violated, in addition to those that `expect` requires to be violated. */
+  break: v.optional(listSchema(textSchema)),
 })
 
-/**
- * What a learner is to bring about in a run of the scenario as it is told, so that the checks can judge it: `expect` is met at the
- * run's end.
- */
-export const reachedSchema = fields({
-  expect: fewOf(wantedSchema),
-  /** So many faults may be added; those that the script has may be moved. Left out: any number. */
-  faultsMax: v.optional(count),
-  /** Only faults of these kinds may be added, where the goal names one. Left out: any. */
+/** The goal that a learner must reach by editing the authored run: `expect` must be met at the end of the run. */
+export const goalSpecSchema = objectSchema({
+  expect: shortListSchema(goalConditionSchema),
+  /** The maximum number of added faults; moving an authored fault does not count. Default: unlimited. */
+  faultsMax: v.optional(countSchema),
+  /** The kinds of fault that may be added. Default: all. */
   faultKinds: v.optional(kindsSchema),
-  /** None of those that the script has may be taken away: without them the goal would be none. */
-  keepsFaults: v.optional(flag),
-  /** Where the story's partition may be altered, these nodes stay on their sides of it, and it is there before the story's next request. */
-  keepsApart: v.optional(listOf(text)),
-  /** So many knobs and rules may be set otherwise. Left out: as many as `settings` names. */
-  settingsMax: v.optional(count),
+  /** If true, the authored faults must not be removed, because the goal would then be trivial. */
+  keepsFaults: v.optional(booleanSchema),
   /**
-   * The only knobs and rules that may be set otherwise. One that has a value here must have it from the start; null leaves it to the
-   * learner. Left out: any.
+   * Nodes that must stay on their sides if the authored partition is altered. The partition must also start before the
+   * next authored request.
    */
-  settings: v.optional(record),
-  /** Left out, as in goals that were given away without it: anything. */
-  may: v.optional(leaveSchema),
+  keepsApart: v.optional(listSchema(textSchema)),
+  /** The maximum number of knobs and safety rules that may be changed. Default: the number in `settings`. */
+  settingsMax: v.optional(countSchema),
+  /**
+   * The only knobs and safety rules that may be changed (default: all). A value here is required from the start of the
+   * run; null lets the learner choose.
+   */
+  settings: v.optional(recordSchema),
+  /** The learner's permissions. If omitted, as in older shared goals, everything is allowed. */
+  may: v.optional(permissionsSchema),
 })
 
-/** What the library says of a scenario, beyond what can be derived from it. */
-const cardSchema = fields({
-  /** Of reading, answering and trying. */
-  minutes: positive,
-  /** Ids of the scenarios that it builds on. */
-  needs: listOf(idSchema),
-  /** The field's words that it explains. */
-  terms: listOf(shortText),
-  /** Ids of topics of university courses: see `src/features/library/syllabus.ts`. */
-  topics: listOf(text),
+/** Library metadata that cannot be derived from the scenario itself. */
+const cardSchema = objectSchema({
+  minutes: positiveSchema,
+  /** The ids of prerequisite scenarios. */
+  needs: listSchema(idSchema),
+  /** The technical terms that the scenario explains. */
+  terms: listSchema(shortTextSchema),
+  /** The ids of course topics, defined in `src/features/library/syllabus.ts`. */
+  topics: listSchema(textSchema),
 })
 
-export const scenarioSchema = fields({
+export const scenarioSchema = objectSchema({
   v: v.literal(1, '1, the version of the format'),
   id: idSchema,
-  title: shortText,
-  chapter: shortText,
-  question: longText,
-  sources: listOf(
-    fields({
-      title: shortText,
-      author: shortText,
-      year: number,
-      url: v.optional(v.pipe(longText, v.url('an address that begins with https://'))),
+  title: shortTextSchema,
+  chapter: shortTextSchema,
+  question: longTextSchema,
+  sources: listSchema(
+    objectSchema({
+      title: shortTextSchema,
+      author: shortTextSchema,
+      year: numberSchema,
+      url: v.optional(v.pipe(longTextSchema, v.url('an address that begins with https://'))),
     }),
   ),
-  /** Where our model goes beyond the source, in words. */
-  model: v.optional(longText),
+  /** A description of where the simulated model goes beyond the sources. */
+  model: v.optional(longTextSchema),
   card: v.optional(cardSchema),
-  protocol: text,
-  /** A protocol of one's own, in JavaScript; `protocol` is then `program`. See `user-program.ts`. */
+  protocol: textSchema,
+  /** A user-written protocol in JavaScript. `protocol` must then be `program`. See `user-program.ts`. */
   program: v.optional(
-    fields({ v: v.literal(1, '1, the version of the interface'), text: textUpTo(inputLimits.program) }),
+    objectSchema({
+      v: v.literal(1, '1, the version of the interface'),
+      text: boundedTextSchema(inputLimits.programChars),
+    }),
   ),
-  knobs: v.optional(record),
-  rulesOff: v.optional(listOf(text)),
-  nodes: nodesFrom(1),
-  clients: v.optional(nodesFrom(0)),
+  knobs: v.optional(recordSchema),
+  rulesOff: v.optional(listSchema(textSchema)),
+  nodes: nodeListSchema(1),
+  clients: v.optional(nodeListSchema(0)),
   /** Servers that do not exist, but that a `disk` may name. Messages to them are not sent. */
-  deletedServers: v.optional(listOf(text)),
+  deletedServers: v.optional(listSchema(textSchema)),
   network: v.optional(networkSchema),
-  seed: wholeFrom(0, Number.MAX_SAFE_INTEGER),
-  endMs: positiveMs,
-  quietMs: v.optional(nonNegativeMs),
-  /** Virtual ms a second at 1×; by default the median delay takes 700 ms. */
-  pace: v.optional(positive),
-  workload: v.optional(listOf(opSpec)),
-  script,
-  stops: v.optional(listOf(stopSchema)),
-  beats: v.optional(listOf(beatSchema)),
-  /** Nothing of the stage is seen at first but what the servers have written down, in this order. */
-  logs: v.optional(v.picklist(logOrders, oneOf(logOrders))),
-  stage: v.optional(stagingSchema),
-  /** Left out: acknowledged writes. */
-  stakes: v.optional(stakesSchema),
+  seed: integerRangeSchema(0, Number.MAX_SAFE_INTEGER),
+  endMs: positiveMsSchema,
+  quietMs: v.optional(nonNegativeMsSchema),
+  /** Virtual milliseconds per real second at 1× speed. By default the median message delay plays in 700 ms. */
+  pace: v.optional(positiveSchema),
+  workload: v.optional(listSchema(opSchema)),
+  script: scriptSchema,
+  stops: v.optional(listSchema(stopSchema)),
+  beats: v.optional(listSchema(captionCueSchema)),
+  /** If set, the stage initially shows only the servers' log lines, in this order. */
+  logs: v.optional(v.picklist(logOrders, formatChoices(logOrders))),
+  stage: v.optional(stageOptionsSchema),
+  /** The impact metric for comparing two runs. Default: acknowledged writes. */
+  stakes: v.optional(impactMetricSchema),
   lesson: v.optional(
-    fields({
-      /** What textbooks call it. */
-      textbook: v.optional(shortText),
-      principle: longText,
-      goal: v.optional(longText),
-      reached: v.optional(reachedSchema),
-      hint: v.optional(longText),
+    objectSchema({
+      textbook: v.optional(shortTextSchema),
+      principle: longTextSchema,
+      goal: v.optional(longTextSchema),
+      reached: v.optional(goalSpecSchema),
+      hint: v.optional(longTextSchema),
       /** A script that reaches the goal. */
-      solution: v.optional(script),
-      notes: v.optional(longText),
+      solution: v.optional(scriptSchema),
+      notes: v.optional(longTextSchema),
     }),
   ),
   /**
-   * `also`: checks that are made only where they are asked for, of those that the protocol names as `further`. `patienceMs`: what the
-   * servers may take once faults have left them alone; left out, 3,000.
+   * `also` enables checkers from the protocol's `optionalChecks`. `patienceMs` is the grace period of liveness checks
+   * after faults end (default: 3,000).
    */
-  checks: v.optional(fields({ also: fewOf(text), patienceMs: v.optional(nonNegativeMs) })),
-  expect: fewOf(expectationSchema),
-  variants: v.optional(fewOf(variantSchema)),
+  checks: v.optional(objectSchema({ also: shortListSchema(textSchema), patienceMs: v.optional(nonNegativeMsSchema) })),
+  expect: shortListSchema(expectationSchema),
+  variants: v.optional(shortListSchema(variantSchema)),
 })
 
 export type LogOrder = (typeof logOrders)[number]
-export type Scenario = Frozen<v.InferInput<typeof scenarioSchema>>
-export type NodeSpec = Frozen<v.InferOutput<typeof nodeSpec>>
-export type NetworkSpec = Frozen<v.InferOutput<typeof networkSchema>>
+export type Scenario = DeepReadonly<v.InferInput<typeof scenarioSchema>>
+export type NodeSpec = DeepReadonly<v.InferOutput<typeof nodeSchema>>
+export type NetworkSpec = DeepReadonly<v.InferOutput<typeof networkSchema>>
 export type LinkSpec = NonNullable<NetworkSpec['links']>[number]
-export type OpSpec = Frozen<v.InferOutput<typeof opSpec>>
-export type CueFocus = Frozen<v.InferOutput<typeof eyeSchema>>
-export type Staging = Frozen<v.InferOutput<typeof stagingSchema>>
-export type Stop = Frozen<v.InferOutput<typeof stopSchema>>
-export type Expectation = Frozen<v.InferOutput<typeof expectationSchema>>
-/** An expectation of a goal. */
-export type GoalCondition = Frozen<v.InferOutput<typeof wantedSchema>>
-export type GoalSpec = Frozen<v.InferOutput<typeof reachedSchema>>
-export type Variant = Frozen<v.InferOutput<typeof variantSchema>>
+export type OpSpec = DeepReadonly<v.InferOutput<typeof opSchema>>
+export type CueFocus = DeepReadonly<v.InferOutput<typeof cueFocusSchema>>
+export type StageOptions = DeepReadonly<v.InferOutput<typeof stageOptionsSchema>>
+export type Stop = DeepReadonly<v.InferOutput<typeof stopSchema>>
+export type Expectation = DeepReadonly<v.InferOutput<typeof expectationSchema>>
+export type GoalCondition = DeepReadonly<v.InferOutput<typeof goalConditionSchema>>
+export type GoalSpec = DeepReadonly<v.InferOutput<typeof goalSpecSchema>>
+export type Variant = DeepReadonly<v.InferOutput<typeof variantSchema>>

@@ -1,23 +1,23 @@
 import { expect, test } from 'vitest'
 import { scenario } from '../../runtime/share-link/testing/sample.ts'
-import { readScenario } from './parse-scenario.ts'
+import { parseScenario } from './parse-scenario.ts'
 
 test.each(['constructor', 'toString', '__proto__', 'hasOwnProperty'])(
-  'what every object has is no name of a node, and no key: %s',
+  'rejects the `Object.prototype` property %s as a node id or key',
   (name) => {
-    const path = (change: object) => {
+    const errorPath = (overrides: object) => {
       try {
-        readScenario({ ...scenario, ...change })
+        parseScenario({ ...scenario, ...overrides })
         return undefined
       } catch (error) {
         return (error as { path?: string }).path
       }
     }
-    expect(path({ nodes: [{ id: name }] })).toBe('nodes[0].id')
-    expect(path({ workload: [{ op: 'write', key: name }] })).toBe('workload[0].key')
-    expect(path({ script: [{ atMs: 0, do: 'op', op: 'write', key: name }] })).toBe('script[0].key')
+    expect(errorPath({ nodes: [{ id: name }] })).toBe('nodes[0].id')
+    expect(errorPath({ workload: [{ op: 'write', key: name }] })).toBe('workload[0].key')
+    expect(errorPath({ script: [{ atMs: 0, do: 'op', op: 'write', key: name }] })).toBe('script[0].key')
     const txn = [{ do: 'read', key: name }]
-    expect(path({ workload: [{ op: 'txn', txn }] })).toBe('workload[0].txn[0].key')
-    expect(path({ workload: [{ op: 'write', key: `${name}s`, value: name }] })).toBeUndefined()
+    expect(errorPath({ workload: [{ op: 'txn', txn }] })).toBe('workload[0].txn[0].key')
+    expect(errorPath({ workload: [{ op: 'write', key: `${name}s`, value: name }] })).toBeUndefined()
   },
 )

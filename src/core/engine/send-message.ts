@@ -1,149 +1,189 @@
 import type { SendParams } from './protocol.ts'
-import { ScheduledEvent, type SimulationState, type Held, type Envelope, type NodeRuntime } from './simulation-state.ts'
-import { flowOf } from './links.ts'
-import type { Link } from './links.ts'
-import { isCut, isDuplicated, isLost, slownessOf, travelTime, wireTime, type BirthKey } from './network.ts'
-import type { MessageId, Loss } from './trace.ts'
+import {
+  ScheduledEvent,
+  type SimulationState,
+  type HeldMessage,
+  type Envelope,
+  type NodeRuntime,
+} from './simulation-state.ts'
+import { getOrCreateFlow } from './link-table.ts'
+import type { LinkRuntime } from './link-table.ts'
+import {
+  isLinkCut,
+  isMessageDuplicated,
+  isMessageLost,
+  getFaultDelay,
+  drawTravelTime,
+  getTransmissionTime,
+  type MessageKey,
+} from './network.ts'
+import type { MessageId, LossReason } from './trace.ts'
 
-const BYTES = 200
+const DEFAULT_MESSAGE_BYTES = 200
 
-/** Messages: sent, under way, delivered or gone. */
-
-/** Puts a message on its way, and says what became of it; null if nobody has that name, which the sender never learns. */
-export function send(core: SimulationState, shell: NodeRuntime, params: SendParams, cause: number): Envelope | null {
-  const { message, bytes = BYTES } = params
-  const to = core.index.get(params.to)
+/** Sends a message and returns its envelope, or null if the receiver does not exist. */
+export function transmitMessage(
+  sim: SimulationState,
+  node: NodeRuntime,
+  params: SendParams,
+  cause: number,
+): Envelope | null {
+  const { message, bytes = DEFAULT_MESSAGE_BYTES } = params
+  const to = sim.indexById.get(params.to)
   if (to === undefined) return null
-  core.messagesSent++
-  core.bytesSent += bytes
-  const link = core.links.get(shell.index, to, core.nodes)
-  const flow = flowOf(link, message.type, core.plan.seed, shell.planned, core.nodeAt(to).planned)
-  const key = flow.next(core.at)
-  const doom = doomOf(core, link, shell.index, to, key, message.type)
-  const parcel: Envelope = { from: shell.index, to, message, key, copy: 0, send: core.traced, doom }
-  const leavesAt = departure(core, link, bytes)
-  const arrivesAt = arrival(link, parcel, leavesAt)
-  post(core, parcel, doom ? halfWay(core.at, arrivesAt) : arrivesAt, arrivesAt, cause)
-  if (!doom && isDuplicated(link.params, key)) postCopy(core, parcel, 1, leavesAt, cause)
-  return parcel
+  sim.messagesSent++
+  sim.bytesSent += bytes
+  const link = sim.links.get(node.index, to, sim.nodes)
+  const flow = getOrCreateFlow(link, message.type, sim.plan.seed, node.planned, sim.nodeAt(to).planned)
+  const key = flow.next(sim.at)
+  const loss = getLossReason(sim, link, node.index, to, key, message.type)
+  const envelope: Envelope = { from: node.index, to, message, key, copy: 0, sendId: sim.traceCount, loss }
+  const leavesAt = reserveBandwidth(sim, link, bytes)
+  const arrivesAt = computeArrival(link, envelope, leavesAt)
+  enqueueMessage(sim, envelope, loss ? midpoint(sim.at, arrivesAt) : arrivesAt, arrivesAt, cause)
+  if (!loss && isMessageDuplicated(link.params, key)) sendDuplicate(sim, envelope, 1, leavesAt, cause)
+  return envelope
 }
 
-/** One more of the same, with a journey of its own from `leavesAt` on. */
-export function postCopy(
-  core: SimulationState,
+/** Sends another copy of a message. The copy departs at `leavesAt` and draws its own delay. */
+export function sendDuplicate(
+  sim: SimulationState,
   original: Envelope,
   copy: number,
   leavesAt: number,
   cause: number,
 ): void {
-  const link = core.links.get(original.from, original.to, core.nodes)
-  const parcel: Envelope = { ...original, copy, send: core.traced, doom: null }
-  const arrivesAt = Math.max(core.at, arrival(link, parcel, leavesAt))
-  post(core, parcel, arrivesAt, arrivesAt, cause)
+  const link = sim.links.get(original.from, original.to, sim.nodes)
+  const envelope: Envelope = { ...original, copy, sendId: sim.traceCount, loss: null }
+  const arrivesAt = Math.max(sim.at, computeArrival(link, envelope, leavesAt))
+  enqueueMessage(sim, envelope, arrivesAt, arrivesAt, cause)
 }
 
-function post(core: SimulationState, parcel: Envelope, endsAt: number, arrivesAt: number, cause: number): void {
-  core.trace?.push({
-    id: core.traced,
-    at: core.at,
-    step: core.steps,
+function enqueueMessage(
+  sim: SimulationState,
+  envelope: Envelope,
+  endsAt: number,
+  arrivesAt: number,
+  cause: number,
+): void {
+  sim.trace?.push({
+    id: sim.traceCount,
+    at: sim.at,
+    step: sim.steps,
     cause,
     kind: 'send',
-    node: core.nodeAt(parcel.from).planned.id,
-    birth: newBirth(core, parcel),
-    message: parcel.message,
+    node: sim.nodeAt(envelope.from).planned.id,
+    birth: createMessageId(sim, envelope),
+    message: envelope.message,
     arrivesAt,
   })
-  core.traced++
-  core.agenda.push(new ScheduledEvent(endsAt, core.seq++, 'message', parcel.to, parcel.send, parcel))
+  sim.traceCount++
+  sim.eventQueue.push(new ScheduledEvent(endsAt, sim.seq++, 'message', envelope.to, envelope.sendId, envelope))
 }
 
-/** A cut is met half way, at the crack; chance strikes there too. The sender learns of neither. */
-function doomOf(core: SimulationState, link: Link, from: number, to: number, key: BirthKey, type: string): Loss | null {
-  if (!link.params.exists || isParted(core, from, to) || isCut(link.fault, type)) return 'blocked'
-  return isLost(link.params, link.fault, key, 0, type) ? 'lost' : null
+/** Returns why a message will be lost (a cut or random loss), or null. The sender is never notified. */
+function getLossReason(
+  sim: SimulationState,
+  link: LinkRuntime,
+  from: number,
+  to: number,
+  key: MessageKey,
+  type: string,
+): LossReason | null {
+  if (!link.params.exists || isPartitioned(sim, from, to) || isLinkCut(link.fault, type)) return 'blocked'
+  return isMessageLost(link.params, link.fault, key, 0, type) ? 'lost' : null
 }
 
-function isParted({ partition }: SimulationState, from: number, to: number): boolean {
+function isPartitioned({ partition }: SimulationState, from: number, to: number): boolean {
   if (!partition) return false
   const a = partition.sideOf.get(from)
   const b = partition.sideOf.get(to)
   return a !== undefined && b !== undefined && a !== b
 }
 
-const halfWay = (from: number, to: number): number => from + Math.floor((to - from) / 2)
+const midpoint = (from: number, to: number): number => from + Math.floor((to - from) / 2)
 
-/** When all of it is on the wire. */
-function departure(core: SimulationState, link: Link, bytes: number): number {
+/** Queues the message for transmission and returns the time when its last bit is sent. */
+function reserveBandwidth(sim: SimulationState, link: LinkRuntime, bytes: number): number {
   const kbps = link.fault?.kbps ?? link.params.kbps
-  if (kbps === undefined) return core.at
-  link.wireFreeAt = Math.max(core.at, link.wireFreeAt) + wireTime(bytes, kbps)
+  if (kbps === undefined) return sim.at
+  link.wireFreeAt = Math.max(sim.at, link.wireFreeAt) + getTransmissionTime(bytes, kbps)
   return link.wireFreeAt
 }
 
-function arrival(link: Link, { key, copy, message }: Envelope, leavesAt: number): number {
-  const arrivesAt = leavesAt + travelTime(link.params, key, copy) + slownessOf(link.fault, message.type)
+function computeArrival(link: LinkRuntime, { key, copy, message }: Envelope, leavesAt: number): number {
+  const arrivesAt = leavesAt + drawTravelTime(link.params, key, copy) + getFaultDelay(link.fault, message.type)
   if (!link.params.fifo) return arrivesAt
   link.lastArrival = Math.max(arrivesAt, link.lastArrival)
   return link.lastArrival
 }
 
-/** A recorded message has one birth for all that is recorded of it. */
-export function birthOf(core: SimulationState, parcel: Envelope): MessageId {
-  const sent = core.trace?.[parcel.send]
-  return sent?.kind === 'send' ? sent.birth : newBirth(core, parcel)
+/** Returns a message's id. Reuses the object from its `send` event, so that all its trace events share one. */
+export function getMessageId(sim: SimulationState, envelope: Envelope): MessageId {
+  const sent = sim.trace?.[envelope.sendId]
+  return sent?.kind === 'send' ? sent.birth : createMessageId(sim, envelope)
 }
 
-const newBirth = (core: SimulationState, { from, to, message, key: { sentAt, k }, copy }: Envelope): MessageId => ({
-  from: core.nodeAt(from).planned.id,
-  to: core.nodeAt(to).planned.id,
+const createMessageId = (
+  sim: SimulationState,
+  { from, to, message, key: { sentAt, k }, copy }: Envelope,
+): MessageId => ({
+  from: sim.nodeAt(from).planned.id,
+  to: sim.nodeAt(to).planned.id,
   type: message.type,
   sentAt,
   k,
   copy,
 })
 
-export function gone(core: SimulationState, parcel: Envelope, why: Loss, progress: number, cause: number): void {
-  core.trace?.push({
-    id: core.traced,
-    at: core.at,
-    step: core.steps,
+export function recordMessageLoss(
+  sim: SimulationState,
+  envelope: Envelope,
+  why: LossReason,
+  progress: number,
+  cause: number,
+): void {
+  sim.trace?.push({
+    id: sim.traceCount,
+    at: sim.at,
+    step: sim.steps,
     cause,
     kind: 'gone',
-    node: core.nodeAt(parcel.to).planned.id,
-    birth: birthOf(core, parcel),
-    message: parcel.message,
-    send: parcel.send,
+    node: sim.nodeAt(envelope.to).planned.id,
+    birth: getMessageId(sim, envelope),
+    message: envelope.message,
+    send: envelope.sendId,
     why,
     progress,
   })
-  core.traced++
+  sim.traceCount++
 }
 
-export const progressOf = (core: SimulationState, due: ScheduledEvent): number => {
-  const sentAt = due.parcel?.key.sentAt ?? core.at
-  const end = due.parcel?.doom ? 0.5 : 1
-  return due.at > sentAt ? Math.min(end, (end * (core.at - sentAt)) / (due.at - sentAt)) : end
+export const getMessageProgress = (sim: SimulationState, event: ScheduledEvent): number => {
+  const sentAt = event.envelope?.key.sentAt ?? sim.at
+  const end = event.envelope?.loss ? 0.5 : 1
+  return event.at > sentAt ? Math.min(end, (end * (sim.at - sentAt)) / (event.at - sentAt)) : end
 }
 
-/** A new cut stops what is under way; a message that is held is under way, one that waits at a slow node is not. */
-export function stopBlocked(core: SimulationState, cause: number): void {
-  const stopped = ({ parcel, slowed }: ScheduledEvent): boolean =>
-    parcel !== null &&
-    parcel.doom === null &&
+/** Drops in-flight and held messages whose link is now cut, except those queued at a slow node. */
+export function dropBlockedMessages(sim: SimulationState, cause: number): void {
+  const isBlocked = ({ envelope, slowed }: ScheduledEvent): boolean =>
+    envelope !== null &&
+    envelope.loss === null &&
     !slowed &&
-    (isParted(core, parcel.from, parcel.to) ||
-      isCut(core.links.get(parcel.from, parcel.to, core.nodes).fault, parcel.message.type))
-  for (const due of core.agenda.remove((each) => each.kind === 'message' && stopped(each))) {
-    if (due.parcel) gone(core, due.parcel, 'blocked', progressOf(core, due), cause)
+    (isPartitioned(sim, envelope.from, envelope.to) ||
+      isLinkCut(sim.links.get(envelope.from, envelope.to, sim.nodes).fault, envelope.message.type))
+  for (const event of sim.eventQueue.remove((queued) => queued.kind === 'message' && isBlocked(queued))) {
+    if (event.envelope) recordMessageLoss(sim, event.envelope, 'blocked', getMessageProgress(sim, event), cause)
   }
-  const blocked = core.held.filter((held) => stopped(held.due))
+  const blocked = sim.heldMessages.filter((held) => isBlocked(held.event))
   if (blocked.length === 0) return
-  core.held = core.held.filter((held) => !stopped(held.due))
-  for (const held of blocked) if (held.due.parcel) gone(core, held.due.parcel, 'blocked', heldProgress(held), cause)
+  sim.heldMessages = sim.heldMessages.filter((held) => !isBlocked(held.event))
+  for (const held of blocked)
+    if (held.event.envelope) recordMessageLoss(sim, held.event.envelope, 'blocked', getHeldProgress(held), cause)
 }
 
-export const heldProgress = ({ due, at, left }: Held): number => {
-  const sentAt = due.parcel?.key.sentAt ?? at
-  return at + left > sentAt ? (at - sentAt) / (at - sentAt + left) : 0
+export const getHeldProgress = ({ event, heldAt, remainingUs }: HeldMessage): number => {
+  const sentAt = event.envelope?.key.sentAt ?? heldAt
+  return heldAt + remainingUs > sentAt ? (heldAt - sentAt) / (heldAt - sentAt + remainingUs) : 0
 }

@@ -1,10 +1,10 @@
 import type { InterventionOf } from './interventions.ts'
 import type { Scenario } from './scenario.ts'
 
-/** A knob at a value, or a safety rule on or off. */
+/** A knob value, or the on/off state of a safety rule. */
 export type Setting = Omit<InterventionOf<'set'>, 'atMs'>
 
-/** The scenario that begins with that setting. */
+/** Returns the scenario with the setting applied from the start. */
 export function withSetting(scenario: Scenario, { knob, value, rule, on }: Setting): Scenario {
   if (knob !== undefined) return { ...scenario, knobs: { ...scenario.knobs, [knob]: value } }
   if (rule === undefined) return scenario

@@ -1,107 +1,107 @@
 import { EventQueue } from './event-queue.ts'
 import type { Clock } from './clock.ts'
 import type { Config, Reducer, StepInfo, Message, Micros, NodeState, Op } from './protocol.ts'
-import type { Drawn, Intervention } from './interventions.ts'
-import { Links } from './links.ts'
-import type { BirthKey } from './network.ts'
+import type { PartitionPath, Intervention } from './interventions.ts'
+import { LinkTable } from './link-table.ts'
+import type { MessageKey } from './network.ts'
 import type { Plan, PlannedNode } from './plan.ts'
-import type { Lanes } from './random.ts'
+import type { DrawPrefix } from './random.ts'
 import type { Stepper } from './statechart.ts'
-import type { Loss, TraceEvent } from './trace.ts'
+import type { LossReason, TraceEvent } from './trace.ts'
 import type { InterventionStatus, OperationRecord } from './world.ts'
 
 /**
- * The shell of a running simulation: mutable and small; what it holds is immutable. The other files of the engine are functions
- * on it: `node-lifecycle.ts` (boot, crash, pause), `send-message.ts` (messages), `timers.ts`, `dispatch.ts` (one event into one machine), `requests.ts`
- * (clients' operations), `apply-intervention.ts` (the script). `simulation.ts` owns the loop.
+ * All mutable state of a running simulation. Most of the values that it holds are immutable.
+ *
+ * `simulation.ts` runs the event loop. The functions that operate on this state are in `node-lifecycle.ts`,
+ * `send-message.ts`, `timers.ts`, `dispatch.ts`, `requests.ts` and `apply-intervention.ts`.
  */
 export class SimulationState {
   readonly plan: Plan
-  readonly agenda: EventQueue<ScheduledEvent>
-  readonly links: Links
+  readonly eventQueue: EventQueue<ScheduledEvent>
+  readonly links: LinkTable
   readonly nodes: NodeRuntime[] = []
-  readonly index = new Map<string, number>()
-  readonly folds: readonly Reducer<unknown>[]
+  readonly indexById = new Map<string, number>()
+  readonly reducers: readonly Reducer<unknown>[]
   readonly trace: TraceEvent[] | null
 
   at: Micros = 0
   steps = 0
-  /** Trace events so far, recorded or not: the next one's id. */
-  traced = 0
+  /** The number of trace events so far, even if they are not recorded. Also the id of the next event. */
+  traceCount = 0
   seq = 0
-  /** Messages that nodes have put on the wire, whatever became of them, and all that was in them. */
+  /** The number and total size of all sent messages, including undelivered ones. */
   messagesSent = 0
   bytesSent = 0
   config: Config
-  memories: unknown[] = []
+  reducerStates: unknown[] = []
   operations: OperationRecord[] = []
-  held: Held[] = []
-  armed: Armed[] = []
-  /** The learner has changed a message: from then on machines may meet what no machine would send. */
-  tampered = false
-  /** How many copies there are of a message that the learner has duplicated. */
-  copies: ReadonlyMap<BirthKey, number> = new Map()
-  readonly lineStates: Map<Intervention, InterventionStatus>
-  /** The side of each node in the partition; null: none, or this node is on no side. */
+  heldMessages: HeldMessage[] = []
+  armedSelectors: ArmedSelector[] = []
+  /** True once a `tamper` intervention has been applied. State machines may then receive malformed messages. */
+  wasTampered = false
+  /** The highest copy number of each message that a `duplicate` intervention has copied. */
+  duplicateCounts: ReadonlyMap<MessageKey, number> = new Map()
+  readonly statuses: Map<Intervention, InterventionStatus>
   partition: Partition | null = null
-  /** Two lanes of the running checksum. */
-  sumA = 0x2545f491
-  sumB = 0x5bd1e995
+  /** The two hash lanes of the running checksum. */
+  checksumA = 0x2545f491
+  checksumB = 0x5bd1e995
 
   constructor(
     plan: Plan,
-    folds: readonly Reducer<unknown>[],
+    reducers: readonly Reducer<unknown>[],
     trace: TraceEvent[] | null,
-    due: readonly ScheduledEvent[] = [],
+    events: readonly ScheduledEvent[] = [],
   ) {
     this.plan = plan
-    this.folds = folds
+    this.reducers = reducers
     this.trace = trace
     this.config = plan.config
-    this.agenda = new EventQueue(due)
-    this.links = new Links(plan)
-    this.lineStates = new Map()
+    this.eventQueue = new EventQueue(events)
+    this.links = new LinkTable(plan)
+    this.statuses = new Map()
   }
 
   nodeAt(index: number): NodeRuntime {
-    const shell = this.nodes[index]
-    if (!shell) throw new RangeError(`no node ${index}`)
-    return shell
+    const node = this.nodes[index]
+    if (!node) throw new RangeError(`no node ${index}`)
+    return node
   }
 
   indexOf(id: string): number {
-    const index = this.index.get(id)
+    const index = this.indexById.get(id)
     if (index === undefined) throw new RangeError(`no node ${id}`)
     return index
   }
 
-  beginToObserve(): void {
-    const nodes = this.nodes.map(({ now }) => now)
-    this.memories = this.folds.map((fold) => {
+  startReducers(): void {
+    const nodes = this.nodes.map(({ state }) => state)
+    this.reducerStates = this.reducers.map((reducer) => {
       try {
-        return fold.start(nodes, this.config)
+        return reducer.start(nodes, this.config)
       } catch (error) {
         return new FailedReducer(error)
       }
     })
   }
 
-  /** Shows every fold what a node has just been through. One that throws knows no more; the run and the others go on. */
-  observe(event: StepInfo, before: NodeState, after: NodeState): void {
-    const { folds, memories, config } = this
-    for (let i = 0; i < folds.length; i++) {
-      const memory = memories[i]
-      if (memory instanceof FailedReducer) continue
+  /** Passes a step to every reducer. A reducer that throws is marked as failed, and the others continue. */
+  stepReducers(event: StepInfo, before: NodeState, after: NodeState): void {
+    const { reducers, reducerStates, config } = this
+    for (let i = 0; i < reducers.length; i++) {
+      const state = reducerStates[i]
+      if (state instanceof FailedReducer) continue
       try {
-        memories[i] = (folds[i] as Reducer<unknown>).step(memory, event, before, after, config)
+        reducerStates[i] = (reducers[i] as Reducer<unknown>).step(state, event, before, after, config)
       } catch (error) {
-        memories[i] = new FailedReducer(error)
+        reducerStates[i] = new FailedReducer(error)
       }
     }
   }
 }
 
-/** What is left of a fold that has thrown: whoever asks what it remembers gets the error. */
+/** Replaces the state of a reducer that has thrown. Reading that state rethrows the error. */
 export class FailedReducer {
   readonly error: unknown
 
@@ -114,145 +114,153 @@ export interface Partition {
   readonly sides: readonly (readonly string[])[]
   readonly sideOf: ReadonlyMap<number, number>
   readonly since: Micros
-  readonly along: Drawn | undefined
+  readonly path: PartitionPath | undefined
 }
 
-/** `ask` and `letGo` are the world's doing; the rest is handed to a node. */
+/** `ask` issues a workload request and `letGo` releases a held message. The other kinds are handled by a node. */
 export type ScheduledEventKind = 'start' | 'message' | 'timer' | 'op' | 'nextOp' | 'ask' | 'letGo'
 
-/** One thing on the agenda. One class for all kinds, so that the heap sees one shape. */
+/** An entry in the event queue. All kinds share one class, so that the heap code stays monomorphic. */
 export class ScheduledEvent {
   readonly at: Micros
   readonly seq: number
   readonly kind: ScheduledEventKind
-  readonly node: number
+  readonly nodeIndex: number
   readonly cause: number
-  readonly parcel: Envelope | null
-  /** The name of the timer. */
+  readonly envelope: Envelope | null
   readonly timer: string | null
-  /** Of an `op` that an operator has asked for, or of an `ask`. */
-  readonly request: Op | Round | null
-  /** Already waited its turn at a slow node. */
+  /** The operator command of an `op` event, or the workload position of an `ask` event. */
+  readonly request: Op | WorkloadCursor | null
+  /** True if a slow node has already delayed this event. */
   readonly slowed: boolean
 
   constructor(
     at: Micros,
     seq: number,
     kind: ScheduledEventKind,
-    node: number,
+    nodeIndex: number,
     cause: number,
-    parcel: Envelope | null = null,
+    envelope: Envelope | null = null,
     timer: string | null = null,
-    request: Op | Round | null = null,
+    request: Op | WorkloadCursor | null = null,
     slowed = false,
   ) {
     this.at = at
     this.seq = seq
     this.kind = kind
-    this.node = node
+    this.nodeIndex = nodeIndex
     this.cause = cause
-    this.parcel = parcel
+    this.envelope = envelope
     this.timer = timer
     this.request = request
     this.slowed = slowed
   }
 
-  /** The same thing at another time. */
-  moved(at: Micros, seq: number, slowed = this.slowed): ScheduledEvent {
-    return new ScheduledEvent(at, seq, this.kind, this.node, this.cause, this.parcel, this.timer, this.request, slowed)
+  reschedule(at: Micros, seq: number, slowed = this.slowed): ScheduledEvent {
+    return new ScheduledEvent(
+      at,
+      seq,
+      this.kind,
+      this.nodeIndex,
+      this.cause,
+      this.envelope,
+      this.timer,
+      this.request,
+      slowed,
+    )
   }
 }
 
-/** A message on its way. */
+/** A message in transit, with its routing data. */
 export interface Envelope {
   readonly from: number
   readonly to: number
   readonly message: Message
-  /** What names it for the draws, together with `copy`. */
-  readonly key: BirthKey
+  /** Together with `copy`, identifies the message for keyed random draws. */
+  readonly key: MessageKey
   readonly copy: number
-  /** The trace id of its sending. */
-  readonly send: number
-  /** It will never arrive: what ends it half way. */
-  readonly doom: Loss | null
+  /** The trace id of the message's `'send'` event. */
+  readonly sendId: number
+  /** Why the message will be lost halfway, or null if it will arrive. */
+  readonly loss: LossReason | null
 }
 
-export interface Held {
-  readonly due: ScheduledEvent
-  readonly at: Micros
-  /** How far it still has to go. */
-  readonly left: Micros
+export interface HeldMessage {
+  readonly event: ScheduledEvent
+  readonly heldAt: Micros
+  /** The travel time that remains when the message is released. */
+  readonly remainingUs: Micros
 }
 
-/** A selector that waits for its message. */
-export interface Armed {
-  readonly line: Intervention
+/** A message intervention that is waiting for a matching message to be sent. */
+export interface ArmedSelector {
+  readonly intervention: Intervention
   readonly from: number
   readonly to: number
   readonly type: string | null
-  /** How many more to let pass. */
+  /** The number of matching messages to let through first. */
   readonly skip: number
 }
 
-/** A line of the workload, which may ask again and again, and how many times it has. */
-export interface Round {
-  readonly line: number
+/** An entry of the workload, and the number of requests that it has issued so far. */
+export interface WorkloadCursor {
+  readonly specIndex: number
   readonly round: number
 }
 
-/** A timer's slot; stays when the timer stops, so that its place on the agenda can be used again. */
-export interface Timer {
+/** The state of one named timer. It is kept when the timer stops, so that its queued event can be reused. */
+export interface TimerSlot {
   readonly name: string
-  /** `electionTimeout`, made once. */
-  readonly event: string
+  /** The cached event type, such as `electionTimeout`. */
+  readonly eventType: string
   readonly eventHash: number
-  /** For the draws of how long it runs, and of what its event brings. */
-  readonly lengths: Lanes
-  readonly randoms: Lanes
+  /** Key prefixes for drawing the timer's duration and the `random` value of its event. */
+  readonly durationPrefix: DrawPrefix
+  readonly randomPrefix: DrawPrefix
   running: boolean
   seq: number
   startedAt: Micros
-  /** The node's clock shows one of these and what lies between when it fires. */
-  firstMono: Micros
-  lastMono: Micros
-  /** Both are for `dueOf`, which knows whether they are drawn yet. */
-  due: Micros
+  /** The range of monotonic clock readings within which the timer fires. */
+  minMono: Micros
+  maxMono: Micros
+  /** The deadline in true and in monotonic time. Both are drawn lazily, so call `getTimerDeadline` first. */
+  dueAt: Micros
   dueMono: Micros
   k: number
   cause: number
-  /** Its entry on the agenda: never later than `due`. */
+  /** The timer's entry in the event queue, which is never later than `dueAt`. */
   queued: ScheduledEvent | null
 }
 
-/** One node: its immutable state, and what the engine keeps for it. */
+/** The engine's mutable record for one node: its immutable state, clock, timers, disk and faults. */
 export interface NodeRuntime {
   readonly index: number
   planned: PlannedNode
   stepper: Stepper<unknown>
-  now: NodeState
+  state: NodeState
   clock: Clock
-  timers: Timer[]
-  /** What `persist` stored last, and what of it survives a crash. They differ under `noFsync`. */
+  timers: TimerSlot[]
+  /** The last persisted value, and the value that survives a crash. They differ only under `noFsync`. */
   disk: unknown
-  synced: unknown
+  syncedDisk: unknown
   diskFull: boolean
   noFsync: boolean
-  slowBy: Micros
+  slowUs: Micros
   busyUntil: Micros
-  waiting: ScheduledEvent[]
+  deferred: ScheduledEvent[]
   removed: boolean
-  boots: number
-  /** Clients: operations that wait, the open one's place in `operations` (-1: none), and the present process. */
-  queue: Op[]
-  open: number
-  life: number
+  bootCount: number
+  /** Client state: queued operations, index of the open one (or -1), and number of `unknown` outcomes. */
+  pendingOps: Op[]
+  openOpIndex: number
+  generation: number
   lastRequestAt: Micros
-  requestsThen: number
+  requestSeq: number
 }
 
-export const cloneNodeRuntime = (shell: NodeRuntime): NodeRuntime => ({
-  ...shell,
-  timers: shell.timers.map((timer) => ({ ...timer })),
-  waiting: shell.waiting.slice(),
-  queue: shell.queue.slice(),
+export const cloneNodeRuntime = (node: NodeRuntime): NodeRuntime => ({
+  ...node,
+  timers: node.timers.map((timer) => ({ ...timer })),
+  deferred: node.deferred.slice(),
+  pendingOps: node.pendingOps.slice(),
 })

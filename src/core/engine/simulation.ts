@@ -1,138 +1,142 @@
-import { apply, arm, refuse, waitsForMessage } from './apply-intervention.ts'
-import { micros, millis, type Config, type Reducer, type Micros, type NodeState, type Op } from './protocol.ts'
+import { applyIntervention, armSelector, skipIntervention, waitsForMessage } from './apply-intervention.ts'
+import { msToMicros, microsToMs, type Config, type Reducer, type Micros, type NodeState, type Op } from './protocol.ts'
 import {
   cloneNodeRuntime,
   SimulationState,
   FailedReducer,
-  type Armed,
+  type ArmedSelector,
   type ScheduledEvent,
-  type Held,
+  type HeldMessage,
   type Partition,
-  type Round,
+  type WorkloadCursor,
   type NodeRuntime,
-  type Timer,
+  type TimerSlot,
 } from './simulation-state.ts'
 import { createStepLimitError, getStepLimit } from './budget.ts'
-import { plainEvent } from './machine-events.ts'
+import { createMachineEvent } from './machine-events.ts'
 import { LimitExceededError } from './errors.ts'
-import { deliver, handle } from './dispatch.ts'
+import { deliverMessage, dispatchEvent } from './dispatch.ts'
 import type { Intervention } from './interventions.ts'
 import { crashOnBadInput } from './crash.ts'
-import * as life from './node-lifecycle.ts'
-import type { LinkChange } from './links.ts'
+import * as lifecycle from './node-lifecycle.ts'
+import type { LinkSnapshot } from './link-table.ts'
 import type { Plan } from './plan.ts'
-import { letGo } from './message-faults.ts'
-import { ask, giveNext, operate, scheduleWorkload } from './requests.ts'
-import { checksumOf } from './checksum.ts'
-import { postpone, randomOfTimer, ripe } from './timers.ts'
+import { releaseHeldMessage } from './message-faults.ts'
+import { issueWorkloadRequest, startNextClientOp, runOperatorCommand, scheduleWorkload } from './requests.ts'
+import { computeChecksum } from './checksum.ts'
+import { postponeEvent, createTimerRandom, getExpiredTimer } from './timers.ts'
 import type { TraceEvent } from './trace.ts'
 import type { InterventionStatus, OperationRecord, World } from './world.ts'
-import { worldOf } from './world-snapshot.ts'
+import { buildWorld } from './world-snapshot.ts'
 import { type FuelUsage } from './cooperative-scheduler.ts'
 
-export interface Options {
-  // oxlint-disable-next-line no-explicit-any -- each fold has a memory of its own type
-  readonly folds?: readonly Reducer<any>[]
-  /** Recorded to, if given. */
+export interface SimulationOptions {
+  // oxlint-disable-next-line no-explicit-any -- each reducer has its own state type
+  readonly reducers?: readonly Reducer<any>[]
+  /** If given, trace events are appended to this array. */
   readonly trace?: TraceEvent[]
 }
 
-/** No model needs so many. */
-const STEPS_AT_ONCE = 100_000
-const endless = (at: Micros): Error =>
-  new LimitExceededError('', `more than ${STEPS_AT_ONCE} steps at ${millis(at)} ms`, 'a run in which time passes')
+/** Guards against runs in which time never advances. No protocol needs this many steps in one instant. */
+const MAX_STEPS_PER_INSTANT = 100_000
+const createLivelockError = (at: Micros): Error =>
+  new LimitExceededError(
+    '',
+    `more than ${MAX_STEPS_PER_INSTANT} steps at ${microsToMs(at)} ms`,
+    'a run in which time passes',
+  )
 
-/** Everything of a simulation between two instants. What it holds is immutable or copied. */
-export interface Snapshot {
+/** The complete state of a simulation between two instants. Its contents are immutable or copied. */
+export interface SimulationSnapshot {
   readonly at: Micros
   readonly steps: number
-  readonly traced: number
+  readonly traceCount: number
   readonly seq: number
   readonly messagesSent: number
   readonly bytesSent: number
-  readonly sums: readonly [number, number]
+  readonly checksums: readonly [number, number]
   readonly config: Config
-  readonly due: readonly ScheduledEvent[]
-  readonly shells: readonly NodeRuntime[]
-  readonly links: readonly LinkChange[]
+  readonly events: readonly ScheduledEvent[]
+  readonly nodes: readonly NodeRuntime[]
+  readonly links: readonly LinkSnapshot[]
   readonly partition: Partition | null
-  readonly held: readonly Held[]
-  readonly armed: readonly Armed[]
-  readonly copies: SimulationState['copies']
+  readonly heldMessages: readonly HeldMessage[]
+  readonly armedSelectors: readonly ArmedSelector[]
+  readonly duplicateCounts: SimulationState['duplicateCounts']
   readonly operations: readonly OperationRecord[]
-  readonly lineStates: ReadonlyMap<Intervention, InterventionStatus>
-  readonly memories: readonly unknown[]
-  readonly tampered: boolean
+  readonly statuses: ReadonlyMap<Intervention, InterventionStatus>
+  readonly reducerStates: readonly unknown[]
+  readonly wasTampered: boolean
 }
 
 /**
- * The loop: takes the next due event, hands it to its node, carries out the effects. Within one instant, events run in the order in
- * which they were put on the agenda; a script line runs once its instant is dry, and the instant runs dry again before the next.
+ * The discrete-event loop: takes the next event, dispatches it to its node and executes the effects.
+ *
+ * Events of the same instant run in the order in which they were queued. Each intervention runs only when no event is
+ * left at its instant.
  */
 export class Simulation {
   readonly plan: Plan
-  private readonly core: SimulationState
+  private readonly sim: SimulationState
   private readonly stepLimit: number
   private readonly fuelUsage: Readonly<FuelUsage> | undefined
-  /** The first line of the script that has not been carried out. */
-  private line = 0
-  /** Lines before this one have been armed. */
-  private armedTo = 0
-  /** Selectors of the present instant that cannot be armed, and why: said when their turn comes. */
-  private readonly misfits = new Map<Intervention, string>()
-  /** How many steps there had been when the present instant began. */
-  private stepsBefore = 0
+  private scriptIndex = 0
+  /** Selectors before this script index have been armed. */
+  private armedUpTo = 0
+  /** Reasons why selectors of the current instant could not be armed, recorded when each is reached. */
+  private readonly skipReasons = new Map<Intervention, string>()
+  private stepsAtInstantStart = 0
 
   /** Throws a `LimitExceededError` if the plan has more nodes or requests than its budget allows. */
-  constructor(plan: Plan, options: Options = {}, from?: Snapshot) {
+  constructor(plan: Plan, options: SimulationOptions = {}, snapshot?: SimulationSnapshot) {
     this.plan = plan
     this.stepLimit = getStepLimit(plan, plan.budget)
     this.fuelUsage = plan.protocol.source?.fuelUsage
-    this.core = new SimulationState(plan, options.folds ?? [], options.trace ?? null, from?.due)
-    if (from) this.restore(from)
-    else this.begin()
+    this.sim = new SimulationState(plan, options.reducers ?? [], options.trace ?? null, snapshot?.events)
+    if (snapshot) this.restore(snapshot)
+    else this.initialize()
   }
 
   get at(): Micros {
-    return this.core.at
+    return this.sim.at
   }
 
   get steps(): number {
-    return this.core.steps
+    return this.sim.steps
   }
 
-  get traced(): number {
-    return this.core.traced
+  get traceCount(): number {
+    return this.sim.traceCount
   }
 
-  /** As in `world()`, but without a copy: it changes with the next step. */
+  /** The live client history. Unlike `world().operations`, it is not a copy and changes with each step. */
   get operations(): readonly OperationRecord[] {
-    return this.core.operations
+    return this.sim.operations
   }
 
-  /** The states of the nodes in `world()`, which cost much less than all of it. */
-  get states(): readonly NodeState[] {
-    return this.core.nodes.filter(({ removed }) => !removed).map(({ now }) => now)
+  /** The states of all present nodes. Much cheaper than `world()`. */
+  get nodeStates(): readonly NodeState[] {
+    return this.sim.nodes.filter(({ removed }) => !removed).map(({ state }) => state)
   }
 
-  /** When the next thing is due, script included; Infinity when nothing is. */
+  /** The time of the next event or intervention, or Infinity if there is none. */
   get nextAt(): Micros {
-    return Math.min(this.core.agenda.next?.at ?? Infinity, this.lineAt)
+    return Math.min(this.sim.eventQueue.next?.at ?? Infinity, this.nextInterventionAt)
   }
 
-  private get lineAt(): Micros {
-    const line = this.plan.script[this.line]
-    return line ? micros(line.atMs) : Infinity
+  private get nextInterventionAt(): Micros {
+    const intervention = this.plan.script[this.scriptIndex]
+    return intervention ? msToMicros(intervention.atMs) : Infinity
   }
 
-  /** Nothing is left to do in the present instant. */
-  get dry(): boolean {
-    return this.nextAt > this.core.at
+  /** True if no event or intervention is left at the current instant. */
+  get isInstantDone(): boolean {
+    return this.nextAt > this.sim.at
   }
 
   /**
-   * One step: an event handled, or a line of the script carried out. False when nothing is due up to `until`.
-   * Throws `Interrupted`, or a `LimitExceededError` once the budget is used up. Neither changes the state.
+   * Handles one event or intervention. Returns false if nothing is due up to `until`. Throws `Interrupted`, or a
+   * `LimitExceededError` once the budget is used up. Neither changes the state.
    */
   step(until: Micros = Infinity): boolean {
     const { fuelUsage } = this
@@ -146,210 +150,216 @@ export class Simulation {
   }
 
   private takeStep(until: Micros): boolean {
-    const { core } = this
-    const { agenda } = core
+    const { sim } = this
+    const { eventQueue } = sim
     for (;;) {
-      const { next } = agenda
-      const { lineAt } = this
-      const at = next && next.at <= lineAt ? next.at : lineAt
+      const { next } = eventQueue
+      const { nextInterventionAt } = this
+      const at = next && next.at <= nextInterventionAt ? next.at : nextInterventionAt
       if (at > until || at === Infinity) return false
-      if (core.steps > this.stepLimit) throw createStepLimitError(this.plan, this.stepLimit)
-      if (at > core.at || core.steps === 0) this.openInstant(at)
-      else if (core.steps - this.stepsBefore > STEPS_AT_ONCE) throw endless(at)
-      if (next && next.at <= lineAt) {
-        agenda.pop()
-        if (this.run(next)) return true
+      if (sim.steps > this.stepLimit) throw createStepLimitError(this.plan, this.stepLimit)
+      if (at > sim.at || sim.steps === 0) this.beginInstant(at)
+      else if (sim.steps - this.stepsAtInstantStart > MAX_STEPS_PER_INSTANT) throw createLivelockError(at)
+      if (next && next.at <= nextInterventionAt) {
+        eventQueue.pop()
+        if (this.processEventSafely(next)) return true
       } else {
-        const line = this.plan.script[this.line++] as Intervention
-        const misfit = this.misfits.get(line)
-        if (misfit === undefined && waitsForMessage(line)) continue
-        core.steps++
-        if (misfit === undefined) apply(core, line)
-        else refuse(core, line, misfit)
+        const intervention = this.plan.script[this.scriptIndex++] as Intervention
+        const skipReason = this.skipReasons.get(intervention)
+        if (skipReason === undefined && waitsForMessage(intervention)) continue
+        sim.steps++
+        if (skipReason === undefined) applyIntervention(sim, intervention)
+        else skipIntervention(sim, intervention, skipReason)
         return true
       }
     }
   }
 
-  /** Everything that is due up to and including `until`; the clock then shows `until`. */
+  /** Runs every step up to and including `until`, then advances the time to `until`. */
   runTo(until: Micros): void {
     while (this.step(until));
-    this.core.at = Math.max(this.core.at, until)
+    this.sim.at = Math.max(this.sim.at, until)
   }
 
-  /** The present state; clocks as they are at `at`, which may be later than the last event. */
-  world(at: Micros = this.core.at): World {
-    return worldOf(this.core, at)
+  /** Returns the current state, with clocks read at `at`, which may be later than the last event. */
+  world(at: Micros = this.sim.at): World {
+    return buildWorld(this.sim, at)
   }
 
-  /** Throws what the fold has thrown, if it has. */
-  memoryOf<H>(fold: Reducer<H>): H {
-    const { folds, memories } = this.core
-    const place = folds.indexOf(fold)
-    if (place < 0) throw new RangeError(`this simulation does not keep ${fold.id}`)
-    const memory = memories[place]
-    if (memory instanceof FailedReducer) throw memory.error
-    return memory as H
+  /** Returns a reducer's current state. Rethrows its error if it has failed. */
+  getReducerState<State>(reducer: Reducer<State>): State {
+    const { reducers, reducerStates } = this.sim
+    const index = reducers.indexOf(reducer)
+    if (index < 0) throw new RangeError(`this simulation does not keep ${reducer.id}`)
+    const state = reducerStates[index]
+    if (state instanceof FailedReducer) throw state.error
+    return state as State
   }
 
-  /** Four base32 characters over all events so far and the clients' answers. */
+  /** Returns a four-character checksum of all events and client responses so far. */
   checksum(): string {
-    return checksumOf(this.core)
+    return computeChecksum(this.sim)
   }
 
-  /** Only between instants. */
-  snapshot(): Snapshot {
-    const { core } = this
+  /** Copies the state for a checkpoint. Call it only between instants. */
+  snapshot(): SimulationSnapshot {
+    const { sim } = this
     return {
-      at: core.at,
-      steps: core.steps,
-      traced: core.traced,
-      seq: core.seq,
-      messagesSent: core.messagesSent,
-      bytesSent: core.bytesSent,
-      sums: [core.sumA, core.sumB],
-      config: core.config,
-      due: core.agenda.items.slice(),
-      shells: core.nodes.map(cloneNodeRuntime),
-      links: core.links.changes(),
-      partition: core.partition,
-      held: core.held,
-      armed: core.armed,
-      copies: core.copies,
-      operations: core.operations.slice(),
-      lineStates: new Map(core.lineStates),
-      memories: core.memories.slice(),
-      tampered: core.tampered,
+      at: sim.at,
+      steps: sim.steps,
+      traceCount: sim.traceCount,
+      seq: sim.seq,
+      messagesSent: sim.messagesSent,
+      bytesSent: sim.bytesSent,
+      checksums: [sim.checksumA, sim.checksumB],
+      config: sim.config,
+      events: sim.eventQueue.items.slice(),
+      nodes: sim.nodes.map(cloneNodeRuntime),
+      links: sim.links.snapshot(),
+      partition: sim.partition,
+      heldMessages: sim.heldMessages,
+      armedSelectors: sim.armedSelectors,
+      duplicateCounts: sim.duplicateCounts,
+      operations: sim.operations.slice(),
+      statuses: new Map(sim.statuses),
+      reducerStates: sim.reducerStates.slice(),
+      wasTampered: sim.wasTampered,
     }
   }
 
-  private begin(): void {
-    const { core, plan } = this
-    for (const planned of plan.nodes) life.newShell(core, planned)
-    for (const shell of core.nodes) life.bootFirst(core, shell)
-    core.beginToObserve()
-    for (const shell of core.nodes) life.scheduleStart(core, shell)
-    scheduleWorkload(core)
+  private initialize(): void {
+    const { sim, plan } = this
+    for (const planned of plan.nodes) lifecycle.createNodeRuntime(sim, planned)
+    for (const node of sim.nodes) lifecycle.bootInitialNode(sim, node)
+    sim.startReducers()
+    for (const node of sim.nodes) lifecycle.scheduleNodeStart(sim, node)
+    scheduleWorkload(sim)
   }
 
-  private restore(from: Snapshot): void {
-    const { core } = this
-    core.at = from.at
-    core.steps = from.steps
-    core.traced = from.traced
-    core.seq = from.seq
-    core.messagesSent = from.messagesSent
-    core.bytesSent = from.bytesSent
-    ;[core.sumA, core.sumB] = from.sums
-    core.config = from.config
-    core.nodes.push(...from.shells.map(cloneNodeRuntime))
-    for (const shell of core.nodes) core.index.set(shell.planned.id, shell.index)
-    core.links.restore(from.links, core.nodes)
-    core.partition = from.partition
-    core.held = [...from.held]
-    core.armed = [...from.armed]
-    core.copies = from.copies
-    core.operations = from.operations.slice()
-    for (const [line, state] of from.lineStates) core.lineStates.set(line, state)
-    core.memories = from.memories.slice()
-    core.tampered = from.tampered
-    const first = this.plan.script.findIndex((line) => micros(line.atMs) > from.at)
-    this.line = first < 0 ? this.plan.script.length : first
-    this.armedTo = this.line
+  private restore(snapshot: SimulationSnapshot): void {
+    const { sim } = this
+    sim.at = snapshot.at
+    sim.steps = snapshot.steps
+    sim.traceCount = snapshot.traceCount
+    sim.seq = snapshot.seq
+    sim.messagesSent = snapshot.messagesSent
+    sim.bytesSent = snapshot.bytesSent
+    ;[sim.checksumA, sim.checksumB] = snapshot.checksums
+    sim.config = snapshot.config
+    sim.nodes.push(...snapshot.nodes.map(cloneNodeRuntime))
+    for (const node of sim.nodes) sim.indexById.set(node.planned.id, node.index)
+    sim.links.restore(snapshot.links, sim.nodes)
+    sim.partition = snapshot.partition
+    sim.heldMessages = [...snapshot.heldMessages]
+    sim.armedSelectors = [...snapshot.armedSelectors]
+    sim.duplicateCounts = snapshot.duplicateCounts
+    sim.operations = snapshot.operations.slice()
+    for (const [intervention, state] of snapshot.statuses) sim.statuses.set(intervention, state)
+    sim.reducerStates = snapshot.reducerStates.slice()
+    sim.wasTampered = snapshot.wasTampered
+    const first = this.plan.script.findIndex((intervention) => msToMicros(intervention.atMs) > snapshot.at)
+    this.scriptIndex = first < 0 ? this.plan.script.length : first
+    this.armedUpTo = this.scriptIndex
   }
 
-  private openInstant(at: Micros): void {
-    const { core, misfits } = this
-    core.at = at
-    this.stepsBefore = core.steps
-    if (misfits.size > 0) misfits.clear()
+  private beginInstant(at: Micros): void {
+    const { sim, skipReasons } = this
+    sim.at = at
+    this.stepsAtInstantStart = sim.steps
+    if (skipReasons.size > 0) skipReasons.clear()
     for (;;) {
-      const line = this.plan.script[this.armedTo]
-      if (!line || micros(line.atMs) > at) return
-      this.armedTo++
-      const misfit = waitsForMessage(line) ? arm(core, line) : null
-      if (misfit !== null) misfits.set(line, misfit)
+      const intervention = this.plan.script[this.armedUpTo]
+      if (!intervention || msToMicros(intervention.atMs) > at) return
+      this.armedUpTo++
+      const skipReason = waitsForMessage(intervention) ? armSelector(sim, intervention) : null
+      if (skipReason !== null) skipReasons.set(intervention, skipReason)
     }
   }
 
-  /** A machine that throws is its protocol's mistake, unless it was made to read what the learner wrote. */
-  private run(due: ScheduledEvent): boolean {
+  /** Handles an event. If the state machine throws after a `tamper`, crashes the node; otherwise rethrows. */
+  private processEventSafely(event: ScheduledEvent): boolean {
     try {
-      return this.take(due)
-    } catch (thrown) {
-      if (!this.core.tampered) throw thrown
-      crashOnBadInput(this.core, this.core.nodes[due.node] as NodeRuntime)
+      return this.processEvent(event)
+    } catch (error) {
+      if (!this.sim.wasTampered) throw error
+      crashOnBadInput(this.sim, this.sim.nodes[event.nodeIndex] as NodeRuntime)
       return true
     }
   }
 
-  /** One entry of the agenda. False if it turned out to be nothing: a timer that was stopped or put off. */
-  private take(due: ScheduledEvent): boolean {
-    const { core } = this
-    const shell = core.nodes[due.node] as NodeRuntime
-    const timer = due.kind === 'timer' ? ripe(core, shell, due) : null
-    if (due.kind === 'timer' && !timer) return false
-    core.steps++
-    if (this.waits(shell, due)) return true
-    switch (due.kind) {
+  /** Handles one dequeued event. Returns false if it was for a timer that has been stopped or restarted. */
+  private processEvent(event: ScheduledEvent): boolean {
+    const { sim } = this
+    const node = sim.nodes[event.nodeIndex] as NodeRuntime
+    const timer = event.kind === 'timer' ? getExpiredTimer(sim, node, event) : null
+    if (event.kind === 'timer' && !timer) return false
+    sim.steps++
+    if (this.deferIfBusy(node, event)) return true
+    switch (event.kind) {
       case 'timer':
-        this.fire(shell, timer as Timer)
+        this.fireTimer(node, timer as TimerSlot)
         return true
       case 'message':
-        if (due.parcel) deliver(core, shell, due, due.parcel)
+        if (event.envelope) deliverMessage(sim, node, event, event.envelope)
         return true
       case 'ask':
-        ask(core, due.request as Round)
+        issueWorkloadRequest(sim, event.request as WorkloadCursor)
         return true
       case 'op':
-        operate(core, shell, due.request as Op, due.cause)
+        runOperatorCommand(sim, node, event.request as Op, event.cause)
         return true
       case 'nextOp':
-        giveNext(core, shell, due.cause)
+        startNextClientOp(sim, node, event.cause)
         return true
       case 'start':
-        life.start(core, shell, due.cause)
+        lifecycle.startNode(sim, node, event.cause)
         return true
       case 'letGo': {
-        const held = core.held.find((each) => each.due.cause === due.cause)
-        if (held) letGo(core, held)
+        const held = sim.heldMessages.find((other) => other.event.cause === event.cause)
+        if (held) releaseHeldMessage(sim, held)
         return true
       }
     }
   }
 
-  /** A node that is paused takes nothing; a slow one takes one thing after the other, and not before its time. */
-  private waits(shell: NodeRuntime, due: ScheduledEvent): boolean {
-    const { core } = this
-    const { up } = shell.now
-    const isAsleep = up === 'paused'
-    const isBusy = up === 'up' && !due.slowed && (shell.slowBy > 0 || shell.busyUntil > core.at)
-    if (!isAsleep && !isBusy) return false
-    if (due.kind === 'ask' || due.kind === 'letGo' || due.parcel?.doom) return false
-    if (isAsleep) {
-      shell.waiting.push(due)
+  /** Defers an event if its node is paused or slow, and returns true if it was deferred. */
+  private deferIfBusy(node: NodeRuntime, event: ScheduledEvent): boolean {
+    const { sim } = this
+    const { up } = node.state
+    const isPaused = up === 'paused'
+    const isBusy = up === 'up' && !event.slowed && (node.slowUs > 0 || node.busyUntil > sim.at)
+    if (!isPaused && !isBusy) return false
+    if (event.kind === 'ask' || event.kind === 'letGo' || event.envelope?.loss) return false
+    if (isPaused) {
+      node.deferred.push(event)
     } else {
-      shell.busyUntil = Math.max(core.at, shell.busyUntil) + shell.slowBy
-      postpone(core, shell, due, due.moved(shell.busyUntil, core.seq++, true))
+      node.busyUntil = Math.max(sim.at, node.busyUntil) + node.slowUs
+      postponeEvent(sim, node, event, event.reschedule(node.busyUntil, sim.seq++, true))
     }
     return true
   }
 
-  private fire(shell: NodeRuntime, timer: Timer): void {
-    const { core } = this
+  private fireTimer(node: NodeRuntime, timer: TimerSlot): void {
+    const { sim } = this
     timer.queued = null
     timer.running = false
-    core.trace?.push({
-      id: core.traced,
-      at: core.at,
-      step: core.steps,
+    sim.trace?.push({
+      id: sim.traceCount,
+      at: sim.at,
+      step: sim.steps,
       cause: timer.cause,
       kind: 'timer',
-      node: shell.planned.id,
+      node: node.planned.id,
       name: timer.name,
       forced: false,
     })
-    const trace = core.traced++
-    handle(core, shell, plainEvent(core, shell, randomOfTimer(timer), timer.event), timer.eventHash, trace)
+    const traceId = sim.traceCount++
+    dispatchEvent(
+      sim,
+      node,
+      createMachineEvent(sim, node, createTimerRandom(timer), timer.eventType),
+      timer.eventHash,
+      traceId,
+    )
   }
 }

@@ -3,14 +3,19 @@ import { describe, expect, test } from 'vitest'
 import { transition } from 'xstate'
 import { loadProtocol, protocolIds } from '../../content/protocol-registry.ts'
 import type { Role } from './protocol.ts'
-import { compile } from './statechart.ts'
+import { compileStatechart } from './statechart.ts'
 import type { MachineState } from './statechart.ts'
-import { statesBelow } from './statechart/chart.ts'
-import { machineOf } from './statechart/machine.ts'
-import type { Decide } from './statechart/machine.ts'
-import { deep } from './testing/deep.ts'
-import { reduce, toggle, toggleContext, toggleEvents } from './testing/toggle.ts'
-import type { ToggleState } from './testing/toggle.ts'
+import { getDescendantStates } from './statechart/traversal.ts'
+import { buildMachine } from './statechart/machine.ts'
+import type { ActionHandler } from './statechart/machine.ts'
+import { nestedMachine } from './testing/nested-machine.ts'
+import {
+  stepBenchmarkByHand,
+  benchmarkMachine,
+  benchmarkContext,
+  createBenchmarkEvents,
+} from './testing/benchmark-machine.ts'
+import type { BenchmarkState } from './testing/benchmark-machine.ts'
 
 type Machine = Role['machine']
 
@@ -18,25 +23,25 @@ interface Context {
   readonly n: number
 }
 
-/** The chart of a machine, with actions that only tell that they were asked, and guards that answer by `n`, each in its own way. */
-function told({ config, implementations }: Machine): Machine {
+/** Copies a machine, replacing its actions with stubs that record their calls and its guards with hashes of `n`. */
+function withStubs({ config, implementations }: Machine): Machine {
   const action =
-    (name: string): Decide =>
-    (context, event, step) => {
+    (name: string): ActionHandler =>
+    (context, event, api) => {
       const { n } = context as Context
-      step.ask([{ type: 'told', params: { name, by: event.type, n } }])
-      return n % 5 === 0 ? context : step.patched(context, { n: n + 1 })
+      api.emit([{ type: 'told', params: { name, by: event.type, n } }])
+      return n % 5 === 0 ? context : api.patchContext(context, { n: n + 1 })
     }
-  const guard = (place: number) => (context: object) =>
-    Math.imul((context as Context).n + 7, 2_654_435_761 + place * 40_503) % 3 === 0
-  return machineOf(
+  const guard = (index: number) => (context: object) =>
+    Math.imul((context as Context).n + 7, 2_654_435_761 + index * 40_503) % 3 === 0
+  return buildMachine(
     { ...config, options: { maxIterations: 1000 } },
     Object.fromEntries(Object.keys(implementations.actions).map((name) => [name, action(name)])),
-    Object.fromEntries(Object.keys(implementations.guards).map((name, place) => [name, guard(place)])),
+    Object.fromEntries(Object.keys(implementations.guards).map((name, index) => [name, guard(index)])),
   )
 }
 
-/** What one event leads to: state, context and effects; or that the machine never comes to rest. */
+/** Returns the state, context and effects of a step, or a marker if the machine loops forever. */
 function outcome(step: () => readonly [unknown, unknown, readonly { type: string; params?: unknown }[]]): unknown {
   try {
     const [value, context, effects] = step()
@@ -51,26 +56,26 @@ function expectSameAsXState(
   machine: Machine,
   start: MachineState<unknown>,
   events: readonly { type: string }[],
-  stepper = compile(machine),
+  stepper = compileStatechart(machine),
 ) {
   let state = start
   for (const event of events) {
     const { leaf, context } = state
-    const ours = outcome(() => {
+    const actual = outcome(() => {
       const { effects, ...next } = stepper.step(state, event)
       state = next
       return [next.leaf.value, next.context, effects]
     })
-    const theirs = outcome(() => {
+    const expected = outcome(() => {
       const [next, effects] = transition(machine, machine.resolveState({ value: leaf.value, context }), event)
       return [next.value, next.context, effects]
     })
-    expect(ours, `${event.type} in ${leaf.path}`).toEqual(theirs)
+    expect(actual, `${event.type} in ${leaf.path}`).toEqual(expected)
   }
 }
 
-/** What waits for no event is taken without leaving the state: as long as that changes something. */
-const staying = machineOf(
+/** A machine with a targetless eventless transition, which repeats while it changes the context. */
+const targetlessMachine = buildMachine(
   {
     id: 'staying',
     initial: 'idle',
@@ -81,90 +86,90 @@ const staying = machineOf(
 )
 
 const protocols = await Promise.all(protocolIds.map(loadProtocol))
-/** Each once, though most protocols share a client. */
+/** All machines without duplicates, since most protocols share the client machine. */
 const machines = new Map([
   ...protocols.flatMap(({ id, roles }) =>
     Object.entries(roles).map(([role, { machine }]) => [machine, `${id}: ${role}`] as const),
   ),
-  [deep, 'one state in another'] as const,
-  [staying, 'a state that is not left'] as const,
+  [nestedMachine, 'nested states'] as const,
+  [targetlessMachine, 'targetless eventless transition'] as const,
 ])
-/** So many fields that contexts are made as those of large protocols are. */
-const fields = Object.fromEntries(Array.from({ length: 20 }, (_, i) => [`field${i}`, i]))
+/** Enough fields for the stepper to use `ContextDrafts`, as it does for large protocols. */
+const padding = Object.fromEntries(Array.from({ length: 20 }, (_, i) => [`field${i}`, i]))
 
-test.each([...machines].map(([machine, name]) => [name, told(machine)] as const))(
-  '%s goes from state to state as in XState, whatever happens',
+test.each([...machines].map(([machine, name]) => [name, withStubs(machine)] as const))(
+  '%s: the stepper matches XState for any event sequence',
   (_name, machine) => {
-    const states = [machine.root, ...statesBelow(machine.root)]
-    const heard = new Set(states.flatMap(({ transitions }) => [...transitions.keys()]))
-    const types = [...heard, 'unheard'].filter((type) => type !== '*')
-    // One for all runs, as for all nodes: none may find in its context what another has left.
-    const stepper = compile(machine)
+    const states = [machine.root, ...getDescendantStates(machine.root)]
+    const handled = new Set(states.flatMap(({ transitions }) => [...transitions.keys()]))
+    const types = [...handled, 'unheard'].filter((type) => type !== '*')
+    // Share one stepper between runs, as nodes do, to check that no context leaks into another.
+    const stepper = compileStatechart(machine)
     const events = fc.array(fc.constantFrom(...types).map((type) => ({ type })))
     fc.assert(
-      fc.property(fc.constantFrom(...stepper.leaves), fc.nat({ max: 99 }), events, (leaf, n, given) =>
-        expectSameAsXState(machine, { leaf, context: { ...fields, n, of: n } }, given, stepper),
+      fc.property(fc.constantFrom(...stepper.leaves), fc.nat({ max: 99 }), events, (leaf, n, sequence) =>
+        expectSameAsXState(machine, { leaf, context: { ...padding, n, of: n } }, sequence, stepper),
       ),
       { numRuns: 30 },
     )
   },
 )
 
-describe('a stepper', () => {
+describe('Stepper', () => {
   const states = {
     down: { on: { go: 'up', misspelt: { actions: 'effect' }, unsure: { guard: 'isSure', target: 'up' } } },
     up: { initial: 'follower', states: { follower: {}, leader: { id: 'boss' } } },
     restless: { always: 'anxious' },
     anxious: { always: 'restless' },
   }
-  const stepper = compile(machineOf({ id: 'm', initial: 'down', states }, {}))
+  const stepper = compileStatechart(buildMachine({ id: 'm', initial: 'down', states }, {}))
   const start = { leaf: stepper.initial, context: {} }
 
-  test('has the states without states as its leaves, and finds one by its whole value', () => {
+  test('lists the atomic states as leaves and finds one by its state value', () => {
     expect(stepper.leaves.slice(0, 3)).toEqual([
       { index: 0, id: 'm.down', value: 'down', path: 'down' },
       { index: 1, id: 'm.up.follower', value: { up: 'follower' }, path: 'up.follower' },
       { index: 2, id: 'boss', value: { up: 'leader' }, path: 'up.leader' },
     ])
-    expect(stepper.leafOf({ up: 'leader' })).toBe(stepper.leaves[2])
-    expect(() => stepper.leafOf('up')).toThrow(
+    expect(stepper.getLeaf({ up: 'leader' })).toBe(stepper.leaves[2])
+    expect(() => stepper.getLeaf('up')).toThrow(
       `Statechart 'm' has no leaf "up"; its leaves are down, up.follower, up.leader, restless, anxious`,
     )
   })
 
-  test('steps a copy that went through JSON like the original', () => {
+  test('accepts a state after a JSON round trip', () => {
     const copy = JSON.parse(JSON.stringify(start))
     expect(stepper.step(copy, { type: 'go' }).leaf.path).toBe('up.follower')
   })
 
-  test('leaves the very same context where nothing waits for an event', () => {
+  test('returns the same context object for an unhandled event', () => {
     expect(stepper.step(start, { type: 'other' }).context).toBe(start.context)
   })
 
-  test('names the rule that is missing', () => {
+  test('names a missing action or guard in the error', () => {
     expect(() => stepper.step(start, { type: 'misspelt' })).toThrow("'m' has no action named effect")
     expect(() => stepper.step(start, { type: 'unsure' })).toThrow("'m' has no guard named isSure")
   })
 
-  test('stops in words where the machine never comes to rest', () => {
-    expect(() => stepper.step({ ...start, leaf: stepper.leafOf('restless') }, { type: 'go' })).toThrow(
+  test('throws if eventless transitions loop forever', () => {
+    expect(() => stepper.step({ ...start, leaf: stepper.getLeaf('restless') }, { type: 'go' })).toThrow(
       "Statechart 'm' is not at rest 1000 microsteps after 'go', in 'restless'",
     )
   })
 })
 
-test('the machine that the benchmark steps is the same to stepper, XState and the reducer written by hand', () => {
-  const stepper = compile(toggle)
-  const events = toggleEvents(300)
-  const start = { leaf: stepper.initial, context: toggleContext }
-  expectSameAsXState(toggle, start, events)
+test('the stepper, XState and the hand-written reducer agree on the benchmark machine', () => {
+  const stepper = compileStatechart(benchmarkMachine)
+  const events = createBenchmarkEvents(300)
+  const start = { leaf: stepper.initial, context: benchmarkContext }
+  expectSameAsXState(benchmarkMachine, start, events)
 
   let stepped: MachineState<unknown> = start
-  let reduced: ToggleState = { value: 'booting', context: toggleContext }
+  let reduced: BenchmarkState = { value: 'booting', context: benchmarkContext }
   const seen = new Set<string>()
   for (const event of events) {
     stepped = stepper.step(stepped, event)
-    ;[reduced] = reduce(reduced, event)
+    ;[reduced] = stepBenchmarkByHand(reduced, event)
     expect(reduced).toEqual({ value: stepped.leaf.value, context: stepped.context })
     seen.add(reduced.value)
   }

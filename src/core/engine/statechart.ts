@@ -1,60 +1,64 @@
 import type { AnyStateMachine, StateValue } from 'xstate'
-import { edgesAt, initialsBelow, journey, statesBelow } from './statechart/chart.ts'
-import type { Edge, State } from './statechart/chart.ts'
-import type { Decide, Deciding, Effect } from './statechart/machine.ts'
-import { Drafts } from './statechart/drafts.ts'
+import {
+  getCandidateTransitions,
+  getInitialStates,
+  getTransitionPath,
+  getDescendantStates,
+} from './statechart/traversal.ts'
+import type { TransitionDef, StateNodeDef } from './statechart/traversal.ts'
+import type { ActionHandler, ActionApi, MachineEffect } from './statechart/machine.ts'
+import { ContextDrafts } from './statechart/context-drafts.ts'
 
-/** A state with none inside: where a machine can be. */
-export interface Leaf {
-  /** Its place among the stepper's `leaves`. */
+/** An atomic state of a statechart (one without child states). */
+export interface LeafState {
+  /** The index in `Stepper.leaves`. */
   readonly index: number
   readonly id: string
   readonly value: StateValue
-  /** For people: `candidate`, or `up.leader`. */
+  /** The dotted state path for display, such as `candidate` or `up.leader`. */
   readonly path: string
 }
 
 export interface MachineState<C> {
-  readonly leaf: Leaf
+  readonly leaf: LeafState
   readonly context: C
 }
 
-/** Where an event has led, and what the machine then asks for, in order: what XState's `transition()` gives as a pair. */
-interface Step<C> extends MachineState<C> {
-  readonly effects: readonly Effect[]
+/** The next state and the ordered effects of one event, like the result of XState's `transition()`. */
+interface StepResult<C> extends MachineState<C> {
+  readonly effects: readonly MachineEffect[]
 }
 
 export interface Stepper<C> {
-  readonly leaves: readonly Leaf[]
-  readonly initial: Leaf
-  /** The leaf with this whole state value. Throws in words when there is none. */
-  leafOf(value: StateValue): Leaf
-  /** Handles one event. Leaf and context are the same ones if nothing touched them. Throws what a rule throws. */
-  step(state: MachineState<C>, event: Happening): Step<C>
+  readonly leaves: readonly LeafState[]
+  readonly initial: LeafState
+  /** Returns the leaf with the given state value. Throws if there is none. */
+  getLeaf(value: StateValue): LeafState
+  /** Handles one event. An unchanged leaf or context keeps its identity. Handler errors propagate. */
+  step(state: MachineState<C>, event: MachineEvent): StepResult<C>
 }
 
-interface Happening {
+interface MachineEvent {
   readonly type: string
 }
 
-/** What a guard is called with. */
-interface Shown {
+interface GuardArgs {
   context: unknown
-  event: Happening
+  event: MachineEvent
 }
 
-type Test = (shown: Shown) => boolean
+type Guard = (args: GuardArgs) => boolean
 
-/** A transition as seen from one leaf. */
+/** A transition, precomputed for one source leaf. */
 interface Transition {
-  readonly test: Test | undefined
-  /** Of the states left, of the transition, of the states entered. */
-  readonly acts: readonly Decide[]
-  readonly to: Row
+  readonly guard: Guard | undefined
+  /** The exit, transition and entry actions, in execution order. */
+  readonly actions: readonly ActionHandler[]
+  readonly to: LeafRow
 }
 
-/** A leaf with its part of the table: the transitions to try, those of the innermost state first. */
-class Row implements Leaf {
+/** A leaf state with its row of the transition table. Transitions of inner states come first. */
+class LeafRow implements LeafState {
   readonly index: number
   readonly id: string
   readonly value: StateValue
@@ -63,11 +67,11 @@ class Row implements Leaf {
   readonly #byType = new Map<string, readonly Transition[]>()
   #eventless: readonly Transition[] | undefined
 
-  /** `find` is asked once for each type of event, and without one for eventless transitions. */
-  constructor(index: number, { id, path }: State, find: (type?: string) => readonly Transition[]) {
+  /** `find` is called once per event type, and once without a type for the eventless transitions. */
+  constructor(index: number, { id, path }: StateNodeDef, find: (type?: string) => readonly Transition[]) {
     this.index = index
     this.id = id
-    this.value = valueOf(path)
+    this.value = toStateValue(path)
     this.path = path.join('.')
     this.#find = find
   }
@@ -77,127 +81,133 @@ class Row implements Leaf {
   }
 
   on(type: string): readonly Transition[] {
-    const known = this.#byType.get(type)
-    if (known) return known
+    const cached = this.#byType.get(type)
+    if (cached) return cached
     const found = this.#find(type)
     this.#byType.set(type, found)
     return found
   }
 }
 
-/** `['up', 'leader']` is written `{ up: 'leader' }`. */
-function valueOf([key, ...rest]: readonly string[]): StateValue {
+/** Converts a path such as `['up', 'leader']` to the state value `{ up: 'leader' }`. */
+function toStateValue([key, ...rest]: readonly string[]): StateValue {
   if (key === undefined) return {}
-  return rest.length === 0 ? key : { [key]: valueOf(rest) }
+  return rest.length === 0 ? key : { [key]: toStateValue(rest) }
 }
 
-function guardOf({ id, implementations }: AnyStateMachine, name: unknown): Test {
-  const guard: unknown = implementations.guards[name as string]
-  if (typeof guard !== 'function') throw new Error(`Statechart '${id}' has no guard named ${String(name)}`)
-  return guard as Test
+function getGuard({ id, implementations }: AnyStateMachine, name: unknown): Guard {
+  const implementation: unknown = implementations.guards[name as string]
+  if (typeof implementation !== 'function') throw new Error(`Statechart '${id}' has no guard named ${String(name)}`)
+  return implementation as Guard
 }
 
-function decideOf({ id, implementations }: AnyStateMachine, name: unknown): Decide {
+function getActionHandler({ id, implementations }: AnyStateMachine, name: unknown): ActionHandler {
   const action: unknown = implementations.actions[name as string]
-  const { decide } = (action ?? {}) as { readonly decide?: Decide }
-  if (!decide) throw new Error(`Statechart '${id}' has no action named ${String(name)} that decides`)
-  return decide
+  const { handler } = (action ?? {}) as { readonly handler?: ActionHandler }
+  if (!handler) throw new Error(`Statechart '${id}' has no action named ${String(name)} that decides`)
+  return handler
 }
 
 const NONE: readonly never[] = []
 
-/** How many transitions one event may lead to. */
-const MICROSTEPS = 1000
+/** The maximum number of eventless transitions after one event. */
+const MAX_MICROSTEPS = 1000
 
 /**
- * Reads a machine's definition once, and then steps it as a table, some fifty times as fast as XState's `transition()`: same state,
- * context and actions. It knows what protocols are written in: states in states, and transitions whose guards and actions are named
- * rules, as `machineOf` joins them. `watch` is told of each transition that is tried, and whether it is taken.
+ * Compiles a machine into a transition table that gives the same results as XState's `transition()`, about 50 times
+ * faster. Supports only nested states and named guards and actions, as created by `buildMachine`. `onTransition` is
+ * called for each transition that is tried.
  */
-export function compile<C>(machine: AnyStateMachine, watch?: (edge: Edge, isTaken: boolean) => void): Stepper<C> {
+export function compileStatechart<C>(
+  machine: AnyStateMachine,
+  onTransition?: (edge: TransitionDef, isTaken: boolean) => void,
+): Stepper<C> {
   const { root } = machine
-  const states = [root, ...statesBelow(root)].filter(({ type }) => type !== 'compound')
+  const states = [root, ...getDescendantStates(root)].filter(({ type }) => type !== 'compound')
   const rows = states.map(
-    (leaf, index) => new Row(index, leaf, (type) => edgesAt(leaf, type).map((edge) => seenFrom(leaf, edge))),
+    (leaf, index) =>
+      new LeafRow(index, leaf, (type) =>
+        getCandidateTransitions(leaf, type).map((edge) => compileTransition(leaf, edge)),
+      ),
   )
 
-  function seenFrom(leaf: State, edge: Edge): Transition {
-    const { left, entered, to } = journey(leaf, edge)
-    const names = [...left.flatMap(({ exit }) => exit), ...edge.actions, ...entered.flatMap(({ entry }) => entry)]
-    const test = edge.guard === undefined ? undefined : guardOf(machine, edge.guard)
-    const watched = (shown: Shown) => {
-      const isTaken = test?.(shown) ?? true
-      watch?.(edge, isTaken)
+  function compileTransition(leaf: StateNodeDef, edge: TransitionDef): Transition {
+    const { exited, entered, to } = getTransitionPath(leaf, edge)
+    const names = [...exited.flatMap(({ exit }) => exit), ...edge.actions, ...entered.flatMap(({ entry }) => entry)]
+    const guard = edge.guard === undefined ? undefined : getGuard(machine, edge.guard)
+    const observedGuard = (args: GuardArgs) => {
+      const isTaken = guard?.(args) ?? true
+      onTransition?.(edge, isTaken)
       return isTaken
     }
     return {
-      test: watch ? watched : test,
-      acts: names.map((name) => decideOf(machine, name)),
-      to: rows[states.indexOf(to)] as Row,
+      guard: onTransition ? observedGuard : guard,
+      actions: names.map((name) => getActionHandler(machine, name)),
+      to: rows[states.indexOf(to)] as LeafRow,
     }
   }
 
-  function leafOf(value: StateValue): Row {
+  function getLeaf(value: StateValue): LeafRow {
     const text = JSON.stringify(value)
-    const row = rows.find((each) => JSON.stringify(each.value) === text)
+    const row = rows.find((candidate) => JSON.stringify(candidate.value) === text)
     if (row) return row
     const paths = rows.map(({ path }) => path).join(', ')
     throw new Error(`Statechart '${machine.id}' has no leaf ${text}; its leaves are ${paths}`)
   }
 
-  // One step at a time: what it has come to so far.
-  const shown: Shown = { context: undefined, event: { type: '' } }
-  let effects: readonly Effect[] = NONE
-  const drafts = new Drafts()
-  const step: Deciding = {
-    patched: (context, patch, more) => drafts.patched(context, patch, more),
-    // Most steps are one decision, whose list is then theirs as it is.
-    ask(more) {
-      effects = effects.length === 0 ? more : [...effects, ...more]
+  // Scratch state of the current step. `step` is therefore not reentrant.
+  const args: GuardArgs = { context: undefined, event: { type: '' } }
+  let effects: readonly MachineEffect[] = NONE
+  const drafts = new ContextDrafts()
+  const api: ActionApi = {
+    patchContext: (context, patch, extraPatch) => drafts.patchContext(context, patch, extraPatch),
+    // Most steps emit only once, so reuse that array instead of copying it.
+    emit(emitted) {
+      effects = effects.length === 0 ? emitted : [...effects, ...emitted]
     },
   }
 
-  function choose(candidates: readonly Transition[]): Transition | undefined {
+  function selectTransition(candidates: readonly Transition[]): Transition | undefined {
     for (const candidate of candidates) {
-      if (candidate.test === undefined || candidate.test(shown)) return candidate
+      if (candidate.guard === undefined || candidate.guard(args)) return candidate
     }
     return undefined
   }
 
-  function take({ acts, to }: Transition): Row {
-    for (const decide of acts) shown.context = decide(shown.context as object, shown.event, step)
+  function takeTransition({ actions, to }: Transition): LeafRow {
+    for (const handler of actions) args.context = handler(args.context as object, args.event, api)
     return to
   }
 
-  /** Takes eventless transitions until none holds, or one has changed nothing: that would be taken for ever. */
-  function settle(from: Row): Row {
+  /** Takes eventless transitions until none is enabled or one changes nothing. */
+  function settle(from: LeafRow): LeafRow {
     let row = from
-    for (let microstep = 0; microstep < MICROSTEPS; microstep++) {
-      const { context } = shown
-      const taken = choose(row.eventless)
+    for (let microstep = 0; microstep < MAX_MICROSTEPS; microstep++) {
+      const { context } = args
+      const taken = selectTransition(row.eventless)
       if (!taken) return row
       const before = row
-      row = take(taken)
-      if (row === before && shown.context === context) return row
+      row = takeTransition(taken)
+      if (row === before && args.context === context) return row
     }
-    const what = `${MICROSTEPS} microsteps after '${shown.event.type}', in '${row.path}'`
-    throw new Error(`Statechart '${machine.id}' is not at rest ${what}`)
+    const detail = `${MAX_MICROSTEPS} microsteps after '${args.event.type}', in '${row.path}'`
+    throw new Error(`Statechart '${machine.id}' is not at rest ${detail}`)
   }
 
   return {
     leaves: rows,
-    initial: rows[states.indexOf(initialsBelow(root).at(-1) ?? root)] as Row,
-    leafOf,
+    initial: rows[states.indexOf(getInitialStates(root).at(-1) ?? root)] as LeafRow,
+    getLeaf,
     step({ leaf, context }, event) {
-      const known = rows[leaf.index]
-      const before = known === leaf ? known : leafOf(leaf.value)
-      shown.context = context
-      shown.event = event
+      const indexed = rows[leaf.index]
+      const before = indexed === leaf ? indexed : getLeaf(leaf.value)
+      args.context = context
+      args.event = event
       effects = NONE
-      const taken = choose(before.on(event.type))
-      const row = taken ? take(taken) : before
-      const rest = row.eventless.length > 0 ? settle(row) : row
-      return { leaf: rest, context: shown.context as C, effects }
+      const taken = selectTransition(before.on(event.type))
+      const row = taken ? takeTransition(taken) : before
+      const settled = row.eventless.length > 0 ? settle(row) : row
+      return { leaf: settled, context: args.context as C, effects }
     },
   }
 }

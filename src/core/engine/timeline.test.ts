@@ -2,142 +2,152 @@ import fc from 'fast-check'
 import { describe, expect, test, vi } from 'vitest'
 import type { Reducer } from './protocol.ts'
 import type { Intervention } from './interventions.ts'
-import { makePlan } from './plan.ts'
+import { createPlan } from './plan.ts'
 import { Simulation } from './simulation.ts'
 import { Timeline, type Moment } from './timeline.ts'
-import { anyLine } from './testing/anyline.ts'
-import { counter } from './testing/counter.ts'
-import { full } from './testing/full.ts'
-import { lively } from './testing/lively.ts'
-import { difference } from './testing/play.ts'
+import { decodeIntervention } from './testing/arbitrary-intervention.ts'
+import { counterProtocol } from './testing/counter-protocol.ts'
+import { allFieldsScenario } from './testing/all-fields-scenario.ts'
+import { busyCounterScenario } from './testing/busy-counter-scenario.ts'
+import { findFirstDifference } from './testing/test-run.ts'
 import type { World } from './world.ts'
 
 const END_MS = 600
 const seed = fc.nat({ max: 1_000_000 })
-const line = fc.array(fc.nat(), { minLength: 12, maxLength: 12 }).map((numbers) => anyLine(numbers))
+const intervention = fc.array(fc.nat(), { minLength: 12, maxLength: 12 }).map((numbers) => decodeIntervention(numbers))
 const script = fc
-  .array(line, { minLength: 3, maxLength: 20 })
-  .map((lines): readonly Intervention[] => [...lines, { atMs: 250, do: 'add', node: 'n4' }])
+  .array(intervention, { minLength: 3, maxLength: 20 })
+  .map((interventions): readonly Intervention[] => [...interventions, { atMs: 250, do: 'add', node: 'n4' }])
 
-/** Remembers all that nodes have been through, in one number. */
-const past: Reducer<{ readonly count: number; readonly sum: number }> = {
+/** Hashes every step into one number. */
+const digest: Reducer<{ readonly count: number; readonly sum: number }> = {
   id: 'past',
   start: (nodes) => ({ count: nodes.length, sum: 0 }),
-  step: (h, event, before, after) => ({
-    count: h.count + 1,
+  step: (state, event, before, after) => ({
+    count: state.count + 1,
     sum:
-      (h.sum * 31 + event.at + event.step + event.trace + event.type.length + before.up.length - after.up.length) % 1e9,
+      (state.sum * 31 +
+        event.at +
+        event.step +
+        event.traceId +
+        event.type.length +
+        before.up.length -
+        after.up.length) %
+      1e9,
   }),
 }
 
-const timelineOf = (lines: readonly Intervention[], random: number): Timeline =>
-  new Timeline(makePlan(lively({ script: lines, seed: random, endMs: END_MS }), counter), [past])
+const createTimeline = (interventions: readonly Intervention[], runSeed: number): Timeline =>
+  new Timeline(
+    createPlan(busyCounterScenario({ script: interventions, seed: runSeed, endMs: END_MS }), counterProtocol),
+    [digest],
+  )
 
-function played(lines: readonly Intervention[], random: number): Timeline {
-  const timeline = timelineOf(lines, random)
+function runTimeline(interventions: readonly Intervention[], runSeed: number): Timeline {
+  const timeline = createTimeline(interventions, runSeed)
   timeline.advanceTo(timeline.plan.endsAt)
   return timeline
 }
 
-interface View {
+interface Observed {
   readonly moment: Moment
   readonly world: World
-  readonly memory: unknown
+  readonly reducerState: unknown
 }
-const view = (timeline: Timeline, moment: Moment): View => ({
+const observe = (timeline: Timeline, moment: Moment): Observed => ({
   moment,
   world: timeline.worldAt(moment),
-  memory: timeline.foldAt(past, moment),
+  reducerState: timeline.reducerStateAt(digest, moment),
 })
 
 vi.setConfig({ testTimeout: 60_000 })
-const few = { numRuns: 15 }
+const fewRuns = { numRuns: 15 }
 
 describe('a run is a pure function of a scenario and its script', () => {
-  test('the same seed twice: the same trace and the same checksum, recorded or not, watched or not', () => {
+  test('the same seed gives the same trace and checksum, with or without recording', () => {
     fc.assert(
-      fc.property(script, seed, (lines, random) => {
-        const one = played(lines, random)
-        const two = played(lines, random)
-        expect(difference(one.trace, two.trace)).toBeUndefined()
-        expect(two.worldAt(two.frontier)).toEqual(one.worldAt(one.frontier))
-        expect(two.checksum()).toBe(one.checksum())
-        const bare = new Simulation(one.plan)
-        bare.runTo(one.plan.endsAt)
-        expect(bare.world()).toEqual(one.worldAt(one.frontier))
-        expect(bare.checksum()).toBe(one.checksum())
-        expect(bare.steps).toBe(one.frontier.step)
-        expect(bare.traced).toBe(one.trace.length)
+      fc.property(script, seed, (interventions, runSeed) => {
+        const first = runTimeline(interventions, runSeed)
+        const second = runTimeline(interventions, runSeed)
+        expect(findFirstDifference(first.trace, second.trace)).toBeUndefined()
+        expect(second.worldAt(second.frontier)).toEqual(first.worldAt(first.frontier))
+        expect(second.checksum()).toBe(first.checksum())
+        const bare = new Simulation(first.plan)
+        bare.runTo(first.plan.endsAt)
+        expect(bare.world()).toEqual(first.worldAt(first.frontier))
+        expect(bare.checksum()).toBe(first.checksum())
+        expect(bare.steps).toBe(first.frontier.step)
+        expect(bare.traceCount).toBe(first.trace.length)
       }),
-      few,
+      fewRuns,
     )
   })
 
-  test('another seed: another checksum', () => {
-    const sums = [1, 2, 3, 4, 5].map((random) => played([], random).checksum())
+  test('different seeds give different checksums', () => {
+    const sums = [1, 2, 3, 4, 5].map((runSeed) => runTimeline([], runSeed).checksum())
     expect(new Set(sums).size).toBe(5)
     expect(sums.every((sum) => /^[0-9A-HJKMNP-TV-Z]{4}$/.test(sum))).toBe(true)
   })
 
-  test('golden: this very run. It may only change together with the version of every protocol, since links hold its four characters', () => {
-    const timeline = played(full().script, 42)
+  test("golden checksum, stored in links: change it only with every protocol's version", () => {
+    const timeline = runTimeline(allFieldsScenario().script, 42)
     expect(timeline.checksum()).toBe('RKM2')
     expect([timeline.frontier.step, timeline.trace.length]).toEqual([616, 883])
   })
 
-  test('the checksum covers the run up to `endMs`, wherever its frontier is', () => {
-    const timeline = timelineOf([{ atMs: 700, do: 'crash', node: 'n1' }], 1)
+  test('the checksum covers the run up to `endMs`, regardless of the frontier', () => {
+    const timeline = createTimeline([{ atMs: 700, do: 'crash', node: 'n1' }], 1)
     const before = timeline.checksum()
     timeline.advanceTo(300_000)
     expect(timeline.checksum()).toBe(before)
     timeline.advanceTo(900_000)
     expect(timeline.checksum()).toBe(before)
-    const onwards = played([{ atMs: 700, do: 'crash', node: 'n1' }], 1)
-    onwards.advanceTo(900_000)
-    expect(onwards.checksum()).toBe(before)
-    expect(played([{ atMs: 599, do: 'crash', node: 'n1' }], 1).checksum()).not.toBe(before)
+    const extended = runTimeline([{ atMs: 700, do: 'crash', node: 'n1' }], 1)
+    extended.advanceTo(900_000)
+    expect(extended.checksum()).toBe(before)
+    expect(runTimeline([{ atMs: 599, do: 'crash', node: 'n1' }], 1).checksum()).not.toBe(before)
   })
 
-  test('and what clients were answered, but not what servers are inside', () => {
+  test('the checksum covers client responses but not server state', () => {
     const tampered = (to: string, type: string): readonly string[] =>
       [1000, 1001].map((count) =>
-        played([{ atMs: 0, do: 'tamper', from: 'n1', to, type, nth: 1, patch: { count } }], 1).checksum(),
+        runTimeline([{ atMs: 0, do: 'tamper', from: 'n1', to, type, nth: 1, patch: { count } }], 1).checksum(),
       )
-    const [one, other] = tampered('c1', 'added')
-    expect(one).not.toBe(other)
+    const [first, other] = tampered('c1', 'added')
+    expect(first).not.toBe(other)
     expect(new Set(tampered('n3', 'count')).size).toBe(1)
   })
 })
 
-describe('sparse checkpoints + replay', () => {
-  test('the state at any moment is what a straight run had there', () => {
+describe('replay from checkpoints', () => {
+  test('restores the same state as an uninterrupted run at any step', () => {
     fc.assert(
-      fc.property(script, seed, fc.infiniteStream(fc.nat()), (lines, random, picks) => {
-        const straight = timelineOf(lines, random)
-        const seen = [view(straight, straight.frontier)]
+      fc.property(script, seed, fc.infiniteStream(fc.nat()), (interventions, runSeed, picks) => {
+        const straight = createTimeline(interventions, runSeed)
+        const seen = [observe(straight, straight.frontier)]
         for (let moment = straight.advanceStep(); moment; moment = straight.advanceStep()) {
-          if (moment.step % 13 === 0) seen.push(view(straight, moment))
+          if (moment.step % 13 === 0) seen.push(observe(straight, moment))
         }
-        const replayed = played(lines, random)
+        const replayed = runTimeline(interventions, runSeed)
         for (const pick of picks.take(20)) {
-          const there = seen[pick % seen.length] as View
-          expect(view(replayed, there.moment)).toEqual(there)
+          const expected = seen[pick % seen.length] as Observed
+          expect(observe(replayed, expected.moment)).toEqual(expected)
         }
         expect(replayed.frontier.step).toBe(straight.frontier.step)
       }),
-      few,
+      fewRuns,
     )
   })
 
-  test('between two steps too: clocks go on, selectors wait, nothing else changes', () => {
+  test('restores the same state at times between steps', () => {
     fc.assert(
       fc.property(
         script,
         seed,
         fc.array(fc.nat({ max: END_MS * 1000 }), { minLength: 12, maxLength: 12 }),
-        (lines, random, times) => {
-          const replayed = played(lines, random)
-          const stopped = timelineOf(lines, random)
+        (interventions, runSeed, times) => {
+          const replayed = runTimeline(interventions, runSeed)
+          const stopped = createTimeline(interventions, runSeed)
           const inOrder = times.toSorted((a, b) => a - b)
           const straight = inOrder.map((at) => {
             stopped.advanceTo(at)
@@ -148,30 +158,33 @@ describe('sparse checkpoints + replay', () => {
             expect(replayed.worldAt(replayed.momentAt(at))).toEqual(straight[i])
           }
           stopped.advanceTo(stopped.plan.endsAt)
-          expect(difference(stopped.trace, replayed.trace)).toBeUndefined()
+          expect(findFirstDifference(stopped.trace, replayed.trace)).toBeUndefined()
         },
       ),
-      few,
+      fewRuns,
     )
   })
 
-  test('these runs are long enough to have a checkpoint', () => {
-    expect(played([], 1).frontier.step).toBeGreaterThan(600)
+  test('the test scenario is long enough to have a checkpoint', () => {
+    expect(runTimeline([], 1).frontier.step).toBeGreaterThan(600)
   })
 })
 
-describe('a checkpoint falls wherever it falls', () => {
-  /** Everything happens on whole milliseconds, and on each of them there is a line. */
-  const crowdedScript = Array.from({ length: END_MS }, (_, i): Intervention =>
+describe('forking near a checkpoint', () => {
+  /** One intervention on every millisecond. All events also fall on whole milliseconds. */
+  const denseScript = Array.from({ length: END_MS }, (_, i): Intervention =>
     i % 2 === 0
       ? { atMs: i, do: 'skew', node: 'n1', offsetMs: i }
       : { atMs: i, do: 'timeout', node: 'n1', timer: 'beat' },
   )
-  const crowd = (network: object, lines = crowdedScript): Timeline => {
-    const all = { delayMs: [5, 5] as [number, number], clientDelayMs: [2, 2] as [number, number], ...network }
+  const denseTimeline = (network: object, interventions = denseScript): Timeline => {
+    const merged = { delayMs: [5, 5] as [number, number], clientDelayMs: [2, 2] as [number, number], ...network }
     return new Timeline(
-      makePlan(lively({ nodes: 3, knobs: { beatMs: [2, 2] }, network: all, script: lines }), counter),
-      [past],
+      createPlan(
+        busyCounterScenario({ nodes: 3, knobs: { beatMs: [2, 2] }, network: merged, script: interventions }),
+        counterProtocol,
+      ),
+      [digest],
     )
   }
   const finished = (timeline: Timeline): Timeline => {
@@ -181,101 +194,105 @@ describe('a checkpoint falls wherever it falls', () => {
 
   test.each<[string, object]>([
     ['', {}],
-    [', on narrow links', { kbps: 400 }],
-    [', on links that keep order', { fifo: true, delayMs: [1, 9] }],
-  ])('in the midst of an instant’s neighbours%s: forks before, at and after it run as from the start', (_, network) => {
-    const whole = finished(crowd(network))
-    expect(whole.frontier.step).toBeGreaterThan(1024)
-    const around = new Set([505, 511, 512, 513, 520, 1023, 1024, 1025].map((step) => whole.momentOfStep(step).at))
+    [', with limited bandwidth', { kbps: 400 }],
+    [', on FIFO links', { fifo: true, delayMs: [1, 9] }],
+  ])('a fork before, at or after the checkpoint matches a fresh run%s', (_, network) => {
+    const original = finished(denseTimeline(network))
+    expect(original.frontier.step).toBeGreaterThan(1024)
+    const around = new Set([505, 511, 512, 513, 520, 1023, 1024, 1025].map((step) => original.momentOfStep(step).at))
     for (const at of [...around].flatMap((us) => [us - 1000, us, us + 1000])) {
-      const same = finished(whole.fork(at, whole.plan.script))
-      expect(difference(same.trace, whole.trace)).toBeUndefined()
+      const same = finished(original.fork(at, original.plan.script))
+      expect(findFirstDifference(same.trace, original.trace)).toBeUndefined()
       const drop: Intervention = { atMs: at / 1000, do: 'drop', from: 'n1', to: 'n2' }
-      const acted = finished(whole.fork(at, [...whole.plan.script, drop]))
-      expect(difference(acted.trace, finished(crowd(network, [...crowdedScript, drop])).trace)).toBeUndefined()
+      const edited = finished(original.fork(at, [...original.plan.script, drop]))
+      expect(
+        findFirstDifference(edited.trace, finished(denseTimeline(network, [...denseScript, drop])).trace),
+      ).toBeUndefined()
     }
   })
 
-  test('what is held stays held across it', () => {
-    const whole = played([{ atMs: 0, do: 'hold', from: 'c1', to: 'n1' }], 1)
-    const fork = whole.fork(590_000, [...whole.plan.script, { atMs: 590, do: 'release', from: 'c1', to: 'n1' }])
+  test('a held message stays held across a checkpoint', () => {
+    const original = runTimeline([{ atMs: 0, do: 'hold', from: 'c1', to: 'n1' }], 1)
+    const fork = original.fork(590_000, [...original.plan.script, { atMs: 590, do: 'release', from: 'c1', to: 'n1' }])
     expect(fork.trace.at(-1)).toMatchObject({ kind: 'script', at: 590_000, applied: true })
   })
 
-  test('copies are numbered on across it', () => {
+  test('copy numbers continue across a checkpoint', () => {
     const add = { from: 'c1', to: 'n1', type: 'add', sentAtMs: 5 }
-    const whole = played(
+    const original = runTimeline(
       [
         { atMs: 0, do: 'slowLink', from: 'c1', to: 'n1', delayMs: 5000 },
         { atMs: 10, do: 'duplicate', ...add },
       ],
       1,
     )
-    const fork = whole.fork(590_000, [...whole.plan.script, { atMs: 590, do: 'duplicate', ...add }])
-    const copies = fork.trace.flatMap((e) =>
-      e.kind === 'send' && e.birth.sentAt === 5000 && e.birth.from === 'c1' ? [e.birth.copy] : [],
+    const fork = original.fork(590_000, [...original.plan.script, { atMs: 590, do: 'duplicate', ...add }])
+    const copies = fork.trace.flatMap((event) =>
+      event.kind === 'send' && event.birth.sentAt === 5000 && event.birth.from === 'c1' ? [event.birth.copy] : [],
     )
     expect(copies).toEqual([0, 1, 2])
   })
 })
 
-describe('the picture of a moment', () => {
-  test('shows when messages will arrive, and timers fire, if nothing comes between', () => {
-    const timeline = played([], 3)
+describe('worldAt', () => {
+  test('predicts message arrivals and timer deadlines correctly', () => {
+    const timeline = runTimeline([], 3)
     const now = 300_000
     const world = timeline.worldAt(timeline.momentAt(now))
-    const arrivals = new Map(timeline.trace.flatMap((e) => (e.kind === 'deliver' ? [[e.send, e.at]] : [])))
-    const fates = world.flights.map(({ send, arrivesAt }) => [arrivesAt, arrivals.get(send) ?? arrivesAt])
-    expect(fates.length).toBeGreaterThan(3)
-    expect(fates.filter(([shown, came]) => shown !== came)).toEqual([])
-    const beats = world.nodes.flatMap(({ now: { id }, timers }) =>
+    const arrivals = new Map(
+      timeline.trace.flatMap((event) => (event.kind === 'deliver' ? [[event.send, event.at]] : [])),
+    )
+    const arrivalPairs = world.inFlight.map(({ sendId, arrivesAt }) => [arrivesAt, arrivals.get(sendId) ?? arrivesAt])
+    expect(arrivalPairs.length).toBeGreaterThan(3)
+    expect(arrivalPairs.filter(([predicted, actual]) => predicted !== actual)).toEqual([])
+    const beats = world.nodes.flatMap(({ state: { id }, timers }) =>
       timers.flatMap(({ name, dueAt }) => (name === 'beat' ? [[id, dueAt]] : [])),
     )
     const next = beats.map(([id]) => [
       id,
-      timeline.trace.find((e) => e.at > now && e.kind === 'timer' && e.node === id)?.at,
+      timeline.trace.find((event) => event.at > now && event.kind === 'timer' && event.node === id)?.at,
     ])
     expect(beats).toEqual(next)
   })
 })
 
 describe('forks', () => {
-  /** Lines before the fork stay as they are; of those after it some go, and new ones come. Who is added stays: later lines name it. */
+  /** A random edit after the fork, which adds and removes interventions (but never removes `add`). */
   const edit = fc.record({
     at: fc.nat({ max: END_MS * 1000 }),
-    lines: fc.array(line, { maxLength: 4 }),
+    interventions: fc.array(intervention, { maxLength: 4 }),
     every: fc.integer({ min: 1, max: 3 }),
   })
 
-  test('share the past, leave the run that they came from alone, and replay from their script as they were played', () => {
+  test('share the prefix, leave the original unchanged, and match a fresh run', () => {
     fc.assert(
-      fc.property(script, seed, edit, (lines, random, { at, lines: fresh, every }) => {
-        const a = played(lines, random)
+      fc.property(script, seed, edit, (interventions, runSeed, { at, interventions: added, every }) => {
+        const a = runTimeline(interventions, runSeed)
         const trace = structuredClone(a.trace)
         const end = a.worldAt(a.frontier)
-        const kept = a.plan.script.filter((each, i) => each.atMs * 1000 < at || i % every > 0 || each.do === 'add')
-        const later = fresh.map((each) => ({ ...each, atMs: Math.max(each.atMs, Math.ceil(at) / 1000) }))
+        const kept = a.plan.script.filter((entry, i) => entry.atMs * 1000 < at || i % every > 0 || entry.do === 'add')
+        const later = added.map((entry) => ({ ...entry, atMs: Math.max(entry.atMs, Math.ceil(at) / 1000) }))
         const b = a.fork(at, [...kept, ...later])
         expect(b.frontier.at).toBe(at)
         b.advanceTo(b.plan.endsAt)
 
         const shared = a.traceCount(a.momentAt(at - 1))
-        expect(difference(b.trace.slice(0, shared), trace.slice(0, shared))).toBeUndefined()
-        expect(difference(a.trace, trace)).toBeUndefined()
+        expect(findFirstDifference(b.trace.slice(0, shared), trace.slice(0, shared))).toBeUndefined()
+        expect(findFirstDifference(a.trace, trace)).toBeUndefined()
         expect(a.worldAt(a.frontier)).toEqual(end)
 
-        const again = new Timeline(makePlan(b.plan.scenario, counter), [past])
-        again.advanceTo(again.plan.endsAt)
-        expect(difference(again.trace, b.trace)).toBeUndefined()
-        expect(b.worldAt(b.frontier)).toEqual(again.worldAt(again.frontier))
-        expect(b.foldAt(past, b.frontier)).toEqual(again.foldAt(past, again.frontier))
+        const replayed = new Timeline(createPlan(b.plan.scenario, counterProtocol), [digest])
+        replayed.advanceTo(replayed.plan.endsAt)
+        expect(findFirstDifference(replayed.trace, b.trace)).toBeUndefined()
+        expect(b.worldAt(b.frontier)).toEqual(replayed.worldAt(replayed.frontier))
+        expect(b.reducerStateAt(digest, b.frontier)).toEqual(replayed.reducerStateAt(digest, replayed.frontier))
       }),
-      few,
+      fewRuns,
     )
   })
 
-  test('of forks, and with a later end', () => {
-    const a = played([], 1)
+  test('can be forked again, with a later end time', () => {
+    const a = runTimeline([], 1)
     const b = a.fork(200_000, [{ atMs: 200, do: 'crash', node: 'n1' }])
     b.advanceTo(b.plan.endsAt)
     const c = b.fork(400_000, [...b.plan.script, { atMs: 400, do: 'restart', node: 'n1' }], 800_000)
@@ -285,19 +302,19 @@ describe('forks', () => {
     expect(b.frontier.at).toBe(600_000)
   })
 
-  test('at time 0 everything is played anew', () => {
-    const a = played([], 1)
+  test('at time 0 replay the run from the start', () => {
+    const a = runTimeline([], 1)
     const b = a.fork(0, [{ atMs: 0, do: 'crash', node: 'n1' }])
     expect(b.frontier).toMatchObject({ at: 0 })
     expect(b.trace.at(-1)).toMatchObject({ kind: 'script', at: 0 })
   })
 })
 
-describe('moments, steps and the trace agree', () => {
-  test('step s is one moment; its events bear its number and its time; `traceCount` counts them', () => {
+describe('moments, steps and the trace', () => {
+  test("each step's events have its number and time, and `traceCount` counts them", () => {
     fc.assert(
-      fc.property(script, seed, (lines, random) => {
-        const timeline = played(lines, random)
+      fc.property(script, seed, (interventions, runSeed) => {
+        const timeline = runTimeline(interventions, runSeed)
         const { trace, frontier } = timeline
         expect(timeline.momentOfStep(0)).toEqual({ at: 0, step: 0 })
         expect(timeline.traceCount({ at: 0, step: 0 })).toBe(0)
@@ -317,32 +334,38 @@ describe('moments, steps and the trace agree', () => {
     )
   })
 
-  test('`momentAt` is the last moment at or before a time, within what has been played', () => {
+  test('`momentAt` returns the last moment at or before a time, up to the frontier', () => {
     fc.assert(
-      fc.property(script, seed, fc.nat({ max: 700_000 }), fc.nat({ max: 600_000 }), (lines, random, at, frontier) => {
-        const timeline = timelineOf(lines, random)
-        timeline.advanceTo(frontier)
-        const moment = timeline.momentAt(at)
-        const { at: last } = timeline.momentOfStep(moment.step)
-        expect(moment.at).toBe(Math.min(at, frontier))
-        expect(last).toBeLessThanOrEqual(moment.at)
-        const isLast = moment.step === timeline.frontier.step
-        expect(isLast || timeline.momentOfStep(moment.step + 1).at > at).toBe(true)
-        expect(timeline.momentAt(-5)).toMatchObject({ at: 0 })
-      }),
-      few,
+      fc.property(
+        script,
+        seed,
+        fc.nat({ max: 700_000 }),
+        fc.nat({ max: 600_000 }),
+        (interventions, runSeed, at, frontier) => {
+          const timeline = createTimeline(interventions, runSeed)
+          timeline.advanceTo(frontier)
+          const moment = timeline.momentAt(at)
+          const { at: last } = timeline.momentOfStep(moment.step)
+          expect(moment.at).toBe(Math.min(at, frontier))
+          expect(last).toBeLessThanOrEqual(moment.at)
+          const isLast = moment.step === timeline.frontier.step
+          expect(isLast || timeline.momentOfStep(moment.step + 1).at > at).toBe(true)
+          expect(timeline.momentAt(-5)).toMatchObject({ at: 0 })
+        },
+      ),
+      fewRuns,
     )
   })
 
-  test('steps beyond what has been played are clamped', () => {
-    const timeline = timelineOf([], 1)
+  test('`momentOfStep` clamps to the simulated range', () => {
+    const timeline = createTimeline([], 1)
     timeline.advanceTo(100_000)
     expect(timeline.momentOfStep(1e9)).toEqual({ ...timeline.frontier, at: timeline.momentOfStep(1e9).at })
     expect(timeline.momentOfStep(-1)).toEqual({ at: 0, step: 0 })
   })
 
-  test('`advanceStep` plays to the end of the run and no further', () => {
-    const timeline = timelineOf([{ atMs: 700, do: 'crash', node: 'n1' }], 1)
+  test('`advanceStep` stops at the end of the run', () => {
+    const timeline = createTimeline([{ atMs: 700, do: 'crash', node: 'n1' }], 1)
     let steps = 0
     while (timeline.advanceStep()) steps++
     expect(timeline.frontier.step).toBe(steps)
@@ -350,16 +373,16 @@ describe('moments, steps and the trace agree', () => {
     expect(timeline.advanceStep()).toBeUndefined()
   })
 
-  test('`advanceTo` never goes back', () => {
-    const timeline = played([], 1)
+  test('`advanceTo` never moves the frontier backwards', () => {
+    const timeline = runTimeline([], 1)
     const { frontier } = timeline
     timeline.advanceTo(100_000)
     expect(timeline.frontier).toEqual(frontier)
   })
 
-  test('a fold that the timeline does not keep is refused', () => {
+  test('`reducerStateAt` throws for an unregistered reducer', () => {
     const other: Reducer<null> = { id: 'other', start: () => null, step: () => null }
-    const timeline = timelineOf([], 1)
-    expect(() => timeline.foldAt(other, timeline.frontier)).toThrow('this simulation does not keep other')
+    const timeline = createTimeline([], 1)
+    expect(() => timeline.reducerStateAt(other, timeline.frontier)).toThrow('this simulation does not keep other')
   })
 })

@@ -1,126 +1,131 @@
-import { monoAt, whenMono, withDrift } from './clock.ts'
+import { readMonotonicClock, monotonicToTrueTime, withDrift } from './clock.ts'
 import type { Clock } from './clock.ts'
 import type { EventContext, Micros } from './protocol.ts'
-import { ScheduledEvent, type SimulationState, type NodeRuntime, type Timer } from './simulation-state.ts'
-import { between, drawFrom, hashId, lanesOf, purpose } from './random.ts'
+import { ScheduledEvent, type SimulationState, type NodeRuntime, type TimerSlot } from './simulation-state.ts'
+import { scaleToInteger, drawWithPrefix, hashId, hashDrawPrefix, drawPurpose } from './random.ts'
 
 const UNDRAWN: Micros = -1
 
-/** Timers run on the node's monotonic clock. Their durations are drawn by node, name, start and count within the instant. */
-export function startTimer(
-  core: SimulationState,
-  shell: NodeRuntime,
+/** Starts or restarts a timer on the node's monotonic clock. */
+export function startNodeTimer(
+  sim: SimulationState,
+  node: NodeRuntime,
   name: string,
   min: Micros,
   max: Micros,
   cause: number,
 ): void {
-  const timer = slotOf(core, shell, name)
-  timer.k = timer.startedAt === core.at ? timer.k + 1 : 0
-  timer.startedAt = core.at
+  const timer = getOrCreateTimer(sim, node, name)
+  timer.k = timer.startedAt === sim.at ? timer.k + 1 : 0
+  timer.startedAt = sim.at
   timer.running = true
   timer.cause = cause
-  timer.seq = core.seq++
-  const mono = monoAt(shell.clock, core.at)
-  timer.firstMono = mono + min
-  timer.lastMono = mono + max
-  timer.due = UNDRAWN
-  // Most timers of a quiet cluster are started anew many times before they fire once: how long they run need not be known till then.
-  if (timer.queued === null || timer.queued.at > whenMono(shell.clock, timer.firstMono)) queue(core, shell, timer)
+  timer.seq = sim.seq++
+  const mono = readMonotonicClock(node.clock, sim.at)
+  timer.minMono = mono + min
+  timer.maxMono = mono + max
+  timer.dueAt = UNDRAWN
+  // Most timers are restarted many times before they fire, so draw the duration only when it is needed.
+  if (timer.queued === null || timer.queued.at > monotonicToTrueTime(node.clock, timer.minMono))
+    enqueueTimer(sim, node, timer)
 }
 
-/** When a timer that runs fires. Its length is drawn when somebody first asks. */
-export function dueOf(clock: Clock, timer: Timer): Micros {
-  if (timer.due === UNDRAWN) {
-    const { firstMono, lastMono } = timer
+/** Returns the true time at which a running timer fires. Draws its duration on the first call. */
+export function getTimerDeadline(clock: Clock, timer: TimerSlot): Micros {
+  if (timer.dueAt === UNDRAWN) {
+    const { minMono, maxMono } = timer
     timer.dueMono =
-      firstMono >= lastMono
-        ? firstMono
-        : between(drawFrom(timer.lengths, timer.startedAt, timer.k, 0), firstMono, lastMono)
-    timer.due = whenMono(clock, timer.dueMono)
+      minMono >= maxMono
+        ? minMono
+        : scaleToInteger(drawWithPrefix(timer.durationPrefix, timer.startedAt, timer.k, 0), minMono, maxMono)
+    timer.dueAt = monotonicToTrueTime(clock, timer.dueMono)
   }
-  return timer.due
+  return timer.dueAt
 }
 
-/** What the event of a timer brings. */
-export function randomOfTimer({ randoms, startedAt, k }: Timer): EventContext['random'] {
-  return () => drawFrom(randoms, startedAt, k, 0)
+export function createTimerRandom({ randomPrefix, startedAt, k }: TimerSlot): EventContext['random'] {
+  return () => drawWithPrefix(randomPrefix, startedAt, k, 0)
 }
 
-/** Stopping leaves the entry on the agenda, where it will find nothing to fire. */
-export function stopTimer(shell: NodeRuntime, name: string): void {
-  const timer = shell.timers.find((each) => each.name === name)
+/** Stops a timer. Its event stays in the queue and is ignored when it comes up. */
+export function stopNodeTimer(node: NodeRuntime, name: string): void {
+  const timer = node.timers.find((slot) => slot.name === name)
   if (timer) timer.running = false
 }
 
 /**
- * What an entry that has come due means: the timer, if its time has come. Restarting a timer leaves its earlier entry where it is,
- * and that entry is moved here: most timers of a quiet cluster are restarted many times before they fire once.
+ * Returns the timer for a dequeued event if it has expired, otherwise null. A restart leaves the old event in the
+ * queue, because restarts are frequent; this function then queues a new one for the real deadline.
  */
-export function ripe(core: SimulationState, shell: NodeRuntime, due: ScheduledEvent): Timer | null {
-  const timer = queuedFor(shell, due)
+export function getExpiredTimer(sim: SimulationState, node: NodeRuntime, event: ScheduledEvent): TimerSlot | null {
+  const timer = findTimerForEvent(node, event)
   if (!timer) return null
   if (timer.running) {
-    const at = dueOf(shell.clock, timer)
-    if (at < due.at || (at === due.at && timer.seq <= due.seq)) return timer
+    const at = getTimerDeadline(node.clock, timer)
+    if (at < event.at || (at === event.at && timer.seq <= event.seq)) return timer
   }
   timer.queued = null
-  if (timer.running) queue(core, shell, timer)
+  if (timer.running) enqueueTimer(sim, node, timer)
   return null
 }
 
-/** Puts a timer's entry off, for a node that is slow or has just been resumed. */
-export function postpone(core: SimulationState, shell: NodeRuntime, due: ScheduledEvent, moved: ScheduledEvent): void {
-  const timer = queuedFor(shell, due)
-  if (timer) timer.queued = moved
-  core.agenda.push(moved)
+/** Requeues an event for a slow or just resumed node, and updates the timer that refers to it, if any. */
+export function postponeEvent(
+  sim: SimulationState,
+  node: NodeRuntime,
+  event: ScheduledEvent,
+  rescheduled: ScheduledEvent,
+): void {
+  const timer = findTimerForEvent(node, event)
+  if (timer) timer.queued = rescheduled
+  sim.eventQueue.push(rescheduled)
 }
 
-function queuedFor(shell: NodeRuntime, due: ScheduledEvent): Timer | null {
-  for (const timer of shell.timers) if (timer.queued === due) return timer
+function findTimerForEvent(node: NodeRuntime, event: ScheduledEvent): TimerSlot | null {
+  for (const timer of node.timers) if (timer.queued === event) return timer
   return null
 }
 
-/** A clock that runs at another rate moves every timer that is not due yet. */
-export function setDrift(core: SimulationState, shell: NodeRuntime, driftPpm: number): void {
-  const { clock } = shell
-  shell.clock = withDrift(clock, core.at, driftPpm)
-  for (const timer of shell.timers) {
-    if (!timer.running || dueOf(clock, timer) <= core.at) continue
-    timer.due = Math.max(core.at, whenMono(shell.clock, timer.dueMono))
-    queue(core, shell, timer)
+/** Changes the drift of a node's clock and reschedules its pending timers. */
+export function setClockDrift(sim: SimulationState, node: NodeRuntime, driftPpm: number): void {
+  const { clock } = node
+  node.clock = withDrift(clock, sim.at, driftPpm)
+  for (const timer of node.timers) {
+    if (!timer.running || getTimerDeadline(clock, timer) <= sim.at) continue
+    timer.dueAt = Math.max(sim.at, monotonicToTrueTime(node.clock, timer.dueMono))
+    enqueueTimer(sim, node, timer)
   }
 }
 
-function queue(core: SimulationState, shell: NodeRuntime, timer: Timer): void {
+function enqueueTimer(sim: SimulationState, node: NodeRuntime, timer: TimerSlot): void {
   const { queued } = timer
-  const due = dueOf(shell.clock, timer)
-  if (queued && queued.at <= due) return
-  timer.queued = new ScheduledEvent(due, timer.seq, 'timer', shell.index, timer.cause, null, timer.name)
-  core.agenda.push(timer.queued)
+  const dueAt = getTimerDeadline(node.clock, timer)
+  if (queued && queued.at <= dueAt) return
+  timer.queued = new ScheduledEvent(dueAt, timer.seq, 'timer', node.index, timer.cause, null, timer.name)
+  sim.eventQueue.push(timer.queued)
 }
 
-function slotOf(core: SimulationState, shell: NodeRuntime, name: string): Timer {
-  for (const timer of shell.timers) if (timer.name === name) return timer
-  const event = `${name}Timeout`
-  const lanesFor = (what: number) => lanesOf(core.plan.seed, what, shell.planned.hash, 0, hashId(name))
-  const timer: Timer = {
+function getOrCreateTimer(sim: SimulationState, node: NodeRuntime, name: string): TimerSlot {
+  for (const timer of node.timers) if (timer.name === name) return timer
+  const eventType = `${name}Timeout`
+  const prefixFor = (purpose: number) => hashDrawPrefix(sim.plan.seed, purpose, node.planned.hash, 0, hashId(name))
+  const timer: TimerSlot = {
     name,
-    event,
-    eventHash: hashId(event),
-    lengths: lanesFor(purpose.timer),
-    randoms: lanesFor(purpose.randomOfTimer),
+    eventType,
+    eventHash: hashId(eventType),
+    durationPrefix: prefixFor(drawPurpose.timer),
+    randomPrefix: prefixFor(drawPurpose.randomOfTimer),
     running: false,
-    due: 0,
+    dueAt: 0,
     seq: 0,
     startedAt: -1,
-    firstMono: 0,
-    lastMono: 0,
+    minMono: 0,
+    maxMono: 0,
     dueMono: 0,
     k: 0,
     cause: -1,
     queued: null,
   }
-  shell.timers.push(timer)
+  node.timers.push(timer)
   return timer
 }

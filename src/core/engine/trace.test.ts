@@ -1,37 +1,37 @@
 import fc from 'fast-check'
 import { expect, test, vi } from 'vitest'
-import { play } from './testing/play.ts'
-import { anyLine } from './testing/anyline.ts'
-import { counter } from './testing/counter.ts'
-import { lively } from './testing/lively.ts'
-import { isSignificant, type TraceEvent } from './trace.ts'
+import { runTestScenario } from './testing/test-run.ts'
+import { decodeIntervention } from './testing/arbitrary-intervention.ts'
+import { counterProtocol } from './testing/counter-protocol.ts'
+import { busyCounterScenario } from './testing/busy-counter-scenario.ts'
+import { isSignificantEvent, type TraceEvent } from './trace.ts'
 
 vi.setConfig({ testTimeout: 60_000 })
 
-const line = fc.array(fc.nat(), { minLength: 12, maxLength: 12 }).map((numbers) => anyLine(numbers))
-/** Of a run under any script. */
+const intervention = fc.array(fc.nat(), { minLength: 12, maxLength: 12 }).map((numbers) => decodeIntervention(numbers))
+/** Generates the trace of a run with a random script. */
 const anyTrace = fc
-  .tuple(fc.array(line, { maxLength: 25 }), fc.nat({ max: 1_000_000 }))
-  .map(([lines, seed]): readonly TraceEvent[] => {
-    const script = [...lines, { atMs: 250, do: 'add', node: 'n4' } as const]
-    return play(lively({ script, seed }), counter).trace
+  .tuple(fc.array(intervention, { maxLength: 25 }), fc.nat({ max: 1_000_000 }))
+  .map(([interventions, seed]): readonly TraceEvent[] => {
+    const script = [...interventions, { atMs: 250, do: 'add', node: 'n4' } as const]
+    return runTestScenario(busyCounterScenario({ script, seed }), counterProtocol).trace
   })
-const few = { numRuns: 20 }
+const fewRuns = { numRuns: 20 }
 
 const isEnd = (event: TraceEvent): event is Extract<TraceEvent, { kind: 'deliver' | 'gone' }> =>
   event.kind === 'deliver' || event.kind === 'gone'
 
-test('an event’s id is its place, and its cause is an earlier event', () => {
+test("an event's id is its index, and its cause is an earlier event", () => {
   fc.assert(
     fc.property(anyTrace, (trace) => {
-      expect(trace.map((event) => event.id)).toEqual(trace.map((_, place) => place))
+      expect(trace.map((event) => event.id)).toEqual(trace.map((_, index) => index))
       expect(trace.filter(({ id, cause }) => cause < -1 || cause >= id)).toEqual([])
     }),
-    few,
+    fewRuns,
   )
 })
 
-test('so every chain of causes ends where nothing led to it: the boot, the workload or the script', () => {
+test('every causal chain starts at a boot, a workload call or an intervention', () => {
   fc.assert(
     fc.property(anyTrace, (trace) => {
       const roots = trace.map((event) => event.kind)
@@ -40,33 +40,33 @@ test('so every chain of causes ends where nothing led to it: the boot, the workl
       for (const kind of ['start', 'call', 'script'] as const) kinds.delete(kind)
       expect([...kinds]).toEqual([])
     }),
-    few,
+    fewRuns,
   )
 })
 
-test('steps and times never go back', () => {
+test('steps and times never decrease', () => {
   fc.assert(
     fc.property(anyTrace, (trace) => {
-      const back = trace.filter(
+      const regressions = trace.filter(
         ({ at, step }, i) => i > 0 && (at < (trace[i - 1]?.at ?? 0) || step < (trace[i - 1]?.step ?? 0)),
       )
-      expect(back).toEqual([])
+      expect(regressions).toEqual([])
     }),
-    few,
+    fewRuns,
   )
 })
 
-test('a birth names one message', () => {
+test('message ids are unique', () => {
   fc.assert(
     fc.property(anyTrace, (trace) => {
-      const births = trace.flatMap((event) => (event.kind === 'send' ? [JSON.stringify(event.birth)] : []))
-      expect(new Set(births).size).toBe(births.length)
+      const ids = trace.flatMap((event) => (event.kind === 'send' ? [JSON.stringify(event.birth)] : []))
+      expect(new Set(ids).size).toBe(ids.length)
     }),
-    few,
+    fewRuns,
   )
 })
 
-test('a message ends once at the most, under its own birth, and no further along than its link is long', () => {
+test('a message is delivered or lost at most once, with its id and progress in [0, 1]', () => {
   fc.assert(
     fc.property(anyTrace, (trace) => {
       const ends = trace.filter(isEnd)
@@ -77,21 +77,21 @@ test('a message ends once at the most, under its own birth, and no further along
       expect(Math.min(0, ...progress)).toBe(0)
       expect(Math.max(1, ...progress)).toBe(1)
     }),
-    few,
+    fewRuns,
   )
 })
 
-test('what is significant is everything but the routine traffic', () => {
-  const { trace } = play(
-    lively({
+test('`isSignificantEvent` excludes routine traffic and first boots', () => {
+  const { trace } = runTestScenario(
+    busyCounterScenario({
       script: [{ atMs: 100, do: 'wipe', node: 'n1' }],
       workload: [{ atMs: 50, node: 'n2', op: 'order' }],
     }),
-    counter,
+    counterProtocol,
   )
-  const kinds = new Set(trace.filter(isSignificant).map((event) => event.kind))
+  const kinds = new Set(trace.filter(isSignificantEvent).map((event) => event.kind))
   expect(kinds).toEqual(new Set(['call', 'note', 'script', 'start']))
-  expect(trace.filter((event) => event.kind === 'start' && isSignificant(event))).toMatchObject([
+  expect(trace.filter((event) => event.kind === 'start' && isSignificantEvent(event))).toMatchObject([
     { node: 'n1', again: true },
   ])
 })

@@ -1,33 +1,38 @@
 import type { Message, Micros, NodeId, NoteTier, Op, Outcome, Value } from './protocol.ts'
 
 /**
- * What happened, and what caused it. `id` counts from 0 and is the place in the trace; `cause` is the id of the event that
- * led to this one, -1 where nothing did (the workload, the script, the boot at time 0). `step` is the engine step in which it
- * happened: several trace events share one.
+ * Fields of every trace event. `id` is its index in the trace. `cause` is the id of the event that caused it, or -1 for
+ * the workload, the script and the first boot. One engine `step` can produce several events.
  */
-interface Base {
+interface TraceEventBase {
   readonly id: number
   readonly at: Micros
   readonly step: number
   readonly cause: number
 }
 
-/** A message's birth: together these name it for ever, whatever else is edited. `k` counts that type on that link in that instant. */
+/**
+ * A message's identity (`birth` in the trace), which is stable across edits of the scenario. `k` numbers the messages
+ * of one type that are sent on one link at the same instant.
+ */
 export interface MessageId {
   readonly from: NodeId
   readonly to: NodeId
   readonly type: string
   readonly sentAt: Micros
   readonly k: number
-  /** 0 for the original. */
+  /** 0 for the original message, 1 and up for duplicates. */
   readonly copy: number
 }
 
-/** blocked: by a cut or partition; lost: by chance; dropped: by the learner; refused: reached a node that is down. */
-export const losses = ['blocked', 'lost', 'dropped', 'refused'] as const
-export type Loss = (typeof losses)[number]
+/**
+ * Reasons for non-delivery: `blocked` (cut or partition), `lost` (random loss), `dropped` (by an intervention) and
+ * `refused` (the receiver is down).
+ */
+export const lossReasons = ['blocked', 'lost', 'dropped', 'refused'] as const
+export type LossReason = (typeof lossReasons)[number]
 
-export type TraceEvent = Base &
+export type TraceEvent = TraceEventBase &
   (
     | { readonly kind: 'start'; readonly node: NodeId; readonly again: boolean }
     | {
@@ -44,14 +49,14 @@ export type TraceEvent = Base &
         readonly message: Message
         readonly send: number
       }
-    /** The end of a message that never arrived; `progress` is how far along its link it came, 0 to 1. */
+    /** A message that was not delivered. `progress` is the fraction of the link that it travelled. */
     | {
         readonly kind: 'gone'
         readonly node: NodeId
         readonly birth: MessageId
         readonly message: Message
         readonly send: number
-        readonly why: Loss
+        readonly why: LossReason
         readonly progress: number
       }
     | { readonly kind: 'timer'; readonly node: NodeId; readonly name: string; readonly forced: boolean }
@@ -72,10 +77,9 @@ export type TraceEvent = Base &
         readonly values: Readonly<Record<string, string | number>>
         readonly tier: NoteTier
       }
-    /** The machine moved from one state to another. */
     | { readonly kind: 'state'; readonly node: NodeId; readonly from: string; readonly to: string }
     | { readonly kind: 'persist'; readonly node: NodeId }
-    /** A line of the script was carried out, or did not apply, and why. */
+    /** An intervention that was applied, or skipped for a `reason`. `line` is its index in the script. */
     | {
         readonly kind: 'script'
         readonly line: number
@@ -85,19 +89,19 @@ export type TraceEvent = Base &
       }
   )
 
-/** Notes that the engine makes of its own accord, whatever the protocol. With the first two of them the node goes down. */
+/** Notes emitted by the engine. `choked` (bad input) and `outOfDisk` crash the node; `notStored` does not. */
 export const engineNotes = ['choked', 'outOfDisk', 'notStored'] as const
 export type EngineNote = (typeof engineNotes)[number]
 
-/** The node went down, and no line of the script has done that. */
-export const isOwnCrash = (event: TraceEvent): boolean =>
+/** Returns true if the event is a crash caused by bad input or a full disk, not by a `crash` intervention. */
+export const isSelfCrash = (event: TraceEvent): boolean =>
   event.kind === 'note' && (event.note === 'choked' || event.note === 'outOfDisk')
 
 export type TraceKind = TraceEvent['kind']
-export type TraceOf<K extends TraceKind> = Extract<TraceEvent, { kind: K }>
+export type TraceEventOf<K extends TraceKind> = Extract<TraceEvent, { kind: K }>
 
-/** Worth a stop of Shift+arrow: everything but the routine traffic. */
-export function isSignificant(event: TraceEvent): boolean {
+/** Returns true if the event is not routine traffic. Shift+arrow steps between such events. */
+export function isSignificantEvent(event: TraceEvent): boolean {
   switch (event.kind) {
     case 'note':
       return event.tier !== 'routine'

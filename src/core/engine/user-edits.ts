@@ -1,115 +1,130 @@
-import { micros, type Micros, type NodeId } from './protocol.ts'
+import { msToMicros, type Micros, type NodeId } from './protocol.ts'
 import type { Intervention, InterventionOf } from './interventions.ts'
-import { drawnIn } from './fault-jitter.ts'
+import { applyFaultJitter } from './fault-jitter.ts'
 import type { Plan } from './plan.ts'
 import { groupBy } from '../../lib/lists.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { Scenario } from './scenario.ts'
 
-/** What a learner did to the run that is told: a line more in its script, or one less. */
+/** A user's change to the authored script: an intervention that was added or removed. */
 export interface UserEdit {
-  readonly line: Intervention
-  readonly isTakenAway: boolean
-  /** The other lines of the same action: links that one stroke cuts or heals, or nodes that crash, restart, … at the same time. */
-  readonly also?: readonly Intervention[]
-  /** The line as it was told: the same, but later, as this one was brought forward; or one that set the same otherwise, then or later. */
-  readonly was?: Intervention
+  readonly intervention: Intervention
+  readonly isRemoved: boolean
+  /** The edit's other interventions: links cut or healed in one gesture, or nodes stopped or started together. */
+  readonly grouped?: readonly Intervention[]
+  /** The authored intervention that this one replaces, by moving it earlier or changing its value. */
+  readonly replaced?: Intervention
 }
 
-export const linesOf = ({ line, also = [] }: Pick<UserEdit, 'line' | 'also'>): readonly Intervention[] => [
-  line,
-  ...also,
-]
+export const getEditInterventions = ({
+  intervention,
+  grouped = [],
+}: Pick<UserEdit, 'intervention' | 'grouped'>): readonly Intervention[] => [intervention, ...grouped]
 
-/** Of plain data, with its fields in the same order. */
-export const isSame = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)
+/** Compares plain data by its JSON text, so key order matters. */
+export const isJsonEqual = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)
 
-/** The lines of `script` that `other` has not, equal ones counted. */
-export function beyond(script: readonly Intervention[], other: readonly Intervention[]): readonly Intervention[] {
-  const left = [...other]
-  return script.filter((line) => {
-    const place = left.findIndex((each) => isSame(each, line))
-    if (place >= 0) left.splice(place, 1)
-    return place < 0
+/** Returns the interventions of `script` that are not in `other` (a multiset difference). */
+export function subtractScript(
+  script: readonly Intervention[],
+  other: readonly Intervention[],
+): readonly Intervention[] {
+  const unmatched = [...other]
+  return script.filter((intervention) => {
+    const index = unmatched.findIndex((candidate) => isJsonEqual(candidate, intervention))
+    if (index >= 0) unmatched.splice(index, 1)
+    return index < 0
   })
 }
 
-type Stroke = InterventionOf<'cut' | 'heal'> & { readonly from: NodeId; readonly to: NodeId }
+type LinkEdit = InterventionOf<'cut' | 'heal'> & { readonly from: NodeId; readonly to: NodeId }
 
-const isStroke = (line: Intervention): line is Stroke =>
-  (line.do === 'cut' && line.type === undefined && line.oneWay !== true) ||
-  (line.do === 'heal' && line.from !== undefined && line.to !== undefined)
+const isLinkEdit = (intervention: Intervention): intervention is LinkEdit =>
+  (intervention.do === 'cut' && intervention.type === undefined && intervention.oneWay !== true) ||
+  (intervention.do === 'heal' && intervention.from !== undefined && intervention.to !== undefined)
 
-/** Links that were cut at one instant were cut by one act, and so were those that were healed. */
-export function strokesIn(script: readonly Intervention[]): readonly UserEdit[] {
-  const acts: UserEdit[] = []
-  for (const line of script) {
-    const place = isStroke(line)
-      ? acts.findIndex((act) => isStroke(act.line) && act.line.do === line.do && act.line.atMs === line.atMs)
+/** Converts interventions to edits. Links that are cut, or healed, at the same instant form one edit. */
+export function groupLinkEdits(script: readonly Intervention[]): readonly UserEdit[] {
+  const edits: UserEdit[] = []
+  for (const intervention of script) {
+    const index = isLinkEdit(intervention)
+      ? edits.findIndex(
+          (edit) =>
+            isLinkEdit(edit.intervention) &&
+            edit.intervention.do === intervention.do &&
+            edit.intervention.atMs === intervention.atMs,
+        )
       : -1
-    const stroke = acts[place]
-    if (stroke && isStroke(line)) acts[place] = { ...stroke, also: [...(stroke.also ?? []), line] }
-    else acts.push({ line, isTakenAway: false })
+    const group = edits[index]
+    if (group && isLinkEdit(intervention))
+      edits[index] = { ...group, grouped: [...(group.grouped ?? []), intervention] }
+    else edits.push({ intervention, isRemoved: false })
   }
-  return acts
+  return edits
 }
 
 const LIFECYCLE_KINDS = ['crash', 'restart', 'wipe', 'pause', 'resume'] as const
 
-/** Whether the line stops or starts a node. Simultaneous lines of one such kind are described together. */
-export const isLifecycleLine = (line: Intervention): line is InterventionOf<(typeof LIFECYCLE_KINDS)[number]> =>
-  LIFECYCLE_KINDS.some((kind) => kind === line.do)
+/** Returns true if the intervention stops or starts a node. */
+export const isLifecycleIntervention = (
+  intervention: Intervention,
+): intervention is InterventionOf<(typeof LIFECYCLE_KINDS)[number]> =>
+  LIFECYCLE_KINDS.some((kind) => kind === intervention.do)
 
-/** Joins edits that stop or start several nodes in the same way at the same time. A line that was moved stays an edit of its own. */
+/** Merges edits that stop or start several nodes in the same way at once, unless they were moved. */
 function joinSimultaneous(edits: readonly UserEdit[]): readonly UserEdit[] {
   const groups = groupBy(edits, (edit) => {
-    const { line, isTakenAway, was } = edit
-    return isLifecycleLine(line) && !was ? `${line.do} ${line.atMs} ${isTakenAway}` : edit
+    const { intervention, isRemoved, replaced } = edit
+    return isLifecycleIntervention(intervention) && !replaced
+      ? `${intervention.do} ${intervention.atMs} ${isRemoved}`
+      : edit
   })
   return [...groups.values()].flatMap(([first, ...others]) =>
-    first && others.length > 0 ? { ...first, also: others.map(({ line }) => line) } : (first ?? []),
+    first && others.length > 0 ? { ...first, grouped: others.map(({ intervention }) => intervention) } : (first ?? []),
   )
 }
 
-export const isSameLater = (one: Intervention, other: Intervention): boolean =>
-  one.atMs > other.atMs && isSame({ ...one, atMs: other.atMs }, other)
+export const isLaterCopy = (a: Intervention, b: Intervention): boolean =>
+  a.atMs > b.atMs && isJsonEqual({ ...a, atMs: b.atMs }, b)
 
-/** All that a line can set about whatever it names. */
-const VALUES = { sides: 0, offsetMs: 0, driftPpm: 0, delayMs: 0, pct: 0, kbps: 0, value: 0, on: 0 }
+/** Blanks every value field, so that interventions can be compared by kind and target. */
+const BLANK_VALUES = { sides: 0, offsetMs: 0, driftPpm: 0, delayMs: 0, pct: 0, kbps: 0, value: 0, on: 0 }
 
-const isOfSame = (one: Intervention, other: Intervention): boolean =>
-  isSame({ ...one, ...VALUES, atMs: 0 }, { ...other, ...VALUES, atMs: 0 })
+const hasSameTarget = (a: Intervention, b: Intervention): boolean =>
+  isJsonEqual({ ...a, ...BLANK_VALUES, atMs: 0 }, { ...b, ...BLANK_VALUES, atMs: 0 })
 
 /**
- * One that was brought forward is one act; from the old time on nothing has changed once more. So is one that was replaced: what comes of
- * the new one would else be told as if it came of taking the old one away.
+ * Pairs an added intervention with the removed one that it moves earlier or replaces, so that they count as one edit.
+ * Otherwise the effects of the new one would be attributed to the removal of the old one.
  */
-function inPlaceOf(act: UserEdit, gone: readonly Intervention[]): UserEdit {
-  const { line } = act
-  const was =
-    gone.find((old) => isSameLater(old, line)) ?? gone.find((old) => old.atMs >= line.atMs && isOfSame(old, line))
-  return was ? { ...act, was } : act
+function withReplaced(edit: UserEdit, removed: readonly Intervention[]): UserEdit {
+  const { intervention } = edit
+  const replaced =
+    removed.find((old) => isLaterCopy(old, intervention)) ??
+    removed.find((old) => old.atMs >= intervention.atMs && hasSameTarget(old, intervention))
+  return replaced ? { ...edit, replaced } : edit
 }
 
-/** By time; empty where nobody has touched the run since its words were written. */
+/** Returns the user's edits to the authored script, in time order. */
 export const getUserEdits = memoizeWeak((plan: Plan): readonly UserEdit[] => {
-  // A time that the seed has drawn is nobody's act.
-  const told = drawnIn(plan.authored.script, plan.seed)
-  const gone = beyond(told, plan.script)
-  const done = strokesIn(beyond(plan.script, told)).map((act) => inPlaceOf(act, gone))
+  // Apply the same jitter to the authored script, so that it does not count as an edit.
+  const authored = applyFaultJitter(plan.authored.script, plan.seed)
+  const removed = subtractScript(authored, plan.script)
+  const added = groupLinkEdits(subtractScript(plan.script, authored)).map((edit) => withReplaced(edit, removed))
   return joinSimultaneous([
-    // What was put off is told as what was done last: as the new line, not as the old one that is gone.
-    ...gone.filter((line) => done.every(({ was }) => was !== line)).map((line) => ({ line, isTakenAway: true })),
-    ...done,
-  ]).toSorted((a, b) => a.line.atMs - b.line.atMs)
+    // Removals go first, so that a postponed intervention is described by its new time, not by its removal.
+    ...removed
+      .filter((intervention) => added.every(({ replaced }) => replaced !== intervention))
+      .map((intervention) => ({ intervention, isRemoved: true })),
+    ...added,
+  ]).toSorted((a, b) => a.intervention.atMs - b.intervention.atMs)
 })
 
-/** Those that had been done by then. */
 export const getUserEditsUpTo = (plan: Plan, at: Micros): readonly UserEdit[] =>
-  getUserEdits(plan).filter(({ line }) => micros(line.atMs) <= at)
+  getUserEdits(plan).filter(({ intervention }) => msToMicros(intervention.atMs) <= at)
 
-/** All that decides what happens, but for the script and the end. */
-const settingsOf = ({ protocol, knobs, rulesOff, nodes, clients, network, workload, seed }: Scenario) => [
+/** Returns everything that determines a run, except its script and end time. */
+const getRunSettings = ({ protocol, knobs, rulesOff, nodes, clients, network, workload, seed }: Scenario) => [
   protocol,
   knobs ?? {},
   rulesOff ?? [],
@@ -120,26 +135,28 @@ const settingsOf = ({ protocol, knobs, rulesOff, nodes, clients, network, worklo
   seed,
 ]
 
-/** Whether the same happens in both, whatever is said of it and when they end. */
-export const isSameRun = (one: Scenario, other: Scenario): boolean =>
-  isSame([settingsOf(one), one.script], [settingsOf(other), other.script])
+/** Returns true if two scenarios produce the same events, ignoring their text and end time. */
+export const isSameRun = (a: Scenario, b: Scenario): boolean =>
+  isJsonEqual([getRunSettings(a), a.script], [getRunSettings(b), b.script])
 
-const isSetAsTold = memoizeWeak(({ scenario, authored: told }: Plan) => isSame(settingsOf(scenario), settingsOf(told)))
+const hasAuthoredSettings = memoizeWeak(({ scenario, authored }: Plan) =>
+  isJsonEqual(getRunSettings(scenario), getRunSettings(authored)),
+)
 
-/** Whether it is the very run that its words were written for: only then they are true of it. */
-export const isAuthoredRun = (plan: Plan): boolean => getUserEdits(plan).length === 0 && isSetAsTold(plan)
+/** Returns true if the user has not changed the run, so that the scenario's text still describes it. */
+export const isAuthoredRun = (plan: Plan): boolean => getUserEdits(plan).length === 0 && hasAuthoredSettings(plan)
 
-/** From when on it is another one: what was written before for a later moment may not be true of it. */
-export const changedAt = (plan: Plan): Micros => {
-  if (!isSetAsTold(plan)) return 0
+/** Returns when the run first differs from the authored run: 0 if settings differ, Infinity if nothing does. */
+export const getFirstEditTime = (plan: Plan): Micros => {
+  if (!hasAuthoredSettings(plan)) return 0
   const [first] = getUserEdits(plan)
-  return first ? micros(first.line.atMs) : Infinity
+  return first ? msToMicros(first.intervention.atMs) : Infinity
 }
 
-/** Whether nobody had touched it by then. */
+/** Returns true if the run equals the authored run up to and including `at`. */
 export const isAuthoredUpTo = (plan: Plan, at: Micros): boolean =>
-  getUserEditsUpTo(plan, at).length === 0 && isSetAsTold(plan)
+  getUserEditsUpTo(plan, at).length === 0 && hasAuthoredSettings(plan)
 
-/** Whether by then one act is all that parts it from that run: what would be so without the act is so in the story. */
-export const isAsToldButForOne = (plan: Plan, at: Micros): boolean =>
-  getUserEditsUpTo(plan, at).length === 1 && isSetAsTold(plan)
+/** Returns true if, up to `at`, the run differs from the authored run by exactly one edit. */
+export const hasExactlyOneEdit = (plan: Plan, at: Micros): boolean =>
+  getUserEditsUpTo(plan, at).length === 1 && hasAuthoredSettings(plan)

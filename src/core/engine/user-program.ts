@@ -1,31 +1,32 @@
-import type { Message, Micros, NodeId, Source } from './protocol.ts'
+import type { Message, Micros, NodeId, ProgramSource } from './protocol.ts'
 import { ScenarioError } from './errors.ts'
 import type { TraceEvent } from './trace.ts'
 
 /**
- * A protocol of one's own, as all others see it. `protocolOf` in `content/protocol-registry.ts` reads the program of a scenario, and `core/sandbox` runs
- * it. Lines count from 1.
+ * Types and helpers for user-written protocols. `content/protocol-registry.ts` loads a scenario's program, and
+ * `core/sandbox` runs it. Line numbers start at 1.
  */
 
-/** What a scenario with a program names as its `protocol`. */
-export const PROGRAM = 'program'
+/** The `protocol` id of a scenario that contains a user program. */
+export const PROGRAM_PROTOCOL_ID = 'program'
 
-/** The version of the interface that programs are written for now. A link names it, and so opens for ever. */
-const INTERFACE = 1
+/** The current version of the program API. Links record it, so that old links keep working. */
+const PROGRAM_API_VERSION = 1
 
-/** The two fields by which a scenario holds a program: `{ ...scenario, ...programmed(text) }`. */
-export const programmed = (text: string) => ({ protocol: PROGRAM, program: { v: INTERFACE, text } }) as const
+/** Returns the scenario fields that embed a program: `{ ...scenario, ...toProgramFields(text) }`. */
+export const toProgramFields = (text: string) =>
+  ({ protocol: PROGRAM_PROTOCOL_ID, program: { v: PROGRAM_API_VERSION, text } }) as const
 
-/** The id of the promise that every program makes: no server dies of a mistake. Runs without a trace tell of mistakes by it. */
-export const NO_MISTAKES = 'no-mistakes'
+/** The id of the invariant that no program error crashes a server. Reports errors in untraced runs. */
+export const NO_ERRORS_INVARIANT_ID = 'no-mistakes'
 
 export interface ProgramFailure {
   readonly line: number
-  /** What is wrong, to stand after a colon: no full stop, and no capital of its own. */
+  /** The error message as a fragment to follow a colon, without a capital or full stop. */
   readonly text: string
 }
 
-/** A program that cannot be read: it is no JavaScript, or its top fails before any handler runs. */
+/** A program that failed to load: it has a syntax error, or its top-level code threw. */
 export class ProgramError extends ScenarioError implements ProgramFailure {
   readonly line: number
   readonly text: string
@@ -38,23 +39,22 @@ export class ProgramError extends ScenarioError implements ProgramFailure {
   }
 }
 
-/** A server has died of a mistake, and does nothing until it is started again. `event`: the id of the note in the trace. */
-export interface Death extends ProgramFailure {
+/** A server crash caused by a program error. `event` is the trace id of the note that reports it. */
+export interface ProgramCrash extends ProgramFailure {
   readonly node: NodeId
   readonly at: Micros
   readonly event: number
 }
 
-/** The mistakes of a played run, in their order. */
-export const mistakesIn = (trace: readonly TraceEvent[]): readonly Death[] =>
+export const getProgramCrashes = (trace: readonly TraceEvent[]): readonly ProgramCrash[] =>
   trace.flatMap((event) => {
     if (event.kind !== 'note' || event.note !== 'diedOfMistake') return []
     const { node, at, id, values } = event
     return [{ node, at, event: id, line: Number(values['line']), text: String(values['text']) }]
   })
 
-/** The line of the handler for a `start`, `timer` or `deliver` of a server, if there is one. A server that has died runs none. */
-export function handlerLineOf({ handlers }: Source, event: TraceEvent): number | undefined {
+/** Returns the line of the program's handler for a `start`, `timer` or `deliver` event, if it has one. */
+export function getHandlerLine({ handlers }: ProgramSource, event: TraceEvent): number | undefined {
   if (event.kind === 'start') return handlers['on start']
   if (event.kind === 'timer') return handlers[`timer ${event.name}`]
   if (event.kind !== 'deliver') return undefined

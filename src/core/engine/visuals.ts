@@ -1,89 +1,90 @@
 /**
- * What a protocol shows beside its nodes and messages: plain data without positions, colours or a DOM. The page draws it, says it and
- * compares it, and knows no protocol. A protocol never says red: that is for promises.
+ * Data that a protocol asks the stage to draw besides nodes and messages. It has no positions, colours or DOM, so the
+ * UI can draw, describe and compare it without knowing the protocol. Red is reserved for violated guarantees.
  *
- * How a scenario gets its picture:
- * - What a server has, and others have too: a `row`, in the `marks` of `view.ts`. What only it has, set aside or waiting: a `box`. Who is
- *   to be served next: a `queue`. How long a lease or a patience lasts: a `dial`. Who belongs together, or shares a part of the whole: a `tie`.
- * - What lies on no node, in `overlay.ts`: spans of time or shares of a whole as `track`s, one scale for all; keys as a `ring`, and a
- *   second one inside it for the time before; the one number that it is about as a `figure`.
- * - What a message brings: in its label, `carries` names the `op` of those things. It looks like them, and they come out of whoever gets it.
- * - What the scenario adds: names of its nodes and where they stand, and for a sentence of its `beats` the `eye`: that stays, the rest fades.
- *   Few sentences need one; two in a row look at the same, or from one to the next.
+ * Which visual to use:
+ * - On a node (`view.ts`): a `row` for replicated data, a `box` for local or pending data, a `queue` for waiting
+ * requests, a `dial` for the time left on a lease or timeout, a `tie` for a chain or shard.
+ * - Outside the nodes (`overlay.ts`): `track`s for intervals or fractions on a shared scale, a `ring` for keys (a
+ * second, inner ring shows the previous state), a `figure` for one key number.
+ * - On a message: `MessageLabel.carries` lists the `op` ids of the items that the message transports.
+ * - In a scenario: node names and positions, and a caption's `eye`, which fades everything outside its focus. Use `eye`
+ * sparingly, and keep the focus continuous between consecutive captions.
  */
-export type Visual = Collection | NodeGroup | Dial | Figure
+export type Visual = Collection | NodeGroup | Countdown | KeyFigure
 
 /**
- * Where things lie. What a node returns as its `marks` lies on that node: its first row is drawn there, and every box and queue; rows
- * of one key stand under each other in the panel, column by column.
+ * A container of items. On a node, the stage draws the first row and all boxes and queues. The panel aligns rows with
+ * the same key, column by column.
  */
 export interface Collection {
   readonly is: 'place'
-  /** The same at every moment of a run, as all keys are. `log`: what clients have written, one entry after another. */
+  /** An identifier that is stable throughout a run. The key `log` denotes the log of client writes. */
   readonly key: string
   readonly as: 'row' | 'box' | 'queue' | 'track' | 'ring'
   readonly name: string
-  /** What its whole length stands for. */
+  /** A label for the full length of the collection. */
   readonly text?: string
-  readonly things: readonly Item[]
+  readonly items: readonly Item[]
 }
 
-/** Most places are rows. */
-export const rowOf = (key: string, name: string, things: readonly Item[]): Collection => ({
+export const createRow = (key: string, name: string, items: readonly Item[]): Collection => ({
   is: 'place',
   key,
   as: 'row',
   name,
-  things,
+  items,
 })
 
 export interface Item {
-  /** What is written on it, never cut short: `x = 2`. Empty: there is nothing to see. */
+  /** The item's label, such as `x = 2`. It is never truncated, and may be empty. */
   readonly text: string
-  /** What the text leaves out, and copies of one thing have in common all the same: a term, a stamp. */
+  /** Extra data, such as a term or timestamp, that is equal for all copies of the same item. */
   readonly version?: string
-  /** The part of that on which the story may turn, short enough for the stage: `T2`, `2.002 s`. */
-  readonly stamp?: string
-  /** In a row its column: how many-eth it is, or a name; an id of a node is shown as its name. */
+  /** The relevant part of `version`, short enough for the stage: `T2`, `2.002 s`. */
+  readonly shortVersion?: string
+  /** The item's column in a row: an index or a name. A node id is displayed as the node's name. */
   readonly at?: number | string
-  /** Which part of a track or ring it takes up: 0 to 1, clockwise from the top. */
+  /** The part of a track or ring that the item covers, from 0 to 1 (on a ring, clockwise from the top). */
   readonly span?: readonly [from: number, to: number]
-  readonly state?: State
-  /** The whole of it, as a sentence. */
-  readonly says?: string
-  /** The client’s request that wrote it. What keeps it and comes into another place of its node moves there. */
+  readonly state?: ItemState
+  /** A full-sentence description of the item. */
+  readonly description?: string
+  /** The id of the client operation that wrote the item. Used to animate moves between collections. */
   readonly op?: string
 }
 
-/** Is there · not final · confirmed and true now · nobody here can know · set aside · should be here. Left out: it is there. */
-export type State = 'plain' | 'open' | 'sure' | 'doubt' | 'out' | 'empty'
+/**
+ * How an item is drawn: `plain` (the default), `open` (tentative), `sure` (confirmed and current), `doubt` (unknown to
+ * this node), `out` (set aside) or `empty` (missing).
+ */
+export type ItemState = 'plain' | 'open' | 'sure' | 'doubt' | 'out' | 'empty'
 
-/** These nodes belong together: as a chain in this order, or as those that have a copy of one part. Whoever knows of it says so. */
+/** A group of nodes: an ordered chain, or the replicas of one shard. Any node that knows the group reports it. */
 export interface NodeGroup {
   readonly is: 'tie'
   readonly key: string
   readonly as: 'chain' | 'part'
-  /** Ids of nodes. */
-  readonly ends: readonly string[]
-  readonly says: string
+  readonly nodeIds: readonly string[]
+  readonly description: string
 }
 
-/** How much is left of a lease or a patience: of one of the node’s own timers, while it runs. */
-interface Dial {
+/** The time left on one of the node's timers, such as a lease. Shown only while the timer runs. */
+interface Countdown {
   readonly is: 'dial'
   readonly key: string
   readonly timer: string
   readonly text: string
 }
 
-/** The one number that the picture is about. */
-export interface Figure {
+/** The single headline number of an overlay. */
+export interface KeyFigure {
   readonly is: 'figure'
   readonly key: string
   readonly text: string
-  readonly says: string
+  readonly description: string
 }
 
-/** By which a thing is compared with what lies in the same column elsewhere. */
-export const contentOf = ({ text, version }: Item): string =>
+/** Returns the item's text and version, for comparison with the same column on other nodes. */
+export const getItemContent = ({ text, version }: Item): string =>
   version === undefined ? text : `${text} · ${version}`.trimStart()

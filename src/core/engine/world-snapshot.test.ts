@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from './interventions.ts'
-import { makePlan } from './plan.ts'
-import { counter } from './testing/counter.ts'
-import { lively } from './testing/lively.ts'
+import { createPlan } from './plan.ts'
+import { counterProtocol } from './testing/counter-protocol.ts'
+import { busyCounterScenario } from './testing/busy-counter-scenario.ts'
 import { Timeline } from './timeline.ts'
 
 const script: readonly Intervention[] = [
@@ -12,9 +12,12 @@ const script: readonly Intervention[] = [
   { atMs: 250, do: 'add', node: 'n4' },
 ]
 
-test('what waits at a slow node is listed in one order, played to there or beyond', () => {
+test("a slow node's inbox has the same order at the frontier and in a replay", () => {
   const [stopped, beyond] = [578_541, 600_000].map((until) => {
-    const timeline = new Timeline(makePlan(lively({ script, seed: 174_450, endMs: 600 }), counter), [])
+    const timeline = new Timeline(
+      createPlan(busyCounterScenario({ script, seed: 174_450, endMs: 600 }), counterProtocol),
+      [],
+    )
     timeline.advanceTo(until)
     return timeline.worldAt(timeline.momentAt(578_541))
   })

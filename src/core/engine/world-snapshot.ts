@@ -1,113 +1,113 @@
 import { waitsForMessage } from './apply-intervention.ts'
-import { monoAt, wallAt } from './clock.ts'
-import { micros, type Message, type Micros } from './protocol.ts'
-import { dueOf } from './timers.ts'
+import { readMonotonicClock, readWallClock } from './clock.ts'
+import { msToMicros, type Message, type Micros } from './protocol.ts'
+import { getTimerDeadline } from './timers.ts'
 import type { SimulationState, NodeRuntime } from './simulation-state.ts'
 import type { Intervention } from './interventions.ts'
-import { birthOf } from './send-message.ts'
+import { getMessageId } from './send-message.ts'
 import type { InFlightMessage, InterventionStatus, LinkView, NodeView, World } from './world.ts'
 
-/** The present state of a simulation as immutable data. Costs a few small objects per node and message. */
-export function worldOf(core: SimulationState, at: Micros): World {
-  const { partition } = core
+/** Builds an immutable snapshot of a simulation. Allocates a few small objects per node and message. */
+export function buildWorld(sim: SimulationState, at: Micros): World {
+  const { partition } = sim
   return {
     at,
-    step: core.steps,
-    nodes: core.nodes.filter((shell) => !shell.removed).map((shell) => nodeView(core, shell, at)),
-    flights: flights(core),
-    links: core.links.faulty().map(({ from, to, fault }): LinkView => {
-      const { lossPct } = core.links.get(from, to, core.nodes).params
+    step: sim.steps,
+    nodes: sim.nodes.filter((node) => !node.removed).map((node) => buildNodeView(sim, node, at)),
+    inFlight: getInFlightMessages(sim),
+    links: sim.links.listFaulty().map(({ from, to, fault }): LinkView => {
+      const { lossPct } = sim.links.get(from, to, sim.nodes).params
       return {
-        from: core.nodeAt(from).planned.id,
-        to: core.nodeAt(to).planned.id,
+        from: sim.nodeAt(from).planned.id,
+        to: sim.nodeAt(to).planned.id,
         cut: fault.cut.length > 0,
-        ...(fault.cut.length > 0 && !fault.cut.includes(null) && { isLeaky: true }),
-        lossPct: fault.loss.reduce((most, loss) => Math.max(most, loss.pct), lossPct),
-        slowUs: fault.slow.reduce((sum, slow) => sum + slow.by, 0),
+        ...(fault.cut.length > 0 && !fault.cut.includes(null) && { isPartialCut: true }),
+        lossPct: fault.loss.reduce((max, loss) => Math.max(max, loss.pct), lossPct),
+        slowUs: fault.slow.reduce((sum, slow) => sum + slow.delayUs, 0),
         ...(fault.kbps !== undefined && { kbps: fault.kbps }),
         since: fault.since,
       }
     }),
     sides: partition?.sides ?? [],
     ...(partition && { partitionedAt: partition.since }),
-    ...(partition?.along && { partitionedAlong: partition.along }),
-    operations: core.operations.slice(),
-    messagesSent: core.messagesSent,
-    bytesSent: core.bytesSent,
-    config: core.config,
-    script: core.plan.script.map((line) => lineState(core, line, at)),
+    ...(partition?.path && { partitionPath: partition.path }),
+    operations: sim.operations.slice(),
+    messagesSent: sim.messagesSent,
+    bytesSent: sim.bytesSent,
+    config: sim.config,
+    script: sim.plan.script.map((intervention) => getInterventionStatus(sim, intervention, at)),
   }
 }
 
-function nodeView(core: SimulationState, shell: NodeRuntime, at: Micros): NodeView {
-  const { clock, planned } = shell
+function buildNodeView(sim: SimulationState, node: NodeRuntime, at: Micros): NodeView {
+  const { clock, planned } = node
   return {
-    now: shell.now,
+    state: node.state,
     client: planned.client,
     clock: {
-      wall: wallAt(clock, at),
-      mono: monoAt(clock, at),
-      offset: wallAt(clock, at) - at,
+      wall: readWallClock(clock, at),
+      mono: readMonotonicClock(clock, at),
+      offset: readWallClock(clock, at) - at,
       driftPpm: clock.driftPpm,
     },
-    timers: shell.timers
+    timers: node.timers
       .filter((timer) => timer.running)
-      .map((timer) => ({ name: timer.name, startedAt: timer.startedAt, dueAt: dueOf(clock, timer) }))
+      .map((timer) => ({ name: timer.name, startedAt: timer.startedAt, dueAt: getTimerDeadline(clock, timer) }))
       .sort((a, b) => a.dueAt - b.dueAt),
-    slowUs: shell.slowBy,
-    diskFull: shell.diskFull,
-    noFsync: shell.noFsync,
-    disk: shell.synced,
-    waiting: shell.waiting.length,
-    inbox: inboxOf(core, shell),
+    slowUs: node.slowUs,
+    diskFull: node.diskFull,
+    noFsync: node.noFsync,
+    disk: node.syncedDisk,
+    deferredCount: node.deferred.length,
+    inbox: getInbox(sim, node),
   }
 }
 
-function inboxOf(core: SimulationState, shell: NodeRuntime): readonly Message[] {
-  // In the order in which they are handled: that of the agenda depends on what has been taken from it.
-  const queued = core.agenda.items
-    .filter(({ slowed, node }) => slowed && core.nodeAt(node) === shell)
+function getInbox(sim: SimulationState, node: NodeRuntime): readonly Message[] {
+  // Sort into handling order, because the heap's internal order depends on earlier removals.
+  const queued = sim.eventQueue.items
+    .filter(({ slowed, nodeIndex }) => slowed && sim.nodeAt(nodeIndex) === node)
     .toSorted((a, b) => a.at - b.at || a.seq - b.seq)
-  return [...shell.waiting, ...queued].flatMap(({ parcel }) => (parcel ? [parcel.message] : []))
+  return [...node.deferred, ...queued].flatMap(({ envelope }) => (envelope ? [envelope.message] : []))
 }
 
-function flights(core: SimulationState): readonly InFlightMessage[] {
-  const moving = core.agenda.items.flatMap((due): InFlightMessage[] => {
-    const { parcel } = due
-    if (due.kind !== 'message' || !parcel || due.slowed) return []
-    const arrivesAt = parcel.doom ? 2 * due.at - parcel.key.sentAt : due.at
+function getInFlightMessages(sim: SimulationState): readonly InFlightMessage[] {
+  const moving = sim.eventQueue.items.flatMap((event): InFlightMessage[] => {
+    const { envelope } = event
+    if (event.kind !== 'message' || !envelope || event.slowed) return []
+    const arrivesAt = envelope.loss ? 2 * event.at - envelope.key.sentAt : event.at
     return [
       {
-        birth: birthOf(core, parcel),
-        message: parcel.message,
+        messageId: getMessageId(sim, envelope),
+        message: envelope.message,
         arrivesAt,
-        send: parcel.send,
-        ...(parcel.doom === 'blocked' && { isBlocked: true }),
+        sendId: envelope.sendId,
+        ...(envelope.loss === 'blocked' && { isBlocked: true }),
       },
     ]
   })
-  const held = core.held.flatMap(({ due, at, left }): InFlightMessage[] => {
-    const { parcel } = due
-    return parcel
+  const held = sim.heldMessages.flatMap(({ event, heldAt, remainingUs }): InFlightMessage[] => {
+    const { envelope } = event
+    return envelope
       ? [
           {
-            birth: birthOf(core, parcel),
-            message: parcel.message,
-            arrivesAt: at + left,
-            heldAt: at,
-            send: parcel.send,
+            messageId: getMessageId(sim, envelope),
+            message: envelope.message,
+            arrivesAt: heldAt + remainingUs,
+            heldAt,
+            sendId: envelope.sendId,
           },
         ]
       : []
   })
-  return [...moving, ...held].sort((a, b) => a.send - b.send)
+  return [...moving, ...held].sort((a, b) => a.sendId - b.sendId)
 }
 
-/** A selector whose message had not come when the run ended never applied. */
-function lineState(core: SimulationState, line: Intervention, at: Micros): InterventionStatus {
-  if (micros(line.atMs) > at) return { state: 'future' }
-  const known = core.lineStates.get(line)
-  if (known && known.state !== 'armed') return known
-  if (!waitsForMessage(line)) return { state: 'future' }
-  return at < core.plan.endsAt ? { state: 'armed' } : { state: 'unfit', reason: 'no such message was sent' }
+/** A selector that has not matched a message by the end of the run is reported as `unfit`. */
+function getInterventionStatus(sim: SimulationState, intervention: Intervention, at: Micros): InterventionStatus {
+  if (msToMicros(intervention.atMs) > at) return { state: 'future' }
+  const status = sim.statuses.get(intervention)
+  if (status && status.state !== 'armed') return status
+  if (!waitsForMessage(intervention)) return { state: 'future' }
+  return at < sim.plan.endsAt ? { state: 'armed' } : { state: 'unfit', reason: 'no such message was sent' }
 }

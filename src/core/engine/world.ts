@@ -1,26 +1,26 @@
 import type { Config, Reducer, Message, Micros, NodeId, NodeState, Op, Outcome, Value } from './protocol.ts'
-import type { Drawn, Switches } from './interventions.ts'
+import type { PartitionPath, ToggleFaultFlags } from './interventions.ts'
 import type { MessageId } from './trace.ts'
 
-/** The state of a whole run at one moment, as plain immutable data: what `scene` draws and checks read. */
+/** An immutable snapshot of a whole simulation at one moment. Rendering and checkers read it. */
 export interface World {
   readonly at: Micros
-  /** Engine steps done so far: tells moments within one instant apart. */
+  /** The number of engine steps so far, which distinguishes moments within the same instant. */
   readonly step: number
   readonly nodes: readonly NodeView[]
-  readonly flights: readonly InFlightMessage[]
+  readonly inFlight: readonly InFlightMessage[]
   readonly links: readonly LinkView[]
-  /** The partition in force: its sides as lists of ids; empty when there is none. */
+  /** The node ids on each side of the current partition. Empty if there is no partition. */
   readonly sides: readonly (readonly NodeId[])[]
   readonly partitionedAt?: Micros
-  /** Where it was drawn, if somebody has: see `along` of a `partition`. */
-  readonly partitionedAlong?: Drawn
+  /** The partition line, if the user drew one (`along` of the `partition` intervention). */
+  readonly partitionPath?: PartitionPath
   readonly operations: readonly OperationRecord[]
-  /** By now, clients’ and servers’ alike, whatever became of them. */
+  /** The number of messages that all nodes have sent so far, including undelivered ones. */
   readonly messagesSent: number
   readonly bytesSent: number
   readonly config: Config
-  /** For each script line: not due yet, waiting for its message, carried out, or did not apply and why. */
+  /** Status of each intervention: `future`, `armed` (awaiting a message), `applied` or `unfit` (skipped). */
   readonly script: readonly InterventionStatus[]
 }
 
@@ -28,24 +28,24 @@ export type InterventionStatus =
   | { readonly state: 'future' | 'armed' | 'applied' }
   | { readonly state: 'unfit'; readonly reason: string }
 
-export interface NodeView extends Switches {
-  readonly now: NodeState
+export interface NodeView extends ToggleFaultFlags {
+  readonly state: NodeState
   readonly client: boolean
   readonly clock: {
     readonly wall: Micros
     readonly mono: Micros
-    /** `wall` less the observer's time, which no node sees. */
+    /** Wall clock minus true simulation time. The node itself cannot read this. */
     readonly offset: Micros
     readonly driftPpm: number
   }
-  /** Running timers, soonest first, in the observer's time. */
+  /** The running timers, soonest first, in true simulation time. */
   readonly timers: readonly TimerView[]
   readonly slowUs: Micros
-  /** What a crash would leave: differs from `context.disk` where something is not persisted. */
+  /** The data that would survive a crash. Differs from `context.disk` if some changes are not persisted. */
   readonly disk: unknown
-  /** Messages and timers that wait for a paused node. */
-  readonly waiting: number
-  /** Messages that have arrived and were not taken yet: it is paused, or busy. */
+  /** The number of events that are deferred because the node is paused. */
+  readonly deferredCount: number
+  /** Messages that have arrived but are not handled yet, because the node is paused or busy. */
   readonly inbox: readonly Message[]
 }
 
@@ -56,49 +56,49 @@ export interface TimerView {
 }
 
 export interface InFlightMessage {
-  readonly birth: MessageId
+  readonly messageId: MessageId
   readonly message: Message
   readonly arrivesAt: Micros
-  /** Held by the learner since; it does not move. */
+  /** The time at which a `hold` intervention stopped the message, if it is held. */
   readonly heldAt?: Micros
-  /** A cut was in its way when it was sent: it gets half way, even if the cut is healed meanwhile. */
+  /** True if the link was cut at send time. The message is then dropped halfway, even if the link heals. */
   readonly isBlocked?: true
-  /** The trace id of its sending. */
-  readonly send: number
+  /** The trace id of the message's `'send'` event. */
+  readonly sendId: number
 }
 
-/** A directed link that is not as the scenario made it. */
+/** A directed link that has at least one active fault. */
 export interface LinkView {
   readonly from: NodeId
   readonly to: NodeId
   readonly cut: boolean
-  /** The cut stops some kinds of message only. */
-  readonly isLeaky?: true
+  /** True if the cut blocks only some message types. */
+  readonly isPartialCut?: true
   readonly lossPct: number
   readonly slowUs: Micros
   readonly kbps?: number
-  /** When the last of these began. */
+  /** The time of the latest change to the link's faults. */
   readonly since: Micros
 }
 
-/** One operation of the clients' history. */
+/** One operation in the client history. */
 export interface OperationRecord {
   readonly op: Op
   readonly client: NodeId
-  /** The client's process: raised after every unknown. */
+  /** The logical process id, as in Jepsen. A client gets a new one after each `unknown` outcome. */
   readonly process: number
   readonly calledAt: Micros
-  /** Trace ids. */
-  readonly call: number
-  readonly ret?: number
+  /** The trace ids of the `'call'` and `'return'` events. */
+  readonly callId: number
+  readonly returnId?: number
   readonly outcome: Outcome | 'open'
   readonly returnedAt?: Micros
   readonly value?: Value
-  /** An answer that came after `unknown`. */
+  /** A response that arrived after the operation had ended as `unknown`. */
   readonly late?: { readonly at: Micros; readonly outcome: Outcome; readonly value?: Value }
 }
 
-/** Whether its client waited for an answer at all: some tell a server something and go on at once. */
+/** Returns false for a fire-and-forget operation, which ends as `unknown` at the instant it is called. */
 export const wasAwaited = ({
   outcome,
   calledAt,
@@ -106,14 +106,13 @@ export const wasAwaited = ({
 }: Pick<OperationRecord, 'outcome' | 'calledAt' | 'returnedAt'>): boolean =>
   outcome !== 'unknown' || returnedAt !== calledAt
 
-/** One moment of a run, as a picture is drawn from it. */
+/** The state of a run from which a protocol builds its overlay. */
 export interface OverlayInput {
-  /** The playhead: it moves on between events too. */
+  /** The playhead time, which also advances between events. */
   readonly at: Micros
   readonly endsAt: Micros
-  /** In scenario order. */
   readonly servers: readonly NodeState[]
   readonly nameOf: (id: NodeId) => string
-  /** What one of the protocol’s own measures remembers of the run up to then. */
-  readonly recall: <H>(fold: Reducer<H>) => H
+  /** Returns the state of one of the protocol's metrics at this moment. */
+  readonly getReducerState: <State>(reducer: Reducer<State>) => State
 }

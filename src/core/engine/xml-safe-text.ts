@@ -1,22 +1,22 @@
-import { isRecord, placeIn, ScenarioError, formatValue } from './errors.ts'
+import { isRecord, formatPath, ScenarioError, formatValue } from './errors.ts'
 
 /**
- * Control characters, halves of characters, and what no text may hold: an SVG with one of them opens nowhere (XML 1.0, section 2.2). And
- * what turns the letters around that follow, whoever has written them.
+ * Characters that make an SVG file invalid (control characters, lone surrogates and noncharacters; XML 1.0, section
+ * 2.2), plus the bidi overrides, which would reverse the text that follows.
  */
-const undrawable = /(?![\t\n\r])[\p{Cc}\p{Cs}\u202D\u202E\uFFFE\uFFFF]/gu
+const unsafeChars = /(?![\t\n\r])[\p{Cc}\p{Cs}\u202D\u202E\uFFFE\uFFFF]/gu
 
-/** The text as a picture can hold it: the sign for an unknown character stands where one was. */
-export const drawable = (text: string): string => text.replaceAll(undrawable, '\uFFFD')
+/** Replaces characters that are unsafe in SVG with the replacement character U+FFFD. */
+export const toXmlSafeText = (text: string): string => text.replaceAll(unsafeChars, '\uFFFD')
 
-/** What is typed can be mended where it is typed. Throws a `ScenarioError` for the first text that no picture can hold. */
-export function refuseUndrawable(typed: unknown, keys: readonly unknown[] = []): void {
-  if (typeof typed === 'string') {
-    if (drawable(typed) === typed) return
-    throw new ScenarioError(placeIn('', keys), formatValue(typed), 'text without control characters')
+/** Throws a `ScenarioError` if a string in `input` is unsafe in SVG. For input that the user typed. */
+export function assertXmlSafeText(input: unknown, keys: readonly unknown[] = []): void {
+  if (typeof input === 'string') {
+    if (toXmlSafeText(input) === input) return
+    throw new ScenarioError(formatPath('', keys), formatValue(input), 'text without control characters')
   }
-  if (!isRecord(typed) && !Array.isArray(typed)) return
-  for (const [key, child] of Array.isArray(typed) ? typed.entries() : Object.entries(typed)) {
-    refuseUndrawable(child, [...keys, key])
+  if (!isRecord(input) && !Array.isArray(input)) return
+  for (const [key, child] of Array.isArray(input) ? input.entries() : Object.entries(input)) {
+    assertXmlSafeText(child, [...keys, key])
   }
 }

@@ -1,6 +1,6 @@
 import { modelNames, type Initial } from '../checkers/history.ts'
 import { literalText } from '../checkers/literals.ts'
-import { micros, type Outcome } from '../engine/protocol.ts'
+import { msToMicros, type Outcome } from '../engine/protocol.ts'
 import type { Draft, DraftBand, Told } from './parsed-history.ts'
 import { errorAt, type HistoryError } from './error.ts'
 import { EdnReader } from './edn.ts'
@@ -126,7 +126,7 @@ function bandIn(fields: JsonFields): DraftBand {
   return {
     text: fields.required('text', textIn, 'a text'),
     lines: { from: number('fromLine') ?? 0, to: number('toLine') ?? Infinity },
-    ...(fromMs !== undefined && { times: { from: micros(fromMs), to: micros(toMs) } }),
+    ...(fromMs !== undefined && { times: { from: msToMicros(fromMs), to: msToMicros(toMs) } }),
   }
 }
 
@@ -174,8 +174,8 @@ function toldIn(fields: JsonFields): Told {
     ...(callMs !== undefined && {
       time: {
         unit: 'us',
-        start: micros(callMs),
-        ...(isAnswered && retMs !== undefined && { end: micros(retMs) }),
+        start: msToMicros(callMs),
+        ...(isAnswered && retMs !== undefined && { end: msToMicros(retMs) }),
       },
     }),
   }

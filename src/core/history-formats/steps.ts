@@ -1,6 +1,6 @@
 import { ednText } from '../checkers/literals.ts'
 import type { Value } from '../engine/protocol.ts'
-import { matches, predicateOf } from '../engine/predicate.ts'
+import { matchesRowPredicate, parseRowPredicate } from '../engine/row-predicate.ts'
 import { nameOf } from './edn-value.ts'
 import { mismatch, type Told } from './parsed-history.ts'
 
@@ -54,12 +54,12 @@ function stepOf(step: Value, allowed: readonly StepName[], nameKey: NameKey): Va
 
 /** What was selected, as [key, value] each; of a call that was not answered null. undefined: nobody asked for that. */
 function rowsOf(asked: Value, value: Value, nameKey: NameKey): Value | undefined {
-  const predicate = predicateOf(asked)
+  const predicate = parseRowPredicate(asked)
   if (predicate === undefined || (value !== null && !Array.isArray(value))) return undefined
   if (value === null) return null
   const rows = (value as readonly Value[]).map((row) => {
     const [key = null, held = null, ...more] = Array.isArray(row) ? (row as readonly Value[]) : []
-    return key === null || more.length > 0 || !matches(predicate, held) ? undefined : [nameKey(key), held]
+    return key === null || more.length > 0 || !matchesRowPredicate(predicate, held) ? undefined : [nameKey(key), held]
   })
   const keys = new Set(rows.map((row) => row?.[0]))
   return rows.every((row) => row !== undefined) && keys.size === rows.length ? rows : undefined

@@ -1,5 +1,5 @@
 import type { Call, History } from '../checkers/history.ts'
-import { millis, type Micros, type Outcome } from '../engine/protocol.ts'
+import { microsToMs, type Micros, type Outcome } from '../engine/protocol.ts'
 
 const statuses = { ok: 'ok', failed: 'fail', unknown: 'info' } as const satisfies Record<Outcome, string>
 
@@ -14,7 +14,7 @@ export function writeJson({ model, initial, calls, faults }: History, id: string
     ...(faults.length > 0 && {
       faults: faults.map(({ text, from, to }) =>
         isTimed
-          ? { text, fromMs: millis(from), toMs: finite(millis(to)) }
+          ? { text, fromMs: microsToMs(from), toMs: finite(microsToMs(to)) }
           : { text, fromLine: from, toLine: finite(to) },
       ),
     }),
@@ -32,12 +32,12 @@ function operationOf({ id, process, does, key, input, output, outcome, start, en
     status: statuses[outcome],
     v: input ?? undefined,
     out: output ?? undefined,
-    ...(when.unit === 'us' && { callMs: millis(when.start), retMs: inMillis(when.end) }),
+    ...(when.unit === 'us' && { callMs: microsToMs(when.start), retMs: inMillis(when.end) }),
     ...(when.unit === 'line' && { callLine: when.start, retLine: when.end }),
   }
 }
 
-const inMillis = (at: Micros | undefined) => (at === undefined ? undefined : millis(at))
+const inMillis = (at: Micros | undefined) => (at === undefined ? undefined : microsToMs(at))
 
 /** JSON knows no Infinity: what has no end is left out. */
 const finite = (value: number) => (value === Infinity ? undefined : value)

@@ -1,4 +1,4 @@
-import type { NodeId, Label, Value } from '../engine/protocol.ts'
+import type { NodeId, MessageLabel, Value } from '../engine/protocol.ts'
 
 /** What clients and servers say to each other. */
 
@@ -33,7 +33,7 @@ interface RedirectMessage {
 export type ClientMessage = RequestMessage | ResponseMessage | RedirectMessage
 
 /** What is written on a client's packets. */
-export function clientLabel(message: ClientMessage): Label {
+export function clientLabel(message: ClientMessage): MessageLabel {
   switch (message.type) {
     case 'request':
       return {

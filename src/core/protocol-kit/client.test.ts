@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import type { EngineEffect, Message, NodeId, Op } from '../engine/protocol.ts'
-import { compile } from '../engine/statechart.ts'
+import { compileStatechart } from '../engine/statechart.ts'
 import type { MachineState } from '../engine/statechart.ts'
 import { clientRoleWith } from './client.ts'
 import type { RequestMessage } from './client-messages.ts'
 import type { ClientContext } from './client.ts'
 
 const clientRole = clientRoleWith()
-const stepper = compile<ClientContext>(clientRole.machine)
+const stepper = compileStatechart<ClientContext>(clientRole.machine)
 
 /** Ana (c1) without a cluster: what servers say is handed to her, and what she does is looked at. */
 class Ana {

@@ -1,7 +1,7 @@
 import * as v from 'valibot'
-import { millis } from '../engine/protocol.ts'
+import { microsToMs } from '../engine/protocol.ts'
 import type {
-  Boot,
+  BootInfo,
   EngineEffect,
   EventContext,
   Micros,
@@ -81,7 +81,7 @@ export const client = protocolSpec({
       max: 60_000,
       unit: 'ms',
       label: 'Time that a client waits for an answer',
-      costs: 'Shorter: more operations whose fate nobody knows. Longer: the client is stuck for longer.',
+      cost: 'Shorter: more operations whose fate nobody knows. Longer: the client is stuck for longer.',
     },
     clientRetries: {
       kind: 'number',
@@ -90,7 +90,7 @@ export const client = protocolSpec({
       max: 10,
       step: 1,
       label: 'Times that a client asks again, the next server',
-      costs: 'A server that does not recognise a retry does the work twice.',
+      cost: 'A server that does not recognise a retry does the work twice.',
     },
   },
   safety: {},
@@ -263,7 +263,7 @@ function askAgain(context: ClientContext, { mono, config }: On<'requestTimeout'>
   return { patch: { ...patch, believed: next }, effects: [...effects, why] }
 }
 
-const waitedMs = ({ askedAt }: Pending, mono: Micros): number => Math.round(millis(mono - askedAt))
+const waitedMs = ({ askedAt }: Pending, mono: Micros): number => Math.round(microsToMs(mono - askedAt))
 
 function nextAfter(server: NodeId, servers: readonly NodeId[]): NodeId {
   return servers[(servers.indexOf(server) + 1) % servers.length] ?? server
@@ -316,7 +316,7 @@ type Known = readonly NodeId[]
 
 const startWith =
   (manner?: AnyManner) =>
-  ({ self, members, disk }: Boot<Config>): ClientContext => {
+  ({ self, members, disk }: BootInfo<Config>): ClientContext => {
     const servers = (disk as Known | undefined) ?? members
     return {
       self,

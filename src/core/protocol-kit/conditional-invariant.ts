@@ -15,10 +15,10 @@ export const whenever = <H, S>(
   title: invariant.title,
   start: (nodes, config) => ({ h: invariant.start(nodes, config), isTried: false }),
   step(tried, event, before, after, config) {
-    const { h, violation } = invariant.step(tried.h, event, before, after, config)
+    const { state: h, violation } = invariant.step(tried.h, event, before, after, config)
     const isTried = tried.isTried || isMet(h, event, before, after, config)
     const next = h === tried.h && isTried === tried.isTried ? tried : { h, isTried }
-    return violation ? { h: next, violation } : { h: next }
+    return violation ? { state: next, violation } : { state: next }
   },
-  whyUntested: ({ h, isTried }) => (isTried ? undefined : whyUntested(h)),
+  whyVacuous: ({ h, isTried }) => (isTried ? undefined : whyUntested(h)),
 })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Invariant, NodeState, View } from '../engine/protocol.ts'
-import { play } from '../engine/testing/play.ts'
+import { runTestScenario } from '../engine/testing/test-run.ts'
 import { finish } from '../../runtime/verdicts.ts'
 import { cluster } from '../../content/protocols/testing/cluster.ts'
 import { defineProtocol } from './define.ts'
@@ -53,7 +53,7 @@ const watching: Invariant<null, Lamp> = {
   start: () => null,
   step(h, _event, _before, after) {
     asked.push(after.role)
-    return { h }
+    return { state: h }
   },
 }
 
@@ -63,7 +63,7 @@ const definition = {
   title: 'A lamp',
   operations: [{ op: 'light', label: 'Light', by: 'client', takes: [] }],
   invariants: [watching],
-  measures: [],
+  metrics: [],
   view: ({ leaf, context }: NodeState<Lamp>): View => ({
     kind: 'other',
     label: `${leaf.path} ${context.disk}`,
@@ -86,7 +86,7 @@ test('what a rule changes on the disk is there after a crash, and the default cl
     { atMs: 210, do: 'restart', node: 'n1' },
   ] as const
   const scenario = cluster(protocol, { script, workload: [{ atMs: 10, op: 'light' }] })
-  const run = play(scenario, protocol)
+  const run = runTestScenario(scenario, protocol)
   expect([run.view('n1', 30).label, run.view('n1').label, run.outcomes()]).toEqual(['lit 1', 'dark 1', ['ok@4']])
   expect(run.view('c1').kind).toBe('client')
   expect(protocol.label({ type: 'wave' }).text).toBe('waves')
@@ -100,7 +100,7 @@ test('`persistent` says what is written: nothing while a rule is off', () => {
     persistent: (_lamp, { disk }, config) => (config.rules.counts ? disk : undefined),
   })
   const scenario = cluster(forgetful, { rulesOff: ['counts'], workload: [{ atMs: 10, op: 'light' }] })
-  expect(play(scenario, forgetful).node('n1').disk).toBeUndefined()
+  expect(runTestScenario(scenario, forgetful).node('n1').disk).toBeUndefined()
 })
 
 test('the compiler holds rules, sentences, settings and the statechart to the vocabulary', () => {

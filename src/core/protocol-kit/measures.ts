@@ -1,4 +1,4 @@
-import { millis, type Metric, type Micros, type NodeId, type NodeState } from '../engine/protocol.ts'
+import { microsToMs, type Metric, type Micros, type NodeId, type NodeState } from '../engine/protocol.ts'
 
 /** Of failure detectors: how often they are wrong, and how long they take. `accusedIn`: whom a step has made a node take for dead. */
 type Accused<State> = (before: NodeState<State>, after: NodeState<State>) => readonly NodeId[]
@@ -50,8 +50,8 @@ export const crashNoticedMs = <State>(
     if (type === 'crash') return { node, at, took: null }
     return h && accusedIn(before, after).includes(h.node) ? { ...h, took: at - h.at } : h
   },
-  value: (h) => (h === null || h.took === null ? null : millis(h.took)),
-  soFar: (h, at) => (h?.took === null ? millis(at - h.at) : null),
+  value: (h) => (h === null || h.took === null ? null : microsToMs(h.took)),
+  lowerBound: (h, at) => (h?.took === null ? microsToMs(at - h.at) : null),
 })
 
 interface Sleep {
@@ -71,5 +71,5 @@ export const pausedMs = (title: string, counts: (node: NodeState) => boolean): M
     const { [after.id]: since, ...others } = h.since
     return since === undefined ? h : { since: others, total: h.total + at - since }
   },
-  value: ({ since, total }, at) => millis(Object.values(since).reduce((sum, each) => sum + at - each, total)),
+  value: ({ since, total }, at) => microsToMs(Object.values(since).reduce((sum, each) => sum + at - each, total)),
 })

@@ -7,7 +7,7 @@ interface Led {
   readonly earlier: Led | null
 }
 
-interface Office<State> extends Pick<Invariant<unknown, State>, 'id' | 'title' | 'isOver'> {
+interface Office<State> extends Pick<Invariant<unknown, State>, 'id' | 'title' | 'isResolved'> {
   /** The term that a server claims with this step; undefined if it claims none. */
   claimed(this: void, before: NodeState<State>, after: NodeState<State>): Led['term'] | undefined
   /** What two have both done, before the term's number: `led term`. */
@@ -30,12 +30,12 @@ export const oneLeaderATerm = <State>({
   start: () => null,
   step(h, _event, before, after) {
     const term = claimed(before, after)
-    if (term === undefined) return { h }
+    if (term === undefined) return { state: h }
     let first = h
     while (first && first.term !== term) first = first.earlier
-    if (!first) return { h: { term, leader: after.id, earlier: h } }
-    if (first.leader === after.id) return { h }
+    if (!first) return { state: { term, leader: after.id, earlier: h } }
+    if (first.leader === after.id) return { state: h }
     const why = `${first.leader} and ${after.id} have both ${deed} ${term}.`
-    return { h, violation: { why, nodes: [first.leader, after.id], entries: [`${prefix}${term}`] } }
+    return { state: h, violation: { why, nodes: [first.leader, after.id], entries: [`${prefix}${term}`] } }
   },
 })

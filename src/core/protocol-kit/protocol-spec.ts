@@ -1,4 +1,4 @@
-import { micros } from '../engine/protocol.ts'
+import { msToMicros } from '../engine/protocol.ts'
 import type {
   EngineEffect,
   EventContext,
@@ -75,7 +75,7 @@ export function protocolSpec<const T extends Terms>(terms: T): ProtocolSpec<T> {
     }),
     startTimer: (name, ms, mostMs = ms) => ({
       type: 'startTimer',
-      params: { name, range: [micros(ms), micros(mostMs)] },
+      params: { name, range: [msToMicros(ms), msToMicros(mostMs)] },
     }),
     startTimerUntil(name, until, mono) {
       const us = Math.max(0, until - mono)

@@ -1,6 +1,6 @@
-import type { Boot, Role } from '../engine/protocol.ts'
-import { machineOf } from '../engine/statechart/machine.ts'
-import type { Decide } from '../engine/statechart/machine.ts'
+import type { BootInfo, Role } from '../engine/protocol.ts'
+import { buildMachine } from '../engine/statechart/machine.ts'
+import type { ActionHandler } from '../engine/statechart/machine.ts'
 import { connectionsOf, heedCopies } from './duplicate-requests.ts'
 import type { ConfigOf, Decision, EventOf, ProtocolSpec } from './protocol-spec.ts'
 
@@ -54,7 +54,7 @@ interface Place<M extends Readonly<Record<string, Names>>, Any extends Names> {
 /** How one kind of node works. */
 export interface Part<V extends ProtocolSpec, State, Rules> extends Pick<Role, 'whenDiskIsFull'> {
   /** The state of a node that boots. A part named `disk` is what survives a crash. */
-  start(this: void, boot: Boot<ConfigOf<V>>): State
+  start(this: void, boot: BootInfo<ConfigOf<V>>): State
   /** Checks the `disk` that a scenario gives. Left out: it gives none. */
   readonly diskSchema?: Role['disk']
   /**
@@ -75,8 +75,8 @@ export function role<V extends ProtocolSpec, State extends object, Rules extends
   const named = Object.entries(rules).filter(([, rule]) => typeof rule === 'function') as [string, AnyRule][]
   const actions = named.map(([name, rule]) => [name, decide(rule, persistent as Persistent)])
   return {
-    machine: machineOf(chart, Object.fromEntries(actions), Object.fromEntries(named)),
-    start: (boot) => Object.assign(start(boot), connectionsOf(boot.before)),
+    machine: buildMachine(chart, Object.fromEntries(actions), Object.fromEntries(named)),
+    start: (boot) => Object.assign(start(boot), connectionsOf(boot.previousContext)),
     ...(diskSchema && { disk: diskSchema }),
     ...(whenDiskIsFull && { whenDiskIsFull }),
   }
@@ -94,16 +94,16 @@ const changedDisk = (_state: object, patch: object): unknown => diskOf(patch)
 
 /** Makes a rule the action of a statechart: it changes the state once, then gives its effects. */
 const decide =
-  (rule: AnyRule, persistent: Persistent): Decide =>
+  (rule: AnyRule, persistent: Persistent): ActionHandler =>
   (context, event: Happening, step) => {
     const { patch, effects } = heedCopies(context, event, rule(context, event) as Decision<object>)
     let next = context
     if (patch) {
       const disk = persistent(context, patch, event.config)
       const isNew = disk !== undefined && disk !== diskOf(context)
-      next = step.patched(context, patch, isNew ? { disk } : undefined)
-      if (isNew) step.ask([{ type: 'persist', params: { disk } }])
+      next = step.patchContext(context, patch, isNew ? { disk } : undefined)
+      if (isNew) step.emit([{ type: 'persist', params: { disk } }])
     }
-    if (effects) step.ask(effects)
+    if (effects) step.emit(effects)
     return next
   }

@@ -77,14 +77,14 @@ export function aboutOwnNodes(protocol: Protocol, knows: (node: NodeState, asked
     ...protocol,
     ...(Object.fromEntries(about) as Partial<Protocol>),
     view: (node) => (isMember(node) ? protocol.view(node) : viewOfNewcomer),
-    keepsCopies: (node, key, servers) =>
-      isMember(node) && knows(node) && (protocol.keepsCopies?.(node, key, servers?.filter(isMember)) ?? true),
+    isReplica: (node, key, servers) =>
+      isMember(node) && knows(node) && (protocol.isReplica?.(node, key, servers?.filter(isMember)) ?? true),
     operations: protocol.operations.map((operation) => {
-      const { names } = operation
-      if (!names?.now) return operation
+      const { serverArgument: names } = operation
+      if (!names?.candidates) return operation
       return {
         ...operation,
-        names: { ...names, now: (node) => (isMember(node) ? (names.now?.(node) ?? []) : []) },
+        serverArgument: { ...names, candidates: (node) => (isMember(node) ? (names.candidates?.(node) ?? []) : []) },
       }
     }),
   }

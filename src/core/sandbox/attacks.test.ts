@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { drawable } from '../engine/xml-safe-text.ts'
+import { toXmlSafeText } from '../engine/xml-safe-text.ts'
 import { Run } from '../../runtime/run.ts'
 import { limits } from './limits.ts'
 import { openProgram } from './load.ts'
@@ -106,7 +106,7 @@ describe('a whole run has a budget', () => {
 
   test('a long answer is paid for, though it was cheap to make', async () => {
     const { simulation } = await play(`on('start', () => { state.x = 'x'.repeat(99999) })`)
-    const { context } = simulation.snapshot().shells[0]?.now ?? {}
+    const { context } = simulation.snapshot().nodes[0]?.state ?? {}
     expect((context as { spent: { fuel: number } }).spent.fuel).toBeGreaterThan(1_500_000)
   })
 
@@ -118,7 +118,7 @@ describe('a whole run has a budget', () => {
     expect(mistakes).toEqual(Array(3).fill(`1: ${tooMuch.fuel}`))
     // Though the same event has been answered many times before.
     const spent = { fuel: Math.floor(limits.runFuel / 3) }
-    expect(simulation.snapshot().shells[0]?.now.context).toMatchObject({ spent })
+    expect(simulation.snapshot().nodes[0]?.state.context).toMatchObject({ spent })
   })
 })
 
@@ -138,7 +138,7 @@ describe('nothing is remembered but state and disk', () => {
   test('the place at which fuel ends does not depend on what the interpreter did before', async () => {
     const edge = `state = { n: 0 }\nevery('t', 10, () => { state.n += 1; for (let i = 0; i < 2 ** state.n; i++) [{}] })`
     const spent = async (text: string) =>
-      JSON.stringify((await play(text)).simulation.snapshot().shells[0]?.now.context)
+      JSON.stringify((await play(text)).simulation.snapshot().nodes[0]?.state.context)
     const first = await spent(`${edge}//a`)
     await play(atStart(`const all = []; for (;;) all.push('x'.repeat(99999))`))
     expect(first).toContain(halted.fuel)
@@ -147,7 +147,7 @@ describe('nothing is remembered but state and disk', () => {
 
   test('work is counted alike on every machine: in version 1 of the interface this number may fall, and never rise', async () => {
     const { simulation } = await play(`on('start', () => { state.sorted = [3, 1, 2].sort() })`)
-    expect(simulation.snapshot().shells[0]?.now.context).toMatchObject({ spent: { fuel: 7744 } })
+    expect(simulation.snapshot().nodes[0]?.state.context).toMatchObject({ spent: { fuel: 7744 } })
   })
 })
 
@@ -174,17 +174,17 @@ test('whatever it says and keeps can be shown: no control characters, no endless
   })
   const run = Run.create(scenarioOf(program), protocol)
   run.timeline.advanceTo(run.plan.endsAt)
-  const server = (await play(program, { endMs: 10 })).simulation.snapshot().shells[0]?.now
+  const server = (await play(program, { endMs: 10 })).simulation.snapshot().nodes[0]?.state
   const labels = trace.flatMap((each) => (each.kind === 'send' ? [protocol.label(each.message)] : []))
   const shown = [
     notes,
     mistakes,
     labels,
     protocol.knobs,
-    server && [protocol.view(server), protocol.marks?.(server), protocol.replica(server)],
+    server && [protocol.view(server), protocol.visuals?.(server), protocol.replica(server)],
   ]
   const texts: string[] = []
   JSON.stringify(shown, (_key, value: unknown) => (typeof value === 'string' && texts.push(value), value))
   expect(texts.filter((text) => text.includes('<img')).length).toBeGreaterThan(5)
-  expect(texts.filter((text) => text !== drawable(text) || text.includes('\n') || text.length > 310)).toEqual([])
+  expect(texts.filter((text) => text !== toXmlSafeText(text) || text.includes('\n') || text.length > 310)).toEqual([])
 })

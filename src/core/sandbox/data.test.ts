@@ -18,7 +18,7 @@ async function fateOf(expression: string) {
       state.found = JSON.stringify([kept])
       state.isFound = Object.keys(Object(kept)).every((name) => kept[name] !== undefined)
     })`)
-  const { state } = simulation.snapshot().shells[0]!.now.context as { state: Record<string, unknown[]> }
+  const { state } = simulation.snapshot().nodes[0]!.state.context as { state: Record<string, unknown[]> }
   const { message } = trace.find((each) => each.kind === 'send')!
   const { sent } = message as unknown as { sent: unknown }
   const json = JSON.parse(String(state['json'])) as unknown

@@ -1,5 +1,5 @@
 import type { NodeId, Value } from '../engine/protocol.ts'
-import { drawable } from '../engine/xml-safe-text.ts'
+import { toXmlSafeText } from '../engine/xml-safe-text.ts'
 import type { ProgramFailure } from '../engine/user-program.ts'
 import { protocolSpec } from '../protocol-kit/protocol-spec.ts'
 import type { Data, Declared, Top } from './guest-output.ts'
@@ -54,7 +54,7 @@ export const textOf = (data: unknown): string => (typeof data === 'string' ? dat
 export function valueOf(data: unknown): Value {
   if (Array.isArray(data)) return data.map(valueOf)
   if (typeof data === 'number' || typeof data === 'boolean') return data
-  return data === null || data === undefined ? null : drawable(textOf(data))
+  return data === null || data === undefined ? null : toXmlSafeText(textOf(data))
 }
 
 /** The page's lanes and elections follow the statechart, so `state.role` must be a state of it. */

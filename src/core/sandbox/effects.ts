@@ -1,5 +1,5 @@
 import type { Message } from '../engine/protocol.ts'
-import { drawable } from '../engine/xml-safe-text.ts'
+import { toXmlSafeText } from '../engine/xml-safe-text.ts'
 import { isRecord } from '../engine/errors.ts'
 import { limits } from './limits.ts'
 
@@ -32,7 +32,7 @@ const PLAIN_NAME = /^[\w -]+$/
 export const isName = (name: unknown): name is string =>
   typeof name === 'string' &&
   name.length <= limits.nameLength &&
-  (PLAIN_NAME.test(name) || (/^[^\t\n\r]+$/.test(name) && drawable(name) === name)) &&
+  (PLAIN_NAME.test(name) || (/^[^\t\n\r]+$/.test(name) && toXmlSafeText(name) === name)) &&
   !(name in {})
 
 const NOT_BETWEEN_SERVERS = new Set(['start', 'op', 'request', 'response', 'redirect'])

@@ -1,14 +1,14 @@
 import { inputLimits } from '../engine/input-limits.ts'
-import { drawable } from '../engine/xml-safe-text.ts'
+import { toXmlSafeText } from '../engine/xml-safe-text.ts'
 import { limits } from './limits.ts'
 import type { Halt } from './quickjs-vm.ts'
 
 /** What is said of a program's mistakes, and how what it says itself is made fit to be shown. */
 
 /** One line that a picture can hold. */
-export function legible(text: string, longest: number = inputLimits.line): string {
+export function legible(text: string, longest: number = inputLimits.lineChars): string {
   const cut = text.length > longest ? `${text.slice(0, longest - 1)}…` : text
-  return drawable(cut).replaceAll(/[\t\n\r]/g, ' ')
+  return toXmlSafeText(cut).replaceAll(/[\t\n\r]/g, ' ')
 }
 
 export const halted: Readonly<Record<Halt, string>> = {

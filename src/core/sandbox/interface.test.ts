@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { inputLimits } from '../engine/input-limits.ts'
-import { handlerLineOf, ProgramError } from '../engine/user-program.ts'
-import { readScenario } from '../engine/parse-scenario.ts'
+import { getHandlerLine, ProgramError } from '../engine/user-program.ts'
+import { parseScenario } from '../engine/parse-scenario.ts'
 import { protocolIds, protocolOf } from '../../content/protocol-registry.ts'
 import { openProgram } from './load.ts'
 import { play, scenarioOf } from './testing/play.ts'
@@ -73,7 +73,7 @@ test('a field `type` gives way to the name, and the run tells where; not so of a
   const { protocol, trace, notes } = await play(program)
   const sent = trace.filter((each) => each.kind === 'send')
   expect(notes).toEqual(['a'])
-  expect(sent.map(({ message }) => protocol.source?.hasLostType(message))).toEqual([true, false])
+  expect(sent.map(({ message }) => protocol.source?.hasOverwrittenType(message))).toEqual([true, false])
 })
 
 test('a run tells which lines handled an event and sent a message, a refusal too', async () => {
@@ -81,7 +81,7 @@ test('a run tells which lines handled an event and sent a message, a refusal too
   const { protocol, trace } = await play(program, { workload: [{ atMs: 1, op: 'read', key: 'x' }] })
   const { source } = protocol
   const delivered = trace.filter((each) => each.kind === 'deliver')
-  expect(source && delivered.map((each) => [handlerLineOf(source, each), source.lineOf(each.message)])).toEqual([
+  expect(source && delivered.map((each) => [getHandlerLine(source, each), source.getSendLine(each.message)])).toEqual([
     [2, undefined],
     [undefined, 1],
   ])
@@ -122,10 +122,10 @@ describe('a scenario with a program', () => {
   })
 
   test('has a longest text, a version that is known, and no variant with another program', () => {
-    expect(() => readScenario(scenarioOf(' '.repeat(inputLimits.program)))).not.toThrow()
-    expect(() => readScenario(scenarioOf(' '.repeat(inputLimits.program + 1)))).toThrow('program.text')
-    expect(() => readScenario({ ...scenarioOf(''), program: { v: 2, text: '' } })).toThrow('program.v')
+    expect(() => parseScenario(scenarioOf(' '.repeat(inputLimits.programChars)))).not.toThrow()
+    expect(() => parseScenario(scenarioOf(' '.repeat(inputLimits.programChars + 1)))).toThrow('program.text')
+    expect(() => parseScenario({ ...scenarioOf(''), program: { v: 2, text: '' } })).toThrow('program.v')
     const variants = [{ id: 'other', title: 'Other', patch: { program: { text: '' } }, expect: [] }]
-    expect(() => readScenario(scenarioOf('', { variants }))).toThrow('variants[0].patch.program')
+    expect(() => parseScenario(scenarioOf('', { variants }))).toThrow('variants[0].patch.program')
   })
 })

@@ -1,17 +1,17 @@
 import type { Invariant } from '../engine/protocol.ts'
-import type { Further, OptionalCheckId } from '../engine/optional-checks.ts'
-import { NO_MISTAKES } from '../engine/user-program.ts'
+import type { OptionalCheckSpec, OptionalCheckId } from '../engine/optional-checks.ts'
+import { NO_ERRORS_INVARIANT_ID } from '../engine/user-program.ts'
 import { oneLeaderATerm } from '../protocol-kit/one-leader.ts'
 import { fieldOf, placeOf, type Server } from './definitions.ts'
 
 export const noMistakes: Invariant<null, Server> = {
-  id: NO_MISTAKES,
+  id: NO_ERRORS_INVARIANT_ID,
   title: 'No server dies of a mistake in the program',
   start: () => null,
   step(h, _event, before, { id, context: { died } }) {
-    if (!died || died === before.context.died) return { h }
+    if (!died || died === before.context.died) return { state: h }
     return {
-      h,
+      state: h,
       violation: { why: `${id} died in line ${died.line} of the program: ${died.text}.`, nodes: [id] },
     }
   },
@@ -35,7 +35,7 @@ const electionSafety = oneLeaderATerm<Server>({
 /** For a program that starts with a role or a term. */
 export const oneLeaderPerTerm: typeof electionSafety = {
   ...electionSafety,
-  whyUntested: (leaders) => (leaders ? undefined : 'No server has been the leader.'),
+  whyVacuous: (leaders) => (leaders ? undefined : 'No server has been the leader.'),
 }
 
 /** The checks that go by the answers to one kind of request, by Maelstrom's names for these. */
@@ -56,7 +56,7 @@ const forEveryProgram: readonly OptionalCheckId[] = [
 ]
 
 /** The optional checks for a program that serves these operations. A check that cannot read the program's data is undecided. */
-export function furtherFor(served: readonly string[]): readonly Further[] {
+export function furtherFor(served: readonly string[]): readonly OptionalCheckSpec[] {
   const answered = served.includes('write') ? 'write' : (served.find((op) => op !== 'read') ?? 'write')
   return [
     ...byRequest

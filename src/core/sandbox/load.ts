@@ -1,6 +1,6 @@
 import wasmUrl from 'quickjs-wasi/quickjs.wasm?url'
 import type { Protocol } from '../engine/protocol.ts'
-import { drawable } from '../engine/xml-safe-text.ts'
+import { toXmlSafeText } from '../engine/xml-safe-text.ts'
 import { protocolFrom } from './to-protocol.ts'
 import { platform } from './platform.ts'
 import { interpreterOf, Sandbox, type Interpreter } from './sandbox.ts'
@@ -34,7 +34,7 @@ const KNOWN = 16
 export async function openProgram(typed: string): Promise<Protocol> {
   const loaded = await (interpreter ??= load())
   // As a scenario holds it once it has been read.
-  const text = drawable(typed)
+  const text = toXmlSafeText(typed)
   const protocol = known.get(text) ?? protocolFrom(new Sandbox(loaded, text))
   known.delete(text)
   known.set(text, protocol)

@@ -1,6 +1,6 @@
 import { isRecord } from '../engine/errors.ts'
-import { micros, millis, type NodeState, type StepInfo } from '../engine/protocol.ts'
-import type { Readability, RunSoFar, ServerData } from '../engine/readability.ts'
+import { msToMicros, microsToMs, type NodeState, type StepInfo } from '../engine/protocol.ts'
+import type { ReadabilityReducer, RunState, ServerData } from '../engine/program-readability.ts'
 import type { OperationRecord } from '../engine/world.ts'
 import { declaredAs, fieldOf, LEADER_ROLES, placeOf, textOf, type Server } from './definitions.ts'
 import { legible } from './error-messages.ts'
@@ -62,7 +62,7 @@ function pathOf({ disk, state }: Server, name: string): string {
 }
 
 const describe = ({ node, at }: StepInfo, path: string, what: string): string =>
-  `On ${node} at ${millis(at)} ms, ${path} is ${what}`
+  `On ${node} at ${microsToMs(at)} ms, ${path} is ${what}`
 
 /** The words of a value with a space before and after each, so that `includes` matches whole words only. */
 const wordsOf = (value: unknown): string =>
@@ -127,7 +127,7 @@ function observeField(seen: Seen, event: StepInfo, before: Server, after: Server
     ...(isLogBad && { badLog: describe(event, path, 'an object, not a list') }),
     ...seen,
     stored: withAll(seen.stored, idsOf(copies)),
-    committed: withAll(seen.committed, idsOf(copies.filter(({ fate }) => fate === 'committed'))),
+    committed: withAll(seen.committed, idsOf(copies.filter(({ state: fate }) => fate === 'committed'))),
     otherEntries: isSameField ? seen.otherEntries : withOtherEntries(seen.otherEntries, event, path, field),
     fields: [...new Set([...seen.fields, ...fields.filter((each) => fieldOf(after, each) !== undefined)])],
   }
@@ -136,11 +136,11 @@ function observeField(seen: Seen, event: StepInfo, before: Server, after: Server
 const isWrite = ({ op }: OperationRecord): boolean => WRITE_OPS.includes(op.op)
 
 /** A compare-and-set that returns false has written nothing. */
-const acknowledgedIn = ({ operations }: RunSoFar): readonly OperationRecord[] =>
+const acknowledgedIn = ({ operations }: RunState): readonly OperationRecord[] =>
   operations.filter((record) => isWrite(record) && record.outcome === 'ok' && record.value !== false)
 
 const describeWrite = ({ client, op, returnedAt = 0 }: OperationRecord): string =>
-  `${client}'s ${op.op}, acknowledged at ${millis(returnedAt)} ms,`
+  `${client}'s ${op.op}, acknowledged at ${microsToMs(returnedAt)} ms,`
 
 /** Whether the entry contains the id of the write, or its key and value. A number alone could be a term or an index. */
 function mentions({ words }: OtherEntry, { op: { id, key, value } }: OperationRecord): boolean {
@@ -151,7 +151,7 @@ function mentions({ words }: OtherEntry, { op: { id, key, value } }: OperationRe
 
 const noSuchField = (name: string): string => `Neither disk nor state has a value in the field “${name}”`
 
-function findUnreadableWrites(seen: Seen, run: RunSoFar, held: readonly Declared[], needsAll: boolean) {
+function findUnreadableWrites(seen: Seen, run: RunState, held: readonly Declared[], needsAll: boolean) {
   if (held.length === 0) return 'The program does not call holds()'
   const writes = seen.otherEntries.length > 0 ? run.operations.filter(isWrite) : []
   const disguised = seen.otherEntries.find((entry) => writes.some((write) => mentions(entry, write)))
@@ -169,7 +169,7 @@ function findUnreadableWrites(seen: Seen, run: RunSoFar, held: readonly Declared
 }
 
 /** Finds a stored write whose position or content a checker cannot compare between servers. */
-function findIncompleteEntry({ nodes, operations }: RunSoFar, held: readonly Declared[]) {
+function findIncompleteEntry({ nodes, operations }: RunState, held: readonly Declared[]) {
   const writes = new Map(operations.filter(isWrite).map(({ op }) => [op.id, op]))
   for (const { id: node, context } of nodes)
     for (const { name } of held)
@@ -190,7 +190,7 @@ function findIncompleteEntry({ nodes, operations }: RunSoFar, held: readonly Dec
   return undefined
 }
 
-function findUnreadableCommits(seen: Seen, run: RunSoFar, held: readonly Declared[], needsAll: boolean) {
+function findUnreadableCommits(seen: Seen, run: RunState, held: readonly Declared[], needsAll: boolean) {
   const [name, ...more] = held.flatMap(({ sure }) => sure ?? [])
   if (name === undefined) return 'The program names no commit count in holds()'
   if (more.length > 0) return `The program declares ${more.length + 1} logs with a commit count`
@@ -199,7 +199,7 @@ function findUnreadableCommits(seen: Seen, run: RunSoFar, held: readonly Declare
   const acknowledged = acknowledgedIn(run)
   if (acknowledged.length > 0 && !seen.fields.includes(name)) return noSuchField(name)
   if (!needsAll) return undefined
-  const due = acknowledged.filter(({ returnedAt = run.at }) => run.at - returnedAt > micros(COMMIT_LAG_MS))
+  const due = acknowledged.filter(({ returnedAt = run.at }) => run.at - returnedAt > msToMicros(COMMIT_LAG_MS))
   // Only the last entry may be missing: an index that starts at 0 is one less than the count.
   const missing = due.find(
     ({ op, returnedAt = run.at }) => !seen.committed.has(op.id) && due.some(({ calledAt }) => calledAt > returnedAt),
@@ -207,7 +207,7 @@ function findUnreadableCommits(seen: Seen, run: RunSoFar, held: readonly Declare
   return missing && `${describeWrite(missing)} was never counted in “${name}” on any server`
 }
 
-function findUnreadableRoles(seen: Seen, run: RunSoFar, top: Top): string | undefined {
+function findUnreadableRoles(seen: Seen, run: RunState, top: Top): string | undefined {
   if (!seen.hasRole && top.state['role'] === undefined) return 'The state of the program has no field “role”'
   if (seen.misspelledRole !== undefined || seen.hasLeader) return seen.misspelledRole
   if (seen.unknownRole !== undefined) return `${seen.unknownRole}, and no server ever had the role 'leader'`
@@ -217,10 +217,10 @@ function findUnreadableRoles(seen: Seen, run: RunSoFar, top: Top): string | unde
 }
 
 /** Watches the fields that a program declares with `holds()`, and its roles and terms. */
-export function createReadability(top: Top): Readability<Seen> {
+export function createReadability(top: Top): ReadabilityReducer<Seen> {
   const held = declaredAs(top, 'holds')
   const explain = (found: string | undefined, need: string) => found && `${found}. ${need}`
-  const problems: Readonly<Record<ServerData, (seen: Seen, run: RunSoFar) => string | undefined>> = {
+  const problems: Readonly<Record<ServerData, (seen: Seen, run: RunState) => string | undefined>> = {
     writes: (seen, run) => explain(findUnreadableWrites(seen, run, held, false), needs.writes),
     oneLog: () => explain(held.length > 1 ? 'The program calls holds() more than once' : undefined, needs.log),
     wholeLog: (seen, run) =>

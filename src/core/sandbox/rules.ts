@@ -1,4 +1,4 @@
-import { millis, type EngineEffect, type EventContext, type Message, type NodeId } from '../engine/protocol.ts'
+import { microsToMs, type EngineEffect, type EventContext, type Message, type NodeId } from '../engine/protocol.ts'
 import type { ProgramFailure } from '../engine/user-program.ts'
 import { heedCopies } from '../protocol-kit/duplicate-requests.ts'
 import type { RequestMessage } from '../protocol-kit/client-messages.ts'
@@ -44,7 +44,7 @@ function inputOf({ me, peers, state, disk }: Server, event: Happening): Input {
     settings,
     state,
     disk,
-    moment: { wallMs: millis(wall), seed },
+    moment: { wallMs: microsToMs(wall), seed },
   }
 }
 

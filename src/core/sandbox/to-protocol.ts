@@ -1,6 +1,6 @@
-import type { Boot, Copy, Message, NodeState, Operation } from '../engine/protocol.ts'
-import type { ProgramProtocol } from '../engine/readability.ts'
-import { PROGRAM } from '../engine/user-program.ts'
+import type { BootInfo, ReplicaEntry, Message, NodeState, OperationSpec } from '../engine/protocol.ts'
+import type { ProgramProtocol } from '../engine/program-readability.ts'
+import { PROGRAM_PROTOCOL_ID } from '../engine/user-program.ts'
 import { defineProtocol } from '../protocol-kit/define.ts'
 import type { Data } from './guest-output.ts'
 import { furtherFor, noMistakes, oneLeaderPerTerm } from './invariants.ts'
@@ -13,31 +13,31 @@ import { copiesIn, labelOf, marksOf, viewOf } from './view.ts'
 /** This file is not named `protocol.ts`: the roster would take it for one that is built in. */
 
 /** Maelstrom's names, and how the checks read them. */
-const known: Readonly<Record<string, Omit<Operation, 'op' | 'by' | 'label'>>> = {
-  echo: { takes: ['value'], changes: false, says: 'echo ‘{value}’' },
+const known: Readonly<Record<string, Omit<OperationSpec, 'op' | 'by' | 'label'>>> = {
+  echo: { takes: ['value'], changes: false, template: 'echo ‘{value}’' },
   generate: { takes: [], changes: false },
-  broadcast: { takes: ['value'], does: 'add', says: 'broadcast ‘{value}’' },
-  add: { takes: ['key', 'value'], does: 'add' },
-  read: { takes: ['key'], does: 'read' },
-  write: { takes: ['key', 'value'], does: 'write' },
-  cas: { takes: ['key', 'value'], does: 'cas' },
-  append: { takes: ['key', 'value'], does: 'append' },
+  broadcast: { takes: ['value'], semantics: 'add', template: 'broadcast ‘{value}’' },
+  add: { takes: ['key', 'value'], semantics: 'add' },
+  read: { takes: ['key'], semantics: 'read' },
+  write: { takes: ['key', 'value'], semantics: 'write' },
+  cas: { takes: ['key', 'value'], semantics: 'cas' },
+  append: { takes: ['key', 'value'], semantics: 'append' },
 }
 
 /** Who has which write is known only where a program says what it holds. */
-function operationOf(op: string, holds: boolean): Operation {
-  const { does, ...rest } = known[op] ?? { takes: ['key', 'value'] }
+function operationOf(op: string, holds: boolean): OperationSpec {
+  const { semantics: does, ...rest } = known[op] ?? { takes: ['key', 'value'] }
   return {
     op,
     by: 'client',
     label: op.replace(/^[a-z]/, (first) => first.toUpperCase()),
     ...rest,
-    ...(holds && does && { does }),
+    ...(holds && does && { semantics: does }),
   }
 }
 
 /** A single piece stays the object that it is, so that what was worked out of it is found again. */
-const joined = ([first = [], ...others]: readonly (readonly Copy[])[]): readonly Copy[] =>
+const joined = ([first = [], ...others]: readonly (readonly ReplicaEntry[])[]): readonly ReplicaEntry[] =>
   others.length === 0 ? first : first.concat(...others)
 
 const guards = Object.fromEntries(places.map((place) => [`is-${place}`, (server: Server) => placeOf(server) === place]))
@@ -51,7 +51,7 @@ const states = Object.fromEntries(
   ]),
 )
 
-const start = ({ self, members, disk, before }: Boot): Server => ({
+const start = ({ self, members, disk, previousContext: before }: BootInfo): Server => ({
   me: self,
   peers: members.filter((id) => id !== self),
   ...(disk !== undefined && { disk: disk as Data }),
@@ -72,7 +72,7 @@ export function protocolFrom(sandbox: Sandbox): ProgramProtocol {
   const hasTerms = 'term' in top.state || 'term' in top.disk
   const isWritten = served.some((op) => op === 'write' || op === 'append' || op === 'add')
   const definition = {
-    id: PROGRAM,
+    id: PROGRAM_PROTOCOL_ID,
     // Links bear the run's characters from version 2 on.
     version: 2,
     title: 'A program',
@@ -97,7 +97,7 @@ export function protocolFrom(sandbox: Sandbox): ProgramProtocol {
   const hasLostType = (message: Message) => originOf(message).losesType === true
   return {
     ...protocol,
-    source: { text, handlers, lineOf, hasLostType, fuelUsage },
+    source: { text, handlers, getSendLine: lineOf, hasOverwrittenType: hasLostType, fuelUsage },
     readability: createReadability(top),
   }
 }

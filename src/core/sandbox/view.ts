@@ -1,6 +1,6 @@
-import type { Copy, Label, Message, View } from '../engine/protocol.ts'
+import type { ReplicaEntry, MessageLabel, Message, View } from '../engine/protocol.ts'
 import { isRecord } from '../engine/errors.ts'
-import { rowOf, type Visual, type Item } from '../engine/visuals.ts'
+import { createRow, type Visual, type Item } from '../engine/visuals.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import { clientLabel, type ClientMessage } from '../protocol-kit/client-messages.ts'
 import type { Declared } from './guest-output.ts'
@@ -15,7 +15,7 @@ const [LONGEST, ROWS, THINGS] = [60, 12, 200]
 const short = (data: unknown): string => legible(textOf(data), LONGEST)
 
 export function viewOf(server: Server): View {
-  if (server.died) return { kind: 'other', label: `died, line ${server.died.line}`, amiss: true }
+  if (server.died) return { kind: 'other', label: `died, line ${server.died.line}`, isBadgeError: true }
   const place = placeOf(server)
   const term = fieldOf(server, 'term')
   const role = legible(textOf(server.state?.['role']), 20).toUpperCase()
@@ -26,7 +26,7 @@ export function viewOf(server: Server): View {
   }
 }
 
-export function labelOf(message: Message): Label {
+export function labelOf(message: Message): MessageLabel {
   if (!['request', 'response', 'redirect'].includes(message.type)) return { text: message.type, routine: false }
   const label = clientLabel(message as ClientMessage)
   return { ...label, text: short(label.text) }
@@ -78,18 +78,18 @@ function sureOf(server: Server, { sure }: Declared): number {
   return typeof count === 'number' ? count : 0
 }
 
-const NONE: readonly Copy[] = []
+const NONE: readonly ReplicaEntry[] = []
 
 /** Reads may lie among what it keeps, and are no copies. A log that grows keeps its entries as the objects they are. */
-const copyOf = memoizeWeak((kept: Kept): Readonly<Record<'stored' | 'committed', Copy>> | undefined => {
+const copyOf = memoizeWeak((kept: Kept): Readonly<Record<'stored' | 'committed', ReplicaEntry>> | undefined => {
   const key = legible(textOf(kept.key))
   if (kept.op === 'read' || key in {}) return undefined
   const [value, op] = [valueOf(kept.value), kept.id]
-  return { stored: { key, value, op, fate: 'stored' }, committed: { key, value, op, fate: 'committed' } }
+  return { stored: { key, value, op, state: 'stored' }, committed: { key, value, op, state: 'committed' } }
 })
 
-function copiesOf(field: unknown, sure: number): readonly Copy[] {
-  const copies: Copy[] = []
+function copiesOf(field: unknown, sure: number): readonly ReplicaEntry[] {
+  const copies: ReplicaEntry[] = []
   inOrder(field).forEach((each, place) => {
     for (const request of requestsIn(each)) {
       const copy = copyOf(request)
@@ -100,10 +100,10 @@ function copiesOf(field: unknown, sure: number): readonly Copy[] {
 }
 
 /** The checks ask after each event, and most events change no copy. */
-const lastCopies = new WeakMap<object, { readonly sure: number; readonly copies: readonly Copy[] }>()
+const lastCopies = new WeakMap<object, { readonly sure: number; readonly copies: readonly ReplicaEntry[] }>()
 
 /** `holds('log', 'done')`: requests that it keeps as they came, in a list or by their keys. A piece for each such field. */
-export const copiesIn = (server: Server, held: readonly Declared[]): readonly (readonly Copy[])[] =>
+export const copiesIn = (server: Server, held: readonly Declared[]): readonly (readonly ReplicaEntry[])[] =>
   held.map((declared) => {
     const field = fieldOf(server, declared.name)
     if (typeof field !== 'object' || field === null) return NONE
@@ -150,12 +150,12 @@ export function marksOf(server: Server, held: readonly Declared[]): readonly Vis
     .map(([name, field]) => {
       const declared = held.find((each) => each.name === name)
       const sure = declared?.sure === undefined ? undefined : sureOf(server, declared)
-      return rowOf(short(name), short(name), thingsIn(field as object, sure, declared !== undefined))
+      return createRow(short(name), short(name), thingsIn(field as object, sure, declared !== undefined))
     })
   const rest = all.filter((each) => !isRow(each)).slice(0, THINGS)
   return [
     ...rows,
-    rowOf(
+    createRow(
       'the rest',
       'Variables',
       rest.map(([name, field]) => named(name, field)),

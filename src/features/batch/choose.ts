@@ -1,6 +1,6 @@
 import { isSameRun } from '../../core/engine/user-edits.ts'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
-import { makePlan, type Plan } from '../../core/engine/plan.ts'
+import { createPlan, type Plan } from '../../core/engine/plan.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import type { SweepAxis } from '../../runtime/batch/grid.ts'
 import { hasFixedDelays, withVariedDelays } from '../../runtime/batch/jitter.ts'
@@ -45,7 +45,9 @@ export const dialsChosen = (work: Workspace, { dials }: Choice) => (dials?.work 
 
 /** Delays are let vary before a dial is turned, so that the axis says what is played. */
 export function planToTurn(plan: Plan, variesDelays: boolean): Plan {
-  return variesDelays && hasFixedDelays(plan.scenario) ? makePlan(withVariedDelays(plan.scenario), plan.protocol) : plan
+  return variesDelays && hasFixedDelays(plan.scenario)
+    ? createPlan(withVariedDelays(plan.scenario), plan.protocol)
+    : plan
 }
 
 /** What is to be played, without any runs yet. */
@@ -59,7 +61,7 @@ export function seriesOf(
     within: strings[`${as}Within`](),
     differs: as === 'fixed' ? strings.theFix() : undefined,
     // As its plan has it, and so as every run of it will have it.
-    scenario: makePlan(varies ? withVariedDelays(scenario) : scenario, work.protocol).scenario,
+    scenario: createPlan(varies ? withVariedDelays(scenario) : scenario, work.protocol).scenario,
     expect: varies ? [] : publishedFor(work, scenario),
     outcomes: [],
   })
@@ -75,6 +77,6 @@ export const linesOfOneRun = ({ script }: Scenario): number =>
 function publishedFor({ origin, protocol }: Workspace, scenario: Scenario): Series['expect'] {
   const published = [origin, ...(origin.variants ?? []).map(({ id }) => applyVariant(origin, id))]
   const isIt = (each: Scenario) =>
-    each.endMs === scenario.endMs && isSameRun(makePlan(each, protocol).scenario, scenario)
+    each.endMs === scenario.endMs && isSameRun(createPlan(each, protocol).scenario, scenario)
   return published.find(isIt)?.expect ?? []
 }

@@ -61,7 +61,7 @@ let turn = 0
 export async function openHistories(given: readonly File[], onRead: () => void): Promise<void> {
   const file = nameOf(given)
   const size = given.reduce((sum, each) => sum + each.size, 0)
-  const most = inputLimits.recordBytes
+  const most = inputLimits.logFileBytes
   if (size > most) return complain(strings.tooLarge({ file, size: Math.ceil(size / MiB), most: most / MiB }))
   useUi.setState({ drawer: null, menu: null, notice: null })
   const next = hireExaminer()

@@ -70,7 +70,7 @@ export function decidingEvent(run: Run, since: Micros, moment: Moment): TraceEve
     if (holds === false && invariants.has(check) && at > since) deciding.push(evidence.trace ?? last - 1)
   }
   for (const { lostBy } of run.fatesAt(moment).values()) {
-    if (lostBy && lostBy.at > since) deciding.push(lostBy.trace)
+    if (lostBy && lostBy.at > since) deciding.push(lostBy.traceId)
   }
   const first = trace[Math.min(...deciding)]
   // Of the events of a step, the note says best what happened.

@@ -1,5 +1,5 @@
 import { isAuthoredRun } from '../../core/engine/user-edits.ts'
-import { withoutBeats } from '../../core/engine/parse-scenario.ts'
+import { withoutCaptions } from '../../core/engine/parse-scenario.ts'
 import type { GoalSpec, Scenario } from '../../core/engine/scenario.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
@@ -29,7 +29,7 @@ export function setExercise(
   if (!run) return
   const { scenario } = run.plan
   // What was written for another run is not true of this one.
-  const told = isAuthoredRun(run.plan) ? scenario : { ...withoutBeats(scenario), stops: [] }
+  const told = isAuthoredRun(run.plan) ? scenario : { ...withoutCaptions(scenario), stops: [] }
   const { goal, hint } = source.origin.lesson ?? {}
   exercises.set(player, {
     say,

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react'
 import { curveNatural, line } from 'd3-shape'
 import { getUserEdits, isAuthoredRun } from '../../core/engine/user-edits.ts'
-import { micros } from '../../core/engine/protocol.ts'
+import { msToMicros } from '../../core/engine/protocol.ts'
 import { covers } from '../../view-model/essay/covers.ts'
 import { firstCut, greetingAt, type Greeting } from '../../view-model/narration/welcome.ts'
 import { strings as timeSays } from '../../ui/timeline/transport/strings.ts'
@@ -22,7 +22,7 @@ import './welcome.css'
 /** The thread is drawn and the receipt torn before the run stands still. */
 const SEEN_MS = 900
 /** With the fix one write is seen to get its OK before the cut comes. */
-const BEFORE_CUT = micros(2000)
+const BEFORE_CUT = msToMicros(2000)
 
 const useGreeting = () => useView((player) => greetingAt(player.run(), player.getState().moment))
 
@@ -125,7 +125,7 @@ export function Welcome() {
     intervene(player, { do: 'heal' })
   }
   const seeFix = () => {
-    const cutAt = micros(getUserEdits(player.run().plan)[0]?.line.atMs ?? 0)
+    const cutAt = msToMicros(getUserEdits(player.run().plan)[0]?.intervention.atMs ?? 0)
     const fixed = mendedOf(player.run(), work)
     if (fixed) player.addRun(fixed, { title: timeSays.theFix(), kind: 'fix' })
     player.seek(cutAt - BEFORE_CUT)

@@ -1,9 +1,18 @@
 import * as v from 'valibot'
 import { inputLimits } from '../../core/engine/input-limits.ts'
 import { isRecord, ScenarioError, formatValue } from '../../core/engine/errors.ts'
-import { read } from '../../core/engine/parse-scenario.ts'
+import { parseWithSchema } from '../../core/engine/parse-scenario.ts'
 import { scenarioSchema, type Scenario } from '../../core/engine/scenario.ts'
-import { fields, flag, linkText, listOf, text, textUpTo, wholeFrom, type Frozen } from '../../core/engine/schema.ts'
+import {
+  objectSchema,
+  booleanSchema,
+  linkTextSchema,
+  listSchema,
+  textSchema,
+  boundedTextSchema,
+  integerRangeSchema,
+  type DeepReadonly,
+} from '../../core/engine/schema.ts'
 import { nestsTooDeep } from '../../core/history-formats/json-walk.ts'
 import { FileError } from './error.ts'
 import { strings } from './strings.ts'
@@ -20,51 +29,51 @@ const newest = 2
 const runsMax = 1000
 
 /** A scenario of the catalog by its id, or a whole one. */
-const originSchema = v.lazy((input) => (typeof input === 'string' ? text : scenarioSchema))
+const originSchema = v.lazy((input) => (typeof input === 'string' ? textSchema : scenarioSchema))
 /** A link from # on, or a whole scenario as it runs. */
-const playsSchema = v.lazy((input) => (typeof input === 'string' ? linkText : scenarioSchema))
+const playsSchema = v.lazy((input) => (typeof input === 'string' ? linkTextSchema : scenarioSchema))
 
-const whole = wholeFrom(0, Number.MAX_SAFE_INTEGER)
+const whole = integerRangeSchema(0, Number.MAX_SAFE_INTEGER)
 /** In µs; `steps` counts within that instant alone, and is left out where it is over. */
-const placeSchema = fields({ at: whole, steps: v.optional(whole) })
+const placeSchema = objectSchema({ at: whole, steps: v.optional(whole) })
 
-const runSchema = fields({
+const runSchema = objectSchema({
   plays: playsSchema,
   /** Of the origin that it was made of. */
-  variant: v.optional(text),
+  variant: v.optional(textSchema),
   /** Where it comes from, if not from the work's origin. */
   source: v.optional(originSchema),
   kind: v.optional(v.picklist(['attempt', 'solution', 'fix'], '"attempt", "solution" or "fix"')),
-  title: v.optional(text),
-  name: v.optional(text),
+  title: v.optional(textSchema),
+  name: v.optional(textSchema),
   /** The place in the list of the run that it was made of, and when it parted from it, in µs. */
   parent: v.optional(whole),
   forkedAt: v.optional(whole),
-  isPruned: v.optional(flag),
+  isPruned: v.optional(booleanSchema),
   /** The furthest moment that was shown. */
   seen: placeSchema,
 })
 
-const answerSchema = fields({
+const answerSchema = objectSchema({
   /** What the stop says and asks, a line each. */
-  stop: textUpTo(2 * inputLimits.paragraph + 1),
+  stop: boundedTextSchema(2 * inputLimits.paragraphChars + 1),
   /** The number of an option, or that the learner would rather see it. */
   given: v.union([whole, v.literal('skip')], 'a number from 0 or "skip"'),
 })
 
-const workSchema = fields({
+const workSchema = objectSchema({
   faultline: v.picklist([1, newest], `1 or ${newest}, the version of the format`),
-  name: v.optional(text),
+  name: v.optional(textSchema),
   origin: originSchema,
   /** In the order of their letters: A, B, … */
-  runs: listOf(runSchema),
+  runs: listSchema(runSchema),
   /** The place in the list of the run that is shown, and the moment. */
   shown: whole,
   moment: placeSchema,
-  answers: v.optional(listOf(answerSchema)),
+  answers: v.optional(listSchema(answerSchema)),
 })
 
-export type WorkFile = Frozen<v.InferOutput<typeof workSchema>>
+export type WorkFile = DeepReadonly<v.InferOutput<typeof workSchema>>
 export type SavedRun = WorkFile['runs'][number]
 export type Origin = string | Scenario
 
@@ -73,7 +82,7 @@ export function readText(content: string, name: string): WorkFile | Scenario {
   const json = readJson(content, name)
   return isRecord(json) && 'faultline' in json
     ? readWork(json, name)
-    : inFile(name, () => read(scenarioSchema, json, ''))
+    : inFile(name, () => parseWithSchema(scenarioSchema, json, ''))
 }
 
 /** Throws a `FileError`. */
@@ -90,7 +99,7 @@ export function readWork(json: unknown, name: string): WorkFile {
     throw new FileError(strings.newerFile({ file: name, found: version, newest }))
   }
   return inFile(name, () => {
-    const work = read(workSchema, json, '', inputLimits.link)
+    const work = parseWithSchema(workSchema, json, '', inputLimits.linkChars)
     checkPlaces(work)
     return work
   })

@@ -1,6 +1,6 @@
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import { alone } from '../../core/engine/parse-scenario.ts'
+import { toStandaloneScenario } from '../../core/engine/parse-scenario.ts'
 import { givenOf } from '../../runtime/player/stops.ts'
 import { LinkError } from '../../runtime/share-link/error.ts'
 import { makeLink } from '../../runtime/share-link/share.ts'
@@ -10,7 +10,7 @@ import { toLinkMoment } from '../../ui/state/link-moment.ts'
 import { inTurns } from '../../ui/state/time-slicing.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import type { Origin, SavedRun, WorkFile } from './file.ts'
-import { ifItFits } from '../../core/engine/errors.ts'
+import { ignoreScenarioError } from '../../core/engine/errors.ts'
 
 /** All of a piece of work, as it is now. */
 export function packWork(work: Workspace): WorkFile {
@@ -54,7 +54,7 @@ function packRun(entry: RunEntry, work: Workspace, places: ReadonlyMap<string, n
 /** A run stays what it is, and its link takes a while: a checksum plays it to its end. */
 const playsOf = memoizeWeak(
   (run: Run, source: Pick<Source, 'origin' | 'isPreset'>, variant: string | undefined): string | Scenario =>
-    linkOf(run, source, variant) ?? alone(givenOf(run), source.isPreset),
+    linkOf(run, source, variant) ?? toStandaloneScenario(givenOf(run), source.isPreset),
 )
 
 /** Undefined for what is too large for any link. */
@@ -64,7 +64,7 @@ function linkOf(
   variant: string | undefined,
 ): string | undefined {
   const { protocol } = run.plan
-  const checksum = ifItFits(() => run.timeline.checksum())
+  const checksum = ignoreScenarioError(() => run.timeline.checksum())
   // A run that exceeds its budget has no checksum but must still be saved. The checksum of a version 1 link is not compared.
   const made = {
     protocolVersion: checksum === undefined ? 1 : protocol.version,

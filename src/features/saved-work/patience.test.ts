@@ -1,7 +1,7 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { loadScenario } from '../../content/scenario-registry.ts'
 import { loadProtocol } from '../../content/protocol-registry.ts'
-import { makePlan } from '../../core/engine/plan.ts'
+import { createPlan } from '../../core/engine/plan.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import type { LinkDocument } from '../../runtime/share-link/document.ts'
 import { encodeLink } from '../../runtime/share-link/link.ts'
@@ -46,7 +46,7 @@ describe('endless', () => {
   test('a run in which a step may look at a hundred nodes is given up sooner', async () => {
     // With Ana.
     const nodes = Array.from({ length: 99 }, (_, i) => ({ id: `n${i + 1}` }))
-    const plan = makePlan({ ...bare, nodes }, await loadProtocol('primary-backup'))
+    const plan = createPlan({ ...bare, nodes }, await loadProtocol('primary-backup'))
     expect(getStepLimit(plan, defaultBudget)).toBe(20_000)
   })
 

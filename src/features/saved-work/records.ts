@@ -1,13 +1,13 @@
 import * as v from 'valibot'
 import { inputLimits } from '../../core/engine/input-limits.ts'
-import { drawable } from '../../core/engine/xml-safe-text.ts'
+import { toXmlSafeText } from '../../core/engine/xml-safe-text.ts'
 
 /** What the browser keeps of each piece of work beside the work itself, which is read only when it is opened. */
 
 /** As long as people make them, whatever another program has put there. */
 const called = v.pipe(
   v.string(),
-  v.transform((name) => drawable(name).slice(0, inputLimits.line)),
+  v.transform((name) => toXmlSafeText(name).slice(0, inputLimits.lineChars)),
 )
 const ref = { id: v.string(), name: called, savedAt: v.number() }
 const common = {

@@ -2,8 +2,8 @@ import { withDeletedServers } from '../../core/engine/deleted-servers.ts'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import { protocolOf } from '../../content/protocol-registry.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
-import { LimitExceededError, oneOf, ScenarioError } from '../../core/engine/errors.ts'
-import { ownWords } from '../../core/engine/parse-scenario.ts'
+import { LimitExceededError, formatChoices, ScenarioError } from '../../core/engine/errors.ts'
+import { withoutStops } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { LinkError } from '../../runtime/share-link/error.ts'
 import { openLink } from '../../runtime/share-link/share.ts'
@@ -39,7 +39,7 @@ export async function openText(content: string, file: string): Promise<Workspace
   return at(file, '', async () => {
     const protocol = await protocolOf(read)
     refuseUnknownNames(read, protocol)
-    const run = createRun(read, protocol, ownWords(read))
+    const run = createRun(read, protocol, withoutStops(read))
     await playThrough(run)
     const player = createPlayer({ run, at: 0 })
     return { origin: read, isPreset: false, protocol, player }
@@ -102,7 +102,7 @@ async function entryOf(saved: SavedRun, place: number, own: Protocol, task: Task
   const from = source === undefined ? undefined : await originOf(source)
   const { id } = from?.protocol ?? own
   const protocol = await protocolOf(scenario)
-  if (protocol.id !== id) throw new ScenarioError('plays.protocol', `"${protocol.id}"`, oneOf([id]))
+  if (protocol.id !== id) throw new ScenarioError('plays.protocol', `"${protocol.id}"`, formatChoices([id]))
   const run = createRun(scenario, protocol, words, isOwn ? extendedBudget : defaultBudget)
   await playThrough(run, task).catch((error: unknown) => {
     if (!isOwn || !(error instanceof LimitExceededError)) throw error
@@ -131,7 +131,7 @@ const catalog = { ids: scenarioIds, loadScenario, protocolOf }
 async function scenarioOf({ plays }: SavedRun): Promise<{ scenario: Scenario; told: Scenario }> {
   if (typeof plays === 'string') return openLink(plays, catalog)
   const scenario = withDeletedServers(plays, await protocolOf(plays))
-  return { scenario, told: ownWords(scenario) }
+  return { scenario, told: withoutStops(scenario) }
 }
 
 /** What cannot be opened is told with its place in the file. */

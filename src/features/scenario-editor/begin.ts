@@ -11,8 +11,8 @@ import { useBuilding } from './state.ts'
 import { strings } from './strings.ts'
 import { isRecord, ScenarioError } from '../../core/engine/errors.ts'
 import { withDeletedServers } from '../../core/engine/deleted-servers.ts'
-import { makePlan } from '../../core/engine/plan.ts'
-import { readScenario } from '../../core/engine/parse-scenario.ts'
+import { createPlan } from '../../core/engine/plan.ts'
+import { parseScenario } from '../../core/engine/parse-scenario.ts'
 import { readText } from './text/read.ts'
 
 /** Where what is being built comes from. */
@@ -101,10 +101,10 @@ async function keptDrafts(): Promise<readonly Draft[]> {
 async function draftOf(kept: unknown): Promise<Draft | undefined> {
   if (!isRecord(kept)) return undefined
   try {
-    const given = readScenario(kept['scenario'])
+    const given = parseScenario(kept['scenario'])
     const protocol = await protocolOf(given)
     const scenario = withDeletedServers(given, protocol)
-    makePlan(scenario, protocol)
+    createPlan(scenario, protocol)
     const text = typeof kept['text'] === 'string' ? kept['text'] : null
     const read = text === null ? undefined : await readText(text)
     const problem = read && 'problem' in read ? read.problem : null

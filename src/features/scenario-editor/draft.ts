@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import type { Protocol } from '../../core/engine/protocol.ts'
-import { refuseUndrawable } from '../../core/engine/xml-safe-text.ts'
-import { makePlan } from '../../core/engine/plan.ts'
+import { assertXmlSafeText } from '../../core/engine/xml-safe-text.ts'
+import { createPlan } from '../../core/engine/plan.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import type { TextProblem } from './text/read.ts'
 import { ScenarioError } from '../../core/engine/errors.ts'
@@ -55,8 +55,8 @@ export function edit(how: (scenario: Scenario, protocol: Protocol) => Scenario, 
   const { scenario, protocol, text, problem } = present
   const next = how(scenario, protocol)
   if (next === scenario) return
-  refuseUndrawable(next)
-  makePlan(next, protocol)
+  assertXmlSafeText(next)
+  createPlan(next, protocol)
   // A text with a mistake is not lost by what is done elsewhere.
   const kept = problem ? text : null
   begin({ scenario: next, protocol, text: kept, problem, ...(stroke !== undefined && { stroke }) })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
-import { withoutBeats } from '../../core/engine/parse-scenario.ts'
+import { withoutCaptions } from '../../core/engine/parse-scenario.ts'
 import { protocolOf } from '../../content/protocol-registry.ts'
 import { openLink } from '../../runtime/share-link/share.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
@@ -21,7 +21,7 @@ test('what is shown can be named before it has been played, and then nothing is 
 
 test('a run that no page would open from a link gets none, and its reason', async () => {
   const { origin, protocol } = await openPreset('E3')
-  const rush = { ...withoutBeats(origin), workload: [{ every: 0.5, op: 'write', key: 'x' }] }
+  const rush = { ...withoutCaptions(origin), workload: [{ every: 0.5, op: 'write', key: 'x' }] }
   const player = createPlayer({ run: Run.create(rush, protocol, undefined, extendedBudget), at: 0 })
   await expect(linkTo({ origin: rush, isPreset: false, protocol, player })).rejects.toThrow(
     /^No page opens a link to this run: at workload\[0\] it has \d+ requests up to here\. Let it end sooner/,

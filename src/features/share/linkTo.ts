@@ -1,4 +1,4 @@
-import { ifItFits, LimitExceededError } from '../../core/engine/errors.ts'
+import { ignoreScenarioError, LimitExceededError } from '../../core/engine/errors.ts'
 import { givenOf } from '../../runtime/player/stops.ts'
 import { LinkError } from '../../runtime/share-link/error.ts'
 import { playOut } from '../../ui/state/time-slicing.ts'
@@ -16,8 +16,8 @@ export async function linkTo(work: Workspace): Promise<string> {
   try {
     // An extended run has a larger budget than the page that opens the link.
     const limit = getStepLimit(plan, defaultBudget)
-    if (timeline.finishedSteps <= limit) await playOut(timeline)
-    if (timeline.finishedSteps > limit) throw createStepLimitError(plan, limit)
+    if (timeline.simulatedSteps <= limit) await playOut(timeline)
+    if (timeline.simulatedSteps > limit) throw createStepLimitError(plan, limit)
   } catch (error) {
     if (!(error instanceof LimitExceededError)) throw error
     throw new LinkError(
@@ -58,4 +58,4 @@ const STEPS_IN_RENDER = 5000
 
 /** Returns the checksum if it is known or cheap, else ''. A view that uses `useLink` renders again once it is known. */
 export const peekChecksum = (timeline: Timeline): string =>
-  ifItFits(() => timeline.finish(STEPS_IN_RENDER)) ? timeline.checksum() : ''
+  ignoreScenarioError(() => timeline.advanceChecksum(STEPS_IN_RENDER)) ? timeline.checksum() : ''

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import { inputLimits } from '../../core/engine/input-limits.ts'
-import { programmed } from '../../core/engine/user-program.ts'
+import { toProgramFields } from '../../core/engine/user-program.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { scenarioOf } from '../../core/sandbox/testing/play.ts'
 import { protocolOf } from '../../content/protocol-registry.ts'
@@ -18,7 +18,10 @@ import { openText } from '../saved-work/unpack.ts'
 
 /** The longest program that there may be goes through every door that a scenario takes. */
 
-const text = `every('beat', 100, () => send(peers, 'news'))\non('news', () => {})\n//`.padEnd(inputLimits.program, '.')
+const text = `every('beat', 100, () => send(peers, 'news'))\non('news', () => {})\n//`.padEnd(
+  inputLimits.programChars,
+  '.',
+)
 const scenario = scenarioOf(text, {
   nodes: 2,
   script: [{ atMs: 50, do: 'cut', from: 'n1', to: 'n2', type: 'news' }],
@@ -54,5 +57,5 @@ test('handed in to an exercise, unless it is another program than the one that w
     gradeLink(linkOf(run), exercise, catalog, async (done, by) => playDone(done, by, protocol))
   const done = { ...scenario, script: [] }
   expect(await judge(done)).toMatchObject({ kind: 'judged' })
-  expect(await judge({ ...done, ...programmed('') })).toMatchObject({ kind: 'strange', strange: ['program'] })
+  expect(await judge({ ...done, ...toProgramFields('') })).toMatchObject({ kind: 'strange', strange: ['program'] })
 })

@@ -42,10 +42,10 @@ export interface RunningTimer {
 export function lookAt(player: Player, chosen: NodeId | undefined): Look | undefined {
   const { plan, timeline } = player.run()
   const { nodes } = player.world()
-  const view = nodes.find(({ now }) => now.id === chosen) ?? nodes[0]
-  const machine = view && plan.protocol.roles[view.now.role]?.machine
+  const view = nodes.find(({ state: now }) => now.id === chosen) ?? nodes[0]
+  const machine = view && plan.protocol.roles[view.state.role]?.machine
   if (!machine) return undefined
-  const { now } = view
+  const { state: now } = view
   const { at, moment } = player.getState()
   const chart = chartOf(machine)
   const { last, change } = presentOf(timeline, moment, now.id, machine)

@@ -9,7 +9,7 @@ import { exchange, listStops, type Listed } from './stops.ts'
 import { strings } from './strings.ts'
 import { timeText } from '../../view-model/scene/display-names.ts'
 import { translate } from '../../lib/i18n.ts'
-import { millis } from '../../core/engine/protocol.ts'
+import { microsToMs } from '../../core/engine/protocol.ts'
 import { goToStop } from './go-to-stop.ts'
 import type { Draft } from './draft.ts'
 
@@ -123,7 +123,7 @@ function StopRow({ listed, number, isAlone, draft, onEarlier, onLater }: StopRow
   const { mayBeUntrue = false, ...sure } = stop
   const move = () => {
     const { at } = player.getState()
-    const moved = stops().with(index, { ...sure, when: millis(at) })
+    const moved = stops().with(index, { ...sure, when: microsToMs(at) })
     retellOrSay(player, { stops: moved }, strings.moved({ time: timeText(at, plan) }))
   }
   const remove = () => retellOrSay(player, { stops: stops().toSpliced(index, 1) }, strings.deleted())

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { ScenarioError } from '../../core/engine/errors.ts'
-import { counter, counting } from '../../core/engine/testing/counter.ts'
+import { counterProtocol, counterScenario } from '../../core/engine/testing/counter-protocol.ts'
 import { Run } from '../../runtime/run.ts'
 import { answerFields, draftOf, problemsOf, refusedField, stopOf, type Draft } from './draft.ts'
 
@@ -56,7 +56,7 @@ describe('what is wrong', () => {
     ['answers', asking({ answers: ['x'.repeat(301), 'that'] }), 'It takes at most 300 characters.'],
     ['note', draft({ say: 'Look.', note: 'x'.repeat(4001) }), 'It takes at most 4000 characters.'],
   ])('the engine refuses a text that is too long, at its field: %s', (field, long, words) => {
-    const run = Run.create(counting(), counter)
+    const run = Run.create(counterScenario(), counterProtocol)
     const refused = (() => {
       try {
         return run.retell({ stops: [{ when: 0, say: 'before' }, stopOf(long)] })

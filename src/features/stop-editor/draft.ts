@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import type { ScenarioError } from '../../core/engine/errors.ts'
-import { whenSchema, type Stop } from '../../core/engine/scenario.ts'
+import { stopTimeSchema, type Stop } from '../../core/engine/scenario.ts'
 import { translate } from '../../lib/i18n.ts'
 import { strings } from './strings.ts'
 import type { StopPlace } from './stops.ts'
@@ -9,10 +9,10 @@ import type { StopPlace } from './stops.ts'
 export const draftSchema = v.object({
   /** The key of the stop that it changes; empty: it will be another one. */
   of: v.string(),
-  when: whenSchema,
+  when: stopTimeSchema,
   /** Where else it can be at that moment. */
   places: v.pipe(
-    v.array(v.object({ when: whenSchema, time: v.string(), event: v.exactOptional(v.string()) })),
+    v.array(v.object({ when: stopTimeSchema, time: v.string(), event: v.exactOptional(v.string()) })),
     v.readonly(),
   ),
   say: v.string(),

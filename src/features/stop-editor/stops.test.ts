@@ -1,14 +1,14 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Stop } from '../../core/engine/scenario.ts'
-import { counter, counting } from '../../core/engine/testing/counter.ts'
+import { counterProtocol, counterScenario } from '../../core/engine/testing/counter-protocol.ts'
 import { Run } from '../../runtime/run.ts'
 import { exchange, listStops, isSamePlace, placesAt } from './stops.ts'
 import type { Moment } from '../../core/engine/timeline.ts'
 import { everyHalt } from '../../runtime/player/sync.ts'
 import { openPreset } from '../../ui/state/workspace.ts'
 
-const runOf = (stops: readonly Stop[]) => Run.create(counting({ stops: [...stops] }), counter)
+const runOf = (stops: readonly Stop[]) => Run.create(counterScenario({ stops: [...stops] }), counterProtocol)
 const listed = (stops: readonly Stop[]) => listStops(runOf(stops))
 const said = (stops: readonly Stop[]) => listed(stops).map(({ stop }) => stop.say)
 

@@ -3,7 +3,7 @@ import type { Moment } from '../../core/engine/timeline.ts'
 import { keyOf, placed, preparedIn } from '../../runtime/player/stops.ts'
 import type { Run } from '../../runtime/run.ts'
 import { keysOf } from '../../ui/components/react-keys.ts'
-import { millis } from '../../core/engine/protocol.ts'
+import { microsToMs } from '../../core/engine/protocol.ts'
 import { timeText } from '../../view-model/scene/display-names.ts'
 import { narrate } from '../../view-model/scene/narrate.ts'
 
@@ -61,7 +61,7 @@ export function placesAt(run: Run, moment: Moment): readonly [StopPlace, ...(rea
     const nth = past.filter((each, i) => i <= id && each.kind === 'note' && each.note === note).length
     return [{ when: nth === 1 ? { note } : { note, nth }, time, event: narrate(event, story) }]
   })
-  return [{ when: millis(moment.at), time }, ...tied]
+  return [{ when: microsToMs(moment.at), time }, ...tied]
 }
 
 /** The first and the only one need not be counted. */

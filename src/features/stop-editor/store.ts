@@ -6,7 +6,7 @@ import { useUi } from '../../ui/state/ui-store.ts'
 import { usePlayer } from '../../ui/state/usePlayer.ts'
 import { draftOf, draftSchema, type Draft } from './draft.ts'
 import { type Listed, placesAt } from './stops.ts'
-import { refuseUndrawable } from '../../core/engine/xml-safe-text.ts'
+import { assertXmlSafeText } from '../../core/engine/xml-safe-text.ts'
 import { ScenarioError } from '../../core/engine/errors.ts'
 import type { Annotations } from '../../core/engine/plan.ts'
 import { translate } from '../../lib/i18n.ts'
@@ -97,7 +97,7 @@ export function goOnWriting(player: Player, kept: readonly unknown[]): void {
 /** Tells the shown run otherwise; a toast says so and offers to take it back. Gives what the engine refuses: then nothing has changed. */
 export function retell(player: Player, telling: Annotations, done: string): ScenarioError | undefined {
   try {
-    refuseUndrawable(telling)
+    assertXmlSafeText(telling)
     player.retell(telling)
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error

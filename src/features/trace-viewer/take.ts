@@ -20,7 +20,7 @@ export async function isTrace(file: File): Promise<boolean> {
     .slice(0, 20_000)
     .text()
     .catch(() => '')
-  return isClockedLog(head) && file.size <= inputLimits.recordBytes
+  return isClockedLog(head) && file.size <= inputLimits.logFileBytes
 }
 
 /** Opens logs with vector clocks as one: each process may have its own. What cannot be read of them is left out only if somebody says so. */
@@ -64,8 +64,10 @@ async function runsOf(given: Given, name: string, msMost?: number): Promise<read
   }
   try {
     const { runs, counts, many } = await readApart(given, name, msMost)
-    if (many !== undefined) return refuse(strings.manyRuns({ file: name, many, most: inputLimits.few }))
-    return counts === undefined ? runs : refuse(strings.crowded({ file: name, counts, most: inputLimits.counts }))
+    if (many !== undefined) return refuse(strings.manyRuns({ file: name, many, most: inputLimits.shortListItems }))
+    return counts === undefined
+      ? runs
+      : refuse(strings.crowded({ file: name, counts, most: inputLimits.vectorClockEntries }))
   } catch (error) {
     if (isStopped(error)) return []
     if (error instanceof Error && error.name === 'LinkError') return refuse(translate(error.message))

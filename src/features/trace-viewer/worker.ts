@@ -25,10 +25,10 @@ export interface Answer {
 /** Throws a `LinkError` for what is no link to a trace. */
 function read(given: Given): Answer {
   const many = typeof given === 'string' ? 1 : Math.max(...given.map((text) => runsIn(text).length))
-  if (many > inputLimits.few) return { runs: [], many }
+  if (many > inputLimits.shortListItems) return { runs: [], many }
   const runs = typeof given === 'string' ? [runIn(given)] : runsOf(given)
   const counts = runs.reduce((sum, { log }) => sum + countsIn(log.events), 0)
-  if (counts > inputLimits.counts) return { runs: [], counts }
+  if (counts > inputLimits.vectorClockEntries) return { runs: [], counts }
   return { runs: runs.map((run) => ({ ...run, conflict: findClockConflict(run.log.events) })) }
 }
 

@@ -64,9 +64,9 @@ function ThisProgram(props: DeskProps) {
   const take = async (file: File | undefined) => {
     if (!file) return
     // A character takes at most four bytes.
-    const read = file.size > 4 * inputLimits.program ? undefined : await file.text().catch(() => undefined)
+    const read = file.size > 4 * inputLimits.programChars ? undefined : await file.text().catch(() => undefined)
     if (read === undefined)
-      return showToast({ text: strings.noProgram({ name: file.name, most: inputLimits.program }) })
+      return showToast({ text: strings.noProgram({ name: file.name, most: inputLimits.programChars }) })
     replaceText(props, work, read.replaceAll(/\r\n?/g, '\n'))
   }
   const begin = desk.rung && carriedTo(desk.rung) !== undefined ? desk.rung.begin : undefined

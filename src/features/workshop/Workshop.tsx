@@ -1,5 +1,5 @@
 import { useEffect, useMemo } from 'react'
-import { mistakesIn } from '../../core/engine/user-program.ts'
+import { getProgramCrashes } from '../../core/engine/user-program.ts'
 import { RUNS } from '../../runtime/challenge-grading/grade.ts'
 import type { Run } from '../../runtime/run.ts'
 import { useStableCallback } from '../../ui/hooks/useStableCallback.ts'
@@ -117,7 +117,7 @@ function useRemarks(text: string, problem: Problem | undefined, story: Run | und
   return useMemo(() => {
     const own = [run, story].filter((each) => each?.plan.protocol.source?.text === text)
     const unread = problem && 'mistake' in problem ? [problem.mistake] : []
-    const mistakes = [...unread, ...own.flatMap((each) => mistakesIn(each?.timeline.trace ?? []))]
+    const mistakes = [...unread, ...own.flatMap((each) => getProgramCrashes(each?.timeline.trace ?? []))]
     const errors = mistakes.map(({ line, text: what }): Remark => ({
       line,
       text: translate(what),

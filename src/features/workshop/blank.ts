@@ -1,4 +1,4 @@
-import { programmed } from '../../core/engine/user-program.ts'
+import { toProgramFields } from '../../core/engine/user-program.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { strings } from './strings.ts'
 
@@ -24,7 +24,7 @@ export const blank = (): Scenario => ({
   chapter: strings.workshop(),
   question: strings.question(),
   sources: [],
-  ...programmed(text),
+  ...toProgramFields(text),
   nodes: 3,
   clients: 2,
   network: { delayMs: [10, 20], clientDelayMs: [4, 8] },

@@ -1,4 +1,4 @@
-import { micros } from '../../core/engine/protocol.ts'
+import { msToMicros } from '../../core/engine/protocol.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { dark } from './editor/highlight.ts'
@@ -29,7 +29,7 @@ export function lightBy(player: Player, editor: Editor): () => void {
     const { at, moment, status, speed } = player.getState()
     const run = player.run()
     const deeds = deedsUpTo(run, moment)
-    const since = at - micros(run.plan.pace * speed * GLOW_SECONDS)
+    const since = at - msToMicros(run.plan.pace * speed * GLOW_SECONDS)
     const lit = status === 'playing' ? deeds.filter(({ event }) => event.at >= since) : shownDeeds(player)
     const lines = lit.map(({ line }) => line)
     const now = `${deeds.length} ${lines.join(' ')}`

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { programmed } from '../../core/engine/user-program.ts'
+import { toProgramFields } from '../../core/engine/user-program.ts'
 import { protocolOf } from '../../content/protocol-registry.ts'
 import { Run } from '../../runtime/run.ts'
 import { blank } from './blank.ts'
@@ -20,7 +20,7 @@ async function played(): Promise<Run> {
   const workload = [50, 300, 600].map((atMs, i) => ({ atMs, client: `c${(i % 2) + 1}`, to: 'n1', key: 'x' }))
   const scenario = {
     ...blank(),
-    ...programmed(text),
+    ...toProgramFields(text),
     workload: workload.map((each, i) => (i === 1 ? { ...each, op: 'read' } : { ...each, op: 'write', value: i })),
   }
   const run = Run.create(scenario, await protocolOf(scenario))

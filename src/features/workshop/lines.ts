@@ -1,5 +1,5 @@
-import type { Message, Source } from '../../core/engine/protocol.ts'
-import { handlerLineOf, mistakesIn } from '../../core/engine/user-program.ts'
+import type { Message, ProgramSource } from '../../core/engine/protocol.ts'
+import { getHandlerLine, getProgramCrashes } from '../../core/engine/user-program.ts'
 import type { Moment } from '../../core/engine/timeline.ts'
 import type { MessageId, TraceEvent } from '../../core/engine/trace.ts'
 import { isSameBirth } from '../../view-model/scene/packets.ts'
@@ -41,7 +41,7 @@ export function deedsIn(run: Run): readonly Deed[] {
     reading.read++
     if (event.kind === 'start' && servers.includes(event.node)) reading.alive.add(event.node)
     if (event.kind === 'script' || !reading.alive.has(event.node)) continue
-    const [death] = mistakesIn([event])
+    const [death] = getProgramCrashes([event])
     if (death) reading.alive.delete(event.node)
     const line = death?.line ?? lineOf(event, source, reading)
     if (line !== undefined && line > 0) reading.deeds.push({ line, event })
@@ -49,16 +49,16 @@ export function deedsIn(run: Run): readonly Deed[] {
   return reading.deeds
 }
 
-function lineOf(event: TraceEvent, source: Source, { starts }: Reading): number | undefined {
-  if (event.kind !== 'send') return handlerLineOf(source, event)
-  const line = source.lineOf(event.message)
+function lineOf(event: TraceEvent, source: ProgramSource, { starts }: Reading): number | undefined {
+  if (event.kind !== 'send') return getHandlerLine(source, event)
+  const line = source.getSendLine(event.message)
   return line === undefined ? undefined : (starts.get(line) ?? line)
 }
 
 /** The lines that have sent a message with a field `type` of its own. */
 export function linesLosingType(run: Run): readonly number[] {
   const { source } = run.plan.protocol
-  const losing = deedsIn(run).filter(({ event }) => event.kind === 'send' && source?.hasLostType(event.message))
+  const losing = deedsIn(run).filter(({ event }) => event.kind === 'send' && source?.hasOverwrittenType(event.message))
   return [...new Set(losing.map(({ line }) => line))]
 }
 

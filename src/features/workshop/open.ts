@@ -1,8 +1,8 @@
 import { inputLimits } from '../../core/engine/input-limits.ts'
-import { micros, type Micros, type Protocol } from '../../core/engine/protocol.ts'
+import { msToMicros, type Micros, type Protocol } from '../../core/engine/protocol.ts'
 import { ScenarioError, formatValue } from '../../core/engine/errors.ts'
-import { ProgramError, programmed } from '../../core/engine/user-program.ts'
-import { readScenario } from '../../core/engine/parse-scenario.ts'
+import { ProgramError, toProgramFields } from '../../core/engine/user-program.ts'
+import { parseScenario } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { omit } from '../../lib/omit.ts'
 import { challenges } from '../../content/challenges/registry.ts'
@@ -37,7 +37,7 @@ const LEAD_MS = 5
 /** Just before anything is said or done. Until then the servers only wait, which would take up to half a minute of watching. */
 export function beginningOf({ timeline }: Run): Micros {
   const first = timeline.trace.find(({ kind }) => kind === 'send' || kind === 'script')
-  return Math.max(0, (first?.at ?? 0) - micros(LEAD_MS))
+  return Math.max(0, (first?.at ?? 0) - msToMicros(LEAD_MS))
 }
 
 /** While somebody types: the page shows no waiting for it, and whatever else is being opened goes on. */
@@ -78,7 +78,7 @@ function refuseUnserved(scenario: Scenario, { source }: Protocol): void {
 /** What was said or expected of a run is not true of one with another program. */
 export const withProgram = (scenario: Scenario, text: string): Scenario => ({
   ...omit(scenario, 'stops', 'beats', 'lesson', 'variants', 'card', 'model'),
-  ...programmed(text),
+  ...toProgramFields(text),
   title: rungOf(scenario)?.title ?? scenario.title,
   question: rungOf(scenario)?.story.replaceAll('`', '') ?? strings.question(),
   expect: [],
@@ -86,9 +86,9 @@ export const withProgram = (scenario: Scenario, text: string): Scenario => ({
 
 /** The run that is shown, with all that was done to it, under another program and at the same time. */
 export async function replayed({ player }: Workspace, text: string, signal: AbortSignal): Promise<Workspace> {
-  if (text.length > inputLimits.program) {
-    const line = text.slice(0, inputLimits.program).split('\n').length
-    throw new ProgramError({ line, text: strings.tooLong({ most: inputLimits.program }) })
+  if (text.length > inputLimits.programChars) {
+    const line = text.slice(0, inputLimits.programChars).split('\n').length
+    throw new ProgramError({ line, text: strings.tooLong({ most: inputLimits.programChars }) })
   }
   const { plan } = player.run()
   const scenario = withProgram({ ...plan.scenario, script: plan.script }, text)
@@ -128,7 +128,7 @@ async function openSheet({
   played: first,
   hasSentWords = false,
 }: StoredProgram): Promise<Workspace> {
-  const scenario = withProgram(readScenario(kept), first)
+  const scenario = withProgram(parseScenario(kept), first)
   const rung = rungOf(scenario)
   const work = await (rung && isBare(scenario) ? firstRun(rung, first) : played(scenario))
   return seat({ ...work, hasSentWords }, { key, rung, first })

@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import { inputLimits } from '../../core/engine/input-limits.ts'
-import { readScenario } from '../../core/engine/parse-scenario.ts'
+import { parseScenario } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import type { Challenge } from '../../content/challenges/challenge.ts'
 import { protocolOf } from '../../content/protocol-registry.ts'
@@ -83,12 +83,12 @@ export function takeLinks(rung: Challenge, text: string): number {
 /** A program as text, a run as the page saves it, or any text with links. */
 export async function takeFile(rung: Challenge, file: File): Promise<void> {
   const { name } = file
-  const content = file.size > inputLimits.workBytes ? undefined : await file.text().catch(() => undefined)
+  const content = file.size > inputLimits.workFileBytes ? undefined : await file.text().catch(() => undefined)
   if (content !== undefined && !/\.js(?:on)?$/i.test(name) && takeLinks(rung, content) > 0) return
   take({ rung, key: `${name} ${content}`, name }, async () => {
-    const text = content?.startsWith('{') ? programIn(readScenario(JSON.parse(content)), rung) : content
-    if (text === undefined || text.length > inputLimits.program) {
-      throw new Error(strings.noProgram({ name, most: inputLimits.program }))
+    const text = content?.startsWith('{') ? programIn(parseScenario(JSON.parse(content)), rung) : content
+    if (text === undefined || text.length > inputLimits.programChars) {
+      throw new Error(strings.noProgram({ name, most: inputLimits.programChars }))
     }
     return { text }
   })

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
-import { programmed } from '../../core/engine/user-program.ts'
+import { toProgramFields } from '../../core/engine/user-program.ts'
 import { play } from '../../core/sandbox/testing/play.ts'
 import { protocolOf } from '../../content/protocol-registry.ts'
 import { inPlace } from './substitute-program.ts'
@@ -12,7 +12,7 @@ const solutions = () =>
     .filter((name) => /^\d/.test(name))
     .map((name) => readFileSync(new URL(`${name}/solution.js`, ladder), 'utf8'))
 
-const serving = (op: string) => protocolOf(programmed(`serve('${op}', () => {})\nevery('silence', 500, () => {})`))
+const serving = (op: string) => protocolOf(toProgramFields(`serve('${op}', () => {})\nevery('silence', 500, () => {})`))
 
 /** With the full table of the ladder: see `content/challenges/registry.test.ts`. */
 it.runIf(process.env['LADDER'] === 'all')(
@@ -21,7 +21,7 @@ it.runIf(process.env['LADDER'] === 'all')(
   async () => {
     const scenarios = await Promise.all(scenarioIds.map((id) => loadScenario(id)))
     for (const text of solutions()) {
-      const protocol = await protocolOf(programmed(text))
+      const protocol = await protocolOf(toProgramFields(text))
       for (const given of scenarios) {
         const { scenario } = inPlace(given, protocol, text.includes("'silence'") ? 'silence' : undefined) ?? {}
         const { mistakes = [] } = scenario ? await play(text, scenario) : {}

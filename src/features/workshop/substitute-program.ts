@@ -1,8 +1,8 @@
 import type { Protocol } from '../../core/engine/protocol.ts'
-import { ifItFits } from '../../core/engine/errors.ts'
+import { ignoreScenarioError } from '../../core/engine/errors.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
-import { makePlan } from '../../core/engine/plan.ts'
-import { programmed } from '../../core/engine/user-program.ts'
+import { createPlan } from '../../core/engine/plan.ts'
+import { toProgramFields } from '../../core/engine/user-program.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { omit } from '../../lib/omit.ts'
 import { translate } from '../../lib/i18n.ts'
@@ -35,7 +35,7 @@ export function inPlace(given: Scenario, protocol: Protocol, election: string | 
     chapter: strings.workshop(),
     question: strings.inQuestion({ title }),
     sources: [],
-    ...programmed(protocol.source?.text ?? ''),
+    ...toProgramFields(protocol.source?.text ?? ''),
     knobs: Object.fromEntries(Object.entries(knobs).filter(([name]) => CLIENTS_OWN.includes(name))),
     nodes: typeof nodes === 'number' ? nodes : nodes.map((node) => omit(node, 'disk')),
     ...(clients !== undefined && { clients }),
@@ -62,5 +62,5 @@ function carriedOver(line: Intervention, election: string | undefined): readonly
 }
 
 function isPlayable(scenario: Scenario, protocol: Protocol): boolean {
-  return ifItFits(() => makePlan(scenario, protocol)) !== undefined
+  return ignoreScenarioError(() => createPlan(scenario, protocol)) !== undefined
 }

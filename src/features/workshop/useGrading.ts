@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { programmed } from '../../core/engine/user-program.ts'
+import { toProgramFields } from '../../core/engine/user-program.ts'
 import type { Challenge } from '../../content/challenges/challenge.ts'
 import { protocolOf } from '../../content/protocol-registry.ts'
 import type { Run } from '../../runtime/run.ts'
@@ -66,7 +66,7 @@ export function useHeadStart(rung: Challenge | undefined, typed: string, judged:
 
 async function judge(rung: Challenge, text: string, signal: AbortSignal, learn: (more: Partial<Judging>) => void) {
   let isShortened = false
-  const protocol = await protocolOf(programmed(text))
+  const protocol = await protocolOf(toProgramFields(text))
   await tryAll(rung, text, signal, async (trials) => {
     learn({ trials, undecided: describeUndecided(trials, protocol) })
     // The first by number, whichever worker is quicker: the same program is told the same story.

@@ -1,5 +1,5 @@
 import { expose } from 'comlink'
-import { programmed, ProgramError } from '../../core/engine/user-program.ts'
+import { toProgramFields, ProgramError } from '../../core/engine/user-program.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import type { Challenge } from '../../content/challenges/challenge.ts'
 import { protocolOf } from '../../content/protocol-registry.ts'
@@ -9,7 +9,8 @@ import { failureOf, shortestFailure } from '../../view-model/narration/workshop/
 /** Judges programs beside the page. It never pauses: whoever wants it to stop ends the worker. */
 
 const judge = {
-  tryRun: async (rung: Challenge, text: string, run: number) => tryRun(rung, await protocolOf(programmed(text)), run),
+  tryRun: async (rung: Challenge, text: string, run: number) =>
+    tryRun(rung, await protocolOf(toProgramFields(text)), run),
   /** A text that is half typed can seldom be read, and that is no reason to end this worker. */
   tryDraft: (rung: Challenge, text: string): Promise<Trial | undefined> =>
     judge.tryRun(rung, text, 1).catch((error: unknown) => {

@@ -1,5 +1,5 @@
-import { linesOf, strokesIn } from '../../core/engine/user-edits.ts'
-import { getTraits, type Intervention } from '../../core/engine/interventions.ts'
+import { getEditInterventions, groupLinkEdits } from '../../core/engine/user-edits.ts'
+import { getInterventionTraits, type Intervention } from '../../core/engine/interventions.ts'
 import { tidy } from './steps.ts'
 
 /** An act of the script at another time. Scripts ascend by time here, as a plan has them. */
@@ -25,17 +25,17 @@ export function movablesOf(script: readonly Intervention[]): readonly Movable[] 
   if (script.length > LINES_MOST) return []
   const endings = endingsOf(script)
   const places = new Map(script.map((line, place) => [line, place]))
-  return strokesIn(script)
-    .filter(({ line }) => !('sentAtMs' in line) || line.sentAtMs === undefined)
+  return groupLinkEdits(script)
+    .filter(({ intervention: line }) => !('sentAtMs' in line) || line.sentAtMs === undefined)
     .map((act) => {
-      const own = linesOf(act)
+      const own = getEditInterventions(act)
       const ending = [...endings].filter(([, faults]) => faults.some((fault) => own.includes(fault)))
       const ends = ending.flatMap(([end, faults]) => (faults.every((fault) => own.includes(fault)) ? [end] : []))
       const staying = ending.map(([end]) => end).filter((end) => !ends.includes(end))
       const ended = own.flatMap((line) => endings.get(line) ?? [])
       return {
-        line: act.line,
-        place: places.get(act.line) ?? 0,
+        line: act.intervention,
+        place: places.get(act.intervention) ?? 0,
         ends,
         places: [...own, ...ends].map((line) => places.get(line) ?? 0),
         earliestMs: Math.max(0, ...ended.map(({ atMs }) => atMs)),
@@ -65,7 +65,7 @@ function endingsOf(script: readonly Intervention[]): ReadonlyMap<Intervention, r
 }
 
 const isOn = (line: Intervention): boolean =>
-  getTraits(line.do).isFault && getTraits(line.do).lasts?.isOn(line) !== false
+  getInterventionTraits(line.do).isFault && getInterventionTraits(line.do).lasting?.isActive(line) !== false
 
 function isEndedByRole(fault: Intervention, line: Intervention): boolean {
   if (!('node' in fault && 'node' in line) || line.node === undefined) return false
@@ -80,9 +80,9 @@ const mends: Partial<Record<Intervention['do'], Intervention['do']>> = {
 }
 
 function isEndedBy(fault: Intervention, line: Intervention): boolean {
-  const { to, lasts } = getTraits(fault.do)
+  const { target: to, lasting: lasts } = getInterventionTraits(fault.do)
   if (line.do !== 'heal') {
-    const isItsEnd = lasts ? line.do === fault.do && !lasts.isOn(line) : mends[fault.do] === line.do
+    const isItsEnd = lasts ? line.do === fault.do && !lasts.isActive(line) : mends[fault.do] === line.do
     return isItsEnd && String(namedIn(fault)) === String(namedIn(line))
   }
   if (line.partitionOnly) return fault.do === 'partition'

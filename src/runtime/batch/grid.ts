@@ -1,6 +1,6 @@
 import type { Protocol } from '../../core/engine/protocol.ts'
 import { ScenarioError } from '../../core/engine/errors.ts'
-import { makePlan } from '../../core/engine/plan.ts'
+import { createPlan } from '../../core/engine/plan.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import type { SweepParameter, Value } from './parameters.ts'
 import { scenarioAt } from './sweep.ts'
@@ -28,7 +28,7 @@ export function cellAt(base: Scenario, protocol: Protocol, settings: readonly Se
       (scenario, { dial, value }) => scenarioAt(scenario, { patch: dial.patchAt(value, scenario) }),
       base,
     )
-    return { scenario: makePlan(turned, protocol).scenario }
+    return { scenario: createPlan(turned, protocol).scenario }
   } catch (error) {
     if (error instanceof ScenarioError) return { whyNot: error.message }
     throw error

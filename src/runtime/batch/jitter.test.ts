@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { makePlan } from '../../core/engine/plan.ts'
+import { createPlan } from '../../core/engine/plan.ts'
 import { protocol } from '../../content/protocols/primary-backup/protocol.ts'
 import { scenario as e1 } from '../../content/scenarios/e1-asynchronous-replication.ts'
 import { outcomeUnder } from './outcome.ts'
@@ -35,7 +35,7 @@ test('a scenario that says nothing of delays has fixed ones', () => {
   const { network: _, ...silent } = e1
   expect(hasFixedDelays(silent)).toBe(true)
   expect(withVariedDelays(silent).network).toEqual({ delayMs: [8, 15], clientDelayMs: [1.6, 3] })
-  expect(makePlan(withVariedDelays(silent), protocol).scenario.network).toBeDefined()
+  expect(createPlan(withVariedDelays(silent), protocol).scenario.network).toBeDefined()
 })
 
 test('with fixed delays all seeds of E1 come out alike; with varied ones they do not', () => {

@@ -1,4 +1,4 @@
-import type { Budget } from '../../core/engine/budget.ts'
+import type { RunBudget } from '../../core/engine/budget.ts'
 import { judgesOf } from '../../core/checkers/checker-set.ts'
 import { asking, suiteOf } from '../../core/checkers/suite.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
@@ -39,7 +39,7 @@ export function namesOf(protocol: Protocol, scenario: Pick<Scenario, 'checks'> =
     measures: gauges.map(({ id, unit }) => ({
       id,
       unit,
-      title: protocol.measures.find((each) => each.id === id)?.title,
+      title: protocol.metrics.find((each) => each.id === id)?.title,
     })),
   }
 }
@@ -57,7 +57,7 @@ export function outcomeOf({ plan, checksum, verdicts, measures, notYet }: Finish
 }
 
 /** Simulates the scenario to its end under a seed. Throws a `ScenarioError` when something in it is wrong, or it exceeds the budget. */
-export const outcomeUnder = (seed: number, scenario: Scenario, protocol: Protocol, budget?: Budget): Outcome =>
+export const outcomeUnder = (seed: number, scenario: Scenario, protocol: Protocol, budget?: RunBudget): Outcome =>
   outcomeOf(finish(scenario, protocol, seed, budget))
 
 /** Two lists that ascend by seed as one: in whatever order parts arrive, the whole is the same. A seed counts once. */

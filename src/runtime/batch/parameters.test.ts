@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { loadScenario } from '../../content/scenario-registry.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
-import { makePlan } from '../../core/engine/plan.ts'
+import { createPlan } from '../../core/engine/plan.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { loadProtocol } from '../../content/protocol-registry.ts'
 import { dialsOf, usualValues, type Value } from './parameters.ts'
@@ -12,7 +12,7 @@ import { confidenceOf } from './summary.ts'
 
 async function turnable(id: string, changes: Partial<Scenario> = {}) {
   const scenario = { ...(await loadScenario(id)), ...changes }
-  const plan = makePlan(scenario, await loadProtocol(scenario.protocol))
+  const plan = createPlan(scenario, await loadProtocol(scenario.protocol))
   const dials = dialsOf(plan, 128)
   const dial = (name: string) => {
     const found = dials.find((each) => each.id === name)

@@ -1,5 +1,5 @@
 import { median, percentile } from '../../core/checkers/service-metrics.ts'
-import { oneOf, ScenarioError, formatValue } from '../../core/engine/errors.ts'
+import { formatChoices, ScenarioError, formatValue } from '../../core/engine/errors.ts'
 import { BROKE, UNDECIDED, type Names, type Outcome } from './outcome.ts'
 
 /**
@@ -55,7 +55,7 @@ function placeOf(reading: Reading, { checks, measures }: Names): number {
   const [path, id, known] =
     'check' in reading ? ['check', reading.check, checks] : ['measure', reading.measure, measures]
   const ids = known.map((each) => each.id)
-  if (!ids.includes(id)) throw new ScenarioError(path, formatValue(id), oneOf(ids))
+  if (!ids.includes(id)) throw new ScenarioError(path, formatValue(id), formatChoices(ids))
   return ids.indexOf(id)
 }
 

@@ -1,4 +1,4 @@
-import { mergePatch, readScenario } from '../../core/engine/parse-scenario.ts'
+import { mergePatch, parseScenario } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 
 /** A sweep plays one scenario at several points, each under the same seeds. What the runs of a point come to is in `sample.ts`. */
@@ -19,5 +19,5 @@ export interface Point {
 export function scenarioAt(scenario: Scenario, { patch }: Pick<Point, 'patch'>): Scenario {
   const untold = { stops: null, beats: null, lesson: null, model: null, variants: null }
   const plain = mergePatch(scenario, { ...untold, question: scenario.title, expect: [] })
-  return readScenario(mergePatch(plain, patch))
+  return parseScenario(mergePatch(plain, patch))
 }

@@ -1,10 +1,10 @@
 import type { CheckInput } from '../../core/checkers/checker.ts'
 import { FLOOD } from '../../core/checkers/liveness.ts'
 import type { Suite } from '../../core/checkers/suite.ts'
-import { micros, type NodeState, type Protocol } from '../../core/engine/protocol.ts'
+import { msToMicros, type NodeState, type Protocol } from '../../core/engine/protocol.ts'
 import { LimitExceededError } from '../../core/engine/errors.ts'
-import { getTraits, type Intervention } from '../../core/engine/interventions.ts'
-import { makePlan, withScript, type Plan } from '../../core/engine/plan.ts'
+import { getInterventionTraits, type Intervention } from '../../core/engine/interventions.ts'
+import { createPlan, withScript, type Plan } from '../../core/engine/plan.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import type { OperationRecord, World } from '../../core/engine/world.ts'
@@ -39,8 +39,8 @@ export class AdaptiveNemesis {
 
   constructor(setting: Scenario, protocol: Protocol, suite: Suite) {
     this.suite = suite
-    this.plan = makePlan(setting, protocol)
-    this.simulation = new Simulation(this.plan, { folds: suite.folds })
+    this.plan = createPlan(setting, protocol)
+    this.simulation = new Simulation(this.plan, { reducers: suite.folds })
   }
 
   get steps(): number {
@@ -59,7 +59,7 @@ export class AdaptiveNemesis {
   }
 
   get states(): readonly NodeState[] {
-    return this.simulation.states
+    return this.simulation.nodeStates
   }
 
   /** When an order that is given now is carried out. */
@@ -75,7 +75,8 @@ export class AdaptiveNemesis {
   schedule(lines: readonly Intervention[]): void {
     this.unread.push(...lines)
     for (const { do: kind, atMs } of lines)
-      if (kind !== 'op' && getTraits(kind).to !== 'message') this.disturbedMs = Math.max(this.disturbedMs, atMs)
+      if (kind !== 'op' && getInterventionTraits(kind).target !== 'message')
+        this.disturbedMs = Math.max(this.disturbedMs, atMs)
   }
 
   wait(ms: number): void {
@@ -86,7 +87,7 @@ export class AdaptiveNemesis {
   until(isSo: () => boolean, mostMs: number): boolean {
     if (this.unread.length > 0) {
       this.plan = withScript(this.plan, [...this.plan.script, ...this.unread])
-      this.simulation = new Simulation(this.plan, { folds: this.suite.folds }, this.simulation.snapshot())
+      this.simulation = new Simulation(this.plan, { reducers: this.suite.folds }, this.simulation.snapshot())
       this.unread = []
     }
     const endMs = this.nowMs + Math.max(1, mostMs)
@@ -99,18 +100,18 @@ export class AdaptiveNemesis {
 
   private playTo(ms: number): void {
     const before = this.steps
-    this.simulation.runTo(micros(ms))
+    this.simulation.runTo(msToMicros(ms))
     this.nowMs = ms
     if (this.steps > STEPS_MOST)
       throw new LimitExceededError('endMs', `more than ${STEPS_MOST} steps`, 'servers that do less')
     // Twice as many, since those to clients do not count.
-    if (this.steps - before > 10 && this.world.flights.length > 2 * FLOOD) throw new Flooded()
+    if (this.steps - before > 10 && this.world.inFlight.length > 2 * FLOOD) throw new Flooded()
   }
 
   /** The run as if it ended now. */
   get soFar(): Plan {
     const script = this.plan.script.filter(({ atMs }) => atMs <= this.nowMs)
-    return withScript(this.plan, script, micros(Math.max(1, this.nowMs)))
+    return withScript(this.plan, script, msToMicros(Math.max(1, this.nowMs)))
   }
 
   /** `plan`: what `soFar` is now. */

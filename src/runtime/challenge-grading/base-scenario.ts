@@ -1,5 +1,5 @@
-import { numbered } from '../../core/engine/display-names.ts'
-import { programmed } from '../../core/engine/user-program.ts'
+import { toNodeSpecs } from '../../core/engine/display-names.ts'
+import { toProgramFields } from '../../core/engine/user-program.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { challenges } from '../../content/challenges/registry.ts'
 import type { Challenge } from '../../content/challenges/challenge.ts'
@@ -12,7 +12,7 @@ const idOf = ({ id }: Challenge): string => `rung-${id}`
  */
 export function settingOf(rung: Challenge, program: string): Scenario {
   const { delayMs = [10, 10], ...chance } = rung.links
-  const servers = numbered('n', rung.servers).map(({ id }) => id)
+  const servers = toNodeSpecs('n', rung.servers).map(({ id }) => id)
   const links = servers.flatMap((from, i) =>
     servers.slice(i + 1).map((to) => ({ from, to, both: true, delayMs, ...chance })),
   )
@@ -23,7 +23,7 @@ export function settingOf(rung: Challenge, program: string): Scenario {
     chapter: 'Workshop',
     question: 'What does this program do?',
     sources: [],
-    ...programmed(program),
+    ...toProgramFields(program),
     knobs: rung.knobs,
     nodes: rung.servers,
     clients: rung.clients,

@@ -9,10 +9,10 @@ import { noDuplicateEffects } from '../../core/checkers/no-duplicate-effects.ts'
 import { getStableIntervals } from '../../core/checkers/stable-intervals.ts'
 import { suiteOf, withFurtherFolds, type Suite } from '../../core/checkers/suite.ts'
 import type { Verdict } from '../../core/checkers/verdict.ts'
-import { micros, type Protocol } from '../../core/engine/protocol.ts'
+import { msToMicros, type Protocol } from '../../core/engine/protocol.ts'
 import type { Plan } from '../../core/engine/plan.ts'
-import { getReadability } from '../../core/engine/readability.ts'
-import { NO_MISTAKES } from '../../core/engine/user-program.ts'
+import { getReadabilityReducer } from '../../core/engine/program-readability.ts'
+import { NO_ERRORS_INVARIANT_ID } from '../../core/engine/user-program.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { GuaranteeId, Challenge } from '../../content/challenges/challenge.ts'
 import { inARowOf } from './clients.ts'
@@ -33,7 +33,7 @@ const checks: Readonly<Record<GuaranteeId, (given: Given, rung: Challenge) => Ch
   'one-leader-per-term': ({ suite }) => invariantOf(suite, 'one-leader-per-term') ?? withoutRoleAndTerm,
   // With a fixed leader, the task does not ask for a commit count.
   'sure-entries-agree': (given, { needs }) =>
-    needs === 'first' && !getReadability(given.suite.protocol)?.hasCommitCount
+    needs === 'first' && !getReadabilityReducer(given.suite.protocol)?.hasCommitCount
       ? undefined
       : optionalCheckers['sure-entries-agree'](given),
 }
@@ -42,7 +42,7 @@ const checks: Readonly<Record<GuaranteeId, (given: Given, rung: Challenge) => Ch
 export function verdictsOf(rung: Challenge, suite: Suite, plan: Plan, facts: CheckInput): readonly Verdict[] {
   const given = {
     suite,
-    calm: getStableIntervals(plan, micros(rung.patienceMs)),
+    calm: getStableIntervals(plan, msToMicros(rung.patienceMs)),
     requests: { change: rung.requests, read: 'read' },
     owing: { ops: [rung.requests, 'read'], needs: rung.needs, inARow: inARowOf(rung) },
   }
@@ -55,7 +55,7 @@ export function verdictsOf(rung: Challenge, suite: Suite, plan: Plan, facts: Che
   const unasked = [...judge(withAdvice(fallsSilent())), ...causes.filter(({ evidence }) => evidence.nodes)].filter(
     ({ check, holds }) => holds === false && !promised.some((each) => each.check === check),
   )
-  return [...judge(invariantOf(suite, NO_MISTAKES)), ...unasked, ...promised]
+  return [...judge(invariantOf(suite, NO_ERRORS_INVARIANT_ID)), ...unasked, ...promised]
 }
 
 function invariantOf({ invariants }: Suite, id: string): Checker | undefined {
@@ -100,7 +100,7 @@ function noneLost({ discards, fates }: Suite): Checker {
 function asClientsSawIt({ requests }: Challenge, { protocol, given }: Suite): Checker {
   const change = requests === 'append' ? 'append' : 'write'
   const operations = (['read', change] as const).map(
-    (op) => ({ op, does: op, label: op, by: 'client', takes: [] }) as const,
+    (op) => ({ op, semantics: op, label: op, by: 'client', takes: [] }) as const,
   )
   const check = linearizable(linearizer({ ...protocol, operations }, given))
   const withLists = (facts: CheckInput): CheckInput => ({

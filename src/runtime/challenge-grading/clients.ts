@@ -1,5 +1,5 @@
-import { numbered } from '../../core/engine/display-names.ts'
-import { micros, type NodeId, type Value } from '../../core/engine/protocol.ts'
+import { toNodeSpecs } from '../../core/engine/display-names.ts'
+import { msToMicros, type NodeId, type Value } from '../../core/engine/protocol.ts'
 import type { KeyedRng } from '../../core/engine/keyed-rng.ts'
 import type { OperationRecord } from '../../core/engine/world.ts'
 import type { Challenge } from '../../content/challenges/challenge.ts'
@@ -38,7 +38,7 @@ export class Clients {
   }
 
   key(): string {
-    return this.draw().one('key', KEYS)
+    return this.draw().pick('key', KEYS)
   }
 
   /** The rung's own request. No two write, order or tell the same. */
@@ -48,7 +48,7 @@ export class Clients {
     const step = dice.integer('step', 1, 9)
     this.number += step
     if (op === 'generate') return { op }
-    if (op === 'echo') return { op, value: `${dice.one('greeting', GREETINGS)} ${this.number}` }
+    if (op === 'echo') return { op, value: `${dice.pick('greeting', GREETINGS)} ${this.number}` }
     if (op === 'broadcast') return { op, value: `bus ${this.number} is late` }
     return op === 'add' ? { op, value: step } : { op, key, value: this.number }
   }
@@ -62,17 +62,17 @@ export class Clients {
 
   /** One who waits for no answer, as soon as there is one. */
   free(): NodeId {
-    const all = numbered('c', this.rung.clients).map(({ id }) => id)
+    const all = toNodeSpecs('c', this.rung.clients).map(({ id }) => id)
     const idle = () => all.filter((id) => isOver(this.last.get(id)))
     if (idle().length === 0) this.director.until(() => idle().length > 0, this.longestMs)
     // Ana and Ben are the ones whom the stories name.
-    return this.draw().one('client', idle().length > 0 ? idle().slice(0, 2) : all)
+    return this.draw().pick('client', idle().length > 0 ? idle().slice(0, 2) : all)
   }
 
   /** Does not wait for the answer. */
   ask(to: NodeId, request: Request, client = this.free()): Receipt {
     const { director } = this
-    const at = micros(director.nextMs)
+    const at = msToMicros(director.nextMs)
     director.order({ do: 'op', client, to, ...request })
     const receipt = () => director.operations.findLast((each) => each.client === client && each.calledAt === at)
     this.last.set(client, receipt)

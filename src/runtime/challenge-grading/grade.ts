@@ -2,7 +2,7 @@ import type { Verdict } from '../../core/checkers/verdict.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
 import { createKeyedRng } from '../../core/engine/keyed-rng.ts'
 import { ScenarioError } from '../../core/engine/errors.ts'
-import { makePlan } from '../../core/engine/plan.ts'
+import { createPlan } from '../../core/engine/plan.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import type { Challenge, StoryId } from '../../content/challenges/challenge.ts'
@@ -45,7 +45,7 @@ function trialOf(played: Omit<Trial, 'holds' | 'broken'>): Trial {
  */
 export function tryRun(rung: Challenge, protocol: Protocol, run: number): Trial {
   const dice = createKeyedRng(run, 'order/')
-  const order = rung.stories.toSorted((a, b) => dice.share(a) - dice.share(b))
+  const order = rung.stories.toSorted((a, b) => dice.fraction(a) - dice.fraction(b))
   return tryStories(rung, protocol, run, [...order, rung.ending])
 }
 
@@ -95,8 +95,8 @@ function scenarioOf(setting: Scenario, { soFar }: AdaptiveNemesis): Scenario {
 export function judgeScenario(rung: Challenge, protocol: Protocol, scenario: Scenario): Trial {
   const unserved = unservedBy(protocol, rung)
   if (unserved) return trialOf({ scenario, verdicts: [unserved], stories: [], steps: 0 })
-  const [plan, suite] = [makePlan(scenario, protocol), suiteFor(protocol)]
-  const simulation = new Simulation(plan, { folds: suite.folds })
+  const [plan, suite] = [createPlan(scenario, protocol), suiteFor(protocol)]
+  const simulation = new Simulation(plan, { reducers: suite.folds })
   simulation.runTo(plan.endsAt)
   const verdicts = verdictsOf(rung, suite, plan, factsAtEnd(plan, suite, simulation))
   return trialOf({ scenario, verdicts, stories: [], steps: simulation.steps })

@@ -1,9 +1,9 @@
 import { STEADY } from '../../core/checkers/leader-liveness.ts'
-import { numbered } from '../../core/engine/display-names.ts'
-import { millis, type NodeId, type NodeState, type Protocol, type View } from '../../core/engine/protocol.ts'
+import { toNodeSpecs } from '../../core/engine/display-names.ts'
+import { microsToMs, type NodeId, type NodeState, type Protocol, type View } from '../../core/engine/protocol.ts'
 import type { KeyedRng } from '../../core/engine/keyed-rng.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
-import { latestOf } from '../../core/engine/latest-leader.ts'
+import { getHighestEpochLeader } from '../../core/engine/latest-leader.ts'
 import type { TimerView } from '../../core/engine/world.ts'
 import type { Challenge } from '../../content/challenges/challenge.ts'
 import type { AdaptiveNemesis } from './adaptive-nemesis.ts'
@@ -30,7 +30,7 @@ export class Servers {
     this.rung = rung
     this.protocol = protocol
     this.draw = draw
-    this.ids = numbered('n', rung.servers).map(({ id }) => id)
+    this.ids = toNodeSpecs('n', rung.servers).map(({ id }) => id)
   }
 
   /** Whether the rung has elections, and the program shows who leads: before it has started, it shows nothing. */
@@ -47,20 +47,20 @@ export class Servers {
   /** Of these the one who leads, unless one of them knows of a later term. */
   leader(among = this.ids): NodeId | undefined {
     const views = this.views(among)
-    const leader = latestOf(views.filter(({ kind }) => kind === 'leader'))
-    return leader?.epoch === latestOf(views)?.epoch ? leader?.id : undefined
+    const leader = getHighestEpochLeader(views.filter(({ kind }) => kind === 'leader'))
+    return leader?.epoch === getHighestEpochLeader(views)?.epoch ? leader?.id : undefined
   }
 
   /** Whom of these a client does best to ask. */
   toAsk(among = this.ids): NodeId {
     if (this.rung.needs === 'first') return this.ids[0] as NodeId
-    return this.leader(among) ?? this.draw().one('server', among)
+    return this.leader(among) ?? this.draw().pick('server', among)
   }
 
   /** All in a random order, but whoever leads first. A rung with fewer than five has none in the last places. */
   cast(): readonly [NodeId, NodeId, NodeId, ...NodeId[]] {
     const [first, dice] = [this.toAsk(), this.draw()]
-    const others = this.but(first).toSorted((a, b) => dice.share(a) - dice.share(b))
+    const others = this.but(first).toSorted((a, b) => dice.fraction(a) - dice.fraction(b))
     return [first, ...others] as [NodeId, NodeId, NodeId]
   }
 
@@ -86,7 +86,7 @@ export class Servers {
 
   /** That is the one by which it misses a leader, if it has such a timer. */
   longestTimer(node: NodeId): TimerView | undefined {
-    const timers = this.director.world.nodes.find(({ now }) => now.id === node)?.timers ?? []
+    const timers = this.director.world.nodes.find(({ state: now }) => now.id === node)?.timers ?? []
     return timers.toSorted((a, b) => b.dueAt - b.startedAt - (a.dueAt - a.startedAt))[0]
   }
 
@@ -135,9 +135,9 @@ export class Servers {
     }
     if (director.until(isSettled, 1) || !this.elect) return
     for (let tries = 0; tries < (hurried ? 6 : 0); tries++) {
-      if (this.leader() === undefined) this.ring(this.draw().one('ring', this.ids))
+      if (this.leader() === undefined) this.ring(this.draw().pick('ring', this.ids))
       if (director.until(isSettled, this.leader() === undefined ? ROUND_MS + 15 : BEAT_MS)) return
     }
-    director.until(isSettled, this.rung.patienceMs + millis(STEADY) + 1)
+    director.until(isSettled, this.rung.patienceMs + microsToMs(STEADY) + 1)
   }
 }

@@ -1,5 +1,5 @@
-import { millis, type Protocol } from '../../core/engine/protocol.ts'
-import { ifItFits } from '../../core/engine/errors.ts'
+import { microsToMs, type Protocol } from '../../core/engine/protocol.ts'
+import { ignoreScenarioError } from '../../core/engine/errors.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import type { Challenge } from '../../content/challenges/challenge.ts'
 import { ddmin } from '../fault-search/ddmin.ts'
@@ -30,7 +30,7 @@ export function shrinkFailure(rung: Challenge, protocol: Protocol, trial: Trial)
   const holds = (candidate: Scenario): boolean => {
     // A story tells whom each request was put to.
     if (work > WORK_MOST || candidate.script.some((line) => line.do === 'op' && line.to === undefined)) return false
-    const judged = ifItFits(() => judgeScenario(rung, protocol, candidate))
+    const judged = ignoreScenarioError(() => judgeScenario(rung, protocol, candidate))
     if (!judged || !breaks(judged)) return false
     best = judged
     return true
@@ -68,6 +68,6 @@ function alone(
 }
 
 function cutShort({ scenario, broken }: Trial): Scenario {
-  const endMs = Math.min(scenario.endMs, Math.ceil(millis(broken?.at ?? Infinity)) + 50)
+  const endMs = Math.min(scenario.endMs, Math.ceil(microsToMs(broken?.at ?? Infinity)) + 50)
   return { ...scenario, endMs, script: scenario.script.filter(({ atMs }) => atMs <= endMs) }
 }

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { inputLimits } from '../../core/engine/input-limits.ts'
-import { fewOf, listOf, wholeFrom, type Frozen } from '../../core/engine/schema.ts'
+import { shortListSchema, listSchema, integerRangeSchema, type DeepReadonly } from '../../core/engine/schema.ts'
 import { signed, verified, type Secret } from './signed.ts'
 
 /** All that travels in a room: the texts of links, and numbers. An empty message says that its sender has gone. */
@@ -13,11 +13,11 @@ export const limits = {
   said: 120_000,
 } as const
 
-const whole = wholeFrom(0, Number.MAX_SAFE_INTEGER)
+const whole = integerRangeSchema(0, Number.MAX_SAFE_INTEGER)
 /** As `numberOf` makes them. */
-const id = wholeFrom(0, 0xffff_ffff)
+const id = integerRangeSchema(0, 0xffff_ffff)
 const link = v.pipe(v.string(), v.maxLength(limits.link), v.regex(/^#[A-Z][\w-]+$/))
-const choice = wholeFrom(0, inputLimits.few - 1)
+const choice = integerRangeSchema(0, inputLimits.shortListItems - 1)
 
 const shownFields = {
   /** The run of the lecture's part as it is shown; left out where it is too long. */
@@ -37,11 +37,11 @@ const shownFields = {
       id,
       /** The run with this stop alone; the right answer is in it once the vote is closed. */
       link,
-      options: wholeFrom(1, inputLimits.few),
+      options: integerRangeSchema(1, inputLimits.shortListItems),
       /** For each option; left out while the vote is open. */
-      votes: v.optional(fewOf(whole)),
+      votes: v.optional(shortListSchema(whole)),
       /** Then also a receipt for each vote that was counted. */
-      receipts: v.optional(listOf(id, limits.phones)),
+      receipts: v.optional(listSchema(id, limits.phones)),
     }),
   ),
   /** A lecture of this one part, with its goal. */
@@ -56,12 +56,12 @@ const saidSchema = v.strictObject({
   since: whole,
   ...shownFields,
   /** Of all that was handed in and has arrived. */
-  receipts: v.optional(listOf(id, limits.phones)),
+  receipts: v.optional(listSchema(id, limits.phones)),
   isOver: v.optional(v.literal(true)),
 })
 
 /** What the lecturer says to all. */
-export type Broadcast = Frozen<v.InferOutput<typeof saidSchema>>
+export type Broadcast = DeepReadonly<v.InferOutput<typeof saidSchema>>
 export type Shown = Pick<Broadcast, keyof typeof shownFields>
 
 export const voteSchema = v.strictObject({ question: id, choice })
@@ -69,7 +69,7 @@ export const handInSchema = v.strictObject({ exercise: id, link })
 const statementSchema = v.union([voteSchema, handInSchema, v.strictObject({ isHere: v.literal(true) })])
 
 /** What a phone says to the lecturer. It holds until the phone states something else in its place. */
-export type StudentMessage = Frozen<v.InferOutput<typeof statementSchema>>
+export type StudentMessage = DeepReadonly<v.InferOutput<typeof statementSchema>>
 export type HandIn = Extract<StudentMessage, { link: string }>
 
 /** Undefined for what is too long, no JSON, or not of that shape. */

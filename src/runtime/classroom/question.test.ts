@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { makePlan } from '../../core/engine/plan.ts'
+import { createPlan } from '../../core/engine/plan.ts'
 import type { Stop } from '../../core/engine/scenario.ts'
 import { protocol } from '../../content/protocols/primary-backup/protocol.ts'
 import { scenario } from '../../content/scenarios/e3-write-concern.ts'
@@ -20,7 +20,7 @@ const own: Stop = {
 }
 
 test.each([true, false])('phones get no note, and the answer only with the close (of the library: %s)', (isPreset) => {
-  const told = { ...makePlan(scenario, protocol).scenario, stops: [own] }
+  const told = { ...createPlan(scenario, protocol).scenario, stops: [own] }
   const origin = isPreset ? scenario : told
   const part = partLink(makeLink({ origin, isPreset, scenario: told, protocolVersion: 1, checksum: 'AAAA' }, protocol))
   const [open, closed] = [questionLink(part, own, false), questionLink(part, own, true)]

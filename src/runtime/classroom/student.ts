@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { inputLimits } from '../../core/engine/input-limits.ts'
-import { fewOf, wholeFrom, type Frozen } from '../../core/engine/schema.ts'
+import { shortListSchema, integerRangeSchema, type DeepReadonly } from '../../core/engine/schema.ts'
 import { receiptOf, voteReceipt } from './inbox.ts'
 import { readCode } from './room-code.ts'
 import {
@@ -21,13 +21,13 @@ const seatSchema = v.strictObject({
     v.string(),
     v.check((code) => readCode(code) === code),
   ),
-  turn: wholeFrom(0, Number.MAX_SAFE_INTEGER),
-  votes: fewOf(voteSchema),
-  handIns: fewOf(handInSchema),
+  turn: integerRangeSchema(0, Number.MAX_SAFE_INTEGER),
+  votes: shortListSchema(voteSchema),
+  handIns: shortListSchema(handInSchema),
 })
 
 /** What a browser keeps of a room across a reload. */
-type Seat = Frozen<v.InferOutput<typeof seatSchema>>
+type Seat = DeepReadonly<v.InferOutput<typeof seatSchema>>
 
 export interface Phone {
   readonly id: string
@@ -51,7 +51,7 @@ export type PhoneEvent =
 
 /** `kept`: a seat as JSON. One of another room, or of another lecturer than the scanned code names, counts for nothing. */
 export function phoneOf(id: string, code: string, kept = ''): Phone {
-  const before = parsed(seatSchema, kept, inputLimits.workBytes)
+  const before = parsed(seatSchema, kept, inputLimits.workFileBytes)
   const seat = before?.code.startsWith(code) ? before : { code, turn: 0, votes: [], handIns: [] }
   return { id, seat, status: 'connecting', said: null, dropped: 0 }
 }
@@ -99,7 +99,7 @@ export function phoneAfter(phone: Phone, event: PhoneEvent): Step {
   }
 }
 
-const lastOf = <T>(all: readonly T[]): readonly T[] => all.slice(-inputLimits.few)
+const lastOf = <T>(all: readonly T[]): readonly T[] => all.slice(-inputLimits.shortListItems)
 const alone = (phone: Phone): Phone => ({ ...phone, status: phone.seat.turn === 0 ? 'nobody' : 'away' })
 
 function heard(before: Phone, text: string): Step {

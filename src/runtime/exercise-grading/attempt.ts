@@ -1,7 +1,7 @@
 import { effortOf, type ChangeCount } from '../../core/checkers/learner-changes.ts'
 import { attemptOf, type Attempt, type Excess, type Unmet } from '../../core/checkers/goal.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
-import { type Plan, makePlan } from '../../core/engine/plan.ts'
+import { type Plan, createPlan } from '../../core/engine/plan.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { GoalSpec, Scenario } from '../../core/engine/scenario.ts'
 import type { Moment } from '../../core/engine/timeline.ts'
@@ -37,7 +37,7 @@ interface Story {
 const storyOf = memoizeWeak((told: Scenario, { protocol, budget }: Plan): Story => {
   let broken: readonly string[] | undefined
   return {
-    scenario: makePlan(told, protocol).scenario,
+    scenario: createPlan(told, protocol).scenario,
     broken: () => {
       broken ??= finish(told, protocol, told.seed, budget).verdicts.flatMap(({ check, holds }) =>
         holds === false ? [check] : [],
@@ -71,7 +71,7 @@ export function triedAt(run: Run, moment: Moment, told: Scenario, goal: GoalSpec
 }
 
 function titlesIn(
-  { knobs, rules, operations, measures }: Protocol,
+  { knobs, rules, operations, metrics: measures }: Protocol,
   verdicts: ReturnType<typeof verdictsAt>,
 ): (of: Unmet | Excess) => string | undefined {
   const promise = (id: string) => verdicts.find(({ check }) => check === id)?.title

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import type { GoalSpec, Scenario } from '../../core/engine/scenario.ts'
-import { makePlan } from '../../core/engine/plan.ts'
+import { createPlan } from '../../core/engine/plan.ts'
 import { loadProtocol, protocolOf } from '../../content/protocol-registry.ts'
 import { handIn } from '../share-link/link.ts'
 import { encodeLecture } from '../share-link/lecture.ts'
@@ -12,7 +12,7 @@ import { gradeLink, playDone, type Exercise, type Judgement } from './grade.ts'
 const catalog = { ids: scenarioIds, loadScenario, protocolOf }
 const origin = await loadScenario('E3')
 const protocol = await loadProtocol(origin.protocol)
-const told = makePlan(origin, protocol).scenario
+const told = createPlan(origin, protocol).scenario
 const { reached: goal = { expect: [] }, solution = [] } = origin.lesson ?? {}
 
 /** A run of it, as whoever made it says that it went. */

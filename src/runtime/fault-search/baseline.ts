@@ -1,17 +1,17 @@
-import { numbered } from '../../core/engine/display-names.ts'
-import { millis, type Does, type NodeId, type Protocol } from '../../core/engine/protocol.ts'
-import type { Cast } from '../../core/engine/random-faults.ts'
+import { toNodeSpecs } from '../../core/engine/display-names.ts'
+import { microsToMs, type OpSemantics, type NodeId, type Protocol } from '../../core/engine/protocol.ts'
+import type { FaultTargets } from '../../core/engine/random-faults.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 
 /** A run that storms are let loose on, and what one calm play of it has shown. */
-export interface Baseline extends Cast {
+export interface Baseline extends FaultTargets {
   readonly protocol: Protocol
   readonly scenario: Scenario
   /** Those that its clients use. */
   readonly keys: readonly string[]
   /** Those of them that are added or appended to, by what is done. */
-  readonly collections: ReadonlyMap<string, Does>
+  readonly collections: ReadonlyMap<string, OpSemantics>
   /** Its timeouts and leases: a fault that is over before them shows nothing. */
   readonly spansMs: readonly number[]
   readonly anchors: readonly Anchor[]
@@ -26,12 +26,12 @@ export interface Anchor {
   readonly weightSoFar: number
 }
 
-export const collects = (does: Does | undefined): does is 'add' | 'append' => does === 'add' || does === 'append'
+export const collects = (does: OpSemantics | undefined): does is 'add' | 'append' => does === 'add' || does === 'append'
 
 export function runBaseline(protocol: Protocol, scenario: Scenario, trace: readonly TraceEvent[] = []): Baseline {
   const asked = [...(scenario.workload ?? []), ...scenario.script.filter((line) => line.do === 'op')]
-  const servers = numbered('n', scenario.nodes).map(({ id }) => id)
-  const plain = asked.filter(({ op }) => !protocol.operations.some((each) => each.op === op && each.names))
+  const servers = toNodeSpecs('n', scenario.nodes).map(({ id }) => id)
+  const plain = asked.filter(({ op }) => !protocol.operations.some((each) => each.op === op && each.serverArgument))
   const keys = new Set(
     plain.flatMap(({ key, txn = [] }) => [key, ...txn.map((step) => step.key)].flatMap((each) => each ?? [])),
   )
@@ -39,12 +39,12 @@ export function runBaseline(protocol: Protocol, scenario: Scenario, trace: reado
     protocol,
     scenario,
     servers,
-    clients: numbered('c', scenario.clients ?? 1).map(({ id }) => id),
+    clients: toNodeSpecs('c', scenario.clients ?? 1).map(({ id }) => id),
     timers: protocol.timers.filter((timer) => timer !== 'request'),
     keys: keys.size > 0 ? [...keys] : ['x', 'y'],
     collections: new Map(
       plain.flatMap(({ op, key }) => {
-        const { does } = protocol.operations.find((each) => each.op === op) ?? {}
+        const { semantics: does } = protocol.operations.find((each) => each.op === op) ?? {}
         return key !== undefined && collects(does) ? [[key, does] as const] : []
       }),
     ),
@@ -80,7 +80,7 @@ function anchorsOf(trace: readonly TraceEvent[]): readonly Anchor[] {
     seen.set(kind, count)
     weightSoFar += (event.kind === 'send' ? 1 : 1.5) / count
     anchors.push({
-      atMs: millis(event.at),
+      atMs: microsToMs(event.at),
       node: event.node,
       weightSoFar,
       ...(event.kind === 'send' && { message: event.birth }),

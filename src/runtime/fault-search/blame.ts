@@ -43,7 +43,7 @@ export function isToBlame(
 
 /** The same, a little otherwise. What is done to one node or link moves as one, so that nothing ends before it begins. */
 function nearby(scenario: Scenario, dice: KeyedRng): Scenario {
-  const moved = (atMs: number, name: string, by: readonly number[]) => Math.max(0, atMs + dice.one(name, by))
+  const moved = (atMs: number, name: string, by: readonly number[]) => Math.max(0, atMs + dice.pick(name, by))
   return {
     ...scenario,
     seed: dice.chance('same', 0.5) ? scenario.seed : dice.integer('seed', 1, 1_000_000),

@@ -27,13 +27,13 @@ const [SHORTEST_MS, LONGEST_MS] = [3000, 20_000]
 
 /** A cluster to which nothing happens: some of its settings are drawn, and it lasts a few of its timeouts. */
 export function drawSetting(protocol: Protocol, like: Scenario, dice: KeyedRng): Scenario {
-  const share = dice.one('turned', [0.1, 0.3, 0.6])
+  const share = dice.pick('turned', [0.1, 0.3, 0.6])
   const knobs = Object.fromEntries(
     Object.entries(protocol.knobs)
       .filter(([name, { kind }]) =>
         dice.chance(`turns/${name}`, kind === 'number' || kind === 'range' ? share / 2 : share),
       )
-      .map(([name, knob]) => [name, drawValue(knob, knob.default, dice.of(name))]),
+      .map(([name, knob]) => [name, drawValue(knob, knob.default, dice.scope(name))]),
   )
   const longestMs = Math.max(0, ...spansOf(protocol, knobs).filter((ms) => 4 * ms <= LONGEST_MS))
   const { v, id, title, chapter, question } = like
@@ -46,11 +46,11 @@ export function drawSetting(protocol: Protocol, like: Scenario, dice: KeyedRng):
     sources: [],
     protocol: protocol.id,
     knobs,
-    nodes: dice.one('nodes', [3, 3, 3, 3, 2, 4, 5]),
-    clients: dice.one('clients', [1, 2, 2, 3]),
+    nodes: dice.pick('nodes', [3, 3, 3, 3, 2, 4, 5]),
+    clients: dice.pick('clients', [1, 2, 2, 3]),
     ...drawNetwork(protocol, dice),
     seed: dice.integer('seed', 1, 999),
-    endMs: protocol.secondIs === 'day' ? YEARS_MS : Math.max(SHORTEST_MS, 4 * longestMs),
+    endMs: protocol.timeUnit === 'day' ? YEARS_MS : Math.max(SHORTEST_MS, 4 * longestMs),
     script: [],
     expect: [],
   }
@@ -58,7 +58,7 @@ export function drawSetting(protocol: Protocol, like: Scenario, dice: KeyedRng):
 
 /** Mostly the calm one. A rough one tries a fault on every message at once, where the protocol is built for that. */
 function drawNetwork({ tolerates }: Protocol, dice: KeyedRng): Pick<Scenario, 'network'> {
-  const weather = dice.one('weather', ['calm', 'calm', 'calm', 'uneven', 'rough', 'rough'])
+  const weather = dice.pick('weather', ['calm', 'calm', 'calm', 'uneven', 'rough', 'rough'])
   if (weather === 'calm') return {}
   const chance = {
     ...(tolerates.includes('drop') && dice.chance('loses', 0.7) && { lossPct: 10 }),
@@ -72,14 +72,16 @@ const FEW = 20
 
 /** A value that the knob takes, not far from `now`. */
 export function drawValue(knob: Knob, now: unknown, dice: KeyedRng): unknown {
-  if (knob.kind === 'choice') return dice.one('choice', knob.choices)
+  if (knob.kind === 'choice') return dice.pick('choice', knob.choices)
   if (knob.kind === 'flag') return dice.chance('flag', 0.5)
   const within = (value: number) => Math.min(knob.max, Math.max(knob.min, value))
   const step = knob.kind === 'number' ? (knob.step ?? 1) : 1
   const scaled = (value: number, name: string) =>
     within(
       Number(
-        (Math.round((value * dice.one(name, [0.1, 0.25, 0.5, 0.5, 0.8, 1.2, 2, 3, 10])) / step) * step).toPrecision(12),
+        (Math.round((value * dice.pick(name, [0.1, 0.25, 0.5, 0.5, 0.8, 1.2, 2, 3, 10])) / step) * step).toPrecision(
+          12,
+        ),
       ),
     )
   if (knob.kind === 'range') {

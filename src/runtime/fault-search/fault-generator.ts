@@ -1,7 +1,7 @@
 import type { Protocol } from '../../core/engine/protocol.ts'
 import type { KeyedRng } from '../../core/engine/keyed-rng.ts'
-import { faultOf, othersThan, type Aim } from '../../core/engine/random-faults.ts'
-import { getTraits, type Intervention } from '../../core/engine/interventions.ts'
+import { buildRandomFault, getOtherNodes, type FaultPlacement } from '../../core/engine/random-faults.ts'
+import { getInterventionTraits, type Intervention } from '../../core/engine/interventions.ts'
 import { partitionPoint } from '../../lib/lists.ts'
 import type { Anchor, Baseline } from './baseline.ts'
 
@@ -17,17 +17,17 @@ const USUAL_MS = 5000
 /** Some of them, and at least one: a storm of few kinds finds what one of all kinds drowns (swarm testing, Groce et al. 2012). */
 export function someOf<T>(items: readonly T[], dice: KeyedRng): readonly T[] {
   const some = items.filter((_, i) => dice.chance(`${i}`, 0.45))
-  return some.length > 0 || items.length === 0 ? some : [dice.one('one', items)]
+  return some.length > 0 || items.length === 0 ? some : [dice.pick('one', items)]
 }
 
 /** Mostly one at which something happened in the calm run. */
 export function drawAnchor({ anchors, servers, scenario }: Baseline, dice: KeyedRng): Anchor {
-  const weight = dice.share('anchor') * (anchors.at(-1)?.weightSoFar ?? 0)
+  const weight = dice.fraction('anchor') * (anchors.at(-1)?.weightSoFar ?? 0)
   const anchor = anchors[partitionPoint(anchors, ({ weightSoFar }) => weightSoFar < weight)]
   if (anchor && dice.chance('anchored', 0.85)) return anchor
   return {
-    atMs: Math.floor(dice.share('at') * scenario.endMs * 0.7),
-    node: dice.one('anywhere', servers),
+    atMs: Math.floor(dice.fraction('at') * scenario.endMs * 0.7),
+    node: dice.pick('anywhere', servers),
     weightSoFar: 0,
   }
 }
@@ -35,57 +35,62 @@ export function drawAnchor({ anchors, servers, scenario }: Baseline, dice: Keyed
 /** The lines of one fault, with those that end it. */
 export function drawFault(ground: Baseline, kinds: Kinds, dice: KeyedRng): readonly Intervention[] {
   if (kinds.length === 0) return []
-  const kind = dice.one('kind', kinds)
+  const kind = dice.pick('kind', kinds)
   const aim = aimOf(ground, kind, dice)
   if (!aim) return []
   const aims = dice.chance('several', 0.3) ? several(aim, kind, ground, dice) : [aim]
   if (kind === 'restart')
-    return aims.flatMap((each) => faultOf('crash', { ...each, laterMs: each.atMs + 1 }, ground, dice))
+    return aims.flatMap((each) => buildRandomFault('crash', { ...each, recoverAtMs: each.atMs + 1 }, ground, dice))
   // A copy does harm when it comes late.
   const isLate = kind === 'duplicate' && kinds.includes('hold') && dice.chance('late', 0.5)
   const all: Kinds = isLate ? [kind, 'hold'] : [kind]
-  return aims.flatMap((each) => all.flatMap((one) => faultOf(one, each, ground, dice)))
+  return aims.flatMap((each) => all.flatMap((one) => buildRandomFault(one, each, ground, dice)))
 }
 
 /** Undefined: there is nobody at the other end of a link. */
-function aimOf(ground: Baseline, kind: Kinds[number], dice: KeyedRng): Aim | undefined {
+function aimOf(ground: Baseline, kind: Kinds[number], dice: KeyedRng): FaultPlacement | undefined {
   const { servers, clients, spansMs, scenario } = ground
   const all = [...servers, ...clients]
   if (all.length < 2) return undefined
   const { atMs: thenMs, node: there, message } = drawAnchor(ground, dice)
   const stretch = dice.chance('stretched', 0.3) ? Math.max(1, scenario.endMs / USUAL_MS) : 1
   // What is to meet a message must be there when it is sent.
-  const meets = ['link', 'message'].includes(getTraits(kind).to)
-  const soonMs = meets ? Math.floor(thenMs) : Math.ceil(thenMs + dice.one('soon', SOON_MS) * stretch)
+  const meets = ['link', 'message'].includes(getInterventionTraits(kind).target)
+  const soonMs = meets ? Math.floor(thenMs) : Math.ceil(thenMs + dice.pick('soon', SOON_MS) * stretch)
   const atMs = Math.max(0, Math.min(soonMs, Math.floor(scenario.endMs) - 2))
   const isOwn = spansMs.length > 0 && dice.chance('own', 0.35)
   const heldMs = Math.ceil(
-    isOwn ? dice.one('span', spansMs) * dice.one('times', [0.9, 1.1, 1.5, 2]) : dice.one('long', LONG_MS) * stretch,
+    isOwn ? dice.pick('span', spansMs) * dice.pick('times', [0.9, 1.1, 1.5, 2]) : dice.pick('long', LONG_MS) * stretch,
   )
   const near = [there, message?.to].filter((id): id is string => id !== undefined && servers.includes(id))
-  const server = dice.one('server', near.length > 0 && dice.chance('near', 0.75) ? near : servers)
+  const server = dice.pick('server', near.length > 0 && dice.chance('near', 0.75) ? near : servers)
   const hitsClients = (kind === 'pause' || kind === 'skew' || kind === 'drift') && dice.chance('client', 0.3)
-  const from = message?.from ?? dice.one('from', all)
+  const from = message?.from ?? dice.pick('from', all)
   return {
     atMs,
-    laterMs: Math.min(atMs + heldMs, Math.floor(scenario.endMs) - 1),
-    heldMs,
-    node: hitsClients ? dice.one('node', all) : server,
-    cutOff: server,
+    recoverAtMs: Math.min(atMs + heldMs, Math.floor(scenario.endMs) - 1),
+    holdMs: heldMs,
+    node: hitsClients ? dice.pick('node', all) : server,
+    isolated: server,
     from,
-    to: message && message.to !== from ? message.to : dice.one('to', othersThan(from, ground)),
-    which: message ? { type: message.type } : {},
+    to: message && message.to !== from ? message.to : dice.pick('to', getOtherNodes(from, ground)),
+    selector: message ? { type: message.type } : {},
   }
 }
 
 const SEVERAL_MOST = 8
 
 /** The same to all servers at once, or to the messages to or from all of them; one may be spared. */
-function several(aim: Aim, kind: Kinds[number], { servers }: Baseline, dice: KeyedRng): readonly Aim[] {
-  const spared = dice.chance('spares', 0.5) && dice.one('spared', servers)
+function several(
+  aim: FaultPlacement,
+  kind: Kinds[number],
+  { servers }: Baseline,
+  dice: KeyedRng,
+): readonly FaultPlacement[] {
+  const spared = dice.chance('spares', 0.5) && dice.pick('spared', servers)
   const hit = servers.filter((id) => id !== spared).slice(0, SEVERAL_MOST)
   if (kind === 'crash' || kind === 'restart') return hit.map((node) => ({ ...aim, node }))
-  if (getTraits(kind).to !== 'message') return [aim]
+  if (getInterventionTraits(kind).target !== 'message') return [aim]
   const isToAll = dice.chance('toAll', 0.5)
   return hit.map((id) => (isToAll ? { ...aim, to: id } : { ...aim, from: id })).filter(({ from, to }) => from !== to)
 }

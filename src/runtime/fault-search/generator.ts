@@ -2,7 +2,7 @@ import { isFault } from '../../core/checkers/learner-changes.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
 import { createKeyedRng, type KeyedRng } from '../../core/engine/keyed-rng.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
-import { byTime } from '../../core/engine/plan.ts'
+import { sortByTime } from '../../core/engine/plan.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { withSetting } from '../../core/engine/setting.ts'
 import { SECOND, type TrialRunner } from './trial-runner.ts'
@@ -50,8 +50,8 @@ export function* roundsOf(bench: TrialRunner, { home, suspect, shelf, seed }: St
   let round = 0
   function* until(work: number, draw: (dice: KeyedRng) => Placed): Generator<Round> {
     while (bench.work < work) {
-      const dice = createKeyedRng(seed).of(++round)
-      const { origin, scenario } = draw(dice.of('setting'))
+      const dice = createKeyedRng(seed).scope(++round)
+      const { origin, scenario } = draw(dice.scope('setting'))
       yield { origin, runs: stormsOn(bench, varied(protocol, scenario, dice), dice) }
     }
   }
@@ -73,9 +73,9 @@ export function* roundsOf(bench: TrialRunner, { home, suspect, shelf, seed }: St
 
   const once = ({ origin, scenario }: Placed): Round => ({ origin, runs: [scenario] })
   const anywhere = (dice: KeyedRng, also?: readonly string[]): Placed => {
-    const turn = dice.share('turn')
+    const turn = dice.fraction('turn')
     if (turn < 0.15) return also ? suspected(own, also) : ownEitherWay(dice)
-    if (turn < 0.55 && shelved.length > 0) return suspected(dice.one('shelved', shelved), also)
+    if (turn < 0.55 && shelved.length > 0) return suspected(dice.pick('shelved', shelved), also)
     return suspected({ origin: { is: 'drawn' }, scenario: drawSetting(protocol, home, dice) }, also)
   }
   yield* shelved.map((each) => once(suspected(each)))
@@ -84,7 +84,7 @@ export function* roundsOf(bench: TrialRunner, { home, suspect, shelf, seed }: St
   const others = protocol.rules.map(({ id }) => id).filter((id) => id !== suspect.now.rule)
   yield* shelved.flatMap((each) => (each.scenario.rulesOff ? [once(suspected(each, each.scenario.rulesOff))] : []))
   yield* until(Infinity, (dice) =>
-    anywhere(dice, others.length > 0 && dice.chance('second', 0.3) ? [dice.one('rule', others)] : undefined),
+    anywhere(dice, others.length > 0 && dice.chance('second', 0.3) ? [dice.pick('rule', others)] : undefined),
   )
 }
 
@@ -93,7 +93,7 @@ interface Placed {
   readonly scenario: Scenario
 }
 
-function cutOff(scenario: Scenario, { secondIs }: Protocol): Scenario {
+function cutOff(scenario: Scenario, { timeUnit: secondIs }: Protocol): Scenario {
   const endMs = secondIs ? scenario.endMs : Math.min(scenario.endMs, LONGEST_MS)
   return {
     ...scenario,
@@ -106,13 +106,13 @@ function cutOff(scenario: Scenario, { secondIs }: Protocol): Scenario {
 function varied(protocol: Protocol, scenario: Scenario, dice: KeyedRng): Scenario {
   const { script, workload = [] } = scenario
   const isAsked = workload.length > 0 || script.some((line) => line.do === 'op' && line.client !== undefined)
-  const count = isAsked ? dice.one('more', [0, 0, 1, 2, 4]) : dice.integer('requests', 1, 7)
+  const count = isAsked ? dice.pick('more', [0, 0, 1, 2, 4]) : dice.integer('requests', 1, 7)
   const isBusy = dice.chance('busy', hasChance(scenario) ? 0.8 : 0.3)
   return {
     ...scenario,
     seed: dice.chance('reseeds', 0.5) ? dice.integer('seed', 1, 999) : scenario.seed,
     script: dice.chance('faults', 0.3) ? script : script.filter((line) => !isFault(line)),
-    workload: [...workload, ...drawWorkload(runBaseline(protocol, scenario), count, isBusy, dice.of('requests'))],
+    workload: [...workload, ...drawWorkload(runBaseline(protocol, scenario), count, isBusy, dice.scope('requests'))],
   }
 }
 
@@ -122,8 +122,9 @@ function* stormsOn(bench: TrialRunner, scenario: Scenario, dice: KeyedRng): Gene
   yield scenario
   if (!trace) return
   const ground = runBaseline(protocol, scenario, trace)
-  const kinds = someOf(protocol.tolerates, dice.of('kinds'))
-  for (let i = 1; i < STORMS && bench.work - begun < ROUND_WORK; i++) yield stormOn(ground, kinds, dice.of(`storm${i}`))
+  const kinds = someOf(protocol.tolerates, dice.scope('kinds'))
+  for (let i = 1; i < STORMS && bench.work - begun < ROUND_WORK; i++)
+    yield stormOn(ground, kinds, dice.scope(`storm${i}`))
 }
 
 function stormOn(whole: Baseline, kinds: Kinds, dice: KeyedRng): Scenario {
@@ -131,7 +132,7 @@ function stormOn(whole: Baseline, kinds: Kinds, dice: KeyedRng): Scenario {
   const { protocol, scenario } = ground
   const orders = askedBy(protocol, 'operator')
   const lines = Array.from({ length: dice.integer('faults', 1, FAULTS_MOST) }, (_, i): readonly Intervention[] => {
-    const own = dice.of(i)
+    const own = dice.scope(i)
     return orders.length > 0 && own.chance('order', 0.25)
       ? [drawOrder(ground, orders, own)]
       : drawFault(ground, kinds, own)
@@ -139,12 +140,12 @@ function stormOn(whole: Baseline, kinds: Kinds, dice: KeyedRng): Scenario {
   const more = drawRequests(
     ground,
     askedBy(protocol, 'client'),
-    dice.one('more', [0, 0, 0, 0, 1, 2]),
-    dice.of('requests'),
+    dice.pick('more', [0, 0, 0, 0, 1, 2]),
+    dice.scope('requests'),
   )
   return {
     ...scenario,
-    workload: [...(scenario.workload ?? []), ...more, ...drawLooks(ground, lines.flat(), dice.of('looks'))],
-    script: byTime([...scenario.script, ...lines.flat()]),
+    workload: [...(scenario.workload ?? []), ...more, ...drawLooks(ground, lines.flat(), dice.scope('looks'))],
+    script: sortByTime([...scenario.script, ...lines.flat()]),
   }
 }

@@ -1,11 +1,11 @@
 import { effortOf, nameOf, type ChangeCount } from '../../core/checkers/learner-changes.ts'
 import { excessOf, settingsMaxOf } from '../../core/checkers/goal.ts'
-import { beyond } from '../../core/engine/user-edits.ts'
+import { subtractScript } from '../../core/engine/user-edits.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
 import { createKeyedRng, type KeyedRng } from '../../core/engine/keyed-rng.ts'
-import { ifItFits } from '../../core/engine/errors.ts'
+import { ignoreScenarioError } from '../../core/engine/errors.ts'
 import { interventionKinds, isFaultKind, type Intervention } from '../../core/engine/interventions.ts'
-import { byTime, makePlan } from '../../core/engine/plan.ts'
+import { sortByTime, createPlan } from '../../core/engine/plan.ts'
 import type { GoalSpec, Scenario } from '../../core/engine/scenario.ts'
 import { playDone, type Exercise } from '../exercise-grading/grade.ts'
 import { bare, TrialRunner, isCheaper, SECOND } from './trial-runner.ts'
@@ -41,7 +41,7 @@ export function findSimplestSolution(
   protocol: Protocol,
   { seed = 0, seconds, onProgress }: Options,
 ): { readonly found?: Way; readonly runs: number } {
-  const told = makePlan(bare(given), protocol).scenario
+  const told = createPlan(bare(given), protocol).scenario
   const bench = new TrialRunner(protocol)
   const trace = bench.traceOf(told) ?? []
   const ground = runBaseline(protocol, told, trace)
@@ -57,7 +57,7 @@ export function findSimplestSolution(
     if (!isAllowed) return false
     runs++
     onProgress?.({ runs })
-    return ifItFits(() => playDone(done, { told, goal }, protocol))?.state === 'reached'
+    return ignoreScenarioError(() => playDone(done, { told, goal }, protocol))?.state === 'reached'
   }
   const consider = (script: Script) => {
     if (!reaches(script)) return
@@ -66,7 +66,8 @@ export function findSimplestSolution(
   }
   const begun = [...wanted(goal, protocol), ...told.script]
   consider(begun)
-  for (let i = 0; bench.work < seconds * SECOND; i++) consider(drawWay(begun, ground, goal, createKeyedRng(seed).of(i)))
+  for (let i = 0; bench.work < seconds * SECOND; i++)
+    consider(drawWay(begun, ground, goal, createKeyedRng(seed).scope(i)))
   return { ...(best && { found: best }), runs }
 }
 
@@ -92,10 +93,10 @@ function drawWay(begun: Script, ground: Baseline, goal: GoalSpec, dice: KeyedRng
     ...(!may || may.ask?.length ? [asks] : []),
   ]
   let script = begun
-  for (let i = changes.length === 0 ? 0 : dice.one('changes', [1, 1, 1, 2, 2, 3, 4, 5]); i > 0; i--) {
-    script = dice.one(`change${i}`, changes)(script, ground, goal, dice.of(i))
+  for (let i = changes.length === 0 ? 0 : dice.pick('changes', [1, 1, 1, 2, 2, 3, 4, 5]); i > 0; i--) {
+    script = dice.pick(`change${i}`, changes)(script, ground, goal, dice.scope(i))
   }
-  return byTime(script)
+  return sortByTime(script)
 }
 
 const addsFault: Change = (script, ground, { faultKinds = interventionKinds }, dice) => {
@@ -109,7 +110,7 @@ const sets: Change = (script, ground, { settings }, dice) => {
   const all = [...Object.keys(protocol.knobs), ...protocol.rules.map(({ id }) => id)]
   const names = all.filter((name) => !settings || settings[name] === null)
   if (names.length === 0) return script
-  const name = dice.one('name', names)
+  const name = dice.pick('name', names)
   const knob = protocol.knobs[name]
   const value = knob
     ? drawValue(knob, scenario.knobs?.[name] ?? knob.default, dice)
@@ -126,28 +127,28 @@ function mayChange(line: Intervention, { may }: GoalSpec): boolean {
 /** One line goes, hits another server, or comes at another time. */
 const meddles: Change = (script, ground, goal, dice) => {
   const places = script.flatMap((line, place) => (mayChange(line, goal) ? [place] : []))
-  const place = places.length > 0 ? dice.one('line', places) : -1
+  const place = places.length > 0 ? dice.pick('line', places) : -1
   const line = script[place]
   if (!line) return script
-  const how = dice.one('how', ['away', 'other', 'other', 'near', 'near', 'anchored', 'anchored'])
+  const how = dice.pick('how', ['away', 'other', 'other', 'near', 'near', 'anchored', 'anchored'])
   if (how === 'away') return script.toSpliced(place, 1)
-  const other = dice.one('other', ground.servers)
+  const other = dice.pick('other', ground.servers)
   if (how === 'other' && line.do === 'op' && line.client !== undefined)
     return script.with(place, { ...line, to: other })
   if (how === 'other' && 'node' in line) return script.with(place, { ...line, node: other })
-  const near = line.atMs + dice.one('sign', [-1, 1]) * dice.one('by', [1, 5, 20, 50, 100, 300, 500, 1000])
-  const atMs = how === 'near' ? near : Math.ceil(drawAnchor(ground, dice).atMs) + dice.one('after', [0, 1, 5, 20])
+  const near = line.atMs + dice.pick('sign', [-1, 1]) * dice.pick('by', [1, 5, 20, 50, 100, 300, 500, 1000])
+  const atMs = how === 'near' ? near : Math.ceil(drawAnchor(ground, dice).atMs) + dice.pick('after', [0, 1, 5, 20])
   return script.with(place, { ...line, atMs: Math.min(ground.scenario.endMs - 1, Math.max(0, atMs)) })
 }
 
 const asks: Change = (script, ground, { may }, dice) => {
   const allowed = ground.protocol.operations.filter(({ op }) => !may || may.ask?.includes(op))
   if (allowed.length === 0) return script
-  const operation = dice.one('operation', allowed)
+  const operation = dice.pick('operation', allowed)
   if (operation.by === 'operator') return [...script, drawOrder(ground, [operation], dice)]
   return [
     ...script,
-    ...drawRequests(ground, [operation], dice.one('count', [1, 1, 2, 3]), dice).map((request) => ({
+    ...drawRequests(ground, [operation], dice.pick('count', [1, 1, 2, 3]), dice).map((request) => ({
       ...request,
       do: 'op' as const,
     })),
@@ -161,8 +162,8 @@ interface Difference {
 }
 
 function differencesOf(script: Script, told: Script): readonly Difference[] {
-  const left = [...beyond(told, script)]
-  const paired = beyond(script, told).map((added) => {
+  const left = [...subtractScript(told, script)]
+  const paired = subtractScript(script, told).map((added) => {
     const place = left.findIndex((line) => nameOf(line) === nameOf(added))
     return { added, gone: place < 0 ? undefined : left.splice(place, 1)[0] }
   })
@@ -173,12 +174,16 @@ function differencesOf(script: Script, told: Script): readonly Difference[] {
 function shortened(first: Script, told: Scenario, reaches: (script: Script) => boolean): Way {
   const scriptOf = (differences: readonly Difference[]): Script => {
     const added = differences.flatMap((each) => each.added ?? [])
-    const kept = beyond(
+    const kept = subtractScript(
       told.script,
       differences.flatMap((each) => each.gone ?? []),
     )
     // Of one instant, settings come first.
-    return byTime([...added.filter((line) => line.do === 'set'), ...kept, ...added.filter((line) => line.do !== 'set')])
+    return sortByTime([
+      ...added.filter((line) => line.do === 'set'),
+      ...kept,
+      ...added.filter((line) => line.do !== 'set'),
+    ])
   }
   const holds = (differences: readonly Difference[]) => reaches(scriptOf(differences))
   const all = differencesOf(first, told.script)

@@ -1,6 +1,6 @@
-import { micros, millis, type Protocol } from '../../core/engine/protocol.ts'
+import { msToMicros, microsToMs, type Protocol } from '../../core/engine/protocol.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
-import { byTime, makePlan } from '../../core/engine/plan.ts'
+import { sortByTime, createPlan } from '../../core/engine/plan.ts'
 import type { NetworkSpec, Scenario } from '../../core/engine/scenario.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
@@ -13,7 +13,7 @@ export const hasChance = ({ network = {} }: Scenario): boolean =>
 /** What the network has lost or copied by chance becomes a line each: so it is seen and counted, and what is not needed can go. */
 export function withChanceAsLines(story: Scenario, protocol: Protocol): Scenario {
   const trace: TraceEvent[] = []
-  new Simulation(makePlan(story, protocol), { trace }).runTo(micros(story.endMs))
+  new Simulation(createPlan(story, protocol), { trace }).runTo(msToMicros(story.endMs))
   const lines = trace.flatMap((event): readonly Intervention[] => {
     const isLost = event.kind === 'gone' && event.why === 'lost'
     const isCopy = event.kind === 'deliver' && event.birth.copy === 1
@@ -21,12 +21,12 @@ export function withChanceAsLines(story: Scenario, protocol: Protocol): Scenario
     const { from, to, type, sentAt, k } = event.birth
     return [
       {
-        atMs: millis(sentAt),
+        atMs: microsToMs(sentAt),
         do: isLost ? 'drop' : 'duplicate',
         from,
         to,
         type,
-        sentAtMs: millis(sentAt),
+        sentAtMs: microsToMs(sentAt),
         k,
       },
     ]
@@ -34,7 +34,7 @@ export function withChanceAsLines(story: Scenario, protocol: Protocol): Scenario
   return {
     ...story,
     network: calmNetworkOf(story),
-    script: byTime([...story.script, ...lines]),
+    script: sortByTime([...story.script, ...lines]),
   }
 }
 

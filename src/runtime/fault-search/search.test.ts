@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { makePlan } from '../../core/engine/plan.ts'
+import { createPlan } from '../../core/engine/plan.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { protocol as channel } from '../../content/protocols/message-delivery/protocol.ts'
 import { protocol as primaryBackup } from '../../content/protocols/primary-backup/protocol.ts'
@@ -60,7 +60,7 @@ test('with all rules on Raft keeps its promises for as many runs as are allowed,
 
 test('what is ticked at the playhead is what is searched, from the beginning', () => {
   const script = [{ atMs: 5, ...withoutRule('apply-once').before }]
-  const plan = makePlan(cluster(raft, { rulesOff: ['apply-once'], script }), raft)
+  const plan = createPlan(cluster(raft, { rulesOff: ['apply-once'], script }), raft)
   const searched = setThroughout(plan, { ...plan.config, rules: { 'apply-once': true } })
   expect(searched).toMatchObject({ rulesOff: [], knobs: {}, script: [] })
 })

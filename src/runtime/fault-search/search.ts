@@ -1,8 +1,8 @@
 import { isFault } from '../../core/checkers/learner-changes.ts'
 import type { Verdict } from '../../core/checkers/verdict.ts'
-import { isSame } from '../../core/engine/user-edits.ts'
+import { isJsonEqual } from '../../core/engine/user-edits.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
-import { makePlan } from '../../core/engine/plan.ts'
+import { createPlan } from '../../core/engine/plan.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { withSetting } from '../../core/engine/setting.ts'
 import { bare, TrialRunner, isCheaper, SECOND } from './trial-runner.ts'
@@ -107,10 +107,10 @@ export function search(
 /** The suspect is as it is now from the beginning to the end. */
 export function homeOf({ scenario, suspect }: SearchRequest, protocol: Protocol): Scenario {
   const run = bare(scenario)
-  if (!suspect) return makePlan(run, protocol).scenario
+  if (!suspect) return createPlan(run, protocol).scenario
   const { knob, rule } = suspect.now
   const script = run.script.filter((line) => line.do !== 'set' || line.knob !== knob || line.rule !== rule)
-  return makePlan(withSetting({ ...run, script }, suspect.now), protocol).scenario
+  return createPlan(withSetting({ ...run, script }, suspect.now), protocol).scenario
 }
 
 type Blamed = Pick<Found, 'scenario' | 'check'>
@@ -169,7 +169,7 @@ function shortened(bench: TrialRunner, first: Omit<Found, 'seedsBroken'>, start:
 }
 
 function isSetSo({ rulesOff = [], knobs = {} }: Scenario, { now: { rule, knob = '', value } }: Suspect): boolean {
-  return rule === undefined ? isSame(knobs[knob], value) : rulesOff.includes(rule)
+  return rule === undefined ? isJsonEqual(knobs[knob], value) : rulesOff.includes(rule)
 }
 
 /** Faults, and what operators do. */

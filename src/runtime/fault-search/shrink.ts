@@ -1,9 +1,9 @@
 import { isFault, placeOf } from '../../core/checkers/learner-changes.ts'
-import { isSame } from '../../core/engine/user-edits.ts'
-import { numbered } from '../../core/engine/display-names.ts'
-import { millis, type Protocol } from '../../core/engine/protocol.ts'
-import { getTraits, type Intervention } from '../../core/engine/interventions.ts'
-import { makePlan } from '../../core/engine/plan.ts'
+import { isJsonEqual } from '../../core/engine/user-edits.ts'
+import { toNodeSpecs } from '../../core/engine/display-names.ts'
+import { microsToMs, type Protocol } from '../../core/engine/protocol.ts'
+import { getInterventionTraits, type Intervention } from '../../core/engine/interventions.ts'
+import { createPlan } from '../../core/engine/plan.ts'
 import type { OpSpec, Scenario } from '../../core/engine/scenario.ts'
 import { withSetting } from '../../core/engine/setting.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
@@ -92,10 +92,10 @@ function fewerRequests(story: Scenario, shrinking: Shrinking): Scenario {
 
 /** What its clients asked for, as single requests: of a stream few are needed. */
 function oneByOne(story: Scenario, protocol: Protocol): Scenario {
-  const simulation = new Simulation(makePlan(story, protocol))
+  const simulation = new Simulation(createPlan(story, protocol))
   simulation.runTo(simulation.plan.endsAt)
   const asked = simulation.world().operations.map(({ op, client, calledAt }): OpSpec => ({
-    atMs: millis(calledAt),
+    atMs: microsToMs(calledAt),
     client,
     ...omit(op, 'id'),
   }))
@@ -147,7 +147,7 @@ function asAtHome(story: Scenario, { protocol, home, holds }: Shrinking): Scenar
   ]
   return changes.reduce((best, change) => {
     const changed = change(best)
-    const isPlainer = !isSame(runOf(changed), runOf(best)) && (hasChance(best) || !hasChance(changed))
+    const isPlainer = !isJsonEqual(runOf(changed), runOf(best)) && (hasChance(best) || !hasChance(changed))
     return isPlainer && holds(changed) ? changed : best
   }, story)
 }
@@ -158,11 +158,11 @@ export function fewerClients(story: Scenario, { home, holds }: Shrinking): Scena
   if (typeof clients !== 'number' || clients === home.clients) return story
   const asks = ({ id }: { readonly id: string }) =>
     [...script, ...workload].some((each) => 'client' in each && each.client === id)
-  const kept = numbered('c', clients).slice(
+  const kept = toNodeSpecs('c', clients).slice(
     0,
-    Math.max(home.clients === 0 ? 0 : 1, numbered('c', clients).findLastIndex(asks) + 1),
+    Math.max(home.clients === 0 ? 0 : 1, toNodeSpecs('c', clients).findLastIndex(asks) + 1),
   )
-  const isThere = (id: string) => [...kept, ...numbered('n', story.nodes)].some((each) => each.id === id)
+  const isThere = (id: string) => [...kept, ...toNodeSpecs('n', story.nodes)].some((each) => each.id === id)
   const lines = script.map((line) =>
     line.do === 'partition' ? { ...line, sides: line.sides.map((side) => side.filter(isThere)) } : line,
   )
@@ -172,10 +172,10 @@ export function fewerClients(story: Scenario, { home, holds }: Shrinking): Scena
 /** A link that is cut is easier told than one that is slow, lossy or narrow; a crash than a full disk or a slow server. */
 function plainerFaults(story: Scenario, shrinking: Shrinking): Scenario {
   let whole = story
-  for (const line of story.script.filter((each) => isFault(each) && getTraits(each.do).lasts)) {
+  for (const line of story.script.filter((each) => isFault(each) && getInterventionTraits(each.do).lasting)) {
     const isOfIt = (each: Intervention) => each.do === line.do && placeOf(each) === placeOf(line)
     const script = whole.script.map((each) => (isOfIt(each) ? blunt(each) : each))
-    if (!isSame(script, whole.script)) whole = firstOf(whole, [{ ...whole, script }], shrinking.holds)
+    if (!isJsonEqual(script, whole.script)) whole = firstOf(whole, [{ ...whole, script }], shrinking.holds)
   }
   return over('script', (lines, holds) => plainer(lines, plainerFormsOf, holds))(whole, shrinking)
 }

@@ -1,4 +1,4 @@
-import { isSame } from '../../core/engine/user-edits.ts'
+import { isJsonEqual } from '../../core/engine/user-edits.ts'
 import type { Config } from '../../core/engine/protocol.ts'
 import type { Plan } from '../../core/engine/plan.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
@@ -22,7 +22,7 @@ export const turned = (knob: string, value: unknown, before: unknown): Suspect =
 
 /** The run with these settings and rules from its beginning to its end: what the learner sees ticked is what is searched. */
 export function setThroughout({ scenario, protocol }: Plan, { rules, ...values }: Config): Scenario {
-  const isTurned = ([name, value]: [string, unknown]) => !isSame(value, protocol.knobs[name]?.default)
+  const isTurned = ([name, value]: [string, unknown]) => !isJsonEqual(value, protocol.knobs[name]?.default)
   return {
     ...scenario,
     knobs: Object.fromEntries(Object.entries(values).filter(isTurned)),

@@ -1,9 +1,9 @@
 import { asking, suiteOf, type Suite } from '../../core/checkers/suite.ts'
 import type { Verdict } from '../../core/checkers/verdict.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
-import { ifItFits } from '../../core/engine/errors.ts'
-import { makePlan } from '../../core/engine/plan.ts'
-import { getReadability } from '../../core/engine/readability.ts'
+import { ignoreScenarioError } from '../../core/engine/errors.ts'
+import { createPlan } from '../../core/engine/plan.ts'
+import { getReadabilityReducer } from '../../core/engine/program-readability.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
@@ -59,8 +59,11 @@ export class TrialRunner {
       asked === 'all' || (asked === 'invariants' ? this.isInvariant(id) : id === asked.check)
     // What only the general checks look at takes as long as the run itself.
     const isCheap = asked === 'invariants' || (asked !== 'all' && this.isInvariant(asked.check))
-    const cheapFolds = [...suite.invariants.map(({ watched }) => watched), getReadability(this.protocol) ?? []].flat()
-    const simulation = this.played(scenario, { folds: isCheap ? cheapFolds : suite.folds })
+    const cheapFolds = [
+      ...suite.invariants.map(({ watched }) => watched),
+      getReadabilityReducer(this.protocol) ?? [],
+    ].flat()
+    const simulation = this.played(scenario, { reducers: isCheap ? cheapFolds : suite.folds })
     if (!simulation) return undefined
     if (!isCheap) this.spent += simulation.steps
     const verdicts = askedVerdicts(factsAtEnd(simulation.plan, suite, simulation), suite, isAsked)
@@ -82,8 +85,8 @@ export class TrialRunner {
   private played(scenario: Scenario, options: ConstructorParameters<typeof Simulation>[1]): Simulation | undefined {
     let simulation: Simulation | undefined
     // What is drawn need not fit together, and without a rule servers may answer each other for ever.
-    const played = ifItFits(() => {
-      const plan = makePlan(scenario, this.protocol)
+    const played = ignoreScenarioError(() => {
+      const plan = createPlan(scenario, this.protocol)
       simulation = new Simulation(plan, options)
       simulation.runTo(plan.endsAt)
       return simulation

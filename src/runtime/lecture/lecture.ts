@@ -1,19 +1,19 @@
 import * as v from 'valibot'
 import { inputLimits } from '../../core/engine/input-limits.ts'
 import { isRecord, ScenarioError, formatValue } from '../../core/engine/errors.ts'
-import { read } from '../../core/engine/parse-scenario.ts'
-import { reachedSchema } from '../../core/engine/scenario.ts'
+import { parseWithSchema } from '../../core/engine/parse-scenario.ts'
+import { goalSpecSchema } from '../../core/engine/scenario.ts'
 import {
-  count,
-  fewOf,
-  fields,
+  countSchema,
+  shortListSchema,
+  objectSchema,
   idSchema,
-  linkText,
-  listOf,
-  text,
-  textUpTo,
-  wholeFrom,
-  type Frozen,
+  linkTextSchema,
+  listSchema,
+  textSchema,
+  boundedTextSchema,
+  integerRangeSchema,
+  type DeepReadonly,
 } from '../../core/engine/schema.ts'
 
 /**
@@ -21,49 +21,49 @@ import {
  * round as one link.
  */
 
-const stopNumber = wholeFrom(1, 99)
+const stopNumber = integerRangeSchema(1, 99)
 
 /** What students are to bring about in a run of a part. */
-const goalSchema = fields({ say: text, reached: reachedSchema })
+const goalSchema = objectSchema({ say: textSchema, reached: goalSpecSchema })
 
 /** How many of a hall chose each answer to a question. */
-const votesSchema = fields({
+const votesSchema = objectSchema({
   /** Since 1 January 1970. */
-  day: count,
+  day: countSchema,
   /** A fingerprint of the question and its answers. */
-  question: wholeFrom(0, 0xffff_ffff),
-  counts: fewOf(count),
+  question: integerRangeSchema(0, 0xffff_ffff),
+  counts: shortListSchema(countSchema),
 })
 
-export const partSchema = fields({
+export const partSchema = objectSchema({
   /** A scenario of the library, as it is there. */
   scenario: v.optional(idSchema),
   variant: v.optional(idSchema),
   /** In its place: a run of one's own, or a scenario with other questions, as a link from # on. */
-  run: v.optional(linkText),
+  run: v.optional(linkTextSchema),
   /** The first and the last of its stops that belong to the lecture, in the order in which they come; left out: all. */
   from: v.optional(stopNumber),
   to: v.optional(stopNumber),
   /** What is planned for it; left out: what the scenario takes. */
-  minutes: v.optional(wholeFrom(1, 600)),
+  minutes: v.optional(integerRangeSchema(1, 600)),
   /** For whoever gives the lecture, never for the audience. */
-  note: v.optional(textUpTo(inputLimits.paragraph)),
+  note: v.optional(boundedTextSchema(inputLimits.paragraphChars)),
   goal: v.optional(goalSchema),
-  votes: v.optional(fewOf(votesSchema)),
+  votes: v.optional(shortListSchema(votesSchema)),
 })
 
-const lectureSchema = fields({
+const lectureSchema = objectSchema({
   lecture: v.literal(1, '1, the version of the format'),
-  title: text,
-  parts: listOf(partSchema),
+  title: textSchema,
+  parts: listSchema(partSchema),
 })
 
-export type Lecture = Frozen<v.InferOutput<typeof lectureSchema>>
+export type Lecture = DeepReadonly<v.InferOutput<typeof lectureSchema>>
 export type Part = Lecture['parts'][number]
 export type Goal = NonNullable<Part['goal']>
 export type Votes = NonNullable<Part['votes']>[number]
 
-export const partsMax = inputLimits.few
+export const partsMax = inputLimits.shortListItems
 
 /** Throws a `ScenarioError` that names the place. Whether its scenarios and links open is for whoever opens them to say. */
 export function readLecture(input: unknown): Lecture {
@@ -71,7 +71,7 @@ export function readLecture(input: unknown): Lecture {
   if (Array.isArray(parts) && parts.length > partsMax) {
     throw new ScenarioError('parts', `${parts.length} parts`, `at most ${partsMax}`)
   }
-  const lecture = read(lectureSchema, input, '', inputLimits.link)
+  const lecture = parseWithSchema(lectureSchema, input, '', inputLimits.linkChars)
   for (const [place, part] of lecture.parts.entries()) checkPart(part, `parts[${place}]`)
   return lecture
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { counter, counting } from '../../core/engine/testing/counter.ts'
+import { counterProtocol, counterScenario } from '../../core/engine/testing/counter-protocol.ts'
 import { everyHalt } from '../player/sync.ts'
 import { createPlayer } from '../player/player.ts'
 import { Run } from '../run.ts'
@@ -11,7 +11,7 @@ const stops = [
   { when: 200, say: 'Two.' },
   { when: 300, say: 'Three.', ask: 'And now?', options },
 ]
-const run = Run.create(counting({ pace: 1000, stops }), counter)
+const run = Run.create(counterScenario({ pace: 1000, stops }), counterProtocol)
 const halts = everyHalt(run)
 const names = (scenes: readonly Slide[]) =>
   scenes

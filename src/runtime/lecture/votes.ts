@@ -15,7 +15,7 @@ export const withoutVotes = (lecture: Lecture): Lecture => ({
 export function withVotes(part: Part, votes: readonly Votes[]): Part {
   const isReplaced = (old: Votes) => votes.some(({ day, question }) => day === old.day && question === old.question)
   const all = [...(part.votes ?? []).filter((old) => !isReplaced(old)), ...votes]
-  return all.length === 0 ? part : { ...part, votes: all.slice(-inputLimits.few) }
+  return all.length === 0 ? part : { ...part, votes: all.slice(-inputLimits.shortListItems) }
 }
 
 /** Latest first. */

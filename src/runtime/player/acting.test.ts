@@ -2,13 +2,14 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ScenarioError } from '../../core/engine/errors.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import { counter, counting } from '../../core/engine/testing/counter.ts'
+import { counterProtocol, counterScenario } from '../../core/engine/testing/counter-protocol.ts'
 import type { World } from '../../core/engine/world.ts'
 import { Run } from '../run.ts'
 import { createPlayer, type Player } from './player.ts'
 
 /** One virtual second takes one second of watching; beats at 50, 100, … ms; a client adds at 5, 105, … ms. */
-const runOf = (change: Partial<Scenario> = {}): Run => Run.create(counting({ pace: 1000, ...change }), counter)
+const runOf = (change: Partial<Scenario> = {}): Run =>
+  Run.create(counterScenario({ pace: 1000, ...change }), counterProtocol)
 const playerOf = (change: Partial<Scenario> = {}): Player => createPlayer({ run: runOf(change), at: 0 })
 
 function endOf({ plan, timeline }: Run): World {
@@ -31,7 +32,7 @@ describe('acting', () => {
     player.act({ do: 'crash', node: 'n1' })
     expect(letters(player)).toEqual(['A'])
     expect(player.run().plan.script).toEqual([{ atMs: 300, do: 'crash', node: 'n1' }])
-    expect(player.world().nodes[0]?.now.up).toBe('down')
+    expect(player.world().nodes[0]?.state.up).toBe('down')
     expect(player.world().script).toEqual([{ state: 'applied' }])
   })
 
@@ -60,7 +61,7 @@ describe('acting', () => {
     // What comes of it is watched at a quarter of the speed.
     watch(player, 0.1)
     expect(timeOf(player)).toBe(225)
-    expect(player.world().nodes[1]?.now.up).toBe('paused')
+    expect(player.world().nodes[1]?.state.up).toBe('paused')
   })
 
   test('an act in mid-instant first finishes the instant', () => {
@@ -72,7 +73,7 @@ describe('acting', () => {
     player.act({ do: 'crash', node: 'n3' })
     expect(player.getState().moment.at).toBe(moment.at)
     expect(player.getState().moment.step).toBeGreaterThan(moment.step + 1)
-    expect(endOf(player.run())).toEqual(endOf(Run.create(player.run().plan.scenario, counter)))
+    expect(endOf(player.run())).toEqual(endOf(Run.create(player.run().plan.scenario, counterProtocol)))
   })
 
   test('a run that was played, stepped and forked is the run of its own script', () => {
@@ -89,7 +90,7 @@ describe('acting', () => {
           player.seek(at * 1000)
           player.act({ do: kind, node: id })
         }
-        expect(endOf(player.run())).toEqual(endOf(Run.create(player.run().plan.scenario, counter)))
+        expect(endOf(player.run())).toEqual(endOf(Run.create(player.run().plan.scenario, counterProtocol)))
       }),
       { numRuns: 30 },
     )
@@ -121,7 +122,7 @@ describe('acting', () => {
     expect(letters(player)).toEqual(['A', 'B'])
     expect(player.getState().runs[1]?.forkedAt).toBe(200_000)
     expect(timeOf(player)).toBe(500)
-    expect(player.world().nodes[1]?.now.up).toBe('up')
+    expect(player.world().nodes[1]?.state.up).toBe('up')
   })
 
   test('undo takes back the last act and the run that it made; redo brings both back', () => {
@@ -164,7 +165,7 @@ describe('acting', () => {
     player.undo()
     expect(letters(player)).toEqual(['A'])
     expect(player.run().plan.script).toEqual([])
-    expect(player.world().nodes[0]?.now.up).toBe('up')
+    expect(player.world().nodes[0]?.state.up).toBe('up')
   })
 
   test('switching runs shows none of them further than it was shown', () => {

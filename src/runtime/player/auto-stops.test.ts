@@ -51,7 +51,7 @@ test('whoever opens the link of such a run is led to the same moments', async ()
       origin,
       isPreset: true,
       scenario: run.plan.scenario,
-      isUntold: true,
+      hasStaleText: true,
       protocolVersion: protocol.version,
       checksum: run.timeline.checksum(),
     },

@@ -1,6 +1,6 @@
 import { memoizeWeak } from '../../lib/memoize.ts'
-import { micros, type Micros } from '../../core/engine/protocol.ts'
-import { reignsOf, rolesUpTo } from '../../core/engine/roles.ts'
+import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
+import { getLeadershipIntervals, getRoleChanges } from '../../core/engine/role-history.ts'
 import type { Moment } from '../../core/engine/timeline.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 import type { Run } from '../run.ts'
@@ -19,7 +19,7 @@ export function tellingMoments(run: Run): readonly Moment[] {
   timeline.advanceTo(endsAt)
   const told = timeline.trace.flatMap((event) => (isTelling(event) ? event.at : []))
   const times = [...takeovers(run), ...told].filter((at) => at > 0 && at < endsAt).toSorted((a, b) => a - b)
-  const isLast = (at: Micros, i: number) => (times[i + 1] ?? Infinity) - at > micros(pace * SOON_SECONDS)
+  const isLast = (at: Micros, i: number) => (times[i + 1] ?? Infinity) - at > msToMicros(pace * SOON_SECONDS)
   return times.filter(isLast).map((at) => timeline.momentAt(at))
 }
 
@@ -43,7 +43,7 @@ const AFTER_SECONDS = 2
  */
 export function overSince(run: Run): Micros {
   const { plan } = run
-  const isPlayedOn = plan.endsAt !== micros(plan.authored.endMs)
+  const isPlayedOn = plan.endsAt !== msToMicros(plan.authored.endMs)
   return isPlayedOn || stopsOf(plan).length === 0 || !isPlayedOut(run) ? Infinity : quietSince(run)
 }
 
@@ -52,7 +52,7 @@ const quietSince = memoizeWeak((run: Run): Micros => {
   const last = Math.max(
     ...[...tellingMoments(run), ...haltsOf(timeline).map(({ moment }) => moment)].map(({ at }) => at),
   )
-  return last + micros(plan.pace * AFTER_SECONDS)
+  return last + msToMicros(plan.pace * AFTER_SECONDS)
 })
 
 const isTelling = (event: TraceEvent): boolean =>
@@ -60,6 +60,6 @@ const isTelling = (event: TraceEvent): boolean =>
 
 /** When somebody leads who did not just before. */
 const takeovers = ({ timeline }: Run): readonly Micros[] =>
-  reignsOf(rolesUpTo(timeline, timeline.frontier)).flatMap(({ from, who }, i, reigns) =>
-    who.some((id) => !reigns[i - 1]?.who.includes(id)) ? from : [],
+  getLeadershipIntervals(getRoleChanges(timeline, timeline.frontier)).flatMap(({ from, leaders: who }, i, reigns) =>
+    who.some((id) => !reigns[i - 1]?.leaders.includes(id)) ? from : [],
   )

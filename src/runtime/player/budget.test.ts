@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { loadProtocol } from '../../content/protocol-registry.ts'
 import { loadScenario } from '../../content/scenario-registry.ts'
-import { defaultBudget, extendBudget, type Budget } from '../../core/engine/budget.ts'
+import { defaultBudget, extendBudget, type RunBudget } from '../../core/engine/budget.ts'
 import { createScheduler } from '../../core/engine/cooperative-scheduler.ts'
 import { LimitExceededError } from '../../core/engine/errors.ts'
 import { inputLimits } from '../../core/engine/input-limits.ts'
@@ -15,7 +15,7 @@ import { everyHalt } from './sync.ts'
 const { variants: _variants, stops: _stops, lesson: _lesson, ...scenario } = await loadScenario('E3')
 const protocol = await loadProtocol(scenario.protocol)
 const endless = { ...scenario, workload: [], endMs: 1_000_000_000_000 }
-const small: Budget = { ...defaultBudget, maxSteps: 1000 }
+const small: RunBudget = { ...defaultBudget, maxSteps: 1000 }
 const createEndlessRun = () => Run.create(endless, protocol, undefined, small)
 
 describe('an endless run exceeds its budget', () => {

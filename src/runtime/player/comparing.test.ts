@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import { counter, counting } from '../../core/engine/testing/counter.ts'
+import { counterProtocol, counterScenario } from '../../core/engine/testing/counter-protocol.ts'
 import { Run } from '../run.ts'
 import { findDivergence, sharedSteps } from './divergence.ts'
 import { createPlayer, type Player } from './player.ts'
 
 /** One virtual second takes one second of watching; beats at 50, 100, … ms; a client adds at 5, 105, … ms. */
 const playerOf = (change: Partial<Scenario> = {}): Player =>
-  createPlayer({ run: Run.create(counting({ pace: 1000, ...change }), counter), at: 0 })
+  createPlayer({ run: Run.create(counterScenario({ pace: 1000, ...change }), counterProtocol), at: 0 })
 const watch = (player: Player, seconds: number) => {
   for (let frame = 0; frame < seconds * 50; frame++) player.tick(20)
 }
@@ -67,9 +67,10 @@ describe('comparing', () => {
   test('within an instant that they do not share, the other one is at its end', () => {
     const player = playerOf()
     // From here on n1 beats in the one run only.
-    player.addRun(Run.create(counting({ pace: 1000, script: [{ atMs: 40, do: 'pause', node: 'n1' }] }), counter), {
-      title: 'paused',
-    })
+    player.addRun(
+      Run.create(counterScenario({ pace: 1000, script: [{ atMs: 40, do: 'pause', node: 'n1' }] }), counterProtocol),
+      { title: 'paused' },
+    )
     player.show(0)
     player.compare(1)
     player.seek(49_999)
@@ -94,8 +95,8 @@ describe('comparing', () => {
     player.compare(0)
     player.seek(500_000)
     expect(player.getState().beside).toMatchObject({ index: 0, moment: { at: 500_000 } })
-    expect(player.world().nodes[0]?.now.up).toBe('down')
-    expect(besideWorld(player)?.nodes[0]?.now.up).toBe('up')
+    expect(player.world().nodes[0]?.state.up).toBe('down')
+    expect(besideWorld(player)?.nodes[0]?.state.up).toBe('up')
   })
 
   test('while both are still one run, both are at the very step', () => {
@@ -111,7 +112,7 @@ describe('comparing', () => {
   test('what was seen beside counts as shown', () => {
     const player = playerOf()
     player.seek(300_000)
-    player.addRun(Run.create(counting({ pace: 1000, seed: 2 }), counter), { title: 'the fix' })
+    player.addRun(Run.create(counterScenario({ pace: 1000, seed: 2 }), counterProtocol), { title: 'the fix' })
     player.compare(0)
     player.play()
     watch(player, 0.4)
@@ -125,8 +126,8 @@ describe('comparing', () => {
     player.act({ do: 'crash', node: 'n1' })
     player.compare(0)
     player.show(0)
-    expect(player.world().nodes[0]?.now.up).toBe('up')
-    expect(besideWorld(player)?.nodes[0]?.now.up).toBe('down')
+    expect(player.world().nodes[0]?.state.up).toBe('up')
+    expect(besideWorld(player)?.nodes[0]?.state.up).toBe('down')
   })
 
   test('while both play, the other one is shown without a stop', () => {

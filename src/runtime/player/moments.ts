@@ -1,6 +1,6 @@
-import { type Micros, type NodeId, micros } from '../../core/engine/protocol.ts'
+import { type Micros, type NodeId, msToMicros } from '../../core/engine/protocol.ts'
 import type { Moment, Timeline } from '../../core/engine/timeline.ts'
-import { isSignificant, type TraceEvent } from '../../core/engine/trace.ts'
+import { isSignificantEvent, type TraceEvent } from '../../core/engine/trace.ts'
 import type { Plan } from '../../core/engine/plan.ts'
 
 /** Moments in order: by time, and within one instant by how many steps have been done. */
@@ -19,7 +19,7 @@ function isWanted(event: TraceEvent, stride: Stride, { plan }: Timeline): boolea
     return event.kind === 'script' ? event.nodes.includes(stride.node) : event.node === stride.node
   }
   const isClients = event.kind === 'state' && plan.nodes.some(({ id, client }) => client && id === event.node)
-  return isSignificant(event) && !isClients
+  return isSignificantEvent(event) && !isClients
 }
 
 /** The moment of the next event after `moment`; plays on where the trace ends. Undefined: nothing is left until the end. */
@@ -46,7 +46,7 @@ export function previousMoment(timeline: Timeline, at: Micros, moment: Moment, s
 
 /** So many seconds of watching, at 1×, without anything worth telling. */
 const QUIET_SECONDS = 2
-export const quietUsOf = ({ pace }: Plan): Micros => micros(QUIET_SECONDS * pace)
+export const quietUsOf = ({ pace }: Plan): Micros => msToMicros(QUIET_SECONDS * pace)
 
 /**
  * The next moment after which it is quiet: nothing significant happens for two seconds of watching, and no client waits for an answer.

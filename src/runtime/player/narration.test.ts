@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Stop } from '../../core/engine/scenario.ts'
-import { counter, counting } from '../../core/engine/testing/counter.ts'
+import { counterProtocol, counterScenario } from '../../core/engine/testing/counter-protocol.ts'
 import { Run } from '../run.ts'
 import { createPlayer, type Player } from './player.ts'
 
@@ -14,7 +14,7 @@ const story: readonly Stop[] = [
 ]
 
 const playerOf = (stops = story): Player =>
-  createPlayer({ run: Run.create(counting({ pace: 1000, stops }), counter), at: 0 })
+  createPlayer({ run: Run.create(counterScenario({ pace: 1000, stops }), counterProtocol), at: 0 })
 
 /** What is said on the way to the end. */
 function heard(player: Player): readonly string[] {

@@ -1,5 +1,5 @@
 import { isAuthoredRun } from '../../core/engine/user-edits.ts'
-import { micros, type Micros } from '../../core/engine/protocol.ts'
+import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
 import type { Plan } from '../../core/engine/plan.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { CueFocus } from '../../core/engine/scenario.ts'
@@ -18,7 +18,7 @@ export const beatsOf = memoizeWeak((plan: Plan): readonly Beat[] => {
   const beats: Beat[] = []
   for (const { atMs, say, isBroken = false, eye } of (isAuthoredRun(plan) && plan.scenario.beats) || []) {
     // Of several at one instant, each has its turn.
-    beats.push({ at: Math.max(micros(atMs), (beats.at(-1)?.at ?? -1) + 1), say, isBroken, eye })
+    beats.push({ at: Math.max(msToMicros(atMs), (beats.at(-1)?.at ?? -1) + 1), say, isBroken, eye })
   }
   return beats
 })
@@ -55,7 +55,7 @@ interface Stretch {
 const stretchesOf = memoizeWeak((plan: Plan): readonly Stretch[] => {
   const beats = beatsOf(plan)
   const asked = (plan.scenario.stops ?? []).flatMap(({ when, ask }) =>
-    ask !== undefined && typeof when === 'number' ? [micros(when)] : [],
+    ask !== undefined && typeof when === 'number' ? [msToMicros(when)] : [],
   )
   const marks = [
     { at: 0, lastsMs: BRIEF_MS },

@@ -1,12 +1,13 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import { counter, counting } from '../../core/engine/testing/counter.ts'
+import { counterProtocol, counterScenario } from '../../core/engine/testing/counter-protocol.ts'
 import { Run } from '../run.ts'
 import { createPlayer, type Player } from './player.ts'
 
 /** One virtual second takes one second of watching; beats at 50, 100, … ms; a client adds at 5, 105, … ms. */
-const runOf = (change: Partial<Scenario> = {}): Run => Run.create(counting({ pace: 1000, ...change }), counter)
+const runOf = (change: Partial<Scenario> = {}): Run =>
+  Run.create(counterScenario({ pace: 1000, ...change }), counterProtocol)
 const playerOf = (change: Partial<Scenario> = {}): Player => createPlayer({ run: runOf(change), at: 0 })
 
 const ms = (at: number) => at / 1000
@@ -120,7 +121,7 @@ describe('moving', () => {
     player.seek(260_000)
     for (let i = 0; i < 20 && timeOf(player) < 300; i++) player.stepSignificant(1)
     expect(timeOf(player)).toBe(300)
-    expect(player.world().nodes[1]?.now.up).toBe('down')
+    expect(player.world().nodes[1]?.state.up).toBe('down')
     player.stepEvent(-1)
     player.stepEvent(-1)
     expect(timeOf(player)).toBeLessThanOrEqual(300)
@@ -359,8 +360,8 @@ describe('questions', () => {
     player.home()
     player.end()
     expect(player.getState().status).toBe('asking')
-    const told = counting({ pace: 1000, ...asked })
-    const reseeded = createPlayer({ run: Run.create({ ...told, seed: 99 }, counter, told), at: 0 })
+    const told = counterScenario({ pace: 1000, ...asked })
+    const reseeded = createPlayer({ run: Run.create({ ...told, seed: 99 }, counterProtocol, told), at: 0 })
     reseeded.end()
     expect(reseeded.getState().status).toBe('ended')
   })

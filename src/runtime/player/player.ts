@@ -1,5 +1,5 @@
 import { createActor } from 'xstate'
-import { millis, type Micros } from '../../core/engine/protocol.ts'
+import { microsToMs, type Micros } from '../../core/engine/protocol.ts'
 import type { Intervention, InterventionKind, InterventionOf } from '../../core/engine/interventions.ts'
 import type { Annotations } from '../../core/engine/plan.ts'
 import type { Stop } from '../../core/engine/scenario.ts'
@@ -253,7 +253,7 @@ export function createPlayer(opening: Opening): Player {
     setSpeed: (x) => change((session) => ({ ...session, speed: Math.min(Math.max(x, SLOWEST), FASTEST) })),
     act: (...lines) => {
       const at = actingAt(actor.getSnapshot().context)
-      const placed = lines.map((line) => ({ ...line, atMs: millis(at) }))
+      const placed = lines.map((line) => ({ ...line, atMs: microsToMs(at) }))
       const run = placed.reduce((before, line) => before.act({ ...state.moment, at }, line), runNow())
       change((session) => acted(session, run))
     },

@@ -1,10 +1,10 @@
 import { getUserEdits, isAuthoredRun } from '../../core/engine/user-edits.ts'
-import { micros, type Micros } from '../../core/engine/protocol.ts'
+import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
 import type { InterventionKind } from '../../core/engine/interventions.ts'
 import type { Plan } from '../../core/engine/plan.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { Timeline } from '../../core/engine/timeline.ts'
-import type { TraceOf } from '../../core/engine/trace.ts'
+import type { TraceEventOf } from '../../core/engine/trace.ts'
 
 /** A stretch of a run in which something is to be seen: it takes at least so long to watch. */
 export interface SlowInterval {
@@ -43,16 +43,18 @@ export const standsOf = memoizeWeak((plan: Plan): readonly SlowInterval[] => {
     const leastMs = STANDS[kind]
     const count = (counts.get(kind) ?? 0) + 1
     counts.set(kind, count)
-    return leastMs === undefined || count > MOST_ALIKE ? [] : [standing(micros(atMs), leastMs)]
+    return leastMs === undefined || count > MOST_ALIKE ? [] : [standing(msToMicros(atMs), leastMs)]
   })
   const breaks = ((isAuthoredRun(plan) && plan.scenario.beats) || []).flatMap(({ atMs, isBroken }) =>
-    isBroken ? standing(micros(atMs), LASTS_MS.clash) : [],
+    isBroken ? standing(msToMicros(atMs), LASTS_MS.clash) : [],
   )
-  const aftermaths = getUserEdits(plan).flatMap(({ line, isTakenAway }): readonly SlowInterval[] => {
-    const { lastsMs, share } = AFTERMATH
-    const from = micros(line.atMs)
-    return isTakenAway ? [] : [{ from, to: from + Math.ceil(lastsMs * share * plan.pace), leastMs: lastsMs }]
-  })
+  const aftermaths = getUserEdits(plan).flatMap(
+    ({ intervention: line, isRemoved: isTakenAway }): readonly SlowInterval[] => {
+      const { lastsMs, share } = AFTERMATH
+      const from = msToMicros(line.atMs)
+      return isTakenAway ? [] : [{ from, to: from + Math.ceil(lastsMs * share * plan.pace), leastMs: lastsMs }]
+    },
+  )
   return [...faults, ...breaks, ...aftermaths]
 })
 
@@ -86,5 +88,5 @@ export function flightsOf(timeline: Timeline): readonly SlowInterval[] {
 }
 
 /** Times are written in whole milliseconds. */
-const isDecisive = ({ arrivesAt }: TraceOf<'send'>, plan: Plan): boolean =>
-  isAuthoredRun(plan) && (plan.scenario.beats ?? []).some(({ atMs }) => Math.abs(micros(atMs) - arrivesAt) < 1000)
+const isDecisive = ({ arrivesAt }: TraceEventOf<'send'>, plan: Plan): boolean =>
+  isAuthoredRun(plan) && (plan.scenario.beats ?? []).some(({ atMs }) => Math.abs(msToMicros(atMs) - arrivesAt) < 1000)

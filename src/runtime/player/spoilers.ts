@@ -1,4 +1,4 @@
-import { micros, type Micros, type NodeId } from '../../core/engine/protocol.ts'
+import { msToMicros, type Micros, type NodeId } from '../../core/engine/protocol.ts'
 import type { Plan } from '../../core/engine/plan.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { Player } from './player.ts'
@@ -30,7 +30,7 @@ const nothing: Hidden = { nodes: new Set(), since: Infinity }
 
 const hiddenIn = memoizeWeak(({ scenario }: Plan): Hidden => {
   const beat = scenario.beats?.find(({ hides }) => hides)
-  return beat ? { nodes: new Set(beat.hides), since: micros(beat.atMs) } : nothing
+  return beat ? { nodes: new Set(beat.hides), since: msToMicros(beat.atMs) } : nothing
 })
 
 /** The same object as long as the same is hidden. */

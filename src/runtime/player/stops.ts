@@ -1,7 +1,7 @@
-import { changedAt, isAuthoredRun } from '../../core/engine/user-edits.ts'
-import { micros, type Micros } from '../../core/engine/protocol.ts'
+import { getFirstEditTime, isAuthoredRun } from '../../core/engine/user-edits.ts'
+import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
 import type { Plan } from '../../core/engine/plan.ts'
-import { among, type Given } from '../../core/engine/parse-scenario.ts'
+import { createStopMatcher, type SharedScenario } from '../../core/engine/parse-scenario.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { Stop } from '../../core/engine/scenario.ts'
 import type { Moment, Timeline } from '../../core/engine/timeline.ts'
@@ -41,7 +41,7 @@ function stepsOfNote(timeline: Timeline, note: string): readonly number[] {
 /** Where the run halts for a stop: with the instant `when` over, or right after the nth note. Undefined: not played so far. */
 function placeOf(stop: Stop, timeline: Timeline): Moment | undefined {
   if (typeof stop.when === 'number') {
-    const at = micros(stop.when)
+    const at = msToMicros(stop.when)
     return at <= timeline.frontier.at ? { ...timeline.momentAt(at), at } : undefined
   }
   const step = stepsOfNote(timeline, stop.when.note)[(stop.when.nth ?? 1) - 1]
@@ -52,7 +52,7 @@ const none: readonly Stop[] = []
 
 /** What somebody wrote for the run, and not its scenario: it stays whatever is done. */
 export const ownStops = memoizeWeak(({ scenario, authored: told }: Plan): readonly Stop[] => {
-  const isTheStorys = among(told.stops)
+  const isTheStorys = createStopMatcher(told.stops)
   return (scenario.stops ?? none).filter((stop) => !isTheStorys(stop))
 })
 
@@ -62,13 +62,13 @@ export const stopsOf = (plan: Plan): readonly Stop[] =>
 
 /** Whether something was changed before a stop since it was written, and nobody has said that it is true all the same. */
 export const mayBeUntrue = (plan: Plan, { stop, at }: { readonly stop: Stop; readonly at: Micros }): boolean =>
-  stop.mayBeUntrue === true || at >= changedAt(plan)
+  stop.mayBeUntrue === true || at >= getFirstEditTime(plan)
 
 /** The same as `stopsOf`, as it is listed, kept and given away: what may be untrue says so. */
 export function preparedIn(timeline: Timeline): readonly Stop[] {
   const { plan } = timeline
   const stops = stopsOf(plan)
-  const changed = changedAt(plan)
+  const changed = getFirstEditTime(plan)
   if (stops.length === 0 || changed === Infinity) return stops
   timeline.advanceTo(Math.min(changed, plan.endsAt))
   const places = new Map(placed(stops, timeline).map(({ index, moment }) => [index, moment.at]))
@@ -130,7 +130,7 @@ export function halting(
 }
 
 /** A run as links, files, saved work and lectures hold it: what is told of it is what the page lists. */
-export const givenOf = ({ plan, timeline }: Run): Given => ({
+export const givenOf = ({ plan, timeline }: Run): SharedScenario => ({
   scenario: { ...plan.scenario, stops: preparedIn(timeline) },
-  isUntold: !isAuthoredRun(plan),
+  hasStaleText: !isAuthoredRun(plan),
 })

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { counter, counting } from '../../core/engine/testing/counter.ts'
+import { counterProtocol, counterScenario } from '../../core/engine/testing/counter-protocol.ts'
 import { Run } from '../run.ts'
 import type { RunEntry } from './run-list.ts'
 import { atStop, everyHalt, mirror, standingOf } from './sync.ts'
@@ -11,9 +11,12 @@ const stops = [
   { when: 300, say: 'Three.' },
   { when: 100, say: 'One.', ask: 'Well?', options: [{ say: 'yes' }, { say: 'no', right: true }] },
 ]
-const run = Run.create(counting({ pace: 1000, stops }), counter)
+const run = Run.create(counterScenario({ pace: 1000, stops }), counterProtocol)
 /** The same with a node that is down from the start, which stops nowhere: of another variant, as far as that matters here. */
-const other = Run.create(counting({ pace: 1000, script: [{ atMs: 0, do: 'crash', node: 'n2' }] }), counter)
+const other = Run.create(
+  counterScenario({ pace: 1000, script: [{ atMs: 0, do: 'crash', node: 'n2' }] }),
+  counterProtocol,
+)
 const entryOf = (id: string, of: Run): RunEntry => ({
   id,
   run: of,

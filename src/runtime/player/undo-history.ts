@@ -1,5 +1,10 @@
-import { getUserEdits, isLifecycleLine, linesOf, isAuthoredRun } from '../../core/engine/user-edits.ts'
-import { micros, millis, type Micros } from '../../core/engine/protocol.ts'
+import {
+  getUserEdits,
+  isLifecycleIntervention,
+  getEditInterventions,
+  isAuthoredRun,
+} from '../../core/engine/user-edits.ts'
+import { msToMicros, microsToMs, type Micros } from '../../core/engine/protocol.ts'
 import type { Run } from '../run.ts'
 import { besideOf, shownEntry, withEntry, type RunEntry, type Saved, type Added } from './run-list.ts'
 import { isAfter } from './moments.ts'
@@ -52,7 +57,7 @@ const asTold = (session: Session): Session =>
 /** When an act at the playhead comes to pass: what somebody wrote for this very moment is said first. */
 export function actingAt({ runs, shown, moment }: Saved): Micros {
   const plan = runs[shown]?.run.plan
-  const isSaidHere = plan && ownStops(plan).some(({ when }) => when === millis(moment.at))
+  const isSaidHere = plan && ownStops(plan).some(({ when }) => when === microsToMs(moment.at))
   return isSaidHere && moment.at < plan.endsAt ? moment.at + 1 : moment.at
 }
 
@@ -70,7 +75,9 @@ function isMore(session: Session, run: Run): boolean {
   const countIn = ({ plan }: Run): number =>
     getUserEdits(plan).reduce(
       // Each crash or restart is undone separately.
-      (count, edit) => count + (edit.was ? 2 : isLifecycleLine(edit.line) ? linesOf(edit).length : 1),
+      (count, edit) =>
+        count +
+        (edit.replaced ? 2 : isLifecycleIntervention(edit.intervention) ? getEditInterventions(edit).length : 1),
       0,
     )
   const present = countIn(shownEntry(session).run)
@@ -86,7 +93,7 @@ export function edited(session: Session, run: Run): Session {
     (_, i) => before[i] !== after[i],
   )
   if (first === -1) return session
-  const at = micros(Math.min(before[first]?.atMs ?? Infinity, after[first]?.atMs ?? Infinity))
+  const at = msToMicros(Math.min(before[first]?.atMs ?? Infinity, after[first]?.atMs ?? Infinity))
   if (at > entry.frontier.at) return asTold(withEntry(remembered(session), { ...entry, run }))
   const parted = show(session, run, Math.min(at, session.moment.at), false)
   return travel({ ...parted, stop: null }, session.exactAt)

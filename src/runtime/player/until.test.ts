@@ -1,13 +1,14 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import { counter, counting } from '../../core/engine/testing/counter.ts'
-import { isSignificant } from '../../core/engine/trace.ts'
+import { counterProtocol, counterScenario } from '../../core/engine/testing/counter-protocol.ts'
+import { isSignificantEvent } from '../../core/engine/trace.ts'
 import { Run } from '../run.ts'
 import { untilQuiet } from './moments.ts'
 
 /** A client adds at 5, 105, … ms unless it is said otherwise; a beat every 50 ms is nothing worth telling. */
-const timelineOf = (change: Partial<Scenario> = {}) => Run.create(counting({ pace: 100, ...change }), counter).timeline
+const timelineOf = (change: Partial<Scenario> = {}) =>
+  Run.create(counterScenario({ pace: 100, ...change }), counterProtocol).timeline
 const START = { at: 0, step: 0 }
 const once = [{ atMs: 305, client: 'c1', op: 'add' }] as const
 
@@ -54,7 +55,7 @@ describe('until it is quiet', () => {
     timeline.advanceTo(2_000_000)
     const clients = new Set(['c1'])
     const significant = timeline.trace.filter(
-      (event) => isSignificant(event) && !(event.kind === 'state' && clients.has(event.node)),
+      (event) => isSignificantEvent(event) && !(event.kind === 'state' && clients.has(event.node)),
     )
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 1_999_999 }), (at) => {

@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { text, textUpTo } from '../../core/engine/schema.ts'
+import { textSchema, boundedTextSchema } from '../../core/engine/schema.ts'
 import { Reader, refusal, Writer } from './range-coder.ts'
 import { codeDocument, nameLongest, whyLongest, type CodeJson, type LinkDocument } from './document.ts'
 import { seal } from './envelope.ts'
@@ -52,11 +52,11 @@ function codeParcel(fields: Fields, parcel?: LinkBundle): LinkBundle {
 
 /** What is told of a run, apart from the run. */
 const tellingSchema = v.strictObject({
-  title: v.optional(text),
+  title: v.optional(textSchema),
   /** All of them, or how they differ from the scenario's. */
   stops: v.optional(v.array(v.unknown())),
   retold: v.optional(retoldSchema),
-  handedIn: v.optional(v.strictObject({ name: textUpTo(nameLongest), why: textUpTo(whyLongest) })),
+  handedIn: v.optional(v.strictObject({ name: boundedTextSchema(nameLongest), why: boundedTextSchema(whyLongest) })),
 })
 
 /** A document of version A without its title and stops, and these apart. */

@@ -3,7 +3,7 @@ import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import { protocolOf } from '../../content/protocol-registry.ts'
 import corpus from './corpus.json' with { type: 'json' }
 import { decodeLink } from './link.ts'
-import { makePlan } from '../../core/engine/plan.ts'
+import { createPlan } from '../../core/engine/plan.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import { openLink } from './share.ts'
 
@@ -22,7 +22,7 @@ describe.each(corpus)('$name', ({ link, document }) => {
     const { origin, scenario } = await openLink(link, catalog)
     expect(origin.id).toBe('preset' in base ? base.preset : base.scenario.id)
     const protocol = await protocolOf(scenario)
-    const plan = makePlan(scenario, protocol)
+    const plan = createPlan(scenario, protocol)
     const simulation = new Simulation(plan)
     simulation.runTo(plan.endsAt)
     expect(simulation.steps).toBeGreaterThan(0)

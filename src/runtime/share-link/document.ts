@@ -1,5 +1,5 @@
 import type { Micros } from '../../core/engine/protocol.ts'
-import { readScenario } from '../../core/engine/parse-scenario.ts'
+import { parseScenario } from '../../core/engine/parse-scenario.ts'
 import type { Scenario, Stop } from '../../core/engine/scenario.ts'
 import { alphabet, isPlain } from './base64url.ts'
 import { refusal } from './range-coder.ts'
@@ -80,7 +80,7 @@ export function codeDocument(fields: Fields, document?: LinkDocument, json: Code
 function codeBase(fields: Fields, json: CodeJson, base?: LinkDocument['base']): LinkDocument['base'] {
   const isWhole = fields.flag('whole', base && 'scenario' in base)
   const scenario = base && 'scenario' in base ? base.scenario : undefined
-  if (isWhole) return { scenario: readScenario(json(fields, scenario)) }
+  if (isWhole) return { scenario: parseScenario(json(fields, scenario)) }
   return { preset: fields.text('id', base && 'preset' in base ? base.preset : undefined) }
 }
 

@@ -1,6 +1,6 @@
-import { beyond } from '../../core/engine/user-edits.ts'
+import { subtractScript } from '../../core/engine/user-edits.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
-import { mergePatch, readScenario } from '../../core/engine/parse-scenario.ts'
+import { mergePatch, parseScenario } from '../../core/engine/parse-scenario.ts'
 import type { Scenario, Stop } from '../../core/engine/scenario.ts'
 import { nameOfLine } from './script.ts'
 
@@ -27,7 +27,7 @@ export type ScriptEdit =
 
 /** Throws a `ScenarioError` where the result is no scenario. */
 export function applyEdits(base: Scenario, { seed, endMs, knobs, rules, script, ...telling }: Edits): Scenario {
-  return readScenario({
+  return parseScenario({
     ...base,
     ...(seed !== undefined && { seed }),
     ...(endMs !== undefined && { endMs }),
@@ -102,8 +102,8 @@ const rulesBetween = (base: readonly string[], now: readonly string[]): Record<s
 
 function scriptBetween(base: readonly Intervention[], now: readonly Intervention[]): ScriptEdit {
   const whole = inTime(now)
-  const removed = beyond(base, now).map(nameOfLine)
-  const edit = { removed, added: beyond(whole, base) }
+  const removed = subtractScript(base, now).map(nameOfLine)
+  const edit = { removed, added: subtractScript(whole, base) }
   return removed.length < base.length && isSame(editScript(base, edit), whole) ? edit : { whole }
 }
 

@@ -41,7 +41,7 @@ export function seal(letter: string, body: Uint8Array): string {
   const length = lengthToBytes(body.length)
   const crc = check(letter, length, body)
   const text = `#${letter}${toBase64url(Uint8Array.from([...length, crc >> 8, crc & 255, ...body]))}`
-  if (text.length > inputLimits.link) {
+  if (text.length > inputLimits.linkChars) {
     throw new LinkError(`A link to this run would have ${text.length} characters.`, useFile)
   }
   return /[-_]$/.test(text) ? seal(letter, Uint8Array.from([...body, 0])) : text
@@ -63,9 +63,9 @@ const changed = () => new LinkError('The link was changed on the way.', copyAgai
 /** Takes a full address, or the part from `#` on. */
 export function unseal(text: string): { readonly letter: string; readonly body: Uint8Array } {
   // Whoever hands in megabytes gets an answer at once.
-  if (text.length > inputLimits.link) {
+  if (text.length > inputLimits.linkChars) {
     throw new LinkError(
-      `This is too long to be a link: it has ${text.length} characters, and none has more than ${inputLimits.link}.`,
+      `This is too long to be a link: it has ${text.length} characters, and none has more than ${inputLimits.linkChars}.`,
       'A run of that size comes as a file: open that.',
     )
   }

@@ -54,7 +54,7 @@ const withoutEnd = (link: string): string => link.replace(/(?<![-_])[-_]+$/, '')
 function wholeFrom(begun: string, text: string, end: number): { readonly link: string; readonly to: number } {
   const asItIs = { link: `#${begun}`, to: end }
   const length = (statedIn(begun.slice(1))?.whole ?? Infinity) + '#C'.length
-  if (length > inputLimits.link || asItIs.link.length === length) return asItIs
+  if (length > inputLimits.linkChars || asItIs.link.length === length) return asItIs
   let { link, to } = asItIs
   while (link.length < length) {
     const [gap, more] = broken.exec(text.slice(to, to + 400)) ?? []

@@ -1,14 +1,14 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { drawable } from '../../core/engine/xml-safe-text.ts'
-import { interventionSchema, switchKinds, type Intervention } from '../../core/engine/interventions.ts'
+import { toXmlSafeText } from '../../core/engine/xml-safe-text.ts'
+import { interventionSchema, toggleFaultKinds, type Intervention } from '../../core/engine/interventions.ts'
 import type { LinkDocument } from './document.ts'
 import { decodeLink, encodeLink } from './link.ts'
 import { shapes } from './script.ts'
 import { scenario } from './testing/sample.ts'
 
 /** Of any UTF-16 units; those that make no characters come out as the sign for one that is unknown. */
-const anyText = fc.string({ unit: fc.nat(0xffff).map((unit) => String.fromCharCode(unit)) }).map(drawable)
+const anyText = fc.string({ unit: fc.nat(0xffff).map((unit) => String.fromCharCode(unit)) }).map(toXmlSafeText)
 
 /** Any script line that the schema takes. */
 const node = fc.oneof(
@@ -61,7 +61,7 @@ const anyLine: fc.Arbitrary<Intervention> = fc.oneof(
     driftPpm: fc.oneof(fc.integer({ min: -500_000, max: 1_000_000 }), fc.constant(0.5)),
   }),
   line('timeout', { node, timer: name }),
-  ...switchKinds.map((kind) => line(kind, { node, on: flag })),
+  ...toggleFaultKinds.map((kind) => line(kind, { node, on: flag })),
   line('add', { node }, { role: name }),
   line('partition', { sides: fc.array(fc.array(node, { maxLength: 4 }), { minLength: 2, maxLength: 3 }) }),
   line('cut', ends, { oneWay: flag, type: name }),

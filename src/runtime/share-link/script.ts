@@ -1,6 +1,6 @@
-import { micros } from '../../core/engine/protocol.ts'
+import { msToMicros } from '../../core/engine/protocol.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
-import { readIntervention } from '../../core/engine/parse-scenario.ts'
+import { parseIntervention } from '../../core/engine/parse-scenario.ts'
 import { Writer } from './range-coder.ts'
 import { crc16 } from './envelope.ts'
 import { Fields, type Code } from './fields.ts'
@@ -53,7 +53,7 @@ export function codeLines(fields: Fields, lines: readonly Intervention[] | undef
   let atMs = 0
   let place = 0
   return fields.list<Intervention>('script', lines, (line) => {
-    const read = readIntervention(codeLine(fields, line, atMs), `script[${place}]`)
+    const read = parseIntervention(codeLine(fields, line, atMs), `script[${place}]`)
     atMs = read.atMs
     place += 1
     return read
@@ -72,8 +72,8 @@ function codeLine(fields: Fields, line: Line | undefined, previousMs: number): L
   const shape = shapes[number]
   if (!shape?.verb) return fields.record('line', line)
 
-  const before = micros(previousMs)
-  const at = before + fields.time('at', line ? micros(Number(line['atMs'])) - before : 0)
+  const before = msToMicros(previousMs)
+  const at = before + fields.time('at', line ? msToMicros(Number(line['atMs'])) - before : 0)
   const read: Record<string, unknown> = { atMs: at / 1000, do: shape.verb }
   for (const { name, isOptional } of shape.fields) {
     const code: Code<unknown> = (value) => codeField(fields, name, value, at)
@@ -123,7 +123,7 @@ function codeField(fields: Fields, name: string, value: unknown, at: number): un
       return fields.uint(name, number)
     case 'sentAtMs':
       // Messages are mostly acted upon soon after they were sent.
-      return (at - fields.time('age', number === undefined ? 0 : at - micros(number))) / 1000
+      return (at - fields.time('age', number === undefined ? 0 : at - msToMicros(number))) / 1000
     case 'delayMs':
     case 'offsetMs':
     case 'forMs':

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import { counter, counting } from '../../core/engine/testing/counter.ts'
+import { counterProtocol, counterScenario } from '../../core/engine/testing/counter-protocol.ts'
 import { LinkError } from './error.ts'
 import type { Edits } from './edits.ts'
 import { encodeLink } from './link.ts'
 import { bringsWords, linkLengthMax, makeLink, openLink, type OpenedRun, type SharedRun } from './share.ts'
 
-const origin: Scenario = counting({
+const origin: Scenario = counterScenario({
   script: [
     { atMs: 400, do: 'crash', node: 'n2' },
     { atMs: 600, do: 'restart', node: 'n2' },
@@ -16,7 +16,7 @@ const origin: Scenario = counting({
 const catalog = {
   ids: ['T1'],
   loadScenario: () => Promise.resolve(origin),
-  protocolOf: () => Promise.resolve(counter),
+  protocolOf: () => Promise.resolve(counterProtocol),
 }
 const { variants: _, ...bare } = origin
 const run: SharedRun = {
@@ -33,7 +33,7 @@ const run: SharedRun = {
   protocolVersion: 2,
   checksum: 'K7QX',
 }
-const roundTrip = (shared: SharedRun) => openLink(makeLink(shared, counter), catalog)
+const roundTrip = (shared: SharedRun) => openLink(makeLink(shared, counterProtocol), catalog)
 const opened = ({ protocolVersion, checksum, ...rest }: SharedRun, isEdited: boolean): OpenedRun => ({
   ...rest,
   told: { ...rest.scenario, script: origin.script },
@@ -85,7 +85,7 @@ test('other words make it no other run; whatever else is changed does', async ()
 })
 
 test('a scenario of its own fits in a link', () => {
-  expect(makeLink({ ...run, isPreset: false }, counter).length).toBeLessThan(linkLengthMax / 3)
+  expect(makeLink({ ...run, isPreset: false }, counterProtocol).length).toBeLessThan(linkLengthMax / 3)
 })
 
 describe('a good link that this program cannot play is answered in words', () => {
@@ -130,7 +130,7 @@ describe('whose words a link brings', () => {
   const { variant: _slow, ...plain } = run
   const { variants: _none, ...bareStory } = story
   const opens = (scenario: SharedRun['scenario']) =>
-    openLink(makeLink({ ...plain, isPreset: false, origin: story, scenario }, counter), catalog)
+    openLink(makeLink({ ...plain, isPreset: false, origin: story, scenario }, counterProtocol), catalog)
   const acted = { ...bareStory, script: run.scenario.script }
 
   test('an attempt that asks nothing is a run that was acted upon: the story’s words are not its own', async () => {

@@ -2,8 +2,15 @@ import { isSameRun } from '../../core/engine/user-edits.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
 import { withDeletedServers } from '../../core/engine/deleted-servers.ts'
 import { formatValue } from '../../core/engine/errors.ts'
-import { makePlan } from '../../core/engine/plan.ts'
-import { alone, among, applyVariant, ownWords, withoutBeats, wordsElsewhere } from '../../core/engine/parse-scenario.ts'
+import { createPlan } from '../../core/engine/plan.ts'
+import {
+  toStandaloneScenario,
+  createStopMatcher,
+  applyVariant,
+  withoutStops,
+  withoutCaptions,
+  withoutLesson,
+} from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import type { HandedIn, LinkDocument, LinkMoment } from './document.ts'
 import { applyEdits, editsBetween, type Edits } from './edits.ts'
@@ -28,11 +35,11 @@ export interface SharedRun extends Made {
   /** As it runs: with its variant and everything that was changed since. */
   readonly scenario: Scenario
   /** What its scenario says of itself was written for another run: whoever opens the link is not told it. */
-  readonly isUntold?: boolean
+  readonly hasStaleText?: boolean
   readonly moment?: LinkMoment
 }
 
-export interface OpenedRun extends Omit<SharedRun, keyof Made | 'isUntold'> {
+export interface OpenedRun extends Omit<SharedRun, keyof Made | 'hasStaleText'> {
   /** The run that its words were written for. */
   readonly told: Scenario
   /** Left out where it says nothing: in version 1 of every protocol the characters covered what nodes were inside. */
@@ -54,14 +61,17 @@ export const linkLengthMax = 1800
 
 /** Throws a `LinkError` for a run that is too large for any link. */
 export function makeLink(run: SharedRun, protocol: Protocol): string {
-  const { origin, isPreset, variant, moment, protocolVersion, checksum, isUntold = false } = run
+  const { origin, isPreset, variant, moment, protocolVersion, checksum, hasStaleText: isUntold = false } = run
   const base = prepare(origin, variant, protocol)
   // With the catalogue's stops as they were, the run that opens knows that they are not its own.
   const hasNone = isPreset && isUntold && !run.scenario.stops?.length
   const edits = editsBetween(base, hasNone ? { ...run.scenario, stops: base.stops ?? [] } : run.scenario)
   const shared = { ...(moment && { moment }), protocolVersion, checksum }
   if (!edits) {
-    const scenario = { ...alone({ scenario: run.scenario, isUntold }, isPreset), expect: [] }
+    const scenario = {
+      ...toStandaloneScenario({ scenario: run.scenario, hasStaleText: isUntold }, isPreset),
+      expect: [],
+    }
     return encodeRun({ base: { scenario }, edits: {}, ...shared })
   }
   const { stops, ...others } = edits
@@ -94,18 +104,18 @@ export async function openLink(text: string, catalog: Catalog): Promise<OpenedRu
     const origin = isPreset ? given : withDeletedServers(given, protocol)
     const whole = prepare(origin, variant, protocol)
     const edits = editsOf(document, whole)
-    const { scenario } = makePlan(applyEdits(whole, edits), protocol)
+    const { scenario } = createPlan(applyEdits(whole, edits), protocol)
     // Whoever writes stops writes them for the run that the link holds; one that asks nothing has had none written.
-    const own = isSameRun(scenario, whole) ? scenario : wordsElsewhere(scenario)
-    const words = edits.stops?.length ? { ...withoutBeats(own), endMs: whole.endMs } : whole
-    const catalogues = isPreset && whole.stops?.filter(among(scenario.stops))
+    const own = isSameRun(scenario, whole) ? scenario : withoutLesson(scenario)
+    const words = edits.stops?.length ? { ...withoutCaptions(own), endMs: whole.endMs } : whole
+    const catalogues = isPreset && whole.stops?.filter(createStopMatcher(scenario.stops))
     const isEdited = Object.keys(edits).some((edit) => edit !== 'stops' && edit !== 'title')
     return {
       origin,
       isPreset,
       ...(variant !== undefined && { variant }),
-      scenario: edits.stops?.length && !isSameRun(scenario, whole) ? withoutBeats(scenario) : scenario,
-      told: { ...ownWords(words), ...(catalogues && { stops: catalogues }) },
+      scenario: edits.stops?.length && !isSameRun(scenario, whole) ? withoutCaptions(scenario) : scenario,
+      told: { ...withoutStops(words), ...(catalogues && { stops: catalogues }) },
       ...(moment && { moment }),
       ...(handedIn && { handedIn }),
       isEdited,
@@ -142,7 +152,7 @@ function textsIn(value: unknown): readonly string[] {
 }
 
 const prepare = (origin: Scenario, variant: string | undefined, protocol: Protocol): Scenario =>
-  makePlan(variant === undefined ? origin : applyVariant(origin, variant), protocol).scenario
+  createPlan(variant === undefined ? origin : applyVariant(origin, variant), protocol).scenario
 
 /** With all of its stops, where the link tells only how they differ. */
 const editsOf = ({ edits, retold }: LinkDocument, { stops = [] }: Scenario): Edits =>

@@ -3,7 +3,7 @@ import * as v from 'valibot'
 import { isRecord } from '../../core/engine/errors.ts'
 import type { Stop } from '../../core/engine/scenario.ts'
 import { mergePatch } from '../../core/engine/parse-scenario.ts'
-import type { Frozen } from '../../core/engine/schema.ts'
+import type { DeepReadonly } from '../../core/engine/schema.ts'
 import { isSame, patchBetween } from './edits.ts'
 import { crc16 } from './envelope.ts'
 
@@ -20,7 +20,7 @@ export const retoldSchema = v.strictObject({
   /** The scenario's are taken without answers. */
   isForAudience: v.optional(v.literal(true)),
 })
-export type Retold = Frozen<v.InferOutput<typeof retoldSchema>>
+export type Retold = DeepReadonly<v.InferOutput<typeof retoldSchema>>
 
 const secrets = ['note', 'because', 'right']
 

@@ -92,7 +92,7 @@ function countsIn(events: Written['events']): number {
 
 /** Undefined where it names a host that it does not have. */
 function readOf({ name, hosts, events }: Written): LinkedTrace | undefined {
-  if (countsIn(events) > inputLimits.counts) {
+  if (countsIn(events) > inputLimits.vectorClockEntries) {
     throw new LinkError(
       `The link holds a trace of ${hosts.length} hosts and ${events.length} events: no page can show so many.`,
       'Share a part of it: fewer hosts, or fewer events.',

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { makePlan } from '../../core/engine/plan.ts'
+import { createPlan } from '../../core/engine/plan.ts'
 import { loadProtocol } from '../../content/protocol-registry.ts'
 import { namesOf } from '../batch/outcome.ts'
 import { scenarioAt } from '../batch/sweep.ts'
@@ -16,7 +16,7 @@ describe.each([...studies])('%s', (_id, study) => {
     const { checks, measures } = namesOf(protocol)
     const xs = study.points.map(({ x }) => x)
     expect(xs).toEqual([...new Set(xs)].sort((a, b) => a - b))
-    for (const point of study.points) makePlan(scenarioAt(study.scenario, point), protocol)
+    for (const point of study.points) createPlan(scenarioAt(study.scenario, point), protocol)
     const named = new Set(study.points.flatMap(({ published }) => Object.keys(published)))
     expect(named).toEqual(new Set(Object.keys(study.series)))
     for (const series of Object.values(study.series)) {

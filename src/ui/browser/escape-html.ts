@@ -1,5 +1,5 @@
-import { drawable } from '../../core/engine/xml-safe-text.ts'
+import { toXmlSafeText } from '../../core/engine/xml-safe-text.ts'
 
 /** As text and values of attributes stand in HTML, SVG and XML. */
 export const escaped = (text: string): string =>
-  drawable(text).replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;')
+  toXmlSafeText(text).replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;')

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react'
 import type { Stop } from '../../core/engine/scenario.ts'
-import type { TraceEvent, TraceOf } from '../../core/engine/trace.ts'
+import type { TraceEvent, TraceEventOf } from '../../core/engine/trace.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import { beatsOf } from '../../runtime/player/pace.ts'
 import { timeText, nameOf } from '../../view-model/scene/display-names.ts'
@@ -115,11 +115,11 @@ export function changeText(before: readonly Told[], now: readonly Told[], isBack
 }
 
 /** What a server has become, in the words that stand on it; empty where these are the same as before, and of clients, who bear none. */
-export function turnText({ node, step }: TraceOf<'state'>, timeline: Timeline): string {
+export function turnText({ node, step }: TraceEventOf<'state'>, timeline: Timeline): string {
   const { plan } = timeline
   const labelAfter = (steps: number): string => {
-    const found = timeline.worldAt(timeline.momentOfStep(steps)).nodes.find(({ now }) => now.id === node)
-    return found && !found.client ? roleText(faceOf(plan.protocol, found.now)) : ''
+    const found = timeline.worldAt(timeline.momentOfStep(steps)).nodes.find(({ state: now }) => now.id === node)
+    return found && !found.client ? roleText(faceOf(plan.protocol, found.state)) : ''
   }
   const before = labelAfter(step - 1)
   const label = labelAfter(step)

@@ -1,4 +1,4 @@
-import { defaultBudget, type Budget } from '../../core/engine/budget.ts'
+import { defaultBudget, type RunBudget } from '../../core/engine/budget.ts'
 import { createScheduler, immediateScheduler } from '../../core/engine/cooperative-scheduler.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
@@ -82,13 +82,13 @@ export const createRun = (
   scenario: Scenario,
   protocol: Protocol,
   told?: Scenario,
-  budget: Budget = defaultBudget,
+  budget: RunBudget = defaultBudget,
 ): Run =>
   // oxlint-disable-next-line no-restricted-properties -- this is the replacement that the rule names
   Run.create(scenario, protocol, told, { ...budget, scheduler })
 
 /** Computes the run's checksum in turns, without a progress bar. Rejects with a `LimitExceededError` if the run exceeds its budget. */
-export const playOut = (timeline: Timeline): Promise<void> => inTurns(() => timeline.finish(STEPS_AT_ONCE))
+export const playOut = (timeline: Timeline): Promise<void> => inTurns(() => timeline.advanceChecksum(STEPS_AT_ONCE))
 
 /**
  * Records a run to its end in turns, without a progress bar. `between` is called before each pause, and may throw to stop it.
@@ -112,7 +112,7 @@ export async function playThrough(run: Run, task?: Task): Promise<void> {
   }
   await others()
   await record(run, between)
-  await inTurns(() => timeline.finish(STEPS_AT_ONCE), between)
+  await inTurns(() => timeline.advanceChecksum(STEPS_AT_ONCE), between)
 }
 
 /** Processes the items in order under one progress bar, with a pause before each. Rejects with an `AbortError` if the user cancels. */

@@ -1,6 +1,6 @@
 import { isSameRun } from '../../core/engine/user-edits.ts'
-import { ifItFits } from '../../core/engine/errors.ts'
-import { makePlan } from '../../core/engine/plan.ts'
+import { ignoreScenarioError } from '../../core/engine/errors.ts'
+import { createPlan } from '../../core/engine/plan.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import type { Variant } from '../../core/engine/scenario.ts'
@@ -22,7 +22,7 @@ function varied(run: Run, { origin, isPreset }: Told, { id, patch }: Variant): V
   const now = applyVariant({ ...scenario, variants: origin.variants ?? [] }, id)
   const own = applyVariant(origin, id)
   const source = { origin, isPreset, variant: id }
-  if (isSameRun(told, makePlan(origin, protocol).scenario)) {
+  if (isSameRun(told, createPlan(origin, protocol).scenario)) {
     return { run: run.derive(now, own), source }
   }
   if ('script' in patch) return { run: run.derive(own), source }
@@ -47,9 +47,9 @@ export const isFixed = memoizeWeak((run: Run, { origin }: Told): boolean => {
   const { scenario, authored: told, protocol } = run.plan
   return (
     origin.variants?.some(({ id }) => id === 'fixed') === true &&
-    ifItFits(() => {
+    ignoreScenarioError(() => {
       const mended = applyVariant({ ...told, variants: origin.variants ?? [] }, 'fixed')
-      const other = makePlan(mended, protocol).scenario
+      const other = createPlan(mended, protocol).scenario
       return isSameRun({ ...other, script: [] }, { ...scenario, script: [] })
     }) === true
   )
@@ -60,7 +60,7 @@ export const mendedOf = memoizeWeak((run: Run, told: Told): Run | undefined => {
   const fix = told.origin.variants?.find(({ id }) => id === 'fixed')
   if (!fix) return undefined
   // A fix that somebody wrote may not fit what was done here.
-  return ifItFits(() => {
+  return ignoreScenarioError(() => {
     const mended = varied(run, told, fix).run
     return isSameRun(mended.plan.scenario, run.plan.scenario) ? undefined : mended
   })

@@ -1,7 +1,7 @@
-import { micros, type Micros } from '../../core/engine/protocol.ts'
-import { isRecord, oneOf, ScenarioError, formatValue } from '../../core/engine/errors.ts'
+import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
+import { isRecord, formatChoices, ScenarioError, formatValue } from '../../core/engine/errors.ts'
 import type { Plan, PlannedNode } from '../../core/engine/plan.ts'
-import { applyVariant, mergePatch, readScenario } from '../../core/engine/parse-scenario.ts'
+import { applyVariant, mergePatch, parseScenario } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import type { Figure, Setting, StripSpec } from './figure.ts'
 import { startOf } from './setting.ts'
@@ -39,7 +39,7 @@ export function scenarioOf(figure: Figure, origin: Scenario, set: Setting = {}):
     for (const path of sets) made = changed(made, path, () => value)
     for (const path of adds) made = changed(made, path, (before) => numberIn(before, path) + value)
   }
-  const scenario = readScenario(made)
+  const scenario = parseScenario(made)
   if (scenario.protocol !== origin.protocol || scenario.program) {
     throw new ScenarioError(
       'protocol',
@@ -52,9 +52,9 @@ export function scenarioOf(figure: Figure, origin: Scenario, set: Setting = {}):
 
 /** Where a live figure begins, or a whole one is shown; never after the end. Throws a `ScenarioError`. */
 export function momentOf({ at, runs }: Figure, scenario: Scenario): Micros {
-  if (at === undefined) return runs === 'live' ? 0 : micros(scenario.endMs)
+  if (at === undefined) return runs === 'live' ? 0 : msToMicros(scenario.endMs)
   const atMs = typeof at === 'number' ? at : numberAt(scenario, at[0]) + at[1]
-  return micros(Math.max(0, Math.min(atMs, scenario.endMs)))
+  return msToMicros(Math.max(0, Math.min(atMs, scenario.endMs)))
 }
 
 /** Whose lanes a strip has, from the top. Throws a `ScenarioError` for an id that the run has not. */
@@ -62,7 +62,8 @@ export function lanesIn({ nodes }: Plan, { lanes }: StripSpec): readonly Planned
   if (!lanes) return nodes.toSorted((a, b) => Number(b.client) - Number(a.client))
   return lanes.map((id, i) => {
     const node = nodes.find((each) => each.id === id)
-    if (!node) throw new ScenarioError(`strip.lanes[${i}]`, formatValue(id), oneOf(nodes.map((each) => each.id)))
+    if (!node)
+      throw new ScenarioError(`strip.lanes[${i}]`, formatValue(id), formatChoices(nodes.map((each) => each.id)))
     return node
   })
 }

@@ -1,10 +1,10 @@
 import type * as v from 'valibot'
-import type { Frozen } from '../../core/engine/schema.ts'
+import type { DeepReadonly } from '../../core/engine/schema.ts'
 import type { UntimedIntervention } from '../../runtime/player/player.ts'
 import type { figureSchema } from './parser/figure-schema.ts'
 
 /** What stands in a figure's block: `view-model/essay/parser/figure-schema.ts` says what each field means. */
-type Written = Frozen<v.InferOutput<typeof figureSchema>>
+type Written = DeepReadonly<v.InferOutput<typeof figureSchema>>
 
 /** A scenario of the library, what is changed in it, what the reader may set and do, and what is said of it. Plain JSON. */
 export interface Figure extends Omit<Written, 'acts'> {

@@ -1,7 +1,7 @@
-import { getUserEditsUpTo, linesOf, type UserEdit } from '../../core/engine/user-edits.ts'
+import { getUserEditsUpTo, getEditInterventions, type UserEdit } from '../../core/engine/user-edits.ts'
 import { findClosestMatch } from '../../lib/closest-match.ts'
-import { micros, type Value } from '../../core/engine/protocol.ts'
-import { oneOf, ScenarioError, formatValue } from '../../core/engine/errors.ts'
+import { msToMicros, type Value } from '../../core/engine/protocol.ts'
+import { formatChoices, ScenarioError, formatValue } from '../../core/engine/errors.ts'
 import type { Moment } from '../../core/engine/timeline.ts'
 import type { NodeView, OperationRecord, World } from '../../core/engine/world.ts'
 import { nameOf } from '../scene/display-names.ts'
@@ -29,9 +29,9 @@ export interface Seen {
 
 const worldOf = ({ run, moment }: Seen): World => run.timeline.worldAt(moment)
 const actsOf = ({ run, moment }: Seen): readonly UserEdit[] => getUserEditsUpTo(run.plan, moment.at)
-const leadersOf = ({ run, moment }: Seen): readonly string[] => reignsUpTo(run, moment).at(-1)?.who ?? []
-const thatAre = (up: NodeView['now']['up'], seen: Seen): number =>
-  worldOf(seen).nodes.filter(({ now }) => now.up === up).length
+const leadersOf = ({ run, moment }: Seen): readonly string[] => reignsUpTo(run, moment).at(-1)?.leaders ?? []
+const thatAre = (up: NodeView['state']['up'], seen: Seen): number =>
+  worldOf(seen).nodes.filter(({ state: now }) => now.up === up).length
 
 /** `now.cut`: what is so at this moment, whatever was before. */
 const present = {
@@ -46,14 +46,14 @@ const present = {
   atRisk: ({ run, moment }) => [...run.fatesAt(moment).values()].filter(({ fate }) => fate === 'atRisk').length,
   acts: (seen) => actsOf(seen).length,
   act(seen) {
-    const lines = actsOf(seen).flatMap(linesOf)
+    const lines = actsOf(seen).flatMap(getEditInterventions)
     const last = lines.filter(({ atMs }) => atMs === lines.at(-1)?.atMs)
     return (last.length > 0 ? verbOf(seen.figure, last) : undefined) ?? null
   },
 } satisfies Record<string, (seen: Seen) => Reading>
 
 /** Its requests that are over, the latest last. */
-const endedBy = ({ now }: NodeView, seen: Seen): readonly OperationRecord[] =>
+const endedBy = ({ state: now }: NodeView, seen: Seen): readonly OperationRecord[] =>
   worldOf(seen)
     .operations.filter(({ client, returnedAt }) => client === now.id && returnedAt !== undefined)
     .toSorted((a, b) => (a.returnedAt ?? 0) - (b.returnedAt ?? 0))
@@ -63,15 +63,15 @@ const asReading = (value: Value | undefined): Reading =>
 
 /** `n1.is`, `c1.told`, `n1.has.dinner`: of one node. Any other word is a measure, as if only that client had asked. */
 const ofNode = {
-  is: ({ now }) => now.up,
-  waits: ({ now }, seen) =>
+  is: ({ state: now }) => now.up,
+  waits: ({ state: now }, seen) =>
     worldOf(seen).operations.filter(({ client, outcome }) => client === now.id && outcome === 'open').length,
   heard: (node, seen) => endedBy(node, seen).at(-1)?.outcome ?? null,
   told: (node, seen) => asReading(endedBy(node, seen).at(-1)?.value),
-  label: ({ now, client }, { run }) => (client ? null : run.plan.protocol.view(now).label),
-  has({ now, client }, { run }, key) {
+  label: ({ state: now, client }, { run }) => (client ? null : run.plan.protocol.view(now).label),
+  has({ state: now, client }, { run }, key) {
     const copies = client ? [] : run.plan.protocol.replica(now)
-    return asReading(copies.findLast((each) => each.key === key && each.fate !== 'undone')?.value)
+    return asReading(copies.findLast((each) => each.key === key && each.state !== 'undone')?.value)
   },
 } satisfies Record<string, (node: NodeView, seen: Seen, key: string) => Reading>
 
@@ -79,7 +79,7 @@ const ofNode = {
 function grown(seen: Seen, measure: string): Reading {
   const { run, moment } = seen
   const act = actsOf(seen).at(-1)
-  const before = act ? measureAt(run, run.timeline.momentAt(micros(act.line.atMs) - 1), measure) : 0
+  const before = act ? measureAt(run, run.timeline.momentAt(msToMicros(act.intervention.atMs) - 1), measure) : 0
   const now = measureAt(run, moment, measure)
   return now === null ? null : now - (before ?? 0)
 }
@@ -101,7 +101,7 @@ function readingOf(seen: Seen, name: string): Reading {
   if (first === 'new') return grown(seen, second)
   if (first === 'set') return { ...startOf(seen.figure), ...seen.setting }[second] ?? null
   if (first === 'now') return isIn(present, second) ? present[second](seen) : null
-  const node = worldOf(seen).nodes.find(({ now }) => now.id === first)
+  const node = worldOf(seen).nodes.find(({ state: now }) => now.id === first)
   if (!node) return null
   if (isIn(ofNode, second)) return ofNode[second](node, seen, key)
   return measureAt(seen.run, seen.moment, second, { client: first, op: key || undefined })
@@ -125,13 +125,17 @@ export function refuseUnknownReading(name: string, figure: Figure, { measures, n
   ])
   const names = second === undefined ? measures : families.get(first)
   if (!names)
-    throw new ScenarioError(path, formatValue(name), `before the dot ${oneOf([...families.keys()].toReversed())}`)
+    throw new ScenarioError(
+      path,
+      formatValue(name),
+      `before the dot ${formatChoices([...families.keys()].toReversed())}`,
+    )
   const wanted = second ?? first
   if (names.includes(wanted)) return
   const likely = findClosestMatch(wanted, names)
   throw new ScenarioError(
     path,
     formatValue(name),
-    oneOf(likely ? [likely, ...names.filter((each) => each !== likely)] : names),
+    formatChoices(likely ? [likely, ...names.filter((each) => each !== likely)] : names),
   )
 }

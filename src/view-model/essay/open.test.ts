@@ -84,7 +84,7 @@ describe('what is wrong is named by its line', () => {
 
 describe('a stranger’s file', () => {
   test.each([
-    ['too long', `${example}\n${'Tea.\n\n'.repeat(inputLimits.essay)}`, 'at most 50000 characters'],
+    ['too long', `${example}\n${'Tea.\n\n'.repeat(inputLimits.essayChars)}`, 'at most 50000 characters'],
     ['a paragraph without an end', `${example}\n${'tea '.repeat(2000)}`, 'without an empty line'],
     ['quotations in quotations', `${example}\n${'>'.repeat(3000)} a`, 'inside each other'],
     ['stress within stress', `${example}\n${'*a _a '.repeat(30)}b${' a_ a*'.repeat(30)}`, 'inside each other'],

@@ -54,10 +54,10 @@ function inTurns(pause: Pause | undefined): <T>(turns: Generator<number, T>) => 
       await pause?.()
       if (turn.done) return turn.value
       steps += turn.value
-      if (steps > inputLimits.stepsBeforehand) {
+      if (steps > inputLimits.precomputedSteps) {
         throw new LimitExceededError(
           'runs',
-          `more than ${inputLimits.stepsBeforehand} steps in the figures up to here`,
+          `more than ${inputLimits.precomputedSteps} steps in the figures up to here`,
           'shorter runs, or fewer',
         )
       }

@@ -1,4 +1,4 @@
-import { getUserEditsUpTo, linesOf } from '../../core/engine/user-edits.ts'
+import { getUserEditsUpTo, getEditInterventions } from '../../core/engine/user-edits.ts'
 import type { Moment } from '../../core/engine/timeline.ts'
 import type { Run } from '../../runtime/run.ts'
 import type { Figure, Saying, Sentence, Setting } from './figure.ts'
@@ -25,7 +25,7 @@ export const sentenceBeforehand = (figure: Figure, setting: Setting): Sentence |
 /** The first of the figure's sentences that holds. They were written for its own acts: after any other, only those that hold `anyhow`. */
 export function sayingOf({ figure, run, moment }: Seen, readings: Readings): Saying | undefined {
   const isForeseen = getUserEditsUpTo(run.plan, moment.at).every(
-    (act) => !act.isTakenAway && linesOf(act).every((line) => verbOf(figure, [line]) !== undefined),
+    (act) => !act.isRemoved && getEditInterventions(act).every((line) => verbOf(figure, [line]) !== undefined),
   )
   return figure.says.find((saying) => (isForeseen || saying.anyhow) && holds(saying, readings))
 }

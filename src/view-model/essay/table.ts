@@ -26,8 +26,8 @@ export interface Ground {
 export function* tableOf(figure: Figure, ground: Ground): Generator<number, Table> {
   const settings = settingsOf(figure)
   const runs = settings.length * (figure.over ?? 1)
-  if (runs > inputLimits.runsBeforehand) {
-    throw new LimitExceededError('over', `${runs} runs for all settings`, `at most ${inputLimits.runsBeforehand}`)
+  if (runs > inputLimits.precomputedRuns) {
+    throw new LimitExceededError('over', `${runs} runs for all settings`, `at most ${inputLimits.precomputedRuns}`)
   }
   const table: Record<string, Sentence> = {}
   for (const setting of settings) {
@@ -57,7 +57,7 @@ export function* readingsOver(
   for (let i = 0; i < seeds; i++) {
     const { measures, notYet, events } = finish(scenario, protocol, scenario.seed + i, {
       ...headlessBudget,
-      maxSteps: inputLimits.stepsOfMany,
+      maxSteps: inputLimits.stepsPerBatchRun,
     })
     results.push({ ...measures, ...Object.fromEntries(Object.keys(notYet).map((id) => [id, null])) })
     yield events

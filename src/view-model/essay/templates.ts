@@ -1,4 +1,4 @@
-import { micros } from '../../core/engine/protocol.ts'
+import { msToMicros } from '../../core/engine/protocol.ts'
 import { durationText } from '../scene/units.ts'
 import { countText } from '../narration/counterfactual/phrases.ts'
 import { numberText } from '../narration/measures.ts'
@@ -39,7 +39,7 @@ export function worded({ say }: Saying, readings: Readings): Sentence {
     (_, name: string, time: string | undefined, one: string | undefined, many = '', place: number = 0) => {
       const value = readings(name)
       if (typeof value !== 'number') return value ?? ''
-      if (time) return durationText(micros(value))
+      if (time) return durationText(msToMicros(value))
       const count = Math.round(value)
       if (one === undefined) return digitsOf(count)
       const isFirst = /(?:^|[.?!](?:\*\*)? )(?:\*\*)?$/.test(say.slice(0, place))

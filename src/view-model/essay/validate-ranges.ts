@@ -1,5 +1,5 @@
 import { judgesOf } from '../../core/checkers/checker-set.ts'
-import { oneOf, ScenarioError, formatValue } from '../../core/engine/errors.ts'
+import { formatChoices, ScenarioError, formatValue } from '../../core/engine/errors.ts'
 import { Run } from '../../runtime/run.ts'
 import type { Figure, Setting } from './figure.ts'
 import { refuseUnknownReading } from './metrics.ts'
@@ -39,7 +39,7 @@ export function fittedRuns(figure: Figure, { origin, protocol }: Ground): readon
   }
   for (const [path, ids] of Object.entries(named)) {
     const stranger = ids.find((id) => !nodes.includes(id))
-    if (stranger) throw new ScenarioError(path, formatValue(stranger), oneOf(nodes))
+    if (stranger) throw new ScenarioError(path, formatValue(stranger), formatChoices(nodes))
   }
   for (const run of runs.slice(0, 1)) {
     refuseUnfitActs(figure, run)

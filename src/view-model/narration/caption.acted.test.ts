@@ -69,6 +69,6 @@ test('a cluster of one’s own: whoever opens its link reads the question first,
   const acted = Run.create(origin, protocol).act({ at: 3_000_000, step: 0 }, { atMs: 0, do: 'crash', node: 'n2' })
   const { scenario } = acted.plan
   const made = { protocolVersion: protocol.version, checksum: acted.timeline.checksum() }
-  const link = makeLink({ origin, isPreset: false, scenario, isUntold: true, ...made }, protocol)
+  const link = makeLink({ origin, isPreset: false, scenario, hasStaleText: true, ...made }, protocol)
   expect(saidAt(await runOf(link), 0)).toBe('Who has the last word?')
 })

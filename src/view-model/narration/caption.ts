@@ -119,7 +119,7 @@ function howLost(run: Run, moment: Moment): string {
   const { timeline, plan } = run
   const { trace } = timeline
   const fates = run.fatesAt(moment)
-  const first = recordsThatAre('lost', run, moment).flatMap(({ op }) => fates.get(op.id)?.lostBy?.trace ?? [])[0]
+  const first = recordsThatAre('lost', run, moment).flatMap(({ op }) => fates.get(op.id)?.lostBy?.traceId ?? [])[0]
   const event = first === undefined ? undefined : trace[first]
   if (!event) return ''
   let id = event.id

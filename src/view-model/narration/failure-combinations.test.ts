@@ -21,7 +21,7 @@ test.each([
     expect(waysOf(run)?.ways.find(({ isPlayed }) => isPlayed)?.dead).toEqual(way.dead)
     run.timeline.advanceTo(4_000_000)
     const { nodes } = run.timeline.worldAt(run.timeline.frontier)
-    const hasStopped = nodes.some(({ now }) => now.up === 'up' && protocol.view(now).label === 'stopped')
+    const hasStopped = nodes.some(({ state: now }) => now.up === 'up' && protocol.view(now).label === 'stopped')
     expect(hasStopped, way.dead.join()).toBe(way.isFatal)
   }
 })

@@ -1,5 +1,5 @@
-import { changedAt } from '../../core/engine/user-edits.ts'
-import { micros, type NodeId } from '../../core/engine/protocol.ts'
+import { getFirstEditTime } from '../../core/engine/user-edits.ts'
+import { msToMicros, type NodeId } from '../../core/engine/protocol.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import { marksOf } from '../scene/node-face.ts'
@@ -37,14 +37,14 @@ export const waysOf = memoizeWeak(({ plan, timeline }: Run): Ways | undefined =>
   const [first] = lines
   const isTogether = lines.every(({ atMs }) => atMs === first?.atMs) && played.length === lines.length
   // A server that another fault has put out of the cluster holds no copy, whatever it is meant to.
-  const isPlain = lines.length === plan.script.length && changedAt(plan) > 0
+  const isPlain = lines.length === plan.script.length && getFirstEditTime(plan) > 0
   if (!first || lines.length < 2 || !isTogether || !isPlain || servers.length > MOST_SERVERS) return undefined
-  const before = Math.max(0, Math.min(micros(first.atMs), plan.endsAt) - 1)
+  const before = Math.max(0, Math.min(msToMicros(first.atMs), plan.endsAt) - 1)
   timeline.advanceTo(before)
   const parts = timeline
     .worldAt(timeline.momentAt(before))
-    .nodes.flatMap(({ now }) => (now.up === 'up' ? marksOf(plan.protocol, now) : []))
-    .flatMap((mark) => (mark.is === 'tie' && mark.as === 'part' ? [mark.ends] : []))
+    .nodes.flatMap(({ state: now }) => (now.up === 'up' ? marksOf(plan.protocol, now) : []))
+    .flatMap((mark) => (mark.is === 'tie' && mark.as === 'part' ? [mark.nodeIds] : []))
   const choices = choicesOf(servers, lines.length)
   if (parts.length === 0 || choices.length > MOST) return undefined
   const ways = choices.map((dead) => ({

@@ -1,6 +1,6 @@
 import type { WriteFate } from '../../core/checkers/write-status.ts'
 import { rowsIn } from '../../core/checkers/rows.ts'
-import type { Does } from '../../core/engine/protocol.ts'
+import type { OpSemantics } from '../../core/engine/protocol.ts'
 import type { OperationRecord } from '../../core/engine/world.ts'
 import type { Moment } from '../../core/engine/timeline.ts'
 import type { Plan } from '../../core/engine/plan.ts'
@@ -31,7 +31,7 @@ export function ledgerOf(run: Run, moment: Moment): readonly LedgerRow[] {
   const fates = run.fatesAt(moment)
   const { plan, timeline } = run
   const { operations, nodes } = timeline.worldAt(moment)
-  const down = new Set(nodes.filter(({ now }) => now.up === 'down').map(({ now }) => now.id))
+  const down = new Set(nodes.filter(({ state: now }) => now.up === 'down').map(({ state: now }) => now.id))
   const isOver = moment.at >= plan.endsAt
   const clients = new Set(plan.nodes.filter(({ client }) => client).map(({ id }) => id))
   const foreign = new Map(
@@ -52,7 +52,7 @@ function rowOf(
   plan: Plan,
   { down, isOver }: { readonly down: ReadonlySet<string>; readonly isOver: boolean },
 ): LedgerRow {
-  const does = plan.protocol.operations.find(({ op }) => op === record.op.op)?.does
+  const does = plan.protocol.operations.find(({ op }) => op === record.op.op)?.semantics
   // Nobody minds whether a question was done.
   const asks = isReadOnly(record.op, plan.protocol)
   const row = {
@@ -123,7 +123,7 @@ function doubtText(fate: WriteFate | undefined, isOver: boolean, who: string): s
 
 function whereText(
   { copies, of, on, aside, fate }: WriteFate,
-  does: Does | undefined,
+  does: OpSemantics | undefined,
   down: ReadonlySet<string>,
   name: (id: string) => string,
 ): string {

@@ -17,7 +17,7 @@ test('names of fields are words', () => {
 test('what is measured of every run has its words', () => {
   // The first gives ids to what is written, and is measured by them too.
   for (const protocol of [primaryBackup, raft]) {
-    const own = new Set(protocol.measures.map(({ id }) => id))
+    const own = new Set(protocol.metrics.map(({ id }) => id))
     const ids = judgesOf(suiteOf(protocol)).gauges.map(({ id }) => id)
     expect(ids.filter((id) => !own.has(id) && !Object.hasOwn(measures, id))).toEqual([])
   }

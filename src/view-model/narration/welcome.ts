@@ -1,6 +1,6 @@
-import { getUserEditsUpTo, getUserEdits, changedAt } from '../../core/engine/user-edits.ts'
-import { micros, type NodeId } from '../../core/engine/protocol.ts'
-import type { Drawn } from '../../core/engine/interventions.ts'
+import { getUserEditsUpTo, getUserEdits, getFirstEditTime } from '../../core/engine/user-edits.ts'
+import { msToMicros, type NodeId } from '../../core/engine/protocol.ts'
+import type { PartitionPath } from '../../core/engine/interventions.ts'
 import type { Moment } from '../../core/engine/timeline.ts'
 import { writeStatusLabels } from '../../lib/write-status.ts'
 import { nameOf } from '../scene/display-names.ts'
@@ -52,11 +52,11 @@ export const firstCut = {
     [60, 50],
     [59, 75],
     [56, 100],
-  ] satisfies Drawn,
+  ] satisfies PartitionPath,
 } as const satisfies UntimedIntervention
 
 /** A cluster that nobody has touched by then begins anew, so that the story has time to end. */
-export const LATEST_CUT = micros(15_000)
+export const LATEST_CUT = msToMicros(15_000)
 
 /** What a newcomer is told at one moment. */
 export interface Greeting {
@@ -74,17 +74,17 @@ export interface Greeting {
  */
 export function greetingAt(run: Run, moment: Moment): Greeting | undefined {
   const { plan, timeline } = run
-  const [cut, heal, ...more] = getUserEdits(plan).map(({ line }) => line)
+  const [cut, heal, ...more] = getUserEdits(plan).map(({ intervention: line }) => line)
   const isFixed = plan.scenario.knobs?.['ack'] === 'majority'
-  const isSetAsTold = changedAt(plan) === (cut ? micros(cut.atMs) : Infinity)
+  const isSetAsTold = getFirstEditTime(plan) === (cut ? msToMicros(cut.atMs) : Infinity)
   if (!(isSetAsTold || (isFixed && heal)) || more.length > 0 || moment.at >= plan.endsAt) return undefined
   if (!cut) return { step: 'invite', text: says.invite(), detail: says.promise(), count: 0 }
   if (cut.do !== 'partition' || !isFirstCut(cut) || (heal && (heal.do !== 'heal' || heal.from))) return undefined
   if (isFixed) return withTheFix(run, moment)
   if (getUserEditsUpTo(plan, moment.at).length < getUserEdits(plan).length) return undefined
 
-  const lastParted = heal ? timeline.momentAt(micros(heal.atMs)) : moment
-  const leaders = reignsUpTo(run, lastParted).at(-1)?.who ?? []
+  const lastParted = heal ? timeline.momentAt(msToMicros(heal.atMs)) : moment
+  const leaders = reignsUpTo(run, lastParted).at(-1)?.leaders ?? []
   const rival = leaders.find((id) => id !== 'n1')
   if (!leaders.includes('n1')) return undefined
   const alone = rival === undefined ? 0 : onlyOn('n1', run, lastParted)

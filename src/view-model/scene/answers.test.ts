@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { loadScenario } from '../../content/scenario-registry.ts'
-import { micros } from '../../core/engine/protocol.ts'
+import { msToMicros } from '../../core/engine/protocol.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { protocolOf } from '../../content/protocol-registry.ts'
 import { Run } from '../../runtime/run.ts'
@@ -12,7 +12,7 @@ import { onStage } from './visibility.ts'
 async function played(id: string, change: Partial<Scenario>, atMs?: number) {
   const { beats: _, ...scenario } = { ...(await loadScenario(id)), ...change }
   const { plan, timeline } = Run.create(scenario, await protocolOf(scenario))
-  const at = micros(atMs ?? scenario.endMs)
+  const at = msToMicros(atMs ?? scenario.endMs)
   timeline.advanceTo(at)
   const world = timeline.worldAt(timeline.momentAt(at))
   return { plan, world, answers: answersOf(world, timeline.trace, plan), checksum: timeline.checksum() }

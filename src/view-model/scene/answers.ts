@@ -31,11 +31,11 @@ export function answersOf(
 ): readonly LastResponse[] {
   const last = new Map<NodeId, OperationRecord>()
   for (const record of operations) {
-    const { op, client, ret = -1 } = record
-    if (ret <= (last.get(client)?.ret ?? -1) || !wasAwaited(record)) continue
+    const { op, client, returnId: ret = -1 } = record
+    if (ret <= (last.get(client)?.returnId ?? -1) || !wasAwaited(record)) continue
     if (wordsFor(op, plan) !== undefined || isReadOnly(op, plan.protocol)) last.set(client, record)
   }
-  return nodes.flatMap(({ now, client }) => {
+  return nodes.flatMap(({ state: now, client }) => {
     const record = client ? last.get(now.id) : undefined
     return record ? answerOf(record, trace, plan) : []
   })
@@ -62,13 +62,13 @@ function answerOf(record: OperationRecord, trace: readonly TraceEvent[], plan: P
 
 function usualWords(record: OperationRecord, plan: Plan): string {
   const { op, key } = record.op
-  const isRead = plan.protocol.operations.some((each) => each.op === op && each.does === 'read')
+  const isRead = plan.protocol.operations.some((each) => each.op === op && each.semantics === 'read')
   if (record.value === undefined && !isRead) return strings.wasDone({ request: requestText(record.op, plan) })
   return isRead && key !== undefined ? `${key} = ${answerText(record.value)}` : recordText(record, plan)
 }
 
 /** The servers that the client turned to in the step in which it asked: what it makes of several answers is no one server's word. */
-function askedBy({ call, client }: OperationRecord, trace: readonly TraceEvent[]): ReadonlySet<NodeId> {
+function askedBy({ callId: call, client }: OperationRecord, trace: readonly TraceEvent[]): ReadonlySet<NodeId> {
   const asked = new Set<NodeId>()
   for (let id = call; id < trace.length && trace[id]?.step === trace[call]?.step; id++) {
     const event = trace[id]

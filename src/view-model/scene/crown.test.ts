@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { loadScenario } from '../../content/scenario-registry.ts'
 import { loadProtocol } from '../../content/protocol-registry.ts'
-import { micros } from '../../core/engine/protocol.ts'
+import { msToMicros } from '../../core/engine/protocol.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
 import { Run } from '../../runtime/run.ts'
 import { lostCrownAt, restOf } from './crown.ts'
@@ -17,15 +17,15 @@ const scenario = await loadScenario('E3')
 const protocol = await loadProtocol(scenario.protocol)
 const crownAt = (script: readonly Intervention[], ms: number) => {
   const { timeline } = Run.create({ ...scenario, script }, protocol)
-  timeline.advanceTo(micros(ms))
-  return lostCrownAt(timeline, timeline.momentAt(micros(ms)))
+  timeline.advanceTo(msToMicros(ms))
+  return lostCrownAt(timeline, timeline.momentAt(msToMicros(ms)))
 }
 
 test('the crown of a primary that is killed lies beside it until another one is elected, and goes there', () => {
   const kill = { atMs: 1000, do: 'crash', node: 'n1' } as const
   expect(crownAt([kill], 999)).toBeUndefined()
-  expect(crownAt([kill], 1000)).toEqual({ from: 'n1', since: micros(1000) })
-  expect(crownAt([kill], 1200)).toEqual({ from: 'n1', since: micros(1000) })
+  expect(crownAt([kill], 1000)).toEqual({ from: 'n1', since: msToMicros(1000) })
+  expect(crownAt([kill], 1200)).toEqual({ from: 'n1', since: msToMicros(1000) })
   expect(crownAt([kill], 6000)).toMatchObject({ from: 'n1', to: expect.stringMatching(/n[23]/) })
 })
 

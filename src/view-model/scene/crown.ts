@@ -1,5 +1,5 @@
 import type { Micros, NodeId } from '../../core/engine/protocol.ts'
-import { rolesUpTo } from '../../core/engine/roles.ts'
+import { getRoleChanges } from '../../core/engine/role-history.ts'
 import type { Moment, Timeline } from '../../core/engine/timeline.ts'
 import { isWithin, overlap, rectAround, type Point } from './layout/geometry.ts'
 import { bodyOf, edgesOf } from './layout/node-extents.ts'
@@ -21,7 +21,7 @@ export interface LostCrown {
 export function lostCrownAt(timeline: Timeline, moment: Moment): LostCrown | undefined {
   const leading = new Set<NodeId>()
   let lost: LostCrown | undefined
-  for (const { node, up, kind, at } of rolesUpTo(timeline, moment)) {
+  for (const { node, up, kind, at } of getRoleChanges(timeline, moment)) {
     const isLeading = up === 'up' && kind === 'leader'
     if (isLeading === leading.has(node)) continue
     if (isLeading) {

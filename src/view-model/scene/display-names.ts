@@ -1,4 +1,4 @@
-import { millis, type Micros, type NodeId } from '../../core/engine/protocol.ts'
+import { microsToMs, type Micros, type NodeId } from '../../core/engine/protocol.ts'
 import type { Plan } from '../../core/engine/plan.ts'
 import { translate } from '../../lib/i18n.ts'
 import { strings } from './strings.ts'
@@ -51,8 +51,8 @@ export type Timed = Pick<Plan, 'pace' | 'protocol'>
  * than a tenth of a second; days are whole, unless `apart`, how far from each other the places of a ruler are, asks for more.
  */
 export function timeText(at: Micros, { pace, protocol }: Timed, apart?: Micros): string {
-  const seconds = millis(at) / 1000
-  const isDay = protocol.secondIs === 'day'
+  const seconds = microsToMs(at) / 1000
+  const isDay = protocol.timeUnit === 'day'
   const usual = isDay ? 0 : pace < 100 ? 3 : 2
   const digits = apart === undefined ? usual : Math.max(0, Math.ceil(-Math.log10(apart / 1_000_000)))
   if (!isDay) return strings.seconds({ number: seconds.toFixed(digits) })

@@ -1,9 +1,14 @@
 import type { Micros, NodeId } from '../../core/engine/protocol.ts'
-import { isSwitch, getTraits, type Intervention, type InterventionKind } from '../../core/engine/interventions.ts'
+import {
+  isToggleFault,
+  getInterventionTraits,
+  type Intervention,
+  type InterventionKind,
+} from '../../core/engine/interventions.ts'
 import type { Plan } from '../../core/engine/plan.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { Moment, Timeline } from '../../core/engine/timeline.ts'
-import { isOwnCrash, type TraceEvent } from '../../core/engine/trace.ts'
+import { isSelfCrash, type TraceEvent } from '../../core/engine/trace.ts'
 import { onBand } from './strings.ts'
 import { listOf, nameOf } from './display-names.ts'
 import { switches } from './fault-strings.ts'
@@ -82,7 +87,7 @@ const restOf = ({ kind }: Kind): Rest | undefined => (kind === 'down' || kind ==
 
 /** What such a line sets of a server does not show while it rests. */
 export function isHidden(kind: InterventionKind | undefined, rest: Rest | undefined): boolean {
-  const lasts = kind && getTraits(kind).lasts
+  const lasts = kind && getInterventionTraits(kind).lasting
   return rest !== undefined && !!lasts && 'hiddenWhile' in lasts && lasts.hiddenWhile.includes(rest)
 }
 
@@ -197,16 +202,16 @@ function effectOfLine(line: Intervention, nodes: readonly NodeId[], plan: Plan):
 
 /** Once more takes the place of what was. */
 function setBy(line: Intervention, nodes: readonly NodeId[], plan: Plan): Effect {
-  const { lasts, to } = getTraits(line.do)
+  const { lasting: lasts, target: to } = getInterventionTraits(line.do)
   if (!lasts) return nothing
   const kind = kindOf(line)
   return {
     ends: isOf(kind, nodes),
-    ...(lasts.isOn(line) && {
+    ...(lasts.isActive(line) && {
       begins: {
         kind,
         nodes,
-        text: isSwitch(line)
+        text: isToggleFault(line)
           ? onBand.switched({ node: nameOf(plan, nodes[0] ?? ''), state: switches[line.do].state() })
           : describeIntervention(line, plan),
         isHealed: to === 'link',
@@ -261,7 +266,7 @@ export function faultEvents(trace: readonly TraceEvent[], count: number): readon
   for (; found.seen < Math.min(count, trace.length); found.seen++) {
     const event = trace[found.seen]
     if (!event) continue
-    const isFault = event.kind === 'script' || (event.kind === 'start' && event.again) || isOwnCrash(event)
+    const isFault = event.kind === 'script' || (event.kind === 'start' && event.again) || isSelfCrash(event)
     if (isFault) found.events.push(event)
   }
   const events = found.events.filter(({ id }) => id < count)

@@ -14,7 +14,7 @@ const { places, sizes } = layoutOf(
 /** Each on three neighbours. */
 const parts = ids.map((_, i): NodeGroup => {
   const ends = [0, 1, 2].map((next) => ids[(i + next) % ids.length]!)
-  return { is: 'tie', key: `part ${i}`, as: 'part', ends, says: `Part ${i}` }
+  return { is: 'tie', key: `part ${i}`, as: 'part', nodeIds: ends, description: `Part ${i}` }
 })
 
 test('a part is missing where none of its hosts is up, and says so', () => {

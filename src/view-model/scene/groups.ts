@@ -29,9 +29,9 @@ export function tiesIn(
   isUp: (id: NodeId) => boolean,
 ): readonly TieLook[] {
   const taken = new Map<NodeId, Set<number>>()
-  const sharers = new Set(ties.flatMap(({ as, ends }) => (as === 'part' ? ends : [])))
+  const sharers = new Set(ties.flatMap(({ as, nodeIds: ends }) => (as === 'part' ? ends : [])))
   const middle = middleOf([...sharers].flatMap((id) => places.get(id) ?? []))
-  return ties.map(({ key, as, ends, says }): TieLook => {
+  return ties.map(({ key, as, nodeIds: ends, description: says }): TieLook => {
     const there = ends.flatMap((id) => {
       const place = places.get(id)
       return place ? [{ id, place }] : []

@@ -1,7 +1,7 @@
 import type { Knob } from '../../core/engine/protocol.ts'
-import { isSwitch, type Intervention } from '../../core/engine/interventions.ts'
+import { isToggleFault, type Intervention } from '../../core/engine/interventions.ts'
 import type { Plan } from '../../core/engine/plan.ts'
-import { isLifecycleLine } from '../../core/engine/user-edits.ts'
+import { isLifecycleIntervention } from '../../core/engine/user-edits.ts'
 import { translate } from '../../lib/i18n.ts'
 import { listOf, nameOf, timerText, timeText } from './display-names.ts'
 import { switches } from './fault-strings.ts'
@@ -16,7 +16,7 @@ const signed = (ms: number) => `${ms < 0 ? '−' : '+'}${msText(Math.abs(ms))}`
 /** A line of the script as an order: `Crash S1`, `Cut S1 from S2`. */
 export function describeIntervention(line: Intervention, plan: Plan): string {
   const name = (id: string) => nameOf(plan, id)
-  if (isSwitch(line)) return switches[line.do][line.on ? 'toStart' : 'toEnd']({ node: name(line.node) })
+  if (isToggleFault(line)) return switches[line.do][line.on ? 'toStart' : 'toEnd']({ node: name(line.node) })
   switch (line.do) {
     case 'crash':
       return strings.crash({ node: name(line.node) })
@@ -108,8 +108,8 @@ export function describeInterventions(lines: readonly Intervention[], plan: Plan
   const [first, ...others] = lines
   if (!first) return ''
   if (others.length === 0) return describeIntervention(first, plan)
-  const nodes = lines.flatMap((line) => (isLifecycleLine(line) && line.do === first.do ? line.node : []))
-  return isLifecycleLine(first) && nodes.length === lines.length
+  const nodes = lines.flatMap((line) => (isLifecycleIntervention(line) && line.do === first.do ? line.node : []))
+  return isLifecycleIntervention(first) && nodes.length === lines.length
     ? strings[first.do]({ node: listOf(nodes.map((id) => nameOf(plan, id))) })
     : strings.andMore({ act: describeIntervention(first, plan), count: others.length })
 }

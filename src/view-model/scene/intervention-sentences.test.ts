@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../core/engine/interventions.ts'
-import { makePlan } from '../../core/engine/plan.ts'
+import { createPlan } from '../../core/engine/plan.ts'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import { Timeline } from '../../core/engine/timeline.ts'
 import { protocol } from '../../content/protocols/primary-backup/protocol.ts'
@@ -9,7 +9,7 @@ import { narrate } from './narrate.ts'
 
 /** What is told of these lines when they are carried out. */
 function told(...script: readonly Intervention[]): readonly string[] {
-  const plan = makePlan({ ...applyVariant(scenario, 'opening'), script }, protocol)
+  const plan = createPlan({ ...applyVariant(scenario, 'opening'), script }, protocol)
   const timeline = new Timeline(plan, [])
   timeline.advanceTo(plan.endsAt)
   const { trace } = timeline

@@ -1,5 +1,5 @@
 import {
-  isSwitch,
+  isToggleFault,
   type Intervention,
   type InterventionKind,
   type InterventionOf,
@@ -24,7 +24,7 @@ const msText = (ms: number) => sceneSays.milliseconds({ number: Math.abs(ms) })
 
 /** A line that was carried out, as an event: `The message “verdict” from S1 to S3 is dropped.` Of whom, by name, in the line's order. */
 export function happened(line: Line, [node = '', other = '']: readonly string[], plan: Plan): string {
-  if (isSwitch(line)) return switches[line.do][line.on ? 'started' : 'ended']({ node })
+  if (isToggleFault(line)) return switches[line.do][line.on ? 'started' : 'ended']({ node })
   switch (line.do) {
     case 'slow':
       return line.delayMs === 0 ? strings.fullSpeed({ node }) : strings.slow({ node, time: msText(line.delayMs) })

@@ -72,7 +72,7 @@ test('among seven servers the links are faint but for those on which something h
   }
   expect(faint(6)).toHaveLength(15)
   expect(faint(7)).toEqual([])
-  const news = { flights: [flight('n1', 'n2', 0, 10)], links: [link('n3', 'n4', { cut: true })] }
+  const news = { inFlight: [flight('n1', 'n2', 0, 10)], links: [link('n3', 'n4', { cut: true })] }
   expect(faint(7, news)).toEqual(['n1|n2', 'n3|n4'])
 })
 
@@ -93,7 +93,7 @@ describe('servers whose links are all cut, one by one, are parted as by a partit
   test('not while somebody passes messages on, one way is open, or some kinds of message get through', () => {
     expect(apart(cut('n1', 'n2'))).toEqual([])
     expect(apart([...cut('n1', 'n2'), link('n1', 'n3', { cut: true })])).toEqual([])
-    const leaky = cut('n1', 'n3').map((each) => ({ ...each, isLeaky: true as const }))
+    const leaky = cut('n1', 'n3').map((each) => ({ ...each, isPartialCut: true as const }))
     expect(apart([...cut('n1', 'n2'), ...leaky])).toEqual([])
   })
 
@@ -139,7 +139,7 @@ test('a client has a link to the server that it turned to last, to where a messa
   const idle = (more: Partial<World>) => look(more, 'c1|n2')?.idle
   expect(look({}, 'c1|n1')?.idle).toBe(false)
   expect(idle({})).toBe(true)
-  expect(idle({ flights: [flight('n2', 'c1', 10, 20)] })).toBe(false)
+  expect(idle({ inFlight: [flight('n2', 'c1', 10, 20)] })).toBe(false)
   expect(idle({ links: [link('c1', 'n2', { cut: true })] })).toBe(false)
   expect(look({}, 'n2|n3')?.idle).toBe(false)
 })

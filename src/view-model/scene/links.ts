@@ -1,5 +1,5 @@
 import type { Micros, NodeId } from '../../core/engine/protocol.ts'
-import type { Drawn } from '../../core/engine/interventions.ts'
+import type { PartitionPath } from '../../core/engine/interventions.ts'
 import type { Plan } from '../../core/engine/plan.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { LinkView, NodeView, World } from '../../core/engine/world.ts'
@@ -53,15 +53,15 @@ export function linksOf(
   spokenTo: (client: NodeId) => readonly NodeId[],
   isTied = false,
 ): readonly LinkModel[] {
-  const busy = new Set(world.flights.map(({ birth }) => pairKey(birth.from, birth.to)))
-  for (const { now, client } of world.nodes) {
+  const busy = new Set(world.inFlight.map(({ messageId: birth }) => pairKey(birth.from, birth.to)))
+  for (const { state: now, client } of world.nodes) {
     if (client) for (const server of spokenTo(now.id)) busy.add(pairKey(now.id, server))
   }
   const parting = partingOf(world, plan)
   const isMesh = isTied || world.nodes.filter(({ client }) => !client).length > MOST_CLEAR
   const looks = pairsOf(world, plan).map(([a, b]) => {
-    const severed = areParted(a.now.id, b.now.id, parting)
-    const look = lookOf(a.now.id, b.now.id, a.client || b.client, severed, world, nameOf)
+    const severed = areParted(a.state.id, b.state.id, parting)
+    const look = lookOf(a.state.id, b.state.id, a.client || b.client, severed, world, nameOf)
     const isQuiet = look.words === '' && !busy.has(look.key)
     return { ...look, idle: isQuiet && look.client, isFaint: isQuiet && isMesh }
   })
@@ -80,7 +80,7 @@ function pairsOf({ nodes, links }: World, plan: Plan): readonly Pair[] {
   if (touched?.size === 0) return []
   return nodes.flatMap((a, i) =>
     nodes.slice(i + 1).flatMap((b): readonly Pair[] => {
-      const key = pairKey(a.now.id, b.now.id)
+      const key = pairKey(a.state.id, b.state.id)
       if (touched && !touched.has(key)) return []
       return (allowed ? allowed.has(key) : !a.client || !b.client) ? [[a, b]] : []
     }),
@@ -93,14 +93,16 @@ export interface Parting {
   readonly sides: readonly (readonly NodeId[])[]
   /** Undefined: nobody is parted. */
   readonly since: Micros | undefined
-  readonly along: Drawn | undefined
+  readonly along: PartitionPath | undefined
 }
 
 /** By a partition, or because every link between some servers and the others is cut, one by one. */
 export const partingOf = memoizeWeak((world: World, plan: Plan): Parting => {
-  const { sides, partitionedAt, partitionedAlong } = world
+  const { sides, partitionedAt, partitionPath: partitionedAlong } = world
   const partition = { sides, since: partitionedAt, along: partitionedAlong }
-  const cuts = world.links.filter(({ from, to, cut, isLeaky }) => cut && !isLeaky && areLinked(from, to, plan))
+  const cuts = world.links.filter(
+    ({ from, to, cut, isPartialCut: isLeaky }) => cut && !isLeaky && areLinked(from, to, plan),
+  )
   const stopped = new Set(cuts.map(({ from, to }) => `${from}>${to}`))
   const meet = (a: NodeId, b: NodeId): boolean =>
     areLinked(a, b, plan) && !areParted(a, b, world) && !(stopped.has(`${a}>${b}`) && stopped.has(`${b}>${a}`))
@@ -114,7 +116,7 @@ export const partingOf = memoizeWeak((world: World, plan: Plan): Parting => {
 
 /** Servers that reach each other, if need be through others; with each group the clients that meet no other. */
 function groupsOf(nodes: readonly NodeView[], meet: (a: NodeId, b: NodeId) => boolean): readonly (readonly NodeId[])[] {
-  const left = new Set(nodes.flatMap(({ now, client }) => (client ? [] : now.id)))
+  const left = new Set(nodes.flatMap(({ state: now, client }) => (client ? [] : now.id)))
   const groups: NodeId[][] = []
   for (const first of left) {
     const group = [first]
@@ -128,7 +130,7 @@ function groupsOf(nodes: readonly NodeView[], meet: (a: NodeId, b: NodeId) => bo
     }
     groups.push(group)
   }
-  for (const { now, client } of nodes) {
+  for (const { state: now, client } of nodes) {
     if (!client) continue
     const met = groups.filter((group) => group.some((id) => meet(now.id, id)))
     if (met.length === 0) groups.push([now.id])

@@ -1,14 +1,18 @@
-import type { Config, Naming, NodeId, Value } from '../../core/engine/protocol.ts'
+import type { Config, ServerArgument, NodeId, Value } from '../../core/engine/protocol.ts'
 import type { Plan } from '../../core/engine/plan.ts'
 import { nameOf } from './display-names.ts'
 import { areLinked } from './links.ts'
 
 /** Whether it makes a difference to tell this client to ask this server. */
 export const canAsk = (client: NodeId, server: NodeId, plan: Plan, config: Config): boolean =>
-  !plan.protocol.clientsChoose?.(config) && areLinked(client, server, plan)
+  !plan.protocol.clientsPickServer?.(config) && areLinked(client, server, plan)
 
 /** What a request can name, of these servers: ids, or two in one. */
-export function nameable({ in: place, but }: Naming, servers: readonly NodeId[], asked?: NodeId): readonly string[] {
+export function nameable(
+  { in: place, except: but }: ServerArgument,
+  servers: readonly NodeId[],
+  asked?: NodeId,
+): readonly string[] {
   const ids = but === 'first' ? servers.slice(1) : servers.filter((id) => but !== 'asked' || id !== asked)
   if (place !== 'pair') return ids
   return ids.flatMap((from) => ids.filter((to) => to !== from).map((to) => `${from}>${to}`))

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../core/engine/interventions.ts'
-import { makePlan } from '../../core/engine/plan.ts'
+import { createPlan } from '../../core/engine/plan.ts'
 import { Timeline } from '../../core/engine/timeline.ts'
 import { protocol } from '../../content/protocols/primary-backup/protocol.ts'
 import { scenario } from '../../content/scenarios/e3-write-concern.ts'
@@ -8,7 +8,7 @@ import { narrate } from './narrate.ts'
 
 /** What is told of the script's lines when they are carried out. */
 function told(...script: readonly Intervention[]): readonly string[] {
-  const plan = makePlan({ ...scenario, script }, protocol)
+  const plan = createPlan({ ...scenario, script }, protocol)
   const timeline = new Timeline(plan, [])
   timeline.advanceTo(1_000_000)
   const { trace } = timeline

@@ -1,8 +1,8 @@
 import { describe as suite, expect, test } from 'vitest'
-import { millis } from '../../core/engine/protocol.ts'
+import { microsToMs } from '../../core/engine/protocol.ts'
 import { interventionKinds, type Intervention } from '../../core/engine/interventions.ts'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
-import { makePlan, type Plan } from '../../core/engine/plan.ts'
+import { createPlan, type Plan } from '../../core/engine/plan.ts'
 import { Timeline } from '../../core/engine/timeline.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
@@ -21,7 +21,7 @@ import { durationText, offsetText } from './units.ts'
 
 const planOf = (script?: readonly Intervention[]): Plan => {
   const opening = applyVariant(scenario, 'opening')
-  return makePlan(script ? { ...opening, script: [...script] } : opening, protocol)
+  return createPlan(script ? { ...opening, script: [...script] } : opening, protocol)
 }
 
 function play(plan: Plan): { readonly plan: Plan; readonly trace: readonly TraceEvent[] } {
@@ -31,7 +31,7 @@ function play(plan: Plan): { readonly plan: Plan; readonly trace: readonly Trace
 }
 
 const told = (story: ReturnType<typeof play>) =>
-  story.trace.filter(isTold).map((event) => `${millis(event.at)} ${narrate(event, story)}`)
+  story.trace.filter(isTold).map((event) => `${microsToMs(event.at)} ${narrate(event, story)}`)
 
 suite('what is told of a run', () => {
   test('E3’s opening reads as a story, with names and without ids', () => {
@@ -49,7 +49,7 @@ suite('what is told of a run', () => {
   test('E11: what a clock that runs fast has measured is told as its own time, and only then', () => {
     const sends = (atMs: number, driftPpm: number) => {
       const drift = { atMs, do: 'drift', node: 'c1', driftPpm } as const
-      const story = play(makePlan({ ...e11, script: [drift, ...e11.script] }, lockService))
+      const story = play(createPlan({ ...e11, script: [drift, ...e11.script] }, lockService))
       return told(story).filter((each) => /Locks lends it to Ana|does not look at its lease/.test(each))
     }
     expect(sends(1008, 100_000)).toEqual([
@@ -156,7 +156,7 @@ suite('what is told of a run', () => {
     const asked = { atMs: 3000, op: 'promote', node: 'n2' } as const
     const opening = applyVariant(scenario, 'opening')
     const asks = (one: Partial<Scenario>) =>
-      told(play(makePlan({ ...opening, script: [], workload: [], ...one }, protocol))).filter((sentence) =>
+      told(play(createPlan({ ...opening, script: [], workload: [], ...one }, protocol))).filter((sentence) =>
         sentence.includes('An operator asks S2: '),
       )
     const once = ['3000 An operator asks S2: promote to primary.']
@@ -295,7 +295,7 @@ suite('words for the parts', () => {
     expect([knobText([150, 300]), knobText(false), knobText('sync')]).toEqual(['150–300', 'off', 'sync'])
   })
 
-  const inDays: Plan = { ...plan, protocol: { ...protocol, secondIs: 'day' } }
+  const inDays: Plan = { ...plan, protocol: { ...protocol, timeUnit: 'day' } }
   test('a value of many digits, or an id that never ends, is told at once', () => {
     const digits = '1'.repeat(100_000)
     const before = process.cpuUsage()
@@ -323,12 +323,12 @@ suite('words for the parts', () => {
         label: 'Pay an account',
         by: 'client',
         takes: ['key', 'value'],
-        says: 'pay {value} to {key}',
+        template: 'pay {value} to {key}',
       },
-      { op: 'ask', label: 'Ask', by: 'client', takes: ['key'], says: 'reach {key} through {to}' },
+      { op: 'ask', label: 'Ask', by: 'client', takes: ['key'], template: 'reach {key} through {to}' },
       { op: 'roll', label: 'Roll a die', by: 'client', takes: ['key'] },
-      { op: 'swap', label: 'Swap', by: 'client', takes: ['key', 'value'], does: 'cas' },
-      { op: 'book', label: 'Book', by: 'client', takes: ['key', 'value'], says: 'book {key} = {value}' },
+      { op: 'swap', label: 'Swap', by: 'client', takes: ['key', 'value'], semantics: 'cas' },
+      { op: 'book', label: 'Book', by: 'client', takes: ['key', 'value'], template: 'book {key} = {value}' },
     ] as const
     const own = { ...plan, protocol: { ...plan.protocol, operations } }
     const text = (request: Parameters<typeof requestText>[0]) => requestText(request, own)
@@ -383,7 +383,7 @@ suite('words for the parts', () => {
 
 test('an answer is late only for who has waited for it', async () => {
   const lateIn = (played: Scenario): string | undefined => {
-    const story = play(makePlan(played, channel))
+    const story = play(createPlan(played, channel))
     const late = story.trace.find((event) => event.kind === 'return' && event.late)
     return late && narrate(late, story)
   }

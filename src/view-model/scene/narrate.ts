@@ -1,8 +1,8 @@
-import { micros, type Message, type NodeId } from '../../core/engine/protocol.ts'
+import { msToMicros, type Message, type NodeId } from '../../core/engine/protocol.ts'
 import type { Intervention, InterventionOf } from '../../core/engine/interventions.ts'
 import type { Plan } from '../../core/engine/plan.ts'
-import { engineNotes, type TraceEvent, type TraceOf } from '../../core/engine/trace.ts'
-import { isLifecycleLine } from '../../core/engine/user-edits.ts'
+import { engineNotes, type TraceEvent, type TraceEventOf } from '../../core/engine/trace.ts'
+import { isLifecycleIntervention } from '../../core/engine/user-edits.ts'
 import { translate } from '../../lib/i18n.ts'
 import { named } from './node-face.ts'
 import { commas, listOf, nameOf, timerText, timeText } from './display-names.ts'
@@ -32,11 +32,11 @@ export const withNames = (text: string, plan: Plan): string => named(text, (id) 
 /** Times in a sentence of a check as the run counts them: `since 59013 ms` is `since day 59` where a second stands for a day. */
 export function inItsUnit(text: string, plan: Plan): string {
   const { protocol } = plan
-  if (protocol.secondIs === undefined) return text
+  if (protocol.timeUnit === undefined) return text
   return text.replaceAll(
     /(\b(?:at|[Ss]ince|up to) )?(?<![\d.])(\d+(?:\.\d+)?) ms\b/g,
     (_, before?: string, ms?: string) => {
-      const time = micros(Number(ms))
+      const time = msToMicros(Number(ms))
       return before ? before + timeText(time, plan) : durationText(time, protocol)
     },
   )
@@ -55,7 +55,7 @@ function withoutOps(text: string): string {
 
 /** `Ana's charge of 100 to ana`, as checks say it of any protocol, is Ana's “pay 100 from ana” where the protocol has words of its own. */
 function inOwnWords(text: string, { protocol }: Plan): string {
-  return protocol.operations.reduce((words, { op, says: own }) => {
+  return protocol.operations.reduce((words, { op, template: own }) => {
     if (own === undefined) return words
     const deed = new RegExp(`('s) ${op} of (\\S+) to ([\\w-]+)`, 'g')
     return words.replaceAll(deed, (_, whose: string, value: string, key: string) => {
@@ -79,7 +79,7 @@ const msText = (ms: number) =>
     : sceneSays.milliseconds({ number: Number(ms.toFixed(1)) })
 
 /** `{node}` and the note's own values. What the note does not give stays visible, as the mistake it is. */
-function fill(template: string, event: TraceOf<'note'>): string {
+function fill(template: string, event: TraceEventOf<'note'>): string {
   return template.replaceAll(/\{(\w+)\}/g, (placeholder, key: string) => {
     const value = key === 'node' ? event.node : event.values[key]
     return value === undefined ? placeholder : valueText(value)
@@ -87,23 +87,23 @@ function fill(template: string, event: TraceOf<'note'>): string {
 }
 
 /** In the protocol's own words, but for what the engine notes. */
-function noted(event: TraceOf<'note'>, plan: Plan): string {
+function noted(event: TraceEventOf<'note'>, plan: Plan): string {
   const own = engineNotes.find((note) => note === event.note)
   if (own) return strings[own]({ node: nameOf(plan, event.node) })
-  const template = plan.protocol.words[event.note]
+  const template = plan.protocol.noteTemplates[event.note]
   const text = sentence(forPeople(fill(translate(template ?? event.note), event), plan))
   const isTimed = template !== undefined && template.includes('Ms}') && !/\bclock\b/.test(template)
   return isTimed && hasDrifted(event, plan) ? strings.byOwnClock({ text, node: nameOf(plan, event.node) }) : text
 }
 
 /** Since then what a server has measured is not what the observer would. Who leads changes: a role may mean anybody. */
-const hasDrifted = ({ node, at }: TraceOf<'note'>, { nodes, script }: Plan): boolean =>
+const hasDrifted = ({ node, at }: TraceEventOf<'note'>, { nodes, script }: Plan): boolean =>
   nodes.some(({ id, driftPpm }) => id === node && driftPpm !== 0) ||
   script.some(
     (line) =>
       line.do === 'drift' &&
       line.driftPpm !== 0 &&
-      micros(line.atMs) <= at &&
+      msToMicros(line.atMs) <= at &&
       (line.node === node || line.node.startsWith('@')),
   )
 
@@ -167,18 +167,19 @@ export function narrateWithSimultaneous(event: TraceEvent, story: Story): string
   const text = narrate(event, story)
   const line = event.kind === 'script' && event.applied ? plan.script[event.line] : undefined
   if (!line || line.do === 'op' || line.do === 'set' || line.do === 'partition') return text
-  const group: TraceOf<'script'>[] = []
+  const group: TraceEventOf<'script'>[] = []
   for (let id = event.id; trace[id]?.at === event.at; id--) {
     const other = trace[id]
     if (other?.kind === 'script' && other.applied && plan.script[other.line]?.do === line.do) group.unshift(other)
   }
-  if (!isLifecycleLine(line)) return group.length > 1 ? strings.withOthers({ text, count: group.length - 1 }) : text
+  if (!isLifecycleIntervention(line))
+    return group.length > 1 ? strings.withOthers({ text, count: group.length - 1 }) : text
   const names = [...new Set(group.flatMap(({ nodes }) => nodes))].map((id) => nameOf(plan, id))
   return names.length > 1 ? strings[`${line.do}Together`]({ nodes: listOf(names) }) : text
 }
 
 /** A line that was carried out, as what happened then, by the names of those whom it met: it may say `@leader`. */
-function tell(line: Intervention, event: TraceOf<'script'>, story: Story): string {
+function tell(line: Intervention, event: TraceEventOf<'script'>, story: Story): string {
   const { plan, trace } = story
   const names = event.nodes.map((id) => nameOf(plan, id))
   const [node = '', other = ''] = names
@@ -226,7 +227,7 @@ function tell(line: Intervention, event: TraceOf<'script'>, story: Story): strin
 }
 
 /** With ends it mends the links between these, and never a partition. */
-function healed(line: InterventionOf<'heal'>, event: TraceOf<'script'>, story: Story): string {
+function healed(line: InterventionOf<'heal'>, event: TraceEventOf<'script'>, story: Story): string {
   if (line.partitionOnly) return strings.healedPartition()
   const [node, other] = event.nodes.map((id) => nameOf(story.plan, id))
   const ofLinks = (from: string) =>
@@ -240,7 +241,7 @@ function healed(line: InterventionOf<'heal'>, event: TraceOf<'script'>, story: S
 }
 
 /** Who is there when the network splits, and is parted from nobody. */
-function onNoSide({ id, nodes }: TraceOf<'script'>, { plan, trace }: Story): readonly NodeId[] {
+function onNoSide({ id, nodes }: TraceEventOf<'script'>, { plan, trace }: Story): readonly NodeId[] {
   const there = new Set(plan.nodes.map((node) => node.id))
   for (const event of trace) {
     if (event.id >= id) break
@@ -252,18 +253,18 @@ function onNoSide({ id, nodes }: TraceOf<'script'>, { plan, trace }: Story): rea
   return [...there].filter((node) => !nodes.includes(node))
 }
 
-function gone(event: TraceOf<'gone'>, message: string, name: (id: string) => string): string {
+function gone(event: TraceEventOf<'gone'>, message: string, name: (id: string) => string): string {
   const { from, to } = event.birth
   return strings[event.why]({ message, from: name(from), to: name(to) })
 }
 
 /** "Unknown" is never told as "failed". */
-function answer(event: TraceOf<'return'>, plan: Plan, trace: readonly TraceEvent[]): string {
+function answer(event: TraceEventOf<'return'>, plan: Plan, trace: readonly TraceEvent[]): string {
   const client = nameOf(plan, event.node)
   const call = callOf(event, trace)
   const chosen = event.key === undefined ? {} : { key: event.key }
   const request = call ? quoted({ ...call.op, ...chosen }, plan) : event.op
-  const does = plan.protocol.operations.find(({ op }) => op === call?.op.op)?.does
+  const does = plan.protocol.operations.find(({ op }) => op === call?.op.op)?.semantics
   // Nothing is late for whoever never waited.
   if (event.late && !(call && goesOnAtOnce(call, trace))) return strings.late({ client, request })
   switch (event.outcome) {
@@ -286,7 +287,7 @@ function answer(event: TraceOf<'return'>, plan: Plan, trace: readonly TraceEvent
   }
 }
 
-function callOf(event: TraceOf<'return'>, trace: readonly TraceEvent[]): TraceOf<'call'> | undefined {
+function callOf(event: TraceEventOf<'return'>, trace: readonly TraceEvent[]): TraceEventOf<'call'> | undefined {
   for (let id = event.id; id >= 0; id--) {
     const one = trace[id]
     if (one?.kind === 'call' && one.op.id === event.op) return one
@@ -294,7 +295,7 @@ function callOf(event: TraceOf<'return'>, trace: readonly TraceEvent[]): TraceOf
   return undefined
 }
 
-function goesOnAtOnce({ id, at, op }: TraceOf<'call'>, trace: readonly TraceEvent[]): boolean {
+function goesOnAtOnce({ id, at, op }: TraceEventOf<'call'>, trace: readonly TraceEvent[]): boolean {
   for (let next = id + 1; trace[next]?.at === at; next++) {
     const event = trace[next]
     if (event?.kind === 'return' && event.op === op.id) return true

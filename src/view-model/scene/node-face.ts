@@ -1,11 +1,11 @@
-import type { View, Message, NodeState, Label, Protocol } from '../../core/engine/protocol.ts'
+import type { View, Message, NodeState, MessageLabel, Protocol } from '../../core/engine/protocol.ts'
 import type { Visual, Collection } from '../../core/engine/visuals.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import { translate } from '../../lib/i18n.ts'
 
 // States and messages are immutable: what a protocol says about one is asked once.
 const views = memoizeWeak((state: NodeState, protocol: Protocol) => protocol.view(state))
-const marks = memoizeWeak((state: NodeState, protocol: Protocol) => protocol.marks?.(state) ?? [])
+const marks = memoizeWeak((state: NodeState, protocol: Protocol) => protocol.visuals?.(state) ?? [])
 const places = memoizeWeak((all: readonly Visual[]) => all.filter((mark) => mark.is === 'place'))
 const labels = memoizeWeak((message: Message, protocol: Protocol) => protocol.label(message))
 
@@ -14,7 +14,7 @@ export const marksOf = (protocol: Protocol, state: NodeState): readonly Visual[]
 /** Where things lie on a node, in the protocol’s order. */
 export const placesOf = (protocol: Protocol, state: NodeState): readonly Collection[] =>
   places(marksOf(protocol, state))
-export const pillOf = (protocol: Protocol, message: Message): Label => labels(message, protocol)
+export const pillOf = (protocol: Protocol, message: Message): MessageLabel => labels(message, protocol)
 
 /** Ids inside a text become names; longer words that merely contain one stay. */
 export const named = (text: string, nameOf: (id: string) => string): string =>

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import type { State, Item } from '../../core/engine/visuals.ts'
+import type { ItemState, Item } from '../../core/engine/visuals.ts'
 import { bundlesOf } from './node-storage.ts'
 
-const things = (state: State, ...texts: readonly string[]): readonly Item[] =>
+const things = (state: ItemState, ...texts: readonly string[]): readonly Item[] =>
   texts.map((text) => ({ text, state, op: text }))
 const told = (all: readonly Item[], ...endangered: readonly string[]) =>
   bundlesOf(all, new Map(endangered.map((op) => [op, 'atRisk' as const]))).map(({ text, state }) => `${text} ${state}`)

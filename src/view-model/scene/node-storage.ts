@@ -1,4 +1,4 @@
-import type { Collection, State, Item } from '../../core/engine/visuals.ts'
+import type { Collection, ItemState, Item } from '../../core/engine/visuals.ts'
 import { translate } from '../../lib/i18n.ts'
 import type { NameOf } from './display-names.ts'
 import { strings } from './strings.ts'
@@ -11,7 +11,7 @@ export interface Bundle {
   /** Of all its things. */
   readonly stamp?: string
   /** risk: told OK, and nowhere else; lost: told OK, and nobody can bring it back. */
-  readonly state: State | 'risk' | 'lost'
+  readonly state: ItemState | 'risk' | 'lost'
   /** The operations that wrote it. */
   readonly ops: readonly string[]
 }
@@ -38,7 +38,7 @@ export const pilesOf = (
 ): readonly Pile[] =>
   places
     .filter((place) => place.as !== 'row' || place === places.find(({ as }) => as === 'row'))
-    .map(({ key, as, name, things }) => ({
+    .map(({ key, as, name, items: things }) => ({
       key,
       as,
       name: translate(name),
@@ -79,7 +79,7 @@ export function bundlesOf(things: readonly Item[], endangered: Risks, isTold = f
     if (words === '') continue
     const state = stateOf(thing, endangered)
     let run = runs.at(-1)
-    const { stamp } = thing
+    const { shortVersion: stamp } = thing
     if (run?.state !== state || run.stamp !== stamp) runs.push((run = { state, stamp, pieces: [], count: 0 }))
     run.count++
     add(run.pieces, words, thing.op)

@@ -29,7 +29,7 @@ test('what a node is called tells how it lives', () => {
   expect(look(leader(3))).toMatchObject({ label: 'leader', term: '' })
   const down = looks(being(node('n1', { ...leader(3), badge: '2/3' }), 'down'))[0]
   expect(down).toMatchObject({ label: 'down', kind: 'other', badge: '', timer: undefined })
-  const paused = looks(being(node('n1', leader(3), { waiting: 4 }), 'paused'))[0]
+  const paused = looks(being(node('n1', leader(3), { deferredCount: 4 }), 'paused'))[0]
   expect(paused).toMatchObject({ label: 'paused', kind: 'leader', trouble: '4 waiting' })
 })
 
@@ -47,8 +47,8 @@ test.each(['down', 'paused'] as const)('whoever is %s is not slow', (up) => {
 describe('what would not survive a crash', () => {
   const title = (disk: unknown, memory: unknown) => {
     const plain = node('n1')
-    const now = { ...plain.now, context: { ...(plain.now.context as object), disk: memory } }
-    return looks({ ...plain, disk, now })[0]?.title
+    const now = { ...plain.state, context: { ...(plain.state.context as object), disk: memory } }
+    return looks({ ...plain, disk, state: now })[0]?.title
   }
 
   test('is told where memory and disk differ', () => {
@@ -104,8 +104,8 @@ describe('the clock', () => {
 
 test('what is said of writes that are not the newest names them', () => {
   const things = ['x = 1', 'x = 2', 'y = 3'].map((text) => ({ text, op: text, state: 'sure' }))
-  const place = { is: 'place', key: 'log', as: 'row', name: 'Log', things }
-  const keeping = { ...protocol, marks: () => [place] } as unknown as typeof protocol
+  const place = { is: 'place', key: 'log', as: 'row', name: 'Log', items: things }
+  const keeping = { ...protocol, visuals: () => [place] } as unknown as typeof protocol
   const standing = (...alone: readonly string[]) => {
     const risks = new Map(alone.map((op) => [op, 'atRisk' as const]))
     return looksOf(world([node('n1')]), keeping, (id) => id, risks)[0]?.standing

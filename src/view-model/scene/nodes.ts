@@ -1,8 +1,8 @@
 import type { View, Micros, NodeId, NodeState, Protocol } from '../../core/engine/protocol.ts'
 import type { Visual, Collection } from '../../core/engine/visuals.ts'
-import { switchKinds, type ToggleFaultKind } from '../../core/engine/interventions.ts'
-import { latestOf } from '../../core/engine/latest-leader.ts'
-import type { Staging } from '../../core/engine/scenario.ts'
+import { toggleFaultKinds, type ToggleFaultKind } from '../../core/engine/interventions.ts'
+import { getHighestEpochLeader } from '../../core/engine/latest-leader.ts'
+import type { StageOptions } from '../../core/engine/scenario.ts'
 import type { NodeView, TimerView, World } from '../../core/engine/world.ts'
 import { translate } from '../../lib/i18n.ts'
 import { faceOf, marksOf, placesOf } from './node-face.ts'
@@ -71,23 +71,29 @@ export function looksOf(
   protocol: Protocol,
   nameOf: NameOf,
   endangered: Risks,
-  staging: Staging = {},
+  staging: StageOptions = {},
 ): readonly NodeModel[] {
   const leading = leadingNode(world, protocol)
   const epochs = new Set(
-    world.nodes.flatMap(({ now }) => (now.up === 'down' ? [] : (faceOf(protocol, now).epoch ?? []))),
+    world.nodes.flatMap(({ state: now }) => (now.up === 'down' ? [] : (faceOf(protocol, now).epoch ?? []))),
   )
-  const stores = new Map(world.nodes.map((view) => [view, storeOf(placesOf(protocol, view.now), endangered, nameOf)]))
+  const stores = new Map(world.nodes.map((view) => [view, storeOf(placesOf(protocol, view.state), endangered, nameOf)]))
   const atRiskOn = (isDown: boolean): readonly string[] =>
     world.nodes
-      .filter(({ now }) => (now.up === 'down') === isDown)
+      .filter(({ state: now }) => (now.up === 'down') === isDown)
       .flatMap((view) => [...new Set(atRiskIn(stores.get(view) ?? []))])
   const held = atRiskOn(false)
   const onDisks = new Set(atRiskOn(true))
   const shared = new Set(held.filter((op, i) => held.indexOf(op) < i))
   const common = { leading, hasTerms: epochs.size > 1, at: world.at, nameOf, onDisks, shared, staging }
   return world.nodes.map((view) =>
-    lookOf(view, faceOf(protocol, view.now), stores.get(view) ?? [], dialOf(marksOf(protocol, view.now), view), common),
+    lookOf(
+      view,
+      faceOf(protocol, view.state),
+      stores.get(view) ?? [],
+      dialOf(marksOf(protocol, view.state), view),
+      common,
+    ),
   )
 }
 
@@ -115,9 +121,9 @@ export const silent = ({ id, name, client }: NodeModel, label = strings.silent()
 type Leading = Pick<View, 'epoch'> & { readonly id: NodeId }
 
 function leadingNode({ nodes }: World, protocol: Protocol): Leading | undefined {
-  const running = nodes.filter(({ now }) => now.up !== 'down')
-  const views = running.map(({ now }) => ({ id: now.id, ...faceOf(protocol, now) }))
-  return latestOf(views.filter(({ kind }) => kind === 'leader'))
+  const running = nodes.filter(({ state: now }) => now.up !== 'down')
+  const views = running.map(({ state: now }) => ({ id: now.id, ...faceOf(protocol, now) }))
+  return getHighestEpochLeader(views.filter(({ kind }) => kind === 'leader'))
 }
 
 /** What a label ends with, such as `T4` or `E1?`: an epoch that has no words. */
@@ -131,7 +137,7 @@ export const roleText = ({ label, epoch }: Pick<View, 'label' | 'epoch'>): strin
   )
 
 /** A role in the scenario's own word for it. */
-export const calledIn = ({ roles = {} }: Staging, role: string): string =>
+export const calledIn = ({ roles = {} }: StageOptions, role: string): string =>
   (Object.hasOwn(roles, role) ? roles[role] : undefined) ?? role
 
 /** What all looks of one moment have in common. */
@@ -145,7 +151,7 @@ interface Common {
   readonly onDisks: ReadonlySet<string>
   /** What is at risk, though several have it: while a run plays, risks are judged a moment later. */
   readonly shared: ReadonlySet<string>
-  readonly staging: Staging
+  readonly staging: StageOptions
 }
 
 function lookOf(
@@ -155,7 +161,7 @@ function lookOf(
   dial: NodeModel['dial'],
   { leading, hasTerms, at, nameOf, onDisks, shared, staging }: Common,
 ): NodeModel {
-  const { now, client, timers, clock } = view
+  const { state: now, client, timers, clock } = view
   const isDown = now.up === 'down'
   const stale =
     !isDown &&
@@ -182,7 +188,7 @@ function lookOf(
     label,
     term,
     badge: isDown ? '' : (face.badge ?? ''),
-    amiss: face.amiss ?? false,
+    amiss: face.isBadgeError ?? false,
     store,
     ...(staging.wraps && { wraps: true }),
     standing: isDown ? '' : standingText(store, onDisks, shared),
@@ -198,7 +204,7 @@ function lookOf(
 }
 
 /** The first of the protocol’s dials that runs. */
-function dialOf(marks: readonly Visual[], { now, timers }: NodeView): NodeModel['dial'] {
+function dialOf(marks: readonly Visual[], { state: now, timers }: NodeView): NodeModel['dial'] {
   for (const mark of now.up === 'down' ? [] : marks) {
     const timer = mark.is === 'dial' ? timers.find(({ name }) => name === mark.timer) : undefined
     if (mark.is === 'dial' && timer) return { text: translate(mark.text), timer }
@@ -219,11 +225,13 @@ const troubles: Readonly<
   Record<Exclude<keyof NodeView, 'now' | 'client' | 'clock' | 'timers' | 'disk' | 'inbox'>, Trouble>
 > = {
   // Whoever is down or paused does nothing at all.
-  slowUs: ({ now, slowUs }) => (slowUs > 0 && now.up === 'up' ? strings.slowBy({ time: durationText(slowUs) }) : ''),
+  slowUs: ({ state: now, slowUs }) =>
+    slowUs > 0 && now.up === 'up' ? strings.slowBy({ time: durationText(slowUs) }) : '',
   ...(Object.fromEntries(
-    switchKinds.map((kind): [string, Trouble] => [kind, (view) => (view[kind] ? switches[kind].state() : '')]),
+    toggleFaultKinds.map((kind): [string, Trouble] => [kind, (view) => (view[kind] ? switches[kind].state() : '')]),
   ) as Record<ToggleFaultKind, Trouble>),
-  waiting: ({ now, waiting }) => (now.up === 'paused' && waiting > 0 ? strings.waiting({ count: waiting }) : ''),
+  waiting: ({ state: now, deferredCount: waiting }) =>
+    now.up === 'paused' && waiting > 0 ? strings.waiting({ count: waiting }) : '',
 }
 
 /** What is wrong with it: slow, disk full, … */

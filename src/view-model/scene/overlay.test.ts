@@ -4,25 +4,25 @@ import { sizesFor } from './layout/sizes.ts'
 import { stages } from './layout/testing/clashes.ts'
 import { halves, pictureIn } from './overlay.ts'
 
-const figure: Visual = { is: 'figure', key: 'keys', text: '742', says: 'keys must move' }
+const figure: Visual = { is: 'figure', key: 'keys', text: '742', description: 'keys must move' }
 const ring = (key: string, count: number): Visual => ({
   is: 'place',
   key,
   as: 'ring',
   name: key,
-  things: Array.from({ length: count }, (_, i): Item => ({
+  items: Array.from({ length: count }, (_, i): Item => ({
     text: `S${i}`,
     span: [i / count, (i + 1) / count],
   })),
 })
-const row: Visual = { is: 'place', key: 'parts', as: 'row', name: 'Keys', things: [{ text: '258 stay' }] }
+const row: Visual = { is: 'place', key: 'parts', as: 'row', name: 'Keys', items: [{ text: '258 stay' }] }
 const track = (key: string, text?: string): Visual => ({
   is: 'place',
   key,
   as: 'track',
   name: key,
   ...(text !== undefined && { text }),
-  things: [
+  items: [
     { text: 'up', span: [0, 1], state: 'sure' },
     { text: 'down', span: [0.5, 0.501], state: 'out' },
     { text: 'down', span: [0.7, 0.701], state: 'out' },

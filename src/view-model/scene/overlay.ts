@@ -1,4 +1,4 @@
-import type { Figure, Collection, State, Item, Visual } from '../../core/engine/visuals.ts'
+import type { KeyFigure, Collection, ItemState, Item, Visual } from '../../core/engine/visuals.ts'
 import { translate } from '../../lib/i18n.ts'
 import type { Rect } from './layout/geometry.ts'
 import { isUpright, type Box, type Sizes } from './layout/sizes.ts'
@@ -43,7 +43,7 @@ export interface Words {
 /** A thing with a shape of its own, seen from the middle of its place. */
 interface Shape {
   readonly d: string
-  readonly state: State
+  readonly state: ItemState
   readonly text: string
   /** Where that is written; undefined: there is no room. */
   readonly at: readonly [number, number] | undefined
@@ -80,7 +80,7 @@ const lying = (place: Collection, x: number, y: number): Lying => ({
 })
 
 /** What is the same is said once. */
-const saidOf = ({ name, text, things }: Collection): string => {
+const saidOf = ({ name, text, items: things }: Collection): string => {
   const said = things.map((thing) => inState[thing.state ?? 'plain']({ text: translate(thing.text) }))
   return [translate(name), [...new Set(said)].join('; '), translate(text ?? '')]
     .filter((part) => part !== '')
@@ -88,7 +88,7 @@ const saidOf = ({ name, text, things }: Collection): string => {
 }
 
 const figured = (
-  { text, says }: Figure,
+  { text, description: says }: KeyFigure,
   place: Pick<Words, 'x' | 'y' | 'width'>,
   anchor: Words['anchor'],
   { small }: Sizes,
@@ -104,7 +104,7 @@ const LEAST = 0.02
 /** Tracks under each other, on one scale, under the figure. */
 function tracked(
   tracks: readonly Collection[],
-  figure: Figure | undefined,
+  figure: KeyFigure | undefined,
   area: Rect,
   sizes: Sizes,
 ): Omit<PictureLook, 'says'> {
@@ -124,12 +124,12 @@ function tracked(
     words: figure ? figured(figure, { x: left, y: first + small * 1.4, width: right - left }, 'start', sizes) : [],
     places: tracks.map((track, i) => {
       const y = first + head + step * (i + 0.5)
-      const isCrowded = track.things.length > MANY
+      const isCrowded = track.items.length > MANY
       return {
         ...lying(track, from, y),
         shapes: [
           { d: bar(0, long, high * 0.4), state: 'empty', text: '', at: undefined },
-          ...track.things
+          ...track.items
             .filter(({ span: [start, end] = [0, 1] }) => !isCrowded || (end - start) * long > LEAST)
             .map(({ span: [start, end] = [0, 1], state = 'plain', text: words }): Shape => ({
               // What is shorter than this nobody sees; where there are many, they must not run together.
@@ -165,7 +165,7 @@ const GAP = 0.012
 /** Rings around the figure, and rows below. */
 function ringed(
   places: readonly Collection[],
-  figure: Figure | undefined,
+  figure: KeyFigure | undefined,
   area: Rect,
   sizes: Sizes,
 ): Omit<PictureLook, 'says'> {
@@ -177,14 +177,14 @@ function ringed(
   const line = cellHeight + 6
   const written = (isSmall ? [] : rows).map((row) => ({
     row,
-    lines: linesOf(row.things, right - left, sizes),
+    lines: linesOf(row.items, right - left, sizes),
   }))
   const radius = Math.min(right - left, bottom - top - (isSmall ? 0 : LINES * line)) / 2
   const [x, y] = [(left + right) / 2, isSmall ? (top + bottom) / 2 : top + radius]
   const inner = radius * (BANDS[rings.length - 1]?.[1] ?? 0.6)
   const width = inner * 1.7
   // What the rings are stands below the figure, where all of it finds room.
-  const first = 1.9 + LINE * linesIn(figure?.says ?? '', width, small) + 0.4
+  const first = 1.9 + LINE * linesIn(figure?.description ?? '', width, small) + 0.4
   const hasNames =
     !isSmall &&
     rings.every(({ name }) => linesIn(name, width, small) === 1) &&
@@ -206,7 +206,7 @@ function ringed(
     places: [
       ...rings.map((ring, depth) => ({
         ...lying(ring, x, y),
-        shapes: arcsOf(ring.things, radius, depth, small),
+        shapes: arcsOf(ring.items, radius, depth, small),
       })),
       ...written.map(({ row, lines }) => {
         const at = foot
@@ -257,7 +257,7 @@ function linesOf(things: readonly Item[], width: number, { cell, gap }: Sizes): 
 export function pictureIn(marks: readonly Visual[], area: Rect, sizes: Sizes): PictureLook {
   const places = marks.filter((mark) => mark.is === 'place')
   const figure = marks.find((mark) => mark.is === 'figure')
-  const says = figure ? `${translate(figure.text)} ${translate(figure.says)}` : ''
+  const says = figure ? `${translate(figure.text)} ${translate(figure.description)}` : ''
   const lay = places.some(({ as }) => as === 'ring') ? ringed : tracked
   const { left, right, top, bottom } = area
   if (!figure || right - left < (bottom - top) * LOW) return { says, ...lay(places, figure, area, sizes) }

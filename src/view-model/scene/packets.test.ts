@@ -5,8 +5,10 @@ import { packetsOf, progressOf, stillProgress } from './packets.ts'
 import { flight, leader, node, protocol, world } from './testing/stage.ts'
 
 const packets = (flights: readonly InFlightMessage[], sides: readonly (readonly string[])[] = []) =>
-  packetsOf(world([node('n1', leader(1)), node('n2'), node('c1')], { flights, sides }), { protocol } as Plan, (id) =>
-    id.replace(/^n(?=\d)/, 'N'),
+  packetsOf(
+    world([node('n1', leader(1)), node('n2'), node('c1')], { inFlight: flights, sides }),
+    { protocol } as Plan,
+    (id) => id.replace(/^n(?=\d)/, 'N'),
   )
 
 test('a packet comes along in virtual time, and stands where it is held', () => {

@@ -39,14 +39,14 @@ export const isSameBirth = (a: MessageId, b: MessageId): boolean => a.sentAt ===
 export function packetsOf(world: World, plan: Plan, nameOf: NameOf): readonly PacketModel[] {
   const { protocol } = plan
   const tones = new Map<NodeId, View['kind']>(
-    world.nodes.map(({ now, client }) => [now.id, client ? 'client' : faceOf(protocol, now).kind]),
+    world.nodes.map(({ state: now, client }) => [now.id, client ? 'client' : faceOf(protocol, now).kind]),
   )
   const parting = partingOf(world, plan)
-  const byArrival = world.flights.toSorted((a, b) => a.arrivesAt - b.arrivesAt)
+  const byArrival = world.inFlight.toSorted((a, b) => a.arrivesAt - b.arrivesAt)
   const orders = new Map(byArrival.map((flight, i) => [flight, i + 1]))
-  const speakers = speakersOf(world.flights, protocol, (id) => tones.get(id) === 'client')
-  return world.flights.map((flight) => {
-    const { birth, message, heldAt } = flight
+  const speakers = speakersOf(world.inFlight, protocol, (id) => tones.get(id) === 'client')
+  return world.inFlight.map((flight) => {
+    const { messageId: birth, message, heldAt } = flight
     const { routine, carries = [] } = pillOf(protocol, message)
     const text = pillText(protocol, message, nameOf)
     const name = strings.message({ message: text, from: nameOf(birth.from), to: nameOf(birth.to) })
@@ -83,12 +83,12 @@ function speakersOf(
 ): ReadonlySet<InFlightMessage> {
   const speakers = new Map<string, InFlightMessage>()
   for (const flight of flights) {
-    const { sentAt, from, to } = flight.birth
+    const { sentAt, from, to } = flight.messageId
     const client = [from, to].find(isClient) ?? ''
     const kind = `${client}: ${pillOf(protocol, flight.message).text}`
     const other = speakers.get(kind)
-    const isFirst = !other || sentAt < other.birth.sentAt
-    if (isFirst || (sentAt === other.birth.sentAt && flight.arrivesAt > other.arrivesAt)) speakers.set(kind, flight)
+    const isFirst = !other || sentAt < other.messageId.sentAt
+    if (isFirst || (sentAt === other.messageId.sentAt && flight.arrivesAt > other.arrivesAt)) speakers.set(kind, flight)
   }
   return new Set(speakers.values())
 }

@@ -72,7 +72,7 @@ export function ownWords({ op, value }: OperationRecord, plan: Plan): string | u
 }
 
 /** Whose message made the client count it as done. */
-export function answererOf({ ret }: OperationRecord, trace: readonly TraceEvent[]): readonly NodeId[] {
+export function answererOf({ returnId: ret }: OperationRecord, trace: readonly TraceEvent[]): readonly NodeId[] {
   let event = ret === undefined ? undefined : trace[ret]
   while (event && event.kind !== 'deliver') event = trace[event.cause]
   return event ? [event.birth.from] : []

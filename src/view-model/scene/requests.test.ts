@@ -6,5 +6,5 @@ test('a new value is one that nobody has written, not by a compare-and-set eithe
   const earlier = [{ value: 2 }, { value: [2, 3] }, { value: 'Ana' }, {}]
   expect(newValue(operation, [])).toBe(1)
   expect(newValue(operation, earlier)).toBe(4)
-  expect(newValue({ ...operation, does: 'cas' }, earlier)).toEqual([3, 4])
+  expect(newValue({ ...operation, semantics: 'cas' }, earlier)).toEqual([3, 4])
 })

@@ -1,4 +1,4 @@
-import type { Micros, Op, Operation, Outcome, Protocol, Value } from '../../core/engine/protocol.ts'
+import type { Micros, Op, OperationSpec, Outcome, Protocol, Value } from '../../core/engine/protocol.ts'
 import type { Plan } from '../../core/engine/plan.ts'
 import { wasAwaited, type OperationRecord } from '../../core/engine/world.ts'
 import { fillTemplate, translate } from '../../lib/i18n.ts'
@@ -34,16 +34,16 @@ export function answerText(value: Value | undefined): string {
 /** It changes nothing: nobody minds whether it was done. */
 export function isReadOnly({ op, txn }: Op, { operations }: Protocol): boolean {
   if (txn) return txn.every((step) => step.do !== 'write')
-  const { does, changes } = operations.find((operation) => operation.op === op) ?? {}
+  const { semantics: does, changes } = operations.find((operation) => operation.op === op) ?? {}
   return does === 'read' || changes === false
 }
 
 /** A transaction is a list of steps, which no form asks for: without them it would do nothing. */
-export const isPlain = ({ does, takes }: Operation): boolean => does !== 'txn' || takes.length > 0
+export const isPlain = ({ semantics: does, takes }: OperationSpec): boolean => does !== 'txn' || takes.length > 0
 
 /** A value that nobody has written yet, by which one can see what becomes of it; a compare-and-set replaces the last one by it. */
 export function newValue(
-  { does }: Operation,
+  { semantics: does }: OperationSpec,
   earlier: readonly { readonly value?: Value | undefined }[],
 ): number | readonly [number, number] {
   const values = earlier.flatMap(({ value }) => value ?? [])
@@ -63,12 +63,12 @@ export function requestText({ op, key, value, to }: Request, plan: Plan): string
   const name = (id: string): string => nameOf(plan, id)
   const operation = plan.protocol.operations.find((one) => one.op === op)
   const about = key === undefined ? '' : name(key)
-  const sentence = operation?.says
+  const sentence = operation?.template
   // What is left out is for the protocol to choose: nothing is said of it.
   const isWhole =
     (key !== undefined || !sentence?.includes('{key}')) && (value !== undefined || !sentence?.includes('{value}'))
   if (sentence !== undefined && isWhole) {
-    const given = operation?.names?.in === 'value' ? idsIn(value) : value
+    const given = operation?.serverArgument?.in === 'value' ? idsIn(value) : value
     const values = Array.isArray(given) ? listOf(given.map((each) => name(valueText(each)))) : name(valueText(given))
     return fillTemplate(translate(sentence), {
       key: about,
@@ -77,8 +77,8 @@ export function requestText({ op, key, value, to }: Request, plan: Plan): string
     })
   }
   // `insert Ana`, and `3 = Ana` once the service has given the row its key.
-  const isKeyless = key === undefined && operation?.does === 'write' && !operation.takes.includes('key')
-  const plain = isKeyless ? undefined : deedText(operation?.does ?? op, key ?? '', value)
+  const isKeyless = key === undefined && operation?.semantics === 'write' && !operation.takes.includes('key')
+  const plain = isKeyless ? undefined : deedText(operation?.semantics ?? op, key ?? '', value)
   if (plain !== undefined) return plain
   const label = translate(operation?.label ?? op).toLowerCase()
   const what = [about, ...(value === undefined ? [] : [valueText(value)])].filter(Boolean).join(' ')
@@ -87,7 +87,7 @@ export function requestText({ op, key, value, to }: Request, plan: Plan): string
 
 /** What is appended says enough: a run seldom has more than one list. */
 export function shortRequest(op: Request, plan: Plan): string {
-  const { does, says: own } = plan.protocol.operations.find((operation) => operation.op === op.op) ?? {}
+  const { semantics: does, template: own } = plan.protocol.operations.find((operation) => operation.op === op.op) ?? {}
   const { key: _key, ...keyless } = op
   return requestText(own === undefined && (does === 'append' || does === 'add') ? keyless : op, plan)
 }
@@ -181,7 +181,7 @@ export function callText({ does, key, input, output, outcome }: Done): string {
 
 /** The same of a call of a run, in the protocol's own words. */
 export function recordText(record: OperationRecord, plan: Plan): string {
-  const does = plan.protocol.operations.find(({ op }) => op === record.op.op)?.does
+  const does = plan.protocol.operations.find(({ op }) => op === record.op.op)?.semantics
   if (does === 'txn' && record.outcome === 'ok') return stepsText(record.value)
   return answered(requestText(record.op, plan), record, does)
 }

@@ -173,9 +173,9 @@ const stills = new WeakMap<World, Still>()
 function stillOf({ world, plan, trace, traced, endangered, hidden }: SceneInput): Still {
   const known = stills.get(world)
   if (known && known.endangered === endangered && known.hidden === hidden) return known
-  const names = new Map(world.nodes.map(({ now }) => [now.id, nameOf(plan, now.id)]))
+  const names = new Map(world.nodes.map(({ state: now }) => [now.id, nameOf(plan, now.id)]))
   const named: NameOf = (id) => names.get(id) ?? id
-  const clients = new Set(world.nodes.filter((view) => view.client).map((view) => view.now.id))
+  const clients = new Set(world.nodes.filter((view) => view.client).map((view) => view.state.id))
   const isOpen = ({ from, to }: Pick<MessageId, 'from' | 'to'>) => !hidden?.has(from) && !hidden?.has(to)
   const isCovered = hidden !== undefined && hidden === coveredIn(plan)
   const ties = tiesOf(world, plan, hidden)
@@ -185,12 +185,14 @@ function stillOf({ world, plan, trace, traced, endangered, hidden }: SceneInput)
     plan,
     named,
     turnedTo,
-    ties.some(({ ends }) => ends.length > 1),
+    ties.some(({ nodeIds: ends }) => ends.length > 1),
   ).map((link) => (isOpen({ from: link.a, to: link.b }) ? link : unhurt(link)))
   // Once a cut is healed, nothing tells any more of what it stopped.
   const whole = new Set(links.flatMap(({ a, b, state }) => (state === 'whole' ? [pairKey(a, b)] : [])))
   const isHealed = ({ why, birth }: Ending) => why === 'blocked' && whole.has(pairKey(birth.from, birth.to))
-  const downs = new Set(world.nodes.flatMap(({ now }) => (now.up === 'down' && !hidden?.has(now.id) ? now.id : [])))
+  const downs = new Set(
+    world.nodes.flatMap(({ state: now }) => (now.up === 'down' && !hidden?.has(now.id) ? now.id : [])),
+  )
   const still: Still = {
     nodes: looksOf(world, plan.protocol, named, endangered, plan.scenario.stage).map((look) =>
       hidden?.has(look.id) ? silent(look, isCovered ? strings.covered() : strings.silent()) : look,
@@ -224,7 +226,7 @@ function stillOf({ world, plan, trace, traced, endangered, hidden }: SceneInput)
 /** Each once, as the first one who is up knows of it. */
 function tiesOf({ nodes }: World, { protocol }: Plan, hidden: SceneInput['hidden']): readonly NodeGroup[] {
   const ties = new Map<string, NodeGroup>()
-  for (const { now } of nodes) {
+  for (const { state: now } of nodes) {
     if (now.up !== 'up' || hidden?.has(now.id)) continue
     for (const mark of marksOf(protocol, now)) if (mark.is === 'tie' && !ties.has(mark.key)) ties.set(mark.key, mark)
   }

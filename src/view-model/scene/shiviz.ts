@@ -1,4 +1,4 @@
-import { millis } from '../../core/engine/protocol.ts'
+import { microsToMs } from '../../core/engine/protocol.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 import { nameOf } from './display-names.ts'
 import { narrate, type Story } from './narrate.ts'
@@ -24,7 +24,7 @@ export function writeShiViz(story: Story): string {
       const clock = { ...before, [host]: (before[host] ?? 0) + 1 }
       clocks.set(host, clock)
       if (event.kind === 'send') sent.set(event.id, clock)
-      return [`${host} ${JSON.stringify(clock)}`, `${millis(event.at)} ms: ${text}`]
+      return [`${host} ${JSON.stringify(clock)}`, `${microsToMs(event.at)} ms: ${text}`]
     })
   })
   return [...header, ...lines].join('\n')

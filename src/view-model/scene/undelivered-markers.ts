@@ -1,5 +1,5 @@
 import type { Micros, Protocol } from '../../core/engine/protocol.ts'
-import type { Loss } from '../../core/engine/trace.ts'
+import type { LossReason } from '../../core/engine/trace.ts'
 import type { Ending } from './undelivered.ts'
 import { pillText } from './node-face.ts'
 import type { Point } from './layout/geometry.ts'
@@ -11,7 +11,7 @@ import { along, flown, type Way } from './link-geometry.ts'
 /** Where a message ended, and why; it fades. */
 export interface End extends Point {
   readonly key: string
-  readonly why: Loss
+  readonly why: LossReason
   readonly text: string
   /** Where the message set out. */
   readonly from: Point
@@ -82,10 +82,10 @@ const endingTexts = {
   lost: { word: strings.lost, title: strings.wasLost },
   dropped: { word: strings.dropped, title: strings.wasDropped },
   refused: { word: strings.notReceived, title: strings.wasRefused },
-} as const satisfies Record<Loss, unknown>
+} as const satisfies Record<LossReason, unknown>
 
 /** `not received`. */
-export const endingWord = (why: Loss): string => endingTexts[why].word()
+export const endingWord = (why: LossReason): string => endingTexts[why].word()
 
 function pointOf({ why, progress }: Ending, way: Way): Point {
   if (why === 'blocked') return way.barrier

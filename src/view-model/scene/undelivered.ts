@@ -1,8 +1,8 @@
 import type { Micros } from '../../core/engine/protocol.ts'
-import type { TraceEvent, TraceOf } from '../../core/engine/trace.ts'
+import type { TraceEvent, TraceEventOf } from '../../core/engine/trace.ts'
 
 /** A message that ended without arriving. */
-export type Ending = TraceOf<'gone'>
+export type Ending = TraceEventOf<'gone'>
 
 /** How far back a look at the trace goes: enough for a busy cluster, and bounded. */
 const MOST_EVENTS = 3000

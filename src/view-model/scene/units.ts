@@ -1,14 +1,14 @@
-import { millis, type Micros, type Protocol } from '../../core/engine/protocol.ts'
+import { microsToMs, type Micros, type Protocol } from '../../core/engine/protocol.ts'
 import { strings } from './strings.ts'
 
 /** The protocol, of which it matters what its seconds stand for. */
-type Counting = Pick<Protocol, 'secondIs'>
+type Counting = Pick<Protocol, 'timeUnit'>
 
 const DAY_S = 86_400
 
 /** `50 ms`, `1.5 s`; `14 days`, `12 h` where a second stands for a day: as short as it can be said. */
-export function durationText(us: Micros, { secondIs }: Counting = {}): string {
-  const ms = Math.abs(millis(us))
+export function durationText(us: Micros, { timeUnit: secondIs }: Counting = {}): string {
+  const ms = Math.abs(microsToMs(us))
   if (secondIs === 'day') return daysText(ms / 1000)
   if (ms >= 1000) return strings.seconds({ number: trimmed(ms / 1000, 1) })
   return strings.milliseconds({ number: trimmed(ms, ms < 10 ? 2 : 0) })

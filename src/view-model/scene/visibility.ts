@@ -1,7 +1,7 @@
 import type { NodeId } from '../../core/engine/protocol.ts'
 import type { Plan } from '../../core/engine/plan.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
-import type { Staging } from '../../core/engine/scenario.ts'
+import type { StageOptions } from '../../core/engine/scenario.ts'
 import type { World } from '../../core/engine/world.ts'
 import { faceOf } from './node-face.ts'
 import { roleText } from './nodes.ts'
@@ -11,7 +11,7 @@ import { roleText } from './nodes.ts'
 const worlds = memoizeWeak((world: World, plan: Plan): World => {
   const without = new Set(plan.scenario.stage?.without)
   const nodes = world.nodes.filter(
-    ({ now, client }) => !without.has(now.id) && (client || !without.has(roleText(faceOf(plan.protocol, now)))),
+    ({ state: now, client }) => !without.has(now.id) && (client || !without.has(roleText(faceOf(plan.protocol, now)))),
   )
   const covered = coveredIn(plan)
   if (!covered) return { ...world, nodes }
@@ -27,7 +27,7 @@ export const onStage = (world: World, plan: Plan): World =>
 /** A thread would tell what has become of those who are covered. */
 export const hasThread = (plan: Plan): boolean => plan.scenario.stage?.thread !== false && !coveredIn(plan)
 
-const covers = memoizeWeak((staging: Staging): ReadonlySet<NodeId> => new Set(staging.covered))
+const covers = memoizeWeak((staging: StageOptions): ReadonlySet<NodeId> => new Set(staging.covered))
 
 /** Of whom nothing is shown but that they are there; the same set each time. Undefined: the scenario covers nobody. */
 export function coveredIn({ scenario: { stage } }: Plan): ReadonlySet<NodeId> | undefined {

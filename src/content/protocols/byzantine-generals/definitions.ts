@@ -1,4 +1,4 @@
-import type { Boot, NodeId } from '../../../core/engine/protocol.ts'
+import type { BootInfo, NodeId } from '../../../core/engine/protocol.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
@@ -41,7 +41,7 @@ export interface General {
   readonly does: Plan | null
 }
 
-export function boot({ self, members, disk: left }: Boot<never>): General {
+export function boot({ self, members, disk: left }: BootInfo<never>): General {
   const disk = (left as General['disk'] | undefined) ?? { number: 0 }
   return { self, members, disk, number: disk.number, voices: {}, does: null }
 }

@@ -3,6 +3,6 @@ import { protocol } from './protocol.ts'
 
 survives('whatever is lost, late or dead: as long as nobody lies, nobody goes astray', {
   protocol,
-  weather: ({ one }) => ({ nodes: one('nodes', [3, 4, 7]), network: { delayMs: [1, 10], lossPct: 2 } }),
+  weather: ({ pick: one }) => ({ nodes: one('nodes', [3, 4, 7]), network: { delayMs: [1, 10], lossPct: 2 } }),
   often: { 'messages between them': [100, ({ measure }) => measure('wordsHeard')] },
 })

@@ -71,10 +71,10 @@ const keeps = (
   step(before, event, was, after) {
     const h = follow(before, event, was, after)
     const violation = h === null || h.did === before?.did ? undefined : breach(h)
-    return violation ? { h, violation } : { h }
+    return violation ? { state: h, violation } : { state: h }
   },
   // Another order is another matter.
-  isOver: (_violation, _before, _after, h) => h === null || breach(h) === undefined,
+  isResolved: (_violation, _before, _after, h) => h === null || breach(h) === undefined,
   whyOpen(h) {
     const waiting = h?.officers.find((officer) => h.did[officer] === undefined && !h.liars.includes(officer))
     return waiting && `${waiting} has not made up its mind.`
@@ -102,7 +102,7 @@ export const invariants = [
         nodes: [commander, officer],
       }
     }),
-    whyUntested: (h: Council | null) =>
+    whyVacuous: (h: Council | null) =>
       isHonest(h) ? undefined : h === null ? 'Nobody has given an order.' : `${h.commander} lied.`,
   },
 ]

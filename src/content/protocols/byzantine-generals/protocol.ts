@@ -14,14 +14,14 @@ export const protocol = defineProtocol(generals, rules, {
   title: 'Byzantine generals',
   leaderTitle: null,
   operations: [
-    { op: 'attack', label: 'Have them attack', by: 'client', takes: [], says: 'have them attack' },
-    { op: 'retreat', label: 'Have them retreat', by: 'client', takes: [], says: 'have them retreat' },
+    { op: 'attack', label: 'Have them attack', by: 'client', takes: [], template: 'have them attack' },
+    { op: 'retreat', label: 'Have them retreat', by: 'client', takes: [], template: 'have them retreat' },
   ],
   invariants,
-  measures,
+  metrics: measures,
   view,
   label,
-  marks,
+  visuals: marks,
   replicates: false,
   start: boot,
   chart: {

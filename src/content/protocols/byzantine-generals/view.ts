@@ -1,5 +1,5 @@
-import type { Label, NodeState, View } from '../../../core/engine/protocol.ts'
-import { rowOf, type Visual, type State } from '../../../core/engine/visuals.ts'
+import type { MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
+import { createRow, type Visual, type ItemState } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { isCommander } from './rules.ts'
 import { isTied } from './definitions.ts'
@@ -14,24 +14,24 @@ export const view = ({ context }: NodeState<General>): View => ({
 
 /** What an officer has heard, and from whom. */
 export const marks = ({ context: general }: NodeState<General>): readonly Visual[] => [
-  rowOf(
+  createRow(
     'voices',
     'Was told',
     general.members.flatMap((id) => {
       const plan = general.voices[id]
       if (plan === undefined) return []
-      return [{ at: id, text: plan, state: stateOf(general, plan), says: `${id} says: ${plan}.` }]
+      return [{ at: id, text: plan, state: stateOf(general, plan), description: `${id} says: ${plan}.` }]
     }),
   ),
 ]
 
-function stateOf(general: General, plan: Plan): State {
+function stateOf(general: General, plan: Plan): ItemState {
   if (general.does === null) return 'open'
   if (isTied(general)) return 'doubt'
   return plan === general.does ? 'plain' : 'out'
 }
 
-export function label(sent: GeneralsMessage | ClientMessage): Label | undefined {
+export function label(sent: GeneralsMessage | ClientMessage): MessageLabel | undefined {
   switch (sent.type) {
     case 'order':
       return { text: `${sent.plan}!`, routine: false }

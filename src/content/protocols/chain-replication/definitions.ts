@@ -1,4 +1,4 @@
-import type { Boot, Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
+import type { BootInfo, Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
@@ -86,7 +86,7 @@ export interface Node {
 }
 
 /** The first node is the master; the others stand in a row as they are listed. */
-export function boot({ self, members, disk }: Boot<never>): Node {
+export function boot({ self, members, disk }: BootInfo<never>): Node {
   const chain = members.slice(1)
   const lineup = { epoch: 1, chain, full: chain.length }
   return {

@@ -11,7 +11,7 @@ import type { Node } from './definitions.ts'
  */
 const storms: Storms = {
   protocol,
-  weather: ({ one }) => ({
+  weather: ({ pick: one }) => ({
     nodes: one('nodes', [3, 4, 5]),
     network: { delayMs: [1, 20], clientDelayMs: [1, 10] },
     knobs: {
@@ -30,7 +30,7 @@ const storms: Storms = {
 const clientsStillAsked = 'clients still had much to ask when the servers were compared'
 
 const lineupOf = ({ world }: Survived) => {
-  const [master] = world.nodes.map(({ now }) => now.context as Node)
+  const [master] = world.nodes.map(({ state: now }) => now.context as Node)
   return master?.disk.lineup ?? { epoch: 0, chain: [], full: 0 }
 }
 

@@ -1,4 +1,4 @@
-import { empty, push, slice, type Chunks } from '../../../core/engine/chunked-list.ts'
+import { emptyChunkedList, chunkedPush, chunkedSlice, type ChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { Invariant, NodeId, StepInfo } from '../../../core/engine/protocol.ts'
 import type { RequestMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { Node } from './definitions.ts'
@@ -36,7 +36,7 @@ const updatePropagation: Invariant<Disks, Node> = {
   start: (nodes) => Object.fromEntries(nodes.map(({ id, context }) => [id, context.disk])),
   step(h, _event, before, { id, context }) {
     const [was, disk] = [before.context.disk, context.disk]
-    if (disk === was) return { h }
+    if (disk === was) return { state: h }
     const compared = disk.lineup === was.lineup && isExtended(was, disk) ? was.hist.length : 0
     const next = { ...h, [id]: disk }
     const { chain } = disk.lineup
@@ -51,7 +51,7 @@ const updatePropagation: Invariant<Disks, Node> = {
       if (!update) continue
       const instead = next[i]?.hist[position] ? 'another one' : 'none'
       return {
-        h: next,
+        state: next,
         violation: {
           why: `${j} had an update at a place where ${i}, which stood before it in the chain, had ${instead}.`,
           nodes: [i, j],
@@ -59,9 +59,9 @@ const updatePropagation: Invariant<Disks, Node> = {
         },
       }
     }
-    return { h: next }
+    return { state: next }
   },
-  isOver: ({ nodes: [i = '', j = ''] }, _before, _after, h) => mismatchOf(h, i, j) < 0,
+  isResolved: ({ nodes: [i = '', j = ''] }, _before, _after, h) => mismatchOf(h, i, j) < 0,
 }
 
 /** The updates for which this step sends an OK: the tail for those that it stores, the head for a repeated request. */
@@ -88,7 +88,7 @@ function lastMissing(updates: readonly Update[], hist: readonly Update[]): Updat
 }
 
 interface Acknowledged {
-  readonly updates: Chunks<Update>
+  readonly updates: ChunkedList<Update>
   /** For each server, the length of the prefix of `updates` that it is known to hold. */
   readonly held: Readonly<Record<NodeId, number>>
 }
@@ -97,16 +97,16 @@ interface Acknowledged {
 const queriesSeeAll: Invariant<Acknowledged, Node> = {
   id: 'queries-see-acknowledged',
   title: 'A query sees every update that was acknowledged before',
-  start: () => ({ updates: empty(), held: {} }),
+  start: () => ({ updates: emptyChunkedList(), held: {} }),
   step(known, event, { context: before }, { id, context: after }) {
-    const updates = acknowledgedIn(event, before, after).reduce(push, known.updates)
+    const updates = acknowledgedIn(event, before, after).reduce(chunkedPush, known.updates)
     const held = isExtended(before.disk, after.disk) ? known.held : { ...known.held, [id]: 0 }
     const h = updates === known.updates && held === known.held ? known : { updates, held }
-    if (after.queries <= before.queries) return { h }
-    const missed = lastMissing(slice(updates, held[id]), after.disk.hist)
-    if (!missed) return { h: { updates, held: { ...held, [id]: updates.length } } }
+    if (after.queries <= before.queries) return { state: h }
+    const missed = lastMissing(chunkedSlice(updates, held[id]), after.disk.hist)
+    if (!missed) return { state: { updates, held: { ...held, [id]: updates.length } } }
     const why = `${id} answered a query without the update ${updateText(missed)}, which had been acknowledged.`
-    return { h, violation: { why, nodes: [id] } }
+    return { state: h, violation: { why, nodes: [id] } }
   },
 }
 

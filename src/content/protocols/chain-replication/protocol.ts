@@ -15,22 +15,22 @@ export const protocol = defineProtocol(chainReplication, rules, {
   title: 'Chain replication',
   leaderTitle: 'head of the chain',
   operations: [
-    { op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'], does: 'write' },
-    { op: 'read', label: 'Read', by: 'client', takes: ['key'], does: 'read' },
+    { op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'], semantics: 'write' },
+    { op: 'read', label: 'Read', by: 'client', takes: ['key'], semantics: 'read' },
   ],
   invariants,
-  further: [
+  optionalChecks: [
     { check: 'somebody-leads' },
     { check: 'sure-entries-agree' },
     { check: 'copies-catch-up' },
     { check: 'enough-answered' },
   ],
-  measures: [],
+  metrics: [],
   view,
-  marks,
+  visuals: marks,
   label,
   replica,
-  keepsCopies: ({ leaf }) => leaf.path !== 'master',
+  isReplica: ({ leaf }) => leaf.path !== 'master',
   start: boot,
   whenDiskIsFull: 'refuse',
   chart: {

@@ -1,4 +1,4 @@
-import { micros, millis } from '../../../core/engine/protocol.ts'
+import { msToMicros, microsToMs } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import { chainReplication } from './definitions.ts'
 import type { Config, Decision, Event, Lineup, Node, On, Update } from './definitions.ts'
@@ -188,7 +188,7 @@ export function takeLineup(node: Node, event: On<'lineup'>): Decision {
   if (place < 0) return leave(node, lineup)
   const isNew = epoch > disk.lineup.epoch
   const isNews = isNew || full > disk.lineup.full
-  const until = isLeased ? askedAt + micros(event.config.leaseMs) : 0
+  const until = isLeased ? askedAt + msToMicros(event.config.leaseMs) : 0
   const next: Node = {
     ...node,
     disk: isNews ? { ...disk, lineup, isCurrent: disk.isCurrent || place < full } : disk,
@@ -274,7 +274,7 @@ const tell = (to: NodeId, lineup: Lineup, askedAt: Micros, isLeased = false): En
 /** The master counts from the grant, and longer than the lease lasts. */
 function isOver({ disk, grantedAt }: Node, mono: Micros, { rules, leaseMs, clockMarginPct }: Config): boolean {
   if (disk.holder === null || !rules['tail-has-lease']) return true
-  return mono >= grantedAt + Math.ceil((micros(leaseMs) * (100 + clockMarginPct)) / 100)
+  return mono >= grantedAt + Math.ceil((msToMicros(leaseMs) * (100 + clockMarginPct)) / 100)
 }
 
 /** Extending a Chain. Simpler than the paper's way: the old tail is none at once, so queries wait until the new one knows all. */
@@ -295,7 +295,7 @@ export function missSigns(node: Node, { mono, config }: On<'silenceTimeout'>): D
   const { epoch, chain, full } = node.disk.lineup
   const again = startTimer('silence', config.beatMs)
   const silentFor = (id: NodeId): Micros => mono - (node.heardAt[id] ?? mono)
-  const isHeard = (id: NodeId): boolean => silentFor(id) < micros(config.timeoutMs)
+  const isHeard = (id: NodeId): boolean => silentFor(id) < msToMicros(config.timeoutMs)
   const lineup: Lineup = {
     epoch: epoch + 1,
     chain: chain.filter(isHeard),
@@ -304,7 +304,7 @@ export function missSigns(node: Node, { mono, config }: On<'silenceTimeout'>): D
   if (lineup.chain.length === chain.length || lineup.full === 0) return { effects: [again] }
   const told = chain
     .filter((id) => !isHeard(id))
-    .map((peer) => note('removes', { peer, silentMs: Math.round(millis(silentFor(peer))) }))
+    .map((peer) => note('removes', { peer, silentMs: Math.round(microsToMs(silentFor(peer))) }))
   const { patch = {}, effects = [] } = reconfigure(node, lineup, told)
   return { patch, effects: [...effects, again] }
 }

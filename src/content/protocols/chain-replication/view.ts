@@ -1,5 +1,5 @@
-import type { Copy, Label, NodeState, View } from '../../../core/engine/protocol.ts'
-import { rowOf, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import type { ReplicaEntry, MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
+import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { ChainMessage, Node, Update } from './definitions.ts'
 
@@ -35,12 +35,12 @@ export function marks({ leaf, context }: NodeState<Node>): readonly Visual[] {
         is: 'tie',
         key: 'chain',
         as: 'chain',
-        ends: lineup.chain,
-        says: 'The chain, from its head to its tail',
+        nodeIds: lineup.chain,
+        description: 'The chain, from its head to its tail',
       },
     ]
   return [
-    rowOf(
+    createRow(
       'log',
       'Log',
       hist.map((update) => thing(update, update.index <= stored)),
@@ -54,23 +54,23 @@ const thing = (update: Update, isStored: boolean): Item => ({
   at: update.index,
   text: textOf(update),
   state: isStored ? 'sure' : 'open',
-  says: `Update ${update.index}: ${textOf(update)}; ${isStored ? 'confirmed by the tail' : 'not confirmed by the tail'}.`,
+  description: `Update ${update.index}: ${textOf(update)}; ${isStored ? 'confirmed by the tail' : 'not confirmed by the tail'}.`,
   op: update.id,
 })
 
-export function replica({ context }: NodeState<Node>): readonly Copy[] {
+export function replica({ context }: NodeState<Node>): readonly ReplicaEntry[] {
   const { hist, stored } = context.disk
   return hist.map(({ index, id, key, value }) => ({
     key,
     value,
     op: id,
-    fate: index <= stored ? 'committed' : 'stored',
+    state: index <= stored ? 'committed' : 'stored',
   }))
 }
 
 // ---------------------------------------------------------------- messages
 
-export function label(sent: ChainMessage | ClientMessage): Label | undefined {
+export function label(sent: ChainMessage | ClientMessage): MessageLabel | undefined {
   switch (sent.type) {
     case 'append': {
       const [first, second] = sent.updates

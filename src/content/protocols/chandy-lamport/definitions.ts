@@ -1,4 +1,4 @@
-import type { Boot, NodeId } from '../../../core/engine/protocol.ts'
+import type { BootInfo, NodeId } from '../../../core/engine/protocol.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
@@ -87,7 +87,7 @@ export interface Bank {
   readonly disk: Books
 }
 
-export const boot = ({ self, members, disk, config }: Boot<ConfigOf<typeof money>>): Bank => ({
+export const boot = ({ self, members, disk, config }: BootInfo<ConfigOf<typeof money>>): Bank => ({
   self,
   others: members.filter((id) => id !== self),
   disk: (disk as Books | undefined) ?? {

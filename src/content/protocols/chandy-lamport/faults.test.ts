@@ -6,7 +6,7 @@ import { protocol } from './protocol.ts'
 /** Payments all the time, and a count now and then. */
 const storms: Storms = {
   protocol,
-  weather: ({ one }) => ({
+  weather: ({ pick: one }) => ({
     nodes: one('nodes', [2, 3, 5]),
     workload: [
       { client: 'c1', op: 'pay', value: 20, poissonPerSecond: 60, untilMs: 2000 },

@@ -62,11 +62,11 @@ const countsAll: Invariant<Counting, Bank> = {
     const away = inFlightAfter(before.away, event, was, is)
     const h = away === before.away ? before : { ...before, away }
     const found = finishedIn(was, is)
-    if (!found) return { h }
+    if (!found) return { state: h }
     const counted = { ...h, isCounted: true }
-    if (found.sum === h.money) return { h: counted }
+    if (found.sum === h.money) return { state: counted }
     const why = `${is.id} counted ${found.sum}, but the banks began with ${h.money}${awayText(h)}.`
-    return { h: counted, violation: { why, nodes: [is.id] } }
+    return { state: counted, violation: { why, nodes: [is.id] } }
   },
   whyOpen: ({ isCounted }) => (isCounted ? undefined : 'No count is over yet.'),
 }

@@ -1,5 +1,5 @@
-import type { Label, NodeState, View } from '../../../core/engine/protocol.ts'
-import { rowOf, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import type { MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
+import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { Bank, MoneyMessage } from './definitions.ts'
 
@@ -12,21 +12,21 @@ export const view = ({ context }: NodeState<Bank>): View => ({
 export function marks({ context: { disk } }: NodeState<Bank>): readonly Visual[] {
   const part = disk.parts.at(-1)
   const had: readonly Item[] = part
-    ? [{ at: 'had', text: `${part.had}`, says: `It had ${part.had} when it was counted.` }]
+    ? [{ at: 'had', text: `${part.had}`, description: `It had ${part.had} when it was counted.` }]
     : []
   const arrived: readonly Item[] = part?.arrived
     ? [
         {
           at: 'on the way',
           text: `+ ${part.arrived}`,
-          says: `${part.arrived} was on its way here when the banks were counted.`,
+          description: `${part.arrived} was on its way here when the banks were counted.`,
         },
       ]
     : []
-  return [rowOf('counted', 'Counted', [...had, ...arrived])]
+  return [createRow('counted', 'Counted', [...had, ...arrived])]
 }
 
-export function label(sent: MoneyMessage | ClientMessage): Label | undefined {
+export function label(sent: MoneyMessage | ClientMessage): MessageLabel | undefined {
   switch (sent.type) {
     case 'payment':
       return { text: `${sent.amount}`, routine: false }

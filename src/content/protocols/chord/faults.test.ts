@@ -9,7 +9,7 @@ import type { Peer } from './definitions.ts'
 /** On links that lose nothing by themselves: who misses an answer passes a peer over for a while, though it is well. */
 const storms: Storms = {
   protocol,
-  weather: ({ one }) => ({
+  weather: ({ pick: one }) => ({
     nodes: one('nodes', [5, 9, 16]),
     network: { delayMs: [1, 20], clientDelayMs: [1, 10] },
   }),
@@ -31,7 +31,9 @@ survives('once the dead are back, all stand in one circle again', {
     endMs: 12_000,
   }),
   and({ world }) {
-    const peers = world.nodes.flatMap(({ now, client }) => (client || now.up !== 'up' ? [] : [now.context as Peer]))
+    const peers = world.nodes.flatMap(({ state: now, client }) =>
+      client || now.up !== 'up' ? [] : [now.context as Peer],
+    )
     const following = peers.map((_, i) => peers[(i + 1) % peers.length]?.self)
     if (peers.length > 1) expect(peers.map(successorOf)).toEqual(following)
   },

@@ -29,9 +29,9 @@ const halvesTheWay: Invariant<Missed, Peer> = {
     const { members } = peer.context
     // A restarted peer does not know its predecessor yet. Its search for one of its own keys goes round the ring, which takes one more step.
     const most = stepsAmong(members.length) + (found?.way[0] === peer.id ? 1 : 0)
-    if (h.length > 0 || !found || stepsOf(found) <= most) return { h }
+    if (h.length > 0 || !found || stepsOf(found) <= most) return { state: h }
     const why = `It took ${stepsOf(found)} steps to find ${peer.id}; among ${members.length} peers ${most} ${most === 1 ? 'is' : 'are'} enough.`
-    return { h, violation: { why, nodes: [peer.id] } }
+    return { state: h, violation: { why, nodes: [peer.id] } }
   },
 }
 
@@ -43,9 +43,9 @@ const oneDeathPartsNobody: Invariant<Missed, Peer> = {
   step(before, _event, _last, peer) {
     const h = withSilent(before, peer)
     const { context, id } = peer
-    if (h === before || h.length > 1 || context.members.length < 3 || !isStuck(context)) return { h }
+    if (h === before || h.length > 1 || context.members.length < 3 || !isStuck(context)) return { state: h }
     const why = `${h.join()} did not answer, and ${id} knew nobody else that followed it.`
-    return { h, violation: { why, nodes: [id, ...h] } }
+    return { state: h, violation: { why, nodes: [id, ...h] } }
   },
 }
 

@@ -1,9 +1,9 @@
-import type { Boot, NodeId } from '../../../core/engine/protocol.ts'
+import type { BootInfo, NodeId } from '../../../core/engine/protocol.ts'
 import { BITS, fingerPoint, isUpTo, pointOf } from './circle.ts'
 import type { Config, Peer } from './definitions.ts'
 
 /** It knows the circle as it is when all are well, and nothing of what has happened since. */
-export function boot({ self, members, config }: Boot<Config>): Peer {
+export function boot({ self, members, config }: BootInfo<Config>): Peer {
   const before = members.at(members.indexOf(self) - 1)
   return {
     self,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import { play } from '../../../core/engine/testing/play.ts'
+import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { finish } from '../../../runtime/verdicts.ts'
 import { broken, cluster } from '../testing/cluster.ts'
 import { pointOf, pointOfKey } from './circle.ts'
@@ -28,7 +28,7 @@ describe('§4.3 searching', () => {
   test.each([1, 2, 3, 7, 16, 64])('among %i peers each point has one owner', (nodes) => {
     const peers = named(nodes)
     const owners = [...keys.keys()].map((_, point) => peers.find((id) => pointOf(peers, id) >= point) ?? 'n1')
-    expect(play(searches(nodes), protocol).answers()).toEqual(owners)
+    expect(runTestScenario(searches(nodes), protocol).responses()).toEqual(owners)
     expect(broken(searches(nodes), protocol)).toEqual([])
   })
 
@@ -42,7 +42,7 @@ describe('§4.3 searching', () => {
 test('a rule that is switched on tells at once', () => {
   const script: Scenario['script'] = [{ atMs: 3000, do: 'set', rule: 'fingers', on: true }]
   const change = { nodes: 16, knobs: quiet, rulesOff: ['fingers'], script }
-  const run = play(cluster(protocol, { ...change, workload: [find(100, 60), find(4000, 60)] }), protocol)
+  const run = runTestScenario(cluster(protocol, { ...change, workload: [find(100, 60), find(4000, 60)] }), protocol)
   expect(run.outcomes()).toEqual(['ok@154', 'ok@44'])
 })
 
@@ -55,25 +55,25 @@ const crash = (atMs: number, ...nodes: readonly string[]): Scenario['script'] =>
   nodes.map((node) => ({ atMs, do: 'crash', node }))
 
 describe('§5.2 peers that fail', () => {
-  const among16 = (change: Partial<Scenario>) => play(cluster(protocol, { nodes: 16, ...change }), protocol)
+  const among16 = (change: Partial<Scenario>) => runTestScenario(cluster(protocol, { nodes: 16, ...change }), protocol)
 
   test('the part of a dead peer goes to the next one', () => {
     const run = among16({ knobs: quiet, workload: [find(200, 35)], script: crash(100, 'n10') })
-    expect([run.answers(), run.notes('passesOver')]).toEqual([['n11'], ['passesOver n9@412']])
+    expect([run.responses(), run.notes('passesOver')]).toEqual([['n11'], ['passesOver n9@412']])
   })
 
   test('three neighbours that die together part the circle, as long as nobody knows a fourth', () => {
     const script = crash(100, 'n10', 'n11', 'n12')
     const change = { workload: [find(200, 35)], script }
     expect(among16({ ...change, knobs: quiet }).outcomes()).toEqual(['failed@614'])
-    expect(among16({ ...change, knobs: { ...quiet, successors: 4 } }).answers()).toEqual(['n13'])
+    expect(among16({ ...change, knobs: { ...quiet, successors: 4 } }).responses()).toEqual(['n13'])
   })
 
   test('§5.1 after a while searches no longer meet the dead, and then those that are back', () => {
     const back: Scenario['script'] = [{ atMs: 8000, do: 'restart', node: 'n10' }]
     const script = [...crash(100, 'n10'), ...back]
     const run = among16({ workload: [find(7000, 35), find(15_000, 35)], script, endMs: 16_000 })
-    expect([run.answers(), run.outcomes()]).toEqual([
+    expect([run.responses(), run.outcomes()]).toEqual([
       ['n11', 'n10'],
       ['ok@24', 'ok@24'],
     ])

@@ -1,5 +1,5 @@
-import type { Label, NodeId, NodeState, View } from '../../../core/engine/protocol.ts'
-import { rowOf, type Visual } from '../../../core/engine/visuals.ts'
+import type { MessageLabel, NodeId, NodeState, View } from '../../../core/engine/protocol.ts'
+import { createRow, type Visual } from '../../../core/engine/visuals.ts'
 import { clientView } from '../../../core/protocol-kit/client.ts'
 import type { ClientContext } from '../../../core/protocol-kit/client.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
@@ -21,12 +21,12 @@ export function marks(node: NodeState<Peer>): readonly Visual[] {
   const { self, members, successors, fingers } = node.context
   const known = [...new Set([...successors, ...fingers])].filter((id) => id !== self)
   return [
-    rowOf(
+    createRow(
       'knows',
       'Knows',
       known.map((id) => {
         const far = distance(pointOf(members, self), pointOf(members, id))
-        return { at: `+${far}`, text: id, says: `${self} knows ${id}, ${far} points further on.` }
+        return { at: `+${far}`, text: id, description: `${self} knows ${id}, ${far} points further on.` }
       }),
     ),
   ]
@@ -38,10 +38,10 @@ const isClient = (node: NodeState): boolean => node.role === 'client'
 function marksOfClient({ context }: NodeState): readonly Visual[] {
   const ends = (context as ClientContext).memory as readonly NodeId[]
   if (ends.length < 2) return []
-  return [{ is: 'tie', key: 'way', as: 'chain', ends, says: 'The way of the search' }]
+  return [{ is: 'tie', key: 'way', as: 'chain', nodeIds: ends, description: 'The way of the search' }]
 }
 
-export function label(sent: ChordMessage | ClientMessage): Label | undefined {
+export function label(sent: ChordMessage | ClientMessage): MessageLabel | undefined {
   switch (sent.type) {
     case 'find':
       return { text: `who has ${sent.search.point}?`, routine: typeof sent.search.of === 'number' }

@@ -1,4 +1,4 @@
-import type { Boot } from '../../../core/engine/protocol.ts'
+import type { BootInfo } from '../../../core/engine/protocol.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 import { schemes, type Placement } from './placement.ts'
@@ -26,7 +26,7 @@ export interface Cluster {
   readonly disk: Disk | null
 }
 
-export const boot = ({ disk }: Boot<never>): Cluster => ({ disk: (disk as Disk | undefined) ?? null })
+export const boot = ({ disk }: BootInfo<never>): Cluster => ({ disk: (disk as Disk | undefined) ?? null })
 
 export const lastOutageOf = ({ disk }: Cluster): Outage | undefined => disk?.outages.at(-1)
 

@@ -1,4 +1,4 @@
-import { between, drawFrom, lanesOf, uniform } from '../../../core/engine/random.ts'
+import { scaleToInteger, drawWithPrefix, hashDrawPrefix, drawUniform } from '../../../core/engine/random.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 
 export const schemes = ['anywhere', 'window', 'copysets'] as const
@@ -19,7 +19,7 @@ type Machines = readonly number[]
 /** So many different machines, any as likely as any other. At most about half of them: beyond that it takes long. */
 export function drawMachines(random: number, machines: number, count: number): Machines {
   const drawn = new Set<number>()
-  for (let i = 0; drawn.size < count; i++) drawn.add(between(uniform(random, `${i}`), 0, machines - 1))
+  for (let i = 0; drawn.size < count; i++) drawn.add(scaleToInteger(drawUniform(random, `${i}`), 0, machines - 1))
   return [...drawn].sort((a, b) => a - b)
 }
 
@@ -72,16 +72,16 @@ interface Permutation {
 /** §4: S / (R − 1) of them, rounded up. */
 const permutationsOf = memoizeWeak(({ machines, replicas, scatterWidth, random }: Placement) =>
   Array.from({ length: Math.ceil(scatterWidth / (replicas - 1)) }, (_, i) =>
-    shuffled(machines, uniform(random, `permutation ${i}`)),
+    shuffled(machines, drawUniform(random, `permutation ${i}`)),
   ),
 )
 
 /** Fisher and Yates' shuffle, from the inside out. */
 function shuffled(machines: number, random: number): Permutation {
   const [order, places] = [new Uint16Array(machines), new Uint16Array(machines)]
-  const lanes = lanesOf(Math.floor(random * Number.MAX_SAFE_INTEGER), 0, 0, 0, 0)
+  const lanes = hashDrawPrefix(Math.floor(random * Number.MAX_SAFE_INTEGER), 0, 0, 0, 0)
   for (let machine = 0; machine < machines; machine++) {
-    const place = between(drawFrom(lanes, 0, machine, 0), 0, machine)
+    const place = scaleToInteger(drawWithPrefix(lanes, 0, machine, 0), 0, machine)
     order[machine] = order[place] ?? 0
     order[place] = machine
   }

@@ -1,5 +1,5 @@
 import type { NodeState, View } from '../../../core/engine/protocol.ts'
-import { rowOf, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
 import { lastOutageOf, named } from './definitions.ts'
 import type { Cluster, Outage } from './definitions.ts'
 
@@ -12,7 +12,7 @@ export function view({ context }: NodeState<Cluster>): View {
 }
 
 export const marks = ({ context: { disk } }: NodeState<Cluster>): readonly Visual[] => [
-  rowOf('outages', 'Latest outages', disk?.outages.map(thingOf) ?? []),
+  createRow('outages', 'Latest outages', disk?.outages.map(thingOf) ?? []),
 ]
 
 const thingOf = ({ nth, dead, lost }: Outage): Item =>
@@ -21,6 +21,6 @@ const thingOf = ({ nth, dead, lost }: Outage): Item =>
         at: nth,
         text: 'loss',
         state: 'out',
-        says: `Machines ${named(lost)} died together, with all copies of some chunks.`,
+        description: `Machines ${named(lost)} died together, with all copies of some chunks.`,
       }
-    : { at: nth, text: 'whole', says: `Machines that died: ${dead}. Every chunk kept a copy.` }
+    : { at: nth, text: 'whole', description: `Machines that died: ${dead}. Every chunk kept a copy.` }

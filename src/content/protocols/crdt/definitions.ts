@@ -1,4 +1,4 @@
-import type { Boot, Micros, NodeId } from '../../../core/engine/protocol.ts'
+import type { BootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 import { nothing } from './types/state.ts'
@@ -69,7 +69,7 @@ export interface Owed {
 
 const NEW_DISK: Disk = { entry: '', dots: 0, state: nothing, sessions: {} }
 
-export function boot({ self, members, disk: left }: Boot<never>): Replica {
+export function boot({ self, members, disk: left }: BootInfo<never>): Replica {
   const disk = (left as Disk | undefined) ?? NEW_DISK
   return { self, members, disk, life: 0, owed: {}, names: {} }
 }

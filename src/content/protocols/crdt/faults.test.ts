@@ -6,7 +6,7 @@ import { protocol } from './protocol.ts'
 const FAULTS_UNTIL_MS = 900
 
 /** Each client asks its own replica for all that there is. */
-const weather = ({ one }: KeyedRng): Weather => {
+const weather = ({ pick: one }: KeyedRng): Weather => {
   const asks = (every: number, what: string, ops: readonly string[]) =>
     [1, 2, 3].map((who) => ({
       every,

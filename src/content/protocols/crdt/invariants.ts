@@ -28,13 +28,13 @@ const nothingForgotten: Invariant<null, Replica> = {
   step(h, { type }, before, after) {
     const [was, is] = [before.context.disk.state, after.context.disk.state]
     // The gossip timer only drops expired tombstones, with the adds that they removed. That is intended.
-    if (was === is || type === 'wipe' || type === 'gossipTimeout') return { h }
+    if (was === is || type === 'wipe' || type === 'gossipTimeout') return { state: h }
     const left = new Set(knownIn(is))
     const forgotten = knownIn(was).filter((op) => !left.has(op))
-    if (forgotten.length === 0) return { h }
+    if (forgotten.length === 0) return { state: h }
     const changes = forgotten.length === 1 ? 'a change' : `${forgotten.length} changes`
     const why = `${after.id} has forgotten ${changes} that it knew of.`
-    return { h, violation: { why, nodes: [after.id], entries: forgotten } }
+    return { state: h, violation: { why, nodes: [after.id], entries: forgotten } }
   },
 }
 
@@ -48,7 +48,7 @@ const sameEffectsSameState: Invariant<Known, Replica> = {
   start: () => ({}),
   step(h, _event, before, after) {
     const { state } = after.context.disk
-    if (state === before.context.disk.state) return { h }
+    if (state === before.context.disk.state) return { state: h }
     const writes = Object.values(state.registers).map(({ op }) => op)
     const own = {
       heard: [...new Set([...knownIn(state), ...writes])].toSorted().join(),
@@ -57,12 +57,12 @@ const sameEffectsSameState: Invariant<Known, Replica> = {
     }
     const known = { ...h, [after.id]: own }
     const other = Object.entries(h).find(([id, each]) => id !== after.id && disagree(each, own))
-    if (!other) return { h: known }
+    if (!other) return { state: known }
     const [id, { shown }] = other
     const why = `${id} and ${after.id} knew of the same changes, but ${id} showed ${shown} and ${after.id} ${own.shown}.`
-    return { h: known, violation: { why, nodes: [id, after.id] } }
+    return { state: known, violation: { why, nodes: [id, after.id] } }
   },
-  isOver: ({ nodes: [one = '', other = ''] }, _before, _after, h) => !disagree(h[one], h[other]),
+  isResolved: ({ nodes: [one = '', other = ''] }, _before, _after, h) => !disagree(h[one], h[other]),
 }
 
 const isEmpty = (value: Value): boolean => value === null || (Array.isArray(value) && value.length === 0)

@@ -93,7 +93,7 @@ test('`tombstones`: who has not heard of a removal brings back what was removed'
     workload: [ask(100, 1, 'add', 'milk'), ask(1000, 2, 'remove', 'milk')],
   }
   const left = (...rulesOff: string[]) =>
-    finish(replicas({ ...change, rulesOff }), protocol).world.nodes.map(({ now }) => protocol.view(now).label)
+    finish(replicas({ ...change, rulesOff }), protocol).world.nodes.map(({ state: now }) => protocol.view(now).label)
   expect(left().slice(0, 3)).toEqual(['x = {}', 'x = {}', 'x = {}'])
   expect(left('tombstones').slice(0, 3)).toEqual(['x = {milk}', 'x = {milk}', 'x = {milk}'])
   expect(judge(change).broken).toEqual([])

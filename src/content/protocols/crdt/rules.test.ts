@@ -11,7 +11,7 @@ describe('counters', () => {
     const run = playReplicas({ workload: counting(100) })
     expect(run.shown(108)).toEqual([5, 5, 5])
     expect(run.shown()).toEqual([15, 15, 15])
-    expect(run.at(5000).operations.map(({ calledAt, returnedAt = 0 }) => returnedAt - calledAt)).toEqual([
+    expect(run.worldAt(5000).operations.map(({ calledAt, returnedAt = 0 }) => returnedAt - calledAt)).toEqual([
       4000, 4000, 4000,
     ])
   })
@@ -27,12 +27,12 @@ describe('counters', () => {
       workload: [...counting(100), ask(1000, 1, 'decrement', 20), ask(3000, 2, 'count')],
     })
     expect(run.shown()).toEqual([-5, -5, -5])
-    expect(run.answers().at(-1)).toBe(-5)
+    expect(run.responses().at(-1)).toBe(-5)
     expect(run.replica('n3').disk.state.counters['x']?.minus).toMatchObject({ n1: { sum: 20 } })
   })
 
   test.each([[-1], [0.5], ['two']])('counts whole steps only, not %s', (by) => {
-    expect(playReplicas({ workload: [ask(100, 1, 'increment', by)] }).answers()).toEqual(['failed'])
+    expect(playReplicas({ workload: [ask(100, 1, 'increment', by)] }).responses()).toEqual(['failed'])
   })
 
   test('what the network brings twice is counted once', () => {
@@ -51,7 +51,7 @@ describe('counters', () => {
       ],
       workload: [ask(100, 1, 'increment', 5), ask(200, 1, 'increment', 1)],
     })
-    expect(run.lines()).toEqual(['applied', 'applied'])
+    expect(run.statuses()).toEqual(['applied', 'applied'])
     expect(run.shown()).toEqual([6, 6, 6])
   })
 
@@ -70,7 +70,7 @@ describe('how low a counter may go', () => {
   const withdrawals = [ask(2000, 1, 'decrement', 10), ask(2001, 2, 'decrement', 10)]
   const lowest = (limit: string) => {
     const run = playReplicas({ knobs: { limit }, script, workload: [...counting(100), ...withdrawals] })
-    return [run.shown(), run.answers().slice(-2)]
+    return [run.shown(), run.responses().slice(-2)]
   }
 
   test('none: it gives what is asked', () => {
@@ -103,7 +103,7 @@ describe('how low a counter may go', () => {
       ],
       workload: [ask(100, 1, 'decrement', 1), ask(200, 2, 'increment', 5)],
     })
-    expect([run.answers(), run.shown()]).toEqual([
+    expect([run.responses(), run.shown()]).toEqual([
       ['failed', 'ok'],
       [5, 5, 5],
     ])
@@ -123,7 +123,7 @@ describe('sets', () => {
       ],
     })
     expect(run.shown(2500)).toEqual([[], ['milk', 'tea'], ['milk']])
-    expect(run.answers().at(-1)).toEqual(['milk', 'tea'])
+    expect(run.responses().at(-1)).toEqual(['milk', 'tea'])
   })
 
   test('G7, the cart: without that second milk it is gone', () => {
@@ -141,7 +141,7 @@ describe('sets', () => {
 
   test('nothing to remove: the answer is ok, and nothing changes', () => {
     const run = playReplicas({ workload: [ask(100, 1, 'remove', 'milk')] })
-    expect([run.answers(), run.notes('cannotRemove')]).toEqual([['ok'], ['cannotRemove n1@102']])
+    expect([run.responses(), run.notes('cannotRemove')]).toEqual([['ok'], ['cannotRemove n1@102']])
   })
 
   test('G5: a tombstone that goes before a replica is back brings the element back', () => {
@@ -167,7 +167,7 @@ describe('registers', () => {
   const script = [apart(1000), { atMs: 2000, do: 'heal' } as const]
 
   test('last-writer: the later of two concurrent writes stays', () => {
-    expect(playReplicas({ script, workload: writes }).answers().at(-1)).toBe('time')
+    expect(playReplicas({ script, workload: writes }).responses().at(-1)).toBe('time')
   })
 
   test('multi-value: both stay, until somebody who has seen both writes', () => {
@@ -177,7 +177,7 @@ describe('registers', () => {
       script,
       workload: [...writes, ask(4100, 3, 'write', 'both'), ask(4800, 1, 'read')],
     })
-    expect(run.answers().slice(2)).toEqual([['time', 'title'], 'ok', 'both'])
+    expect(run.responses().slice(2)).toEqual([['time', 'title'], 'ok', 'both'])
   })
 
   test('a clock that is behind does not keep a write from replacing what its writer has seen', () => {
@@ -255,7 +255,7 @@ describe('gossip', () => {
       ],
       workload: [ask(100, 1, 'increment', 5), ask(1000, 2, 'increment', 1)],
     })
-    expect([run.answers(), run.shown()]).toEqual([
+    expect([run.responses(), run.shown()]).toEqual([
       ['unknown', 'ok'],
       [1, 1, 1],
     ])

@@ -1,6 +1,6 @@
-import { micros, millis } from '../../../core/engine/protocol.ts'
+import { msToMicros, microsToMs } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, NodeId, Value } from '../../../core/engine/protocol.ts'
-import { uniform } from '../../../core/engine/random.ts'
+import { drawUniform } from '../../../core/engine/random.ts'
 import { crdt, othersOf } from './definitions.ts'
 import type { Config, Decision, Disk, Gossip, On, Owed, Replica } from './definitions.ts'
 import { countOf, noCounts, shareOf, stepOf, stepsOf } from './types/counter.ts'
@@ -203,7 +203,7 @@ const settle = (owed: Owed): Owed => ({ news: nothing, upTo: owed.upTo, confirme
  */
 function forgetOld(replica: Replica, { wall, config }: On<'gossipTimeout'>): Required<Decision> | undefined {
   const keptMs = config.tombstoneMs
-  const since = wall - micros(keptMs)
+  const since = wall - msToMicros(keptMs)
   const state = keptMs === 0 ? replica.disk.state : collected(replica.disk.state, since)
   if (state === replica.disk.state) return undefined
   const owed = Object.entries(replica.owed).map(([id, each]) => [id, { ...each, news: collected(each.news, since) }])
@@ -232,7 +232,7 @@ export function begin(replica: Replica, { mono, config }: On<'start'>): Decision
   const soon = startTimer('gossip', 0, config.gossipMs)
   if (disk.entry !== '') return { patch: { life: mono, owed }, effects: [soon] }
   const isFirstLife = mono === 0
-  const entry = isFirstLife || !config.rules['fresh-entry'] ? self : `${self}@${Math.round(millis(mono))}`
+  const entry = isFirstLife || !config.rules['fresh-entry'] ? self : `${self}@${Math.round(microsToMs(mono))}`
   return {
     patch: { life: mono, owed, disk: { ...disk, entry } },
     effects: [soon, ...(entry === self ? [] : [note('newEntry', { entry })])],
@@ -262,7 +262,7 @@ const toldOnce = (owed: Replica['owed'], heard: readonly NodeId[]): Replica['owe
 /** So many of them, drawn. */
 function someOf(ids: readonly NodeId[], count: number, random: number): readonly NodeId[] {
   if (count >= ids.length) return ids
-  const drawn = new Map(ids.map((id) => [id, uniform(random, id)]))
+  const drawn = new Map(ids.map((id) => [id, drawUniform(random, id)]))
   return ids.toSorted((a, b) => (drawn.get(a) ?? 0) - (drawn.get(b) ?? 0)).slice(0, count)
 }
 

@@ -23,7 +23,7 @@ test('what lies on it: counters by entries, sets by elements, registers by keys'
       ask(600, 1, 'write', 'blue', { key: 'colour' }),
     ],
   })
-  expect(['counter likes', 'set cart', 'registers'].map((place) => run.lies('n3', place))).toEqual([
+  expect(['counter likes', 'set cart', 'registers'].map((place) => run.items('n3', place))).toEqual([
     ['n1: 5', 'n2: 0 − 2'],
     ['milk, out', 'tea'],
     ['colour: blue'],
@@ -35,7 +35,7 @@ test('what is written on a packet', () => {
     script: [apart(1000), { atMs: 3000, do: 'heal' }],
     workload: [ask(100, 1, 'increment', 5), ask(2000, 1, 'increment', 1), ask(2100, 1, 'add', 'tea', { key: 'cart' })],
   })
-  const pills = new Set(run.of('send').map(({ message }) => protocol.label(message).text))
+  const pills = new Set(run.events('send').map(({ message }) => protocol.label(message).text))
   expect([...pills].toSorted()).toEqual([
     'add cart = tea',
     'got it',

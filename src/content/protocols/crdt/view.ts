@@ -1,5 +1,5 @@
-import type { Copy, Label, NodeId, NodeState, Value, View } from '../../../core/engine/protocol.ts'
-import { rowOf, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import type { ReplicaEntry, MessageLabel, NodeId, NodeState, Value, View } from '../../../core/engine/protocol.ts'
+import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { CrdtMessage, Gossip, Replica } from './definitions.ts'
 import { entryNamesOf, shareOf } from './types/counter.ts'
@@ -29,12 +29,12 @@ export function marks({ context }: NodeState<Replica>): readonly Visual[] {
   const { counters, sets, registers, siblings } = context.disk.state
   return [
     ...Object.entries(counters).map(([key, counter]) =>
-      rowOf(`counter ${key}`, `Counter ${key}`, entriesOf(key, counter)),
+      createRow(`counter ${key}`, `Counter ${key}`, entriesOf(key, counter)),
     ),
-    ...Object.entries(sets).map(([key, set]) => rowOf(`set ${key}`, `Set ${key}`, elementsOf(key, set))),
-    rowOf('registers', 'Registers', Object.entries(registers).map(registerThing)),
+    ...Object.entries(sets).map(([key, set]) => createRow(`set ${key}`, `Set ${key}`, elementsOf(key, set))),
+    createRow('registers', 'Registers', Object.entries(registers).map(registerThing)),
     ...Object.entries(siblings).map(([key, { adds }]) =>
-      rowOf(`register ${key}`, `Register ${key}`, elementsOf(key, { adds, removed: {} })),
+      createRow(`register ${key}`, `Register ${key}`, elementsOf(key, { adds, removed: {} })),
     ),
   ]
 }
@@ -45,7 +45,7 @@ const entriesOf = (key: string, counter: Counter): readonly Item[] =>
     return {
       at: entry,
       text: down === 0 ? String(up) : `${up} − ${down}`,
-      says: `${entry} has counted ${up} up and ${down} down in ${key}.`,
+      description: `${entry} has counted ${up} up and ${down} down in ${key}.`,
     }
   })
 
@@ -54,11 +54,11 @@ function elementsOf(key: string, { adds, removed }: OrSet): readonly Item[] {
   const things = new Map<string, Item>()
   for (const { element, op } of Object.values(removed)) {
     const text = nameOf(element)
-    things.set(text, { at: text, text, state: 'out', says: `${text} was removed from ${key}.`, op })
+    things.set(text, { at: text, text, state: 'out', description: `${text} was removed from ${key}.`, op })
   }
   for (const { element, op } of Object.values(adds)) {
     const text = nameOf(element)
-    things.set(text, { at: text, text, says: `${text} is in ${key}.`, op })
+    things.set(text, { at: text, text, description: `${text} is in ${key}.`, op })
   }
   return [...things.values()]
 }
@@ -68,18 +68,18 @@ const nameOf = (element: Value): string => (element === '' ? '""' : textOf(eleme
 const registerThing = ([key, { value, op }]: readonly [string, Register]): Item => ({
   at: key,
   text: textOf(value),
-  says: `${key} = ${textOf(value)}.`,
+  description: `${key} = ${textOf(value)}.`,
   op,
 })
 
-export const replica = ({ context }: NodeState<Replica>): readonly Copy[] => effectsOf(context.disk.state)
+export const replica = ({ context }: NodeState<Replica>): readonly ReplicaEntry[] => effectsOf(context.disk.state)
 
 export const owes = ({ context }: NodeState<Replica>): readonly NodeId[] =>
   Object.entries(context.owed).flatMap(([id, { confirmed }]) => (confirmed ? [] : [id]))
 
 // ---------------------------------------------------------------- messages
 
-export function label(sent: CrdtMessage | ClientMessage): Label | undefined {
+export function label(sent: CrdtMessage | ClientMessage): MessageLabel | undefined {
   switch (sent.type) {
     case 'gossip':
       return {

@@ -1,4 +1,4 @@
-import type { Boot, Micros, NodeId } from '../../../core/engine/protocol.ts'
+import type { BootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
@@ -80,7 +80,7 @@ export interface Member {
   readonly backedAt: Micros
 }
 
-export function boot({ self, members, disk: left }: Boot<never>): Member {
+export function boot({ self, members, disk: left }: BootInfo<never>): Member {
   const isCentre = members[0] === self
   const disk = (left as Disk | undefined) ?? { term: 1, vote: isCentre ? self : null }
   return { self, members, disk, order: null, acts: false, round: 0, backers: [], startedAt: 0, backedAt: 0 }

@@ -86,7 +86,7 @@ test('acknowledged orders are exactly twice the messages', () => {
 
 test('orders that come later than a drone may stand are doubted, if drones elect', () => {
   const doubts = (withoutOrders: string, orderEveryMs: number) =>
-    protocol.doubts?.(playSwarm({ knobs: { withoutOrders, orderEveryMs }, endMs: 1 }).timeline.plan.config, 7)
+    protocol.configWarnings?.(playSwarm({ knobs: { withoutOrders, orderEveryMs }, endMs: 1 }).timeline.plan.config, 7)
   expect([doubts('elect', 599), doubts('stop', 1000)]).toEqual([[], []])
   expect(doubts('elect', 1000)).toEqual([expect.stringMatching(/every 1000 ms, .* after 600 ms/)])
 })

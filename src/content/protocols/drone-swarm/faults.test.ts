@@ -18,7 +18,7 @@ const weather = ({ integer }: KeyedRng): Weather => ({
   knobs: { withoutOrders: 'elect', orderEveryMs: 50, orderLastsMs: 200, electionTimeoutMs: [60, 120] },
 })
 
-const dronesOf = ({ world }: Survived) => world.nodes.slice(1).map(({ now }) => now.context as Member)
+const dronesOf = ({ world }: Survived) => world.nodes.slice(1).map(({ state: now }) => now.context as Member)
 
 survives('one controller a term, no old orders and no way back, whatever is tolerated', {
   protocol,

@@ -1,4 +1,4 @@
-import { micros, millis } from '../../../core/engine/protocol.ts'
+import { msToMicros, microsToMs } from '../../../core/engine/protocol.ts'
 import type { Invariant, Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { oneLeaderATerm } from '../../../core/protocol-kit/one-leader.ts'
 import { isDrone } from './definitions.ts'
@@ -11,11 +11,11 @@ const oneControllerPerTerm = oneLeaderATerm<Member>({
   title: 'A term has at most one controller',
   claimed: (_before, after) => (isCommanding(after) ? after.context.disk.term : undefined),
   deed: 'been in command in term',
-  isOver: (_violation, before, after) => isCommanding(before) && !isCommanding(after),
+  isResolved: (_violation, before, after) => isCommanding(before) && !isCommanding(after),
 })
 
 /** A timer is set in whole microseconds of a clock that may drift. */
-const ROUNDING = micros(1)
+const ROUNDING = msToMicros(1)
 
 /** Since when those that slept are awake: asleep, a drone does not act, whatever it believes. */
 const noOldOrders: Invariant<Readonly<Record<NodeId, Micros>>, Member> = {
@@ -23,13 +23,13 @@ const noOldOrders: Invariant<Readonly<Record<NodeId, Micros>>, Member> = {
   title: 'No drone acted on an order that was too old',
   start: () => ({}),
   step(h, { type, at, mono }, before, after) {
-    if (type === 'resume') return { h: { ...h, [after.id]: at } }
+    if (type === 'resume') return { state: { ...h, [after.id]: at } }
     const { acts, order } = before.context
-    if (before.up !== 'up' || h[after.id] === at) return { h }
-    if (!acts || order === null || mono <= order.until + ROUNDING) return { h }
-    const ageMs = Math.round(millis(mono - order.heardAt))
+    if (before.up !== 'up' || h[after.id] === at) return { state: h }
+    if (!acts || order === null || mono <= order.until + ROUNDING) return { state: h }
+    const ageMs = Math.round(microsToMs(mono - order.heardAt))
     return {
-      h,
+      state: h,
       violation: {
         why: `${after.id} acted on an order that was ${ageMs} ms old${mono === at ? '' : ' by its own clock'}.`,
         nodes: [after.id],
@@ -45,12 +45,12 @@ const noWayBack: Invariant<Readonly<Record<NodeId, number>>, Member> = {
   start: () => ({}),
   step(h, _event, before, after) {
     const { order } = after.context
-    if (before.context.order === order) return { h }
+    if (before.context.order === order) return { state: h }
     const highest = h[after.id] ?? 0
-    if (order === null || order.term === highest) return { h }
-    if (order.term > highest) return { h: { ...h, [after.id]: order.term } }
+    if (order === null || order.term === highest) return { state: h }
+    if (order.term > highest) return { state: { ...h, [after.id]: order.term } }
     const why = `${after.id} obeyed the controller of term ${order.term} after that of term ${highest}.`
-    return { h, violation: { why, nodes: [after.id], entries: [`term ${order.term}`, `term ${highest}`] } }
+    return { state: h, violation: { why, nodes: [after.id], entries: [`term ${order.term}`, `term ${highest}`] } }
   },
 }
 
@@ -123,7 +123,7 @@ const ordersFollowedAtOnce = leads(
 
 /** Until when some drone acted. */
 const activeUntilMs = leads('activeUntilMs', 'Time until the last drone stopped', 'ms', (now, { stoppedAt }, at) =>
-  now.some(doesAct) ? millis(at) : stoppedAt === null ? null : millis(stoppedAt),
+  now.some(doesAct) ? microsToMs(at) : stoppedAt === null ? null : microsToMs(stoppedAt),
 )
 
 interface Gaps {
@@ -152,7 +152,7 @@ const longestGapMs: Metric<Gaps, Member> = {
   value: ({ heardAt, longest }, at) =>
     Object.keys(heardAt).length === 0 && longest === 0
       ? null
-      : millis(Object.values(heardAt).reduce((most, last) => Math.max(most, at - last), longest)),
+      : microsToMs(Object.values(heardAt).reduce((most, last) => Math.max(most, at - last), longest)),
 }
 
 /** Times that a drone stood for controller. */

@@ -26,7 +26,7 @@ describe('an order is a lease', () => {
     const run = playSwarm({ script })
     expect(
       run
-        .of('note')
+        .events('note')
         .filter(({ note }) => note === 'stops')
         .map(({ node }) => node)
         .at(-1),

@@ -19,16 +19,16 @@ export const protocol = defineProtocol(swarm, rules, {
   // A slow machine is slow to stop, too.
   tolerates: allButAmnesiaAndLies.filter((kind) => kind !== 'slow'),
   invariants,
-  further: [{ check: 'somebody-leads' }],
-  measures,
-  doubts: ({ withoutOrders, orderEveryMs, electionTimeoutMs: [shortest] }) =>
+  optionalChecks: [{ check: 'somebody-leads' }],
+  metrics: measures,
+  configWarnings: ({ withoutOrders, orderEveryMs, electionTimeoutMs: [shortest] }) =>
     withoutOrders !== 'elect' || orderEveryMs < shortest
       ? []
       : [
           `Orders come every ${orderEveryMs} ms, and a drone may stop waiting after ${shortest} ms: it can replace a healthy controller.`,
         ],
   view,
-  marks,
+  visuals: marks,
   label,
   start: boot,
   /** Term 1 and its controller were appointed: no vote was given. */

@@ -1,4 +1,4 @@
-import { micros, millis } from '../../../core/engine/protocol.ts'
+import { msToMicros, microsToMs } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros } from '../../../core/engine/protocol.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { isDrone, othersOf, swarm } from './definitions.ts'
@@ -41,7 +41,7 @@ export function giveOrder(member: Member, { mono, config }: Event): Required<Dec
   const round = member.round + 1
   const message = orderOf({ ...member, round }, mono)
   const { term, givenAt } = message
-  const order = { from: self, term, round, givenAt, heardAt: mono, until: mono + micros(config.orderLastsMs) }
+  const order = { from: self, term, round, givenAt, heardAt: mono, until: mono + msToMicros(config.orderLastsMs) }
   return {
     patch: { round, backers: [self], ...(own && { order, acts: true }) },
     effects: [
@@ -89,7 +89,7 @@ export const resign = ({ members, backedAt }: Member, { mono, config }: On<'majo
     note('resigns', {
       size: members.length,
       needed: majorityOf(members.length),
-      silentMs: Math.round(millis(mono - backedAt)),
+      silentMs: Math.round(microsToMs(mono - backedAt)),
     }),
   ],
 })
@@ -127,7 +127,7 @@ export function refuse({ disk }: Member, { from, message }: On<'order'>): Decisi
 
 export function obey(member: Member, { from, message, mono, config }: On<'order'>): Decision {
   const { term, round, givenAt } = message
-  const until = mono + micros(config.orderLastsMs)
+  const until = mono + msToMicros(config.orderLastsMs)
   const acts = isDrone(member)
   const stoppedSilenceTimer = config.withoutOrders !== 'elect'
   const order = { from, term, round, givenAt, heardAt: mono, until, stoppedSilenceTimer }
@@ -149,7 +149,7 @@ export const doOrdersExpire = (_member: Member, { config }: On<'expiryTimeout'>)
   config.rules['orders-expire']
 
 export function expire({ order }: Member, { mono, config }: On<'expiryTimeout'>): Decision {
-  const ageMs = Math.round(millis(mono - (order?.heardAt ?? mono)))
+  const ageMs = Math.round(microsToMs(mono - (order?.heardAt ?? mono)))
   const told = config.withoutOrders === 'carry on' ? 'carriesOn' : 'stops'
   return { patch: { acts: false }, effects: [note(told, { ageMs })] }
 }
@@ -202,7 +202,7 @@ export function stand(member: Member, { mono, config }: On<'silenceTimeout'>): D
       ...othersOf(member).map((id) => send(id, { type: 'candidacy', term })),
       note('stands', {
         term,
-        silentMs: Math.round(millis(mono - (order?.heardAt ?? startedAt))),
+        silentMs: Math.round(microsToMs(mono - (order?.heardAt ?? startedAt))),
         needed: majorityOf(members.length),
         size: members.length,
       }),

@@ -36,6 +36,6 @@ test('what is written on a packet', () => {
     ],
     endMs: 15_000,
   })
-  const labels = new Set(run.of('send').map(({ message }) => protocol.label(message).text))
+  const labels = new Set(run.events('send').map(({ message }) => protocol.label(message).text))
   expect([...labels].toSorted()).toEqual(['ack', 'now T2', 'order', 'orders?', 'vote? T2', 'yes T2'])
 })

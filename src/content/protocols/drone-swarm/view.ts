@@ -1,4 +1,4 @@
-import type { Label, NodeState, View } from '../../../core/engine/protocol.ts'
+import type { MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
 import type { Visual } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
@@ -38,7 +38,7 @@ function lastOrder(member: Member): Pick<View, 'badge'> {
   return { badge: acts ? `#${order.round}` : '?' }
 }
 
-export function label(sent: SwarmMessage | ClientMessage): Label | undefined {
+export function label(sent: SwarmMessage | ClientMessage): MessageLabel | undefined {
   switch (sent.type) {
     case 'order':
       return { text: 'order', routine: false }

@@ -1,4 +1,4 @@
-import type { Boot, NodeId } from '../../../core/engine/protocol.ts'
+import type { BootInfo, NodeId } from '../../../core/engine/protocol.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
@@ -52,7 +52,7 @@ export interface Site {
   readonly sent: number
 }
 
-export const boot = ({ self, members, disk }: Boot<never>): Site => ({
+export const boot = ({ self, members, disk }: BootInfo<never>): Site => ({
   self,
   members,
   disk: (disk as Disk | undefined) ?? { known: [] },

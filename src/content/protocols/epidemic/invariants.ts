@@ -1,4 +1,4 @@
-import { micros } from '../../../core/engine/protocol.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { Metric, Micros } from '../../../core/engine/protocol.ts'
 import type { Config, Site } from './definitions.ts'
 
@@ -56,7 +56,7 @@ const ofEpidemics = (
     // A crash takes the count, not what was sent.
     const sent = Math.max(0, is.sent - was.sent)
     if (known === 0 && hot === 0 && sent === 0) return h
-    const cycle = micros((config as Config).cycleMs)
+    const cycle = msToMicros((config as Config).cycleMs)
     return is.disk.known.slice(was.disk.known.length).reduce((now, name) => withHeard(now, name, at, cycle), {
       ...h,
       known: h.known + known,
@@ -65,7 +65,7 @@ const ofEpidemics = (
     })
   },
   value: (h) => (h.heard === 0 ? null : read(h)),
-  soFar,
+  lowerBound: soFar,
 })
 
 const trafficOf = (h: Epidemics): number => h.sent / pairsOf(h)

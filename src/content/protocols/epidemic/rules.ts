@@ -1,6 +1,6 @@
-import { micros } from '../../../core/engine/protocol.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, NodeId } from '../../../core/engine/protocol.ts'
-import { between, uniform } from '../../../core/engine/random.ts'
+import { scaleToInteger, drawUniform } from '../../../core/engine/random.ts'
 import { epidemic } from './definitions.ts'
 import type { Decision, Event, On, Rumour, Site } from './definitions.ts'
 
@@ -13,7 +13,7 @@ const EARLY_US = 10
 
 /** Sites whose clocks agree begin their cycles together, as in the paper's simulations. */
 function awaitCycle({ type, mono, config }: Event): EngineEffect {
-  const cycleUs = micros(config.cycleMs)
+  const cycleUs = msToMicros(config.cycleMs)
   const now = type === 'cycleTimeout' ? mono + EARLY_US : mono
   return startTimerUntil('cycle', (Math.floor(now / cycleUs) + 1) * cycleUs, mono)
 }
@@ -43,7 +43,7 @@ export function cycle(site: Site, event: On<'cycleTimeout'>): Decision {
 function callOf(site: Site, { config, random }: On<'cycleTimeout'>): Decision {
   const { self, members } = site
   if (members.length < 2) return {}
-  const drawn = members[between(uniform(random(), 'partner'), 0, members.length - 2)] ?? self
+  const drawn = members[scaleToInteger(drawUniform(random(), 'partner'), 0, members.length - 2)] ?? self
   const partner = drawn === self ? (members.at(-1) ?? self) : drawn
   return config.exchange === 'push' ? shareWith(site, partner) : { effects: [send(partner, { type: 'pull' })] }
 }
@@ -63,7 +63,7 @@ function weigh(rumour: Rumour, { config, random }: On<'cycleTimeout'>): Weighed 
   if (config.feedback && feedback === null) return { kept: next }
   if (config.feedback && feedback === 'needed') return { kept: { ...next, counter: 0 } }
   if (config.losesInterest === 'coin') {
-    const isLost = uniform(random(), `coin ${name}`) * config.k < 1
+    const isLost = drawUniform(random(), `coin ${name}`) * config.k < 1
     return isLost ? { why: note('tossedOut', { name }) } : { kept: next }
   }
   const counter = rumour.counter + 1

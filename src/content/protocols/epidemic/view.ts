@@ -1,5 +1,5 @@
-import type { Label, NodeState, View } from '../../../core/engine/protocol.ts'
-import { rowOf, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import type { MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
+import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { EpidemicMessage, Site } from './definitions.ts'
 
@@ -11,12 +11,12 @@ export function view({ context: { disk, hot } }: NodeState<Site>): View {
 export function marks({ context: { disk, hot } }: NodeState<Site>): readonly Visual[] {
   const thingOf = (name: string): Item =>
     hot.some((rumour) => rumour.name === name)
-      ? { at: name, text: name, state: 'open', says: `It knows of ${name}, and is sharing it.` }
-      : { at: name, text: name, says: `It knows of ${name}, and keeps it to itself.` }
-  return [rowOf('known', 'Has heard of', disk.known.map(thingOf))]
+      ? { at: name, text: name, state: 'open', description: `It knows of ${name}, and is sharing it.` }
+      : { at: name, text: name, description: `It knows of ${name}, and keeps it to itself.` }
+  return [createRow('known', 'Has heard of', disk.known.map(thingOf))]
 }
 
-export function label(sent: EpidemicMessage | ClientMessage): Label | undefined {
+export function label(sent: EpidemicMessage | ClientMessage): MessageLabel | undefined {
   switch (sent.type) {
     case 'share':
       return {

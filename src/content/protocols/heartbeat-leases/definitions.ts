@@ -1,4 +1,4 @@
-import type { Boot, Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
+import type { BootInfo, Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { Arrivals } from './accrual.ts'
@@ -105,7 +105,7 @@ export interface Node {
   readonly work: Readonly<Record<string, { readonly pieces: number; readonly term: number }>>
 }
 
-export function boot({ self, members, disk: left }: Boot<never>): Node {
+export function boot({ self, members, disk: left }: BootInfo<never>): Node {
   const disk = (left as Owners | undefined) ?? null
   return {
     self,

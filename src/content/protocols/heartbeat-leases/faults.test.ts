@@ -16,14 +16,14 @@ const pinned = { 701143: 'n1 had been slow, and still heard what was said long b
 /** A monitor and its workers. */
 const shop = (more: Weather = {}): Storms => ({
   protocol,
-  weather: ({ one }) => ({
+  weather: ({ pick: one }) => ({
     nodes: one('nodes', [3, 4, 5]),
     knobs: { watch: 'first', ...quick },
     ...more,
   }),
 })
 
-const contextOf = (view: NodeView | undefined) => view?.now.context as Node
+const contextOf = (view: NodeView | undefined) => view?.state.context as Node
 const ownersOf = ({ world }: Survived) => Object.entries(contextOf(world.nodes[0]).disk ?? {})
 
 survives('no task is worked on by two', {
@@ -38,7 +38,7 @@ survives('once the faults are over every task is worked on again', {
   pinned,
   and(run) {
     for (const [task, { node }] of ownersOf(run)) {
-      const owner = contextOf(run.world.nodes.find(({ now }) => now.id === node))
+      const owner = contextOf(run.world.nodes.find(({ state: now }) => now.id === node))
       expect(
         owner.lease?.loans.map((loan) => loan.task),
         `task ${task}`,
@@ -49,14 +49,14 @@ survives('once the faults are over every task is worked on again', {
 
 survives('once the faults are over all members see all members', {
   protocol,
-  weather: ({ one }) => ({
+  weather: ({ pick: one }) => ({
     ...steady,
     nodes: one('nodes', [3, 4, 5]),
     knobs: { ...quick, watch: 'everyone', detector: 'timeout', timeoutMs: 300 },
   }),
   pinned,
   and({ world }) {
-    for (const { now } of world.nodes.filter(({ client }) => !client)) {
+    for (const { state: now } of world.nodes.filter(({ client }) => !client)) {
       const context = now.context as Node
       expect(viewOf(context), now.id).toEqual(context.members)
     }

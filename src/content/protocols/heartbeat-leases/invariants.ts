@@ -1,4 +1,4 @@
-import { millis } from '../../../core/engine/protocol.ts'
+import { microsToMs } from '../../../core/engine/protocol.ts'
 import type {
   StepInfo,
   Invariant,
@@ -42,19 +42,19 @@ const oneOwner: Invariant<Latest, Node> = {
   step(h, { type }, before, after) {
     // A monitor that lost its disk reuses terms, so earlier terms no longer order the owners.
     if ((type === 'crash' || type === 'wipe') && before.context.disk !== after.context.disk)
-      return { h: Object.fromEntries(Object.entries(h).map(([task, last]) => [task, { ...last, term: 0 }])) }
+      return { state: Object.fromEntries(Object.entries(h).map(([task, last]) => [task, { ...last, term: 0 }])) }
     const works = workedOn(before, after)
-    if (works.length === 0) return { h }
+    if (works.length === 0) return { state: h }
     for (const [task, term] of works) {
       const last = h[task]
       if (!last || last.node === after.id) continue
       const isContinued = type === 'workTimeout' && before.context.work[task]?.term === term
-      if (isContinued || term < last.term) return { h, violation: violationOf(task, after.id, last.node) }
+      if (isContinued || term < last.term) return { state: h, violation: violationOf(task, after.id, last.node) }
     }
     const news = works.map(([task, term]) => [task, { node: after.id, term }] as const)
-    return { h: { ...h, ...Object.fromEntries(news) } }
+    return { state: { ...h, ...Object.fromEntries(news) } }
   },
-  isOver: ({ entries }, before, after) => entries?.some((task) => has(before, task) && !has(after, task)) ?? false,
+  isResolved: ({ entries }, before, after) => entries?.some((task) => has(before, task) && !has(after, task)) ?? false,
 }
 
 export const invariants = [oneOwner]
@@ -177,7 +177,7 @@ const ownerlessMs: Metric<Idle, Node> = {
     const since = Object.fromEntries(idle.map((task) => [task, h.since[task] ?? at]))
     return { now, since, longest: longestOf(h, at) }
   },
-  value: (h, at) => millis(longestOf(h, at)),
+  value: (h, at) => microsToMs(longestOf(h, at)),
 }
 
 /** Tasks that somebody was at work on, and nobody is now. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import { play } from '../../../core/engine/testing/play.ts'
+import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { finish } from '../../../runtime/verdicts.ts'
 import { broken, cluster } from '../testing/cluster.ts'
 import { cut } from '../testing/script.ts'
@@ -13,7 +13,7 @@ import { piecesOf, shop, tasksOf } from './testing/cluster.ts'
 const crash: Intervention = { atMs: 1051, do: 'crash', node: 'n2' }
 const exact = { clockMarginPct: 0 }
 
-const playShop = (change: Partial<Scenario> = {}) => play(cluster(protocol, shop, change), protocol)
+const playShop = (change: Partial<Scenario> = {}) => runTestScenario(cluster(protocol, shop, change), protocol)
 const measured = (change: Partial<Scenario>) => finish(cluster(protocol, shop, change), protocol).measures
 
 describe('work is lent', () => {
@@ -74,7 +74,7 @@ describe('work is lent', () => {
   test('an answer that a newer one has overtaken is not heeded', () => {
     const late: Intervention = { atMs: 2005, do: 'hold', from: 'n1', to: 'n4', type: 'grant', forMs: 200 }
     const run = playShop({ script: [crash, late], knobs: exact })
-    expect(run.of('deliver').filter(({ node, at }) => node === 'n4' && at === 2_220_000)).toHaveLength(1)
+    expect(run.events('deliver').filter(({ node, at }) => node === 'n4' && at === 2_220_000)).toHaveLength(1)
     expect([run.notes('losesTask'), tasksOf(run, 'n4', 2221)]).toEqual([[], [1]])
   })
 
@@ -110,7 +110,7 @@ describe('work is lent', () => {
     const full = (on: boolean, atMs: number): Intervention => ({ atMs, do: 'diskFull', node: 'n1', on })
     const run = playShop({ script: [crash, full(true, 2100), full(false, 2800)] })
     expect(tasksOf(run, 'n4')).toEqual([1])
-    expect(run.node('n1').now.context).toMatchObject({ disk: { 1: { node: 'n4', term: 2 } } })
+    expect(run.node('n1').state.context).toMatchObject({ disk: { 1: { node: 'n4', term: 2 } } })
     expect(run.notes('notStored').length).toBeGreaterThan(3)
   })
 })

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import { play } from '../../../core/engine/testing/play.ts'
+import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { finish } from '../../../runtime/verdicts.ts'
 import { cluster } from '../testing/cluster.ts'
 import { cut } from '../testing/script.ts'
@@ -13,11 +13,11 @@ const alone: Partial<Scenario> = { knobs: { helpers: 0 } }
 const partial = [cut(1050, 'n1', 'n3')]
 const crash: Intervention[] = [{ atMs: 1011, do: 'crash', node: 'n3' }]
 
-const playCluster = (change: Partial<Scenario>) => play(cluster(protocol, change), protocol)
+const playCluster = (change: Partial<Scenario>) => runTestScenario(cluster(protocol, change), protocol)
 const measured = (change: Partial<Scenario>) => finish(cluster(protocol, change), protocol).measures
 const views = (change: Partial<Scenario>): readonly string[] => {
   const run = playCluster(change)
-  return ['n1', 'n2', 'n3'].map((id) => run.lies(id, 'members').join(' '))
+  return ['n1', 'n2', 'n3'].map((id) => run.items(id, 'members').join(' '))
 }
 
 describe('reachability belongs to a pair of nodes', () => {
@@ -53,7 +53,7 @@ describe('reachability belongs to a pair of nodes', () => {
   test('whoever is heard again is in again', () => {
     const script: Intervention[] = [...partial, { atMs: 3005, do: 'heal' }]
     const run = playCluster({ ...alone, script })
-    expect([3000, undefined].map((ms) => run.lies('n1', 'members', ms))).toEqual([
+    expect([3000, undefined].map((ms) => run.items('n1', 'members', ms))).toEqual([
       ['n1', 'n2'],
       ['n1', 'n2', 'n3'],
     ])

@@ -1,4 +1,4 @@
-import { micros } from '../../../core/engine/protocol.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import { NO_ARRIVALS, silenceAt, withInterval } from './accrual.ts'
 import { learntOf } from './definitions.ts'
@@ -9,8 +9,8 @@ import type { Config, Event, Node, Peer } from './definitions.ts'
 /** How long it may be silent. */
 function patienceWith(peer: Peer, config: Config): Micros {
   const learnt = learntOf(peer, config)
-  if (!learnt) return micros(config.timeoutMs)
-  const deviation = Math.max(learnt.deviation, micros(config.phiDeviationMinMs))
+  if (!learnt) return msToMicros(config.timeoutMs)
+  const deviation = Math.max(learnt.deviation, msToMicros(config.phiDeviationMinMs))
   return silenceAt(config.phiThreshold, { mean: learnt.mean, deviation })
 }
 
@@ -19,7 +19,9 @@ type Due = readonly [id: NodeId, at: Micros]
 /** Those of that standing, each with the time at which it is given up; the earliest first. */
 export function dueFirst(peers: Node['peers'], standing: 'trusted' | 'probed', config: Config): readonly Due[] {
   const dueAt = (peer: Peer): Micros =>
-    standing === 'trusted' ? peer.heardAt + patienceWith(peer, config) : peer.probedAt + micros(config.probeTimeoutMs)
+    standing === 'trusted'
+      ? peer.heardAt + patienceWith(peer, config)
+      : peer.probedAt + msToMicros(config.probeTimeoutMs)
   return Object.entries(peers)
     .filter(([, peer]) => peer.standing === standing)
     .map(([id, peer]): Due => [id, dueAt(peer)])

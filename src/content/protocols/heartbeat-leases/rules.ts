@@ -1,6 +1,6 @@
-import { micros, millis } from '../../../core/engine/protocol.ts'
+import { msToMicros, microsToMs } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros, NodeId } from '../../../core/engine/protocol.ts'
-import { hashId, uniform } from '../../../core/engine/random.ts'
+import { hashId, drawUniform } from '../../../core/engine/random.ts'
 import { arrivalsOf, dueFirst, overdue } from './patience.ts'
 import { heartbeat, othersOf } from './definitions.ts'
 import type { Config, Decision, Event, Node, On, Owners, Peer } from './definitions.ts'
@@ -66,7 +66,7 @@ function drop(context: Node, ids: readonly NodeId[], { mono, config }: Event): R
     const peer = peers[id]
     if (!peer) continue
     peers[id] = { ...peer, standing: 'dropped', via: null }
-    const silentMs = Math.round(millis(mono - peer.heardAt))
+    const silentMs = Math.round(microsToMs(mono - peer.heardAt))
     const reason = peer.standing === 'probed' ? 'droppedAfterProbe' : 'dropped'
     told.push(note(reason, { peer: id, silentMs }))
   }
@@ -92,7 +92,7 @@ function probe(context: Node, silent: readonly NodeId[], event: Event): Decision
   const random = event.random()
   const helpers = trusted(context)
     .filter((id) => !silent.includes(id))
-    .toSorted((a, b) => uniform(random, a) - uniform(random, b))
+    .toSorted((a, b) => drawUniform(random, a) - drawUniform(random, b))
     .slice(0, config.helpers)
   if (helpers.length === 0) return drop(context, silent, event)
   const peers = { ...context.peers }
@@ -101,7 +101,7 @@ function probe(context: Node, silent: readonly NodeId[], event: Event): Decision
     const peer = peers[id]
     if (!peer) continue
     peers[id] = { ...peer, standing: 'probed', probedAt: mono }
-    const silentMs = Math.round(millis(mono - peer.heardAt))
+    const silentMs = Math.round(microsToMs(mono - peer.heardAt))
     effects.push(note('probes', { peer: id, silentMs, helpers: helpers.join(', ') }))
     effects.push(...helpers.map((helper) => send(helper, { type: 'probe', target: id })))
   }
@@ -198,7 +198,7 @@ export function missWorkers(context: Node, event: On<'silenceTimeout'>): Decisio
 /** When the tasks of a dropped worker may go to another. The granter counts from the grant, and longer than the lease lasts. */
 function freeAt({ grantedAt }: Node, worker: NodeId, config: Config): Micros {
   if (!config.rules['leases']) return 0
-  const lastsUs = Math.ceil((micros(config.leaseMs) * (100 + config.clockMarginPct)) / 100)
+  const lastsUs = Math.ceil((msToMicros(config.leaseMs) * (100 + config.clockMarginPct)) / 100)
   return (grantedAt[worker] ?? 0) + lastsUs
 }
 
@@ -257,7 +257,7 @@ export const ask = (context: Node, { mono, config }: Event): Decision => ({
 export function accept(context: Node, { message, mono, config }: On<'grant'>): Decision {
   const { askedAt, loans } = message
   const since = config.rules['count-from-request'] ? askedAt : mono
-  const until = since + micros(config.leaseMs)
+  const until = since + msToMicros(config.leaseMs)
   if (askedAt < (context.lease?.askedAt ?? 0) || (config.rules['leases'] && until <= mono)) return {}
   const lease = { loans, askedAt, until }
   const had = context.lease?.loans ?? []

@@ -1,5 +1,5 @@
-import type { Label, NodeId, NodeState, View } from '../../../core/engine/protocol.ts'
-import { rowOf, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import type { MessageLabel, NodeId, NodeState, View } from '../../../core/engine/protocol.ts'
+import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { HeartbeatMessage, Loan, Node } from './definitions.ts'
 
@@ -39,31 +39,33 @@ export function marks({ leaf, context }: NodeState<Node>): readonly Visual[] {
   const { self, work, peers } = context
   return [
     leaf.path === 'member'
-      ? rowOf('members', 'Members in view', viewOf(context).map(memberThing(context)))
-      : rowOf('tasks', 'Tasks', loansOf(context).map(taskThing(context))),
-    rowOf(
+      ? createRow('members', 'Members in view', viewOf(context).map(memberThing(context)))
+      : createRow('tasks', 'Tasks', loansOf(context).map(taskThing(context))),
+    createRow(
       'owners',
       'Owners',
       ownersOf(context).map(([task, node, term]) => ({
         at: `task ${task}`,
         text: node,
-        says: `Task ${task} is lent to ${node}, as ${self} has it; loan ${term}.`,
+        description: `Task ${task} is lent to ${node}, as ${self} has it; loan ${term}.`,
       })),
     ),
-    rowOf(
+    createRow(
       'work',
       'Work done',
       Object.entries(work).map(([task, { pieces, term }]) => ({
         at: `task ${task}`,
         text: String(pieces),
-        says: `Pieces of task ${task} done here: ${pieces}, the last of them under loan ${term}.`,
+        description: `Pieces of task ${task} done here: ${pieces}, the last of them under loan ${term}.`,
       })),
     ),
-    rowOf(
+    createRow(
       'reached',
       'Reached through',
       Object.entries(peers).flatMap(([id, { via }]): readonly Item[] =>
-        via === null ? [] : [{ at: id, text: via, state: 'open', says: `${id} is not heard; ${via} has reached it.` }],
+        via === null
+          ? []
+          : [{ at: id, text: via, state: 'open', description: `${id} is not heard; ${via} has reached it.` }],
       ),
     ),
   ]
@@ -74,7 +76,7 @@ const taskThing =
   ({ task, term }: Loan): Item => ({
     at: Number(task),
     text: `task ${task}`,
-    says: `Works on task ${task}, loan ${term}; pieces done: ${work[task]?.pieces ?? 0}.`,
+    description: `Works on task ${task}, loan ${term}; pieces done: ${work[task]?.pieces ?? 0}.`,
   })
 
 /** One column a member: who is not in leaves a hole. */
@@ -84,7 +86,7 @@ const memberThing =
     const { standing = 'trusted', via = null } = peers[id] ?? {}
     const isProbed = standing === 'probed'
     const how = isProbed ? 'silent, others are asked' : via === null ? 'in' : `in, reached through ${via}`
-    return { at: id, text: id, state: isProbed ? 'doubt' : 'plain', says: `${id} is ${how}.` }
+    return { at: id, text: id, state: isProbed ? 'doubt' : 'plain', description: `${id} is ${how}.` }
   }
 
 type Owned = readonly [task: string, node: NodeId, term: number]
@@ -96,7 +98,7 @@ const ownersOf = (context: Node): readonly Owned[] => [
 
 // ---------------------------------------------------------------- messages
 
-export function label(sent: HeartbeatMessage | ClientMessage): Label | undefined {
+export function label(sent: HeartbeatMessage | ClientMessage): MessageLabel | undefined {
   switch (sent.type) {
     case 'beat':
       return { text: 'beat', routine: true }

@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import type { Boot, EngineEffect, Micros, NodeId, Op, Value, Role } from '../../../core/engine/protocol.ts'
+import type { BootInfo, EngineEffect, Micros, NodeId, Op, Value, Role } from '../../../core/engine/protocol.ts'
 import { hashId } from '../../../core/engine/random.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
@@ -135,7 +135,7 @@ export interface Server {
 
 const NEW_DISK: Disk = { token: 0, locks: {}, files: {} }
 
-export const boot = ({ self, members, disk }: Boot<never>): Server => ({
+export const boot = ({ self, members, disk }: BootInfo<never>): Server => ({
   self,
   members,
   disk: { ...NEW_DISK, ...(disk as Partial<Disk> | undefined) },
@@ -177,7 +177,7 @@ export interface Task {
   readonly entries: readonly Entry[]
 }
 
-export const bootClient = ({ self, members }: Boot<never>): Client => ({
+export const bootClient = ({ self, members }: BootInfo<never>): Client => ({
   self,
   servers: members,
   task: null,

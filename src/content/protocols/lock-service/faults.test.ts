@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import { randomFaults } from '../../../core/engine/testing/faults.ts'
+import { createRandomScript } from '../../../core/engine/testing/random-script.ts'
 import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
 import type { Weather } from '../testing/random-faults.ts'
 import { breaks } from '../testing/breaks.ts'
@@ -11,7 +11,7 @@ const FAULTS_UNTIL_MS = 3000
 const CLIENTS = ['c1', 'c2', 'c3', 'c4']
 
 /** Four clients for one file; clients sleep as well. */
-const weather = ({ one, seed }: KeyedRng): Weather => ({
+const weather = ({ pick: one, seed }: KeyedRng): Weather => ({
   nodes: 2,
   clients: CLIENTS.length,
   faults: 10,
@@ -34,14 +34,14 @@ const weather = ({ one, seed }: KeyedRng): Weather => ({
     key: 'file',
     value: client,
   })),
-  script: randomFaults({
+  script: createRandomScript({
     seed: seed + 1_000_000,
     kinds: ['pause', 'hold', 'slow'],
     servers: CLIENTS,
     clients: ['n2'],
     timers: [],
     untilMs: FAULTS_UNTIL_MS,
-    faults: 8,
+    faultCount: 8,
   }),
 })
 

@@ -15,14 +15,14 @@ const uniqueTokens: Invariant<Given> = {
   start: () => ({}),
   step(h, { message: heard, from }, _before, { id: node }) {
     const message = heard as LockMessage | undefined
-    if (message?.type !== 'granted') return { h }
+    if (message?.type !== 'granted') return { state: h }
     const { token, id } = message
     const first = h[token]
-    if (first === undefined) return { h: { ...h, [token]: id } }
-    if (first === id) return { h }
+    if (first === undefined) return { state: { ...h, [token]: id } }
+    if (first === id) return { state: h }
     const why = `${node} was given token ${token} for ${id}, which had been given for ${first}.`
     return {
-      h,
+      state: h,
       violation: { why, nodes: [node, ...(from === undefined ? [] : [from])], entries: [String(token)] },
     }
   },
@@ -46,13 +46,13 @@ const ofChanges = (
   start: () => null,
   step(h, { type }, before, after) {
     const [was, is] = [before.context.disk.files, after.context.disk.files]
-    if (was === is || type === 'crash') return { h }
+    if (was === is || type === 'crash') return { state: h }
     for (const [key, file] of Object.entries(is)) {
       const old = was[key]
       const violation = old && old !== file && judge({ key, before: old, file, node: after.id })
-      if (violation) return { h, violation }
+      if (violation) return { state: h, violation }
     }
-    return { h }
+    return { state: h }
   },
 })
 

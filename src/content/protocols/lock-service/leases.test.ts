@@ -130,7 +130,7 @@ describe('a holder', () => {
       workload: [edit(100, 1, 'a'), edit(500, 2, 'b')],
     })
     expect(run.outcomes()).toEqual(['unknown@3000', 'ok@705'])
-    expect(run.at(8000).operations[0]).toMatchObject({ late: { outcome: 'ok' } })
+    expect(run.worldAt(8000).operations[0]).toMatchObject({ late: { outcome: 'ok' } })
     expect(fileOf(run)).toBe('a·1 b·2')
   })
 })
@@ -143,7 +143,7 @@ test('a write that comes twice is done once, and answered as done, whatever toke
     ],
     workload: [edit(100, 1, 'a'), edit(500, 2, 'b')],
   })
-  expect(run.lines()).toEqual(['applied', 'applied'])
+  expect(run.statuses()).toEqual(['applied', 'applied'])
   expect([fileOf(run), run.notes('refused')]).toEqual(['a·1 b·2', []])
 })
 
@@ -182,5 +182,5 @@ test('who only looks needs no lock', () => {
   const run = playOffice({
     workload: [edit(100, 1, 'a'), { atMs: 1000, client: 'c2', op: 'read', key: 'file' }],
   })
-  expect(run.at(8000).operations.at(-1)).toMatchObject({ outcome: 'ok', value: ['a'] })
+  expect(run.worldAt(8000).operations.at(-1)).toMatchObject({ outcome: 'ok', value: ['a'] })
 })

@@ -19,7 +19,7 @@ test('what servers and clients show along the way', () => {
     'idle',
   ])
   expect(labels('n1')).toEqual(['lock is free', ...Array.from({ length: 5 }, () => 'token 1 is out'), 'token 2 is out'])
-  expect(run.lies('n1', 'line', 300)).toEqual(['c2'])
+  expect(run.items('n1', 'line', 300)).toEqual(['c2'])
   expect([run.view('n2', 100).label, run.view('n2', 300).label, run.view('n2').label]).toEqual([
     'empty',
     'seen 1',
@@ -35,7 +35,7 @@ test('the dial says what runs out: the time of whoever has the lock, or the turn
     script: [{ atMs: 430, do: 'crash', node: 'c2' }],
   })
   const shown = [300, 500].map((ms) => {
-    const texts = marks(run.node('n1', ms).now as never).flatMap((mark) => (mark.is === 'dial' ? mark.text : []))
+    const texts = marks(run.node('n1', ms).state as never).flatMap((mark) => (mark.is === 'dial' ? mark.text : []))
     return [run.view('n1', ms).label, ...texts]
   })
   expect(shown).toEqual([
@@ -46,7 +46,7 @@ test('the dial says what runs out: the time of whoever has the lock, or the turn
 
 test('what is written on a packet', () => {
   const run = playOffice({ workload })
-  const pills = new Set(run.of('send').map(({ message }) => protocol.label(message).text))
+  const pills = new Set(run.events('send').map(({ message }) => protocol.label(message).text))
   expect([...pills].toSorted()).toEqual([
     'give back 1',
     'give back 2',

@@ -1,5 +1,5 @@
-import type { Copy, Label, NodeState, Value, View } from '../../../core/engine/protocol.ts'
-import { rowOf, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import type { ReplicaEntry, MessageLabel, NodeState, Value, View } from '../../../core/engine/protocol.ts'
+import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
 import { deadlineOf } from './rules/locking.ts'
 import type { Client, File, Lock, LockMessage, Locks, Server } from './definitions.ts'
 
@@ -30,16 +30,16 @@ export const marks = ({ context: { disk } }: NodeState<Server>): readonly Visual
     key: 'line',
     as: 'queue',
     name: 'In line',
-    things: Object.entries(disk.locks).flatMap(([key, { line }]) =>
+    items: Object.entries(disk.locks).flatMap(([key, { line }]) =>
       line.map(({ client, id }, i): Item => ({
         text: client,
-        says: `${client} waits for ${key}, ${i + 1} in line.`,
+        description: `${client} waits for ${key}, ${i + 1} in line.`,
         op: id,
       })),
     ),
   },
   { is: 'dial', key: 'lease', timer: 'lease', text: nextOf(disk.locks)?.holder ? 'taken' : 'turn' },
-  rowOf(
+  createRow(
     'files',
     'In the files',
     Object.values(disk.files)
@@ -62,14 +62,14 @@ const text = (value: Value): string => (Array.isArray(value) ? value.map(text).j
 const thing = ({ op, value, token }: File['entries'][number], i: number): Item => ({
   at: i + 1,
   text: `${text(value)}, token ${token}`,
-  says: `${text(value)}, written with token ${token}.`,
+  description: `${text(value)}, written with token ${token}.`,
   op,
 })
 
 /** What stands in the files, edit by edit. */
-export const replica = ({ context }: NodeState<Server>): readonly Copy[] =>
+export const replica = ({ context }: NodeState<Server>): readonly ReplicaEntry[] =>
   Object.entries(context.disk.files).flatMap(([key, { entries }]) =>
-    entries.map(({ op, value }): Copy => ({ key, value, op, fate: 'committed' })),
+    entries.map(({ op, value }): ReplicaEntry => ({ key, value, op, state: 'committed' })),
   )
 
 // ---------------------------------------------------------------- clients
@@ -110,7 +110,7 @@ export const lockBelievedOwn = ({ leaf, context }: NodeState): string | false =>
 
 // ---------------------------------------------------------------- messages
 
-export function label(sent: LockMessage): Label {
+export function label(sent: LockMessage): MessageLabel {
   switch (sent.type) {
     case 'acquire':
       return { text: `lock ${sent.key}?`, routine: false }

@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from 'vitest'
-import { exponential } from '../../../core/engine/random.ts'
+import { drawExponential } from '../../../core/engine/random.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { finish } from '../../../runtime/verdicts.ts'
 import { cluster } from '../testing/cluster.ts'
@@ -93,7 +93,7 @@ describe('with a spare: two terms', () => {
 })
 
 test('lives have no memory: of those who lived for one mean, as many live for another', () => {
-  const lives = Array.from({ length: 20_000 }, (_, i) => exponential(i / 20_000, 'life/0/0'))
+  const lives = Array.from({ length: 20_000 }, (_, i) => drawExponential(i / 20_000, 'life/0/0'))
   const beyond = (mean: number) => lives.filter((life) => life > mean).length
   expect(beyond(1) / lives.length).toBeCloseTo(1 / Math.E, 2)
   expect(beyond(2) / beyond(1)).toBeCloseTo(1 / Math.E, 1)

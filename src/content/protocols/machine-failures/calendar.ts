@@ -1,8 +1,8 @@
-import { micros } from '../../../core/engine/protocol.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { Micros } from '../../../core/engine/protocol.ts'
 
 /** Machines break in years and are rebuilt in days: a second of virtual time stands for a day. Half a minute is still 347 µs. */
-const DAY: Micros = micros(1000)
+const DAY: Micros = msToMicros(1000)
 export const HOUR: Micros = DAY / 24
 const SECOND = HOUR / 3600
 /** A Julian year: 365.25 days, 8,766 hours. */

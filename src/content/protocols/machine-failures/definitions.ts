@@ -1,4 +1,4 @@
-import type { Boot, Micros } from '../../../core/engine/protocol.ts'
+import type { BootInfo, Micros } from '../../../core/engine/protocol.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
@@ -45,7 +45,7 @@ export interface Rack {
   readonly disk: Disk | null
 }
 
-export const boot = ({ disk }: Boot<never>): Rack => ({ disk: (disk as Disk | undefined) ?? null })
+export const boot = ({ disk }: BootInfo<never>): Rack => ({ disk: (disk as Disk | undefined) ?? null })
 
 export const servicesOf = ({ disk }: Rack): readonly Service[] => disk?.services ?? []
 

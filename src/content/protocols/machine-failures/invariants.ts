@@ -1,4 +1,4 @@
-import { empty, push, slice, type Chunks } from '../../../core/engine/chunked-list.ts'
+import { emptyChunkedList, chunkedPush, chunkedSlice, type ChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { Invariant, Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { HOUR, HOURS_A_YEAR, YEAR } from './calendar.ts'
 import { isUp, servicesOf } from './definitions.ts'
@@ -15,10 +15,12 @@ const always = (
   title,
   start: () => null,
   step(h, _event, before, after) {
-    if (before.context === after.context) return { h }
+    if (before.context === after.context) return { state: h }
     const s = servicesOf(after.context).findIndex(isBroken)
     const was = servicesOf(before.context)[s]
-    return s < 0 || (was && isBroken(was)) ? { h } : { h, violation: { why: why(after.id, s + 1), nodes: [after.id] } }
+    return s < 0 || (was && isBroken(was))
+      ? { state: h }
+      : { state: h, violation: { why: why(after.id, s + 1), nodes: [after.id] } }
   },
 })
 
@@ -121,7 +123,7 @@ interface Downtimes {
   readonly sum: Sum
   /** How often a service went down. */
   readonly count: number
-  readonly over: Chunks<Downtime>
+  readonly over: ChunkedList<Downtime>
   /** Since when the racks are down that still are. */
   readonly since: Readonly<Record<NodeId, Micros>>
 }
@@ -131,7 +133,7 @@ export const downtimes: Metric<Downtimes, Rack> = {
   id: 'downHours',
   title: 'Hours down, of all services',
   unit: 'h',
-  start: () => ({ sum: NOTHING, count: 0, over: empty(), since: {} }),
+  start: () => ({ sum: NOTHING, count: 0, over: emptyChunkedList(), since: {} }),
   step(h, { at }, before, after) {
     const sum = stepped(h.sum, down, at, before, after)
     if (sum === h.sum) return h
@@ -142,7 +144,7 @@ export const downtimes: Metric<Downtimes, Rack> = {
     return {
       sum,
       count: h.count + begun,
-      over: isDown || from === undefined ? h.over : push(h.over, { rack: after.id, from, until: at }),
+      over: isDown || from === undefined ? h.over : chunkedPush(h.over, { rack: after.id, from, until: at }),
       since: isDown ? { ...others, [after.id]: from ?? at } : others,
     }
   },
@@ -151,9 +153,10 @@ export const downtimes: Metric<Downtimes, Rack> = {
 
 /** In the order in which they began. */
 export const spansOf = ({ over, since }: Downtimes): readonly Downtime[] =>
-  [...slice(over), ...Object.entries(since).map(([rack, from]): Downtime => ({ rack, from, until: null }))].toSorted(
-    (a, b) => a.from - b.from,
-  )
+  [
+    ...chunkedSlice(over),
+    ...Object.entries(since).map(([rack, from]): Downtime => ({ rack, from, until: null })),
+  ].toSorted((a, b) => a.from - b.from)
 
 const brokenIn = (rack: Rack): number =>
   servicesOf(rack).reduce((sum, { machines }) => sum + machines.filter(({ works }) => !works).length, 0)

@@ -5,7 +5,7 @@ import { yearOf } from './year.ts'
 import type { Budget } from './year.ts'
 
 /** How often times how long, as a sum, as a year of outages, and against what a few nines allow. */
-export function overlay({ at, endsAt, servers, nameOf, recall }: OverlayInput): readonly Visual[] {
+export function overlay({ at, endsAt, servers, nameOf, getReducerState: recall }: OverlayInput): readonly Visual[] {
   const { racks, services, now, bars, count, eachHours, downHours, budgets } = yearOf({
     at,
     endsAt,
@@ -17,14 +17,14 @@ export function overlay({ at, endsAt, servers, nameOf, recall }: OverlayInput): 
       is: 'figure',
       key: 'down',
       text: span(downHours),
-      says: `down, for each service: ${count} ${count === 1 ? 'outage' : 'outages'} of ${span(eachHours)}, in ${services} services`,
+      description: `down, for each service: ${count} ${count === 1 ? 'outage' : 'outages'} of ${span(eachHours)}, in ${services} services`,
     },
     ...racks.map((id): Visual => ({
       is: 'place',
       key: id,
       as: 'track',
       name: nameOf(id),
-      things: [
+      items: [
         { text: 'up', span: [0, now], state: 'sure' },
         ...bars
           .filter(({ rack }) => rack === id)
@@ -45,7 +45,7 @@ function budget({ upPct, hours, used }: Budget): Visual {
     as: 'track',
     name: key,
     text: `${isSpent ? '✕' : '✓'} of ${span(hours)}`,
-    things: [
+    items: [
       {
         text: isSpent ? 'broken' : 'used up',
         span: [0, Math.min(1, used)],

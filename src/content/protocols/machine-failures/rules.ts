@@ -1,5 +1,5 @@
 import type { EngineEffect, Micros } from '../../../core/engine/protocol.ts'
-import { exponential, pick, uniform } from '../../../core/engine/random.ts'
+import { drawExponential, pickRandom, drawUniform } from '../../../core/engine/random.ts'
 import { inDays, ofHours, ofSeconds, YEAR } from './calendar.ts'
 import { fleet, hasBroken, isUp, outagesOf, servicesOf } from './definitions.ts'
 import type { Decision, Disk, Machine, On, Outage, Rack, Service } from './definitions.ts'
@@ -20,7 +20,7 @@ export function begin(rack: Rack, event: On<'start'>): Decision {
   const bought = (): readonly Service[] =>
     Array.from({ length: config.services }, (_, s) => ({
       machines: Array.from({ length: config.machines }, (_each, m) =>
-        fresh({ random: uniform(random, `${s}/${m}`), lives: 0 }, event),
+        fresh({ random: drawUniform(random, `${s}/${m}`), lives: 0 }, event),
       ),
       runsOn: 0,
       movedAt: null,
@@ -30,7 +30,7 @@ export function begin(rack: Rack, event: On<'start'>): Decision {
 
 /** A new or rebuilt machine: as likely to break on any day as on any other. */
 function fresh({ random, lives }: Pick<Machine, 'random' | 'lives'>, { mono, config }: Start | Next): Machine {
-  const life = (exponential(random, `life/${lives}`) * YEAR * 100) / config.afrPct
+  const life = (drawExponential(random, `life/${lives}`) * YEAR * 100) / config.afrPct
   return { works: true, since: mono, dueAt: mono + Math.round(life), random, lives: lives + 1 }
 }
 
@@ -150,7 +150,7 @@ const meanMinutes = steps.reduce((sum, { from, to }) => sum + ((from[1] + to[1])
 
 /** So many times the mean. */
 function unevenly({ random, lives }: Machine): number {
-  const share = uniform(random, `repair/${lives}`)
+  const share = drawUniform(random, `repair/${lives}`)
   const { from, to } = steps.find((step) => share <= step.to[0]) ?? { from: REPAIRS[0], to: REPAIRS[0] }
   const minutes = from[1] + ((share - from[0]) / (to[0] - from[0])) * (to[1] - from[1])
   return minutes / meanMinutes
@@ -207,6 +207,6 @@ export const hasMachineDown = (rack: Rack): boolean => servicesOf(rack).some(has
 /** Somebody uses one of the services. What is down says nothing. */
 export function serve(rack: Rack, { from, random, message: { id } }: On<'request'>): Decision {
   const services = servicesOf(rack)
-  if (services.length === 0 || !isUp(pick(random(), 'service', services))) return {}
+  if (services.length === 0 || !isUp(pickRandom(random(), 'service', services))) return {}
   return { effects: [send(from, { type: 'response', id, outcome: 'ok' })] }
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { play } from '../../../core/engine/testing/play.ts'
+import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { cluster } from '../testing/cluster.ts'
 import { lasting, ofHours, ofSeconds } from './calendar.ts'
 import { protocol } from './protocol.ts'
@@ -15,14 +15,14 @@ test.each([
 })
 
 test('a rack shows what is down, and for how long it was', () => {
-  const run = play(
+  const run = runTestScenario(
     cluster(protocol, racks, { nodes: 1, knobs: { machines: 1, ttrHours: 336, services: 100 } }),
     protocol,
   )
-  const [broken, back] = run.of('note').map(({ at }) => at / 1000)
+  const [broken, back] = run.events('note').map(({ at }) => at / 1000)
   const shownAt = (ms = NaN) => {
     const { label, badge } = run.view('n1', ms)
-    return { label, badge, outages: run.lies('n1', 'outages', ms) }
+    return { label, badge, outages: run.items('n1', 'outages', ms) }
   }
   expect(shownAt(1)).toEqual({ label: '100 of 100 up', badge: undefined, outages: [] })
   expect(shownAt(broken)).toEqual({

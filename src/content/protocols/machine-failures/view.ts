@@ -1,5 +1,5 @@
 import type { NodeState, View } from '../../../core/engine/protocol.ts'
-import { rowOf, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
 import { inDays, lasting } from './calendar.ts'
 import { hasBroken, isUp, outagesOf, servicesOf } from './definitions.ts'
 import type { Outage, Rack } from './definitions.ts'
@@ -16,7 +16,7 @@ export function view({ context }: NodeState<Rack>): View {
 }
 
 export const marks = ({ context }: NodeState<Rack>): readonly Visual[] => [
-  rowOf('outages', 'Latest outages', outagesOf(context).map(thingOf)),
+  createRow('outages', 'Latest outages', outagesOf(context).map(thingOf)),
 ]
 
 /** An outage: how long it was. */
@@ -27,8 +27,8 @@ function thingOf({ nth, service, from, until }: Outage): Item {
       at: nth,
       text: 'down',
       state: 'open',
-      says: `Service ${service + 1} has been down since ${day}.`,
+      description: `Service ${service + 1} has been down since ${day}.`,
     }
   const text = lasting(until - from)
-  return { at: nth, text, says: `Service ${service + 1} went down on ${day}, for ${text}.` }
+  return { at: nth, text, description: `Service ${service + 1} went down on ${day}, for ${text}.` }
 }

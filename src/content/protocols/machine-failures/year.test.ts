@@ -17,9 +17,9 @@ function yearTo(day: number, told: Scenario = scenario): Year {
   const at = Math.min(day * 1_000_000, plan.endsAt)
   timeline.advanceTo(at)
   const moment = timeline.momentAt(at)
-  const kept = protocol.measures.find(({ id }) => id === downtimes.id) ?? downtimes
-  const servers = timeline.worldAt(moment).nodes.flatMap(({ now, client }) => (client ? [] : [now]))
-  return yearOf({ at, endsAt: plan.endsAt, servers, downs: timeline.foldAt(kept, moment) })
+  const kept = protocol.metrics.find(({ id }) => id === downtimes.id) ?? downtimes
+  const servers = timeline.worldAt(moment).nodes.flatMap(({ state: now, client }) => (client ? [] : [now]))
+  return yearOf({ at, endsAt: plan.endsAt, servers, downs: timeline.reducerStateAt(kept, moment) })
 }
 
 const kept = ({ budgets }: Year) => budgets.filter(({ used }) => used <= 1).map(({ upPct }) => upPct)
@@ -60,7 +60,7 @@ describe('A year of a hundred servers', () => {
         // Between two events, so that none of them is just happening.
         const at = (plan.endsAt * part) / 50 + 0.5
         const { nodes } = timeline.worldAt(timeline.momentAt(at))
-        const down = nodes.flatMap(({ now, client }) =>
+        const down = nodes.flatMap(({ state: now, client }) =>
           !client && (now.up !== 'up' || !servicesOf(now.context as Rack).every(isUp)) ? [now.id] : [],
         )
         const barred = bars.filter(({ from, to }) => from * plan.endsAt < at && at < to * plan.endsAt)

@@ -1,6 +1,6 @@
-import { empty } from '../../../core/engine/chunked-list.ts'
-import type { Chunks } from '../../../core/engine/chunked-list.ts'
-import type { Boot, Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
+import { emptyChunkedList } from '../../../core/engine/chunked-list.ts'
+import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
+import type { BootInfo, Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
 import { hashId } from '../../../core/engine/random.ts'
 import type { ResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
@@ -78,7 +78,7 @@ export interface Begun {
 
 /** What survives a crash. */
 export interface ServerDisk {
-  readonly effects: Chunks<Effect>
+  readonly effects: ChunkedList<Effect>
   readonly streams: Readonly<Record<NodeId, Stream>>
   /** By account, what has been taken from it. */
   readonly charged: Readonly<Record<string, number>>
@@ -98,9 +98,9 @@ export interface Server {
   readonly transmissions: number
 }
 
-const NEW_DISK: ServerDisk = { effects: empty(), streams: {}, charged: {}, keys: [] }
+const NEW_DISK: ServerDisk = { effects: emptyChunkedList(), streams: {}, charged: {}, keys: [] }
 
-export function boot({ self, disk: left }: Boot<never>): Server {
+export function boot({ self, disk: left }: BootInfo<never>): Server {
   const disk = (left as ServerDisk | undefined) ?? NEW_DISK
   return { self, disk, keys: disk.keys, begun: [], live: null, transmissions: 0 }
 }
@@ -132,7 +132,7 @@ export interface Pending {
 
 /** What survives a crash: a client that forgot what it had asked would ask under another key. */
 interface ClientDisk {
-  readonly sent: Chunks<Outgoing>
+  readonly sent: ChunkedList<Outgoing>
   /** By receiver, how many messages it was sent. */
   readonly numbers: Readonly<Record<NodeId, number>>
   /** Whose time is up first comes first. Empty where nobody acknowledges. */
@@ -148,9 +148,9 @@ export interface Client {
   readonly transmissions: number
 }
 
-const NEW_CLIENT: ClientDisk = { sent: empty(), numbers: {}, unacked: [], pending: null }
+const NEW_CLIENT: ClientDisk = { sent: emptyChunkedList(), numbers: {}, unacked: [], pending: null }
 
-export const bootClient = ({ self, members, disk }: Boot<never>): Client => ({
+export const bootClient = ({ self, members, disk }: BootInfo<never>): Client => ({
   self,
   servers: members,
   disk: (disk as ClientDisk | undefined) ?? NEW_CLIENT,

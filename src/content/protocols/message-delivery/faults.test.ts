@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import { slice } from '../../../core/engine/chunked-list.ts'
+import { chunkedSlice } from '../../../core/engine/chunked-list.ts'
 import { breaks } from '../testing/breaks.ts'
 import { survives } from '../testing/survives.ts'
 import type { Storms } from '../testing/survives.ts'
@@ -10,7 +10,7 @@ import type { Client, Server } from './definitions.ts'
 const storms: Storms = {
   protocol,
   checks: 'all',
-  weather: ({ one }) => ({
+  weather: ({ pick: one }) => ({
     nodes: one('nodes', [1, 1, 2]),
     network: { clientDelayMs: [1, 30], tail: { pct: 5, delayMs: [50, 300] }, lossPct: 5, duplicatePct: 10 },
     knobs: { clientTimeoutMs: 100, clientRetries: one('retries', [0, 3, 10]) },
@@ -28,22 +28,22 @@ const UNTIL_ALL_IS_DONE_MS = 40_000
 survives('acknowledged messages all arrive, in the order in which they were sent', {
   protocol,
   pinned: { 1797811490: 'a server that had been slow was still at what had come by then' },
-  weather: ({ one }) => ({
+  weather: ({ pick: one }) => ({
     nodes: one('nodes', [1, 1, 2]),
     network: { clientDelayMs: [1, 30] },
     knobs: { acks: true, early: 'wait', clientTimeoutMs: 100 },
     endMs: UNTIL_ALL_IS_DONE_MS,
   }),
   and({ world }) {
-    const nodes = world.nodes.map(({ now }) => now)
+    const nodes = world.nodes.map(({ state: now }) => now)
     for (const { id, context } of nodes.filter(({ role }) => role === 'client')) {
       const { sent } = (context as Client).disk
       for (const server of nodes.filter(({ role }) => role === 'server')) {
-        const shown = slice((server.context as Server).disk.effects)
+        const shown = chunkedSlice((server.context as Server).disk.effects)
         expect(
           shown.filter(({ from, does }) => from === id && does === 'message').map((each) => each.id),
           `${id} to ${server.id}`,
-        ).toEqual(slice(sent).flatMap((each) => (each.to === server.id ? [each.id] : [])))
+        ).toEqual(chunkedSlice(sent).flatMap((each) => (each.to === server.id ? [each.id] : [])))
       }
     }
   },
@@ -56,8 +56,8 @@ survives('where no server crashes, a key that is stored apart from its charge do
     kinds: protocol.tolerates.filter((kind) => !['crash', 'restart', 'diskFull'].includes(kind)),
     rulesOff: ['key-with-charge'],
     knobs: {
-      keyComes: dice.one('keyComes', ['after', 'before']),
-      clientTimeoutMs: dice.one('clientTimeoutMs', [100, 1000]),
+      keyComes: dice.pick('keyComes', ['after', 'before']),
+      clientTimeoutMs: dice.pick('clientTimeoutMs', [100, 1000]),
       clientRetries: 10,
     },
   }),

@@ -1,6 +1,6 @@
-import { at, empty, push, last } from '../../../core/engine/chunked-list.ts'
-import type { Chunks } from '../../../core/engine/chunked-list.ts'
-import { millis } from '../../../core/engine/protocol.ts'
+import { chunkedAt, emptyChunkedList, chunkedPush, chunkedLast } from '../../../core/engine/chunked-list.ts'
+import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
+import { microsToMs } from '../../../core/engine/protocol.ts'
 import type {
   Config,
   StepInfo,
@@ -26,7 +26,7 @@ interface Observed {
   /** By operation. */
   readonly sent: Readonly<Record<string, number>>
   /** By sender and receiver: the sequence number of the message at each place. They differ after the sender has lost its disk. */
-  readonly numbers: Readonly<Record<string, Chunks<number>>>
+  readonly numbers: Readonly<Record<string, ChunkedList<number>>>
   /** By sender and receiver. */
   readonly shown: Readonly<Record<string, Shown>>
 }
@@ -45,7 +45,7 @@ type Judge = (
   before: Shown,
   after: Shown,
   config: Config,
-  numbers: Chunks<number>,
+  numbers: ChunkedList<number>,
 ) => string | undefined
 
 /** Watches what is sent and shown; `judge` looks at each message that is shown, and says what is wrong. */
@@ -54,33 +54,33 @@ const ofStreams = (id: string, title: string, judge: Judge): Invariant<Observed>
   title,
   start: () => ({ sent: {}, numbers: {}, shown: {} }),
   step(h, event, before, after, config) {
-    if (isClient(after)) return { h: withSent(h, event, before, after) }
-    if (!isServer(after) || !isServer(before)) return { h }
+    if (isClient(after)) return { state: withSent(h, event, before, after) }
+    if (!isServer(after) || !isServer(before)) return { state: h }
     const news = newMessages(before, after)
     const [first] = news
-    if (!first) return { h }
+    if (!first) return { state: h }
     // All that one step shows is of one sender.
     const stream = `${first.from}>${after.id}`
     let seen = h.shown[stream] ?? NOTHING_SHOWN
     let violation: Violation | undefined
     for (const effect of news) {
       const next = withShown(seen, h.sent[effect.id] ?? 0)
-      const why = judge(after, effect, seen, next, config, h.numbers[stream] ?? empty())
+      const why = judge(after, effect, seen, next, config, h.numbers[stream] ?? emptyChunkedList())
       if (why !== undefined) violation ??= { why, nodes: [after.id], entries: [text(effect.value)] }
       seen = next
     }
     const memory = { ...h, shown: { ...h.shown, [stream]: seen } }
-    return violation ? { h: memory, violation } : { h: memory }
+    return violation ? { state: memory, violation } : { state: memory }
   },
 })
 
 function withSent(h: Observed, event: StepInfo, before: NodeState, after: NodeState<Client>): Observed {
   if (event.type !== 'op' || !isClient(before)) return h
   const { sent } = after.context.disk
-  const message = last(sent)
+  const message = chunkedLast(sent)
   if (!message || sent.length === before.context.disk.sent.length) return h
   const stream = `${after.id}>${message.to}`
-  const numbers = push(h.numbers[stream] ?? empty<number>(), message.n)
+  const numbers = chunkedPush(h.numbers[stream] ?? emptyChunkedList<number>(), message.n)
   return {
     ...h,
     sent: { ...h.sent, [message.id]: numbers.length },
@@ -92,7 +92,7 @@ function newMessages(before: NodeState<Server>, after: NodeState<Server>): reado
   const [old, now] = [before.context.disk.effects, after.context.disk.effects]
   const found: Effect[] = []
   for (let i = old.length; i < now.length; i++) {
-    const effect = at(now, i)
+    const effect = chunkedAt(now, i)
     if (effect?.does === 'message') found.push(effect)
   }
   return found
@@ -115,7 +115,7 @@ const noSilentGaps = ofStreams(
   'no-silent-gaps',
   'What is missing between two messages is noticed',
   (server, { from, value }, _before, { holes }, _config, numbers) => {
-    const unnoticed = holes.filter((place) => !toldOf(server, from).includes(at(numbers, place - 1) ?? 0))
+    const unnoticed = holes.filter((place) => !toldOf(server, from).includes(chunkedAt(numbers, place - 1) ?? 0))
     if (unnoticed.length === 0) return undefined
     return `${server.id} showed ${text(value)} of ${from} and did not know that it lacked ${named(unnoticed)}.`
   },
@@ -163,9 +163,9 @@ function happened(does: Effect['does'], before: Server, after: Server): number {
   return countFrom(now, old.length, does) - countFrom(old, now.length, does)
 }
 
-function countFrom(effects: Chunks<Effect>, from: number, does: Effect['does']): number {
+function countFrom(effects: ChunkedList<Effect>, from: number, does: Effect['does']): number {
   let count = 0
-  for (let i = from; i < effects.length; i++) if (at(effects, i)?.does === does) count++
+  for (let i = from; i < effects.length; i++) if (chunkedAt(effects, i)?.does === does) count++
   return count
 }
 
@@ -216,9 +216,9 @@ const overpaid: Metric<Paid, Server | Client> = {
     const [old, now] = [before.context.disk.effects, after.context.disk.effects]
     if (old === now) return paid
     const taken = { ...paid.taken }
-    const add = (effects: Chunks<Effect>, from: number, sign: number) => {
+    const add = (effects: ChunkedList<Effect>, from: number, sign: number) => {
       for (let i = from; i < effects.length; i++) {
-        const effect = at(effects, i)
+        const effect = chunkedAt(effects, i)
         if (effect?.does === 'charge') taken[effect.id] = (taken[effect.id] ?? 0) + sign * Number(effect.value)
       }
     }
@@ -231,10 +231,10 @@ const overpaid: Metric<Paid, Server | Client> = {
     Object.entries(taken).reduce((sum, [id, amount]) => sum + Math.max(0, amount - (asked[id] ?? amount)), 0),
 }
 
-function chargedFrom(effects: Chunks<Effect>, from: number): readonly string[] {
+function chargedFrom(effects: ChunkedList<Effect>, from: number): readonly string[] {
   const ids: string[] = []
   for (let i = from; i < effects.length; i++) {
-    const effect = at(effects, i)
+    const effect = chunkedAt(effects, i)
     if (effect?.does === 'charge') ids.push(effect.id)
   }
   return ids
@@ -261,7 +261,7 @@ const lastDeliveredAtMs: Metric<Micros | null, Server> = {
   unit: 'ms',
   start: () => null,
   step: (h, { at: now }, before, after) => (happened('message', before.context, after.context) > 0 ? now : h),
-  value: (h) => (h === null ? null : millis(h)),
+  value: (h) => (h === null ? null : microsToMs(h)),
 }
 
 /** The most keys that a server has kept at once. */

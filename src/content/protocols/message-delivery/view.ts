@@ -1,6 +1,6 @@
-import { slice } from '../../../core/engine/chunked-list.ts'
-import type { Copy, Label, NodeState, View } from '../../../core/engine/protocol.ts'
-import { rowOf, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import { chunkedSlice } from '../../../core/engine/chunked-list.ts'
+import type { ReplicaEntry, MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
+import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { text } from './definitions.ts'
 import type { ChannelMessage, Charge, Client, Data, Effect, Server } from './definitions.ts'
@@ -18,11 +18,11 @@ export function view({ context: { disk } }: NodeState<Server>): View {
 
 /** One numbered stream: what is missing has a place. */
 const isNumbered = ({ streams, effects }: Server['disk']): boolean =>
-  Object.keys(streams).length === 1 && slice(effects).every(({ n }) => n !== undefined)
+  Object.keys(streams).length === 1 && chunkedSlice(effects).every(({ n }) => n !== undefined)
 
 function labelOf({ effects, charged }: Server['disk']): string {
   const accounts = Object.keys(charged)
-  const charges = slice(effects).filter(({ does }) => does === 'charge').length
+  const charges = chunkedSlice(effects).filter(({ does }) => does === 'charge').length
   // Until something takes effect, a bank looks like any other receiver.
   if (effects.length === 0) return 'nothing yet'
   if (accounts.length === 0) return `${effects.length} shown`
@@ -33,51 +33,51 @@ function labelOf({ effects, charged }: Server['disk']): string {
 export function marks({ context: { disk, keys, begun, live } }: NodeState<Server>): readonly Visual[] {
   const streams = Object.values(disk.streams)
   return [
-    rowOf('effects', 'What took effect', effectsIn(disk)),
+    createRow('effects', 'What took effect', effectsIn(disk)),
     {
       is: 'place',
       key: 'waiting',
       as: 'box',
       name: 'Waiting',
-      things: [
+      items: [
         ...streams
           .flatMap((stream) => stream.held)
           .map((held): Item => ({
             text: text(held.value),
             state: 'open',
-            says: `${text(held.value)} from ${held.from} waits for what was sent before it.`,
+            description: `${text(held.value)} from ${held.from} waits for what was sent before it.`,
             op: held.id,
           })),
         ...begun.map(({ message: { id, account, amount } }): Item => ({
           text: `−${amount}`,
           state: 'open',
-          says: `${amount} is still to be taken from ${account}: the key is stored, the charge is not.`,
+          description: `${amount} is still to be taken from ${account}: the key is stored, the charge is not.`,
           op: id,
         })),
       ],
     },
-    rowOf(
+    createRow(
       'charged',
       'Taken from accounts',
       Object.entries(disk.charged).map(([account, taken]): Item => ({
         at: account,
         text: `−${taken}`,
-        says: `${taken} has been taken from ${account}.`,
+        description: `${taken} has been taken from ${account}.`,
       })),
     ),
-    rowOf(
+    createRow(
       'live',
       'Counted as they came',
-      live === null ? [] : [{ at: 'charges', text: String(live), says: `Charges counted in memory: ${live}.` }],
+      live === null ? [] : [{ at: 'charges', text: String(live), description: `Charges counted in memory: ${live}.` }],
     ),
-    rowOf(
+    createRow(
       'keys',
       'Keys',
       keys.map(({ key, balance }): Item => ({
         at: key,
         text: String(balance),
         state: disk.keys.some((each) => each.key === key) ? 'plain' : 'open',
-        says: `Whoever asks with the key ${key} again is told that ${balance} is left.`,
+        description: `Whoever asks with the key ${key} again is told that ${balance} is left.`,
         op: key,
       })),
     ),
@@ -86,7 +86,7 @@ export function marks({ context: { disk, keys, begun, live } }: NodeState<Server
 
 /** In the order in which they came, or by their numbers, with a gap for each that is missing. */
 function effectsIn(disk: Server['disk']): readonly Item[] {
-  const effects = slice(disk.effects)
+  const effects = chunkedSlice(disk.effects)
   if (!isNumbered(disk)) return effects.map((effect, i) => thing(effect, i + 1))
   const missing = Object.values(disk.streams).flatMap((stream) => stream.missing)
   return [
@@ -95,7 +95,7 @@ function effectsIn(disk: Server['disk']): readonly Item[] {
       at: n,
       text: String(n),
       state: 'empty',
-      says: `Number ${n} is missing.`,
+      description: `Number ${n} is missing.`,
     })),
   ].toSorted((a, b) => Number(a.at) - Number(b.at))
 }
@@ -103,7 +103,7 @@ function effectsIn(disk: Server['disk']): readonly Item[] {
 const thing = (effect: Effect, at: number): Item => ({
   at,
   text: effectText(effect),
-  says: inWords(effect),
+  description: inWords(effect),
   op: effect.id,
 })
 
@@ -115,12 +115,12 @@ function inWords({ does, from, key, value, n }: Effect): string {
 }
 
 /** Each time that something has taken effect is a copy of its own: two copies of one operation are one too many. */
-export const replica = ({ context }: NodeState<Server>): readonly Copy[] =>
-  slice(context.disk.effects).map(({ id, key, value }, i) => ({
+export const replica = ({ context }: NodeState<Server>): readonly ReplicaEntry[] =>
+  chunkedSlice(context.disk.effects).map(({ id, key, value }, i) => ({
     key: `${key}[${i + 1}]`,
     value,
     op: id,
-    fate: 'committed',
+    state: 'committed',
   }))
 
 export function clientView({ context }: NodeState<Client>): View {
@@ -135,7 +135,7 @@ export function clientView({ context }: NodeState<Client>): View {
 
 // ---------------------------------------------------------------- messages
 
-export function label(sent: ChannelMessage | ClientMessage): Label | undefined {
+export function label(sent: ChannelMessage | ClientMessage): MessageLabel | undefined {
   switch (sent.type) {
     case 'data':
       return { text: dataText(sent), routine: false, carries: [sent.id] }

@@ -1,4 +1,4 @@
-import { uniform } from '../../../core/engine/random.ts'
+import { drawUniform } from '../../../core/engine/random.ts'
 import type { Manner } from '../../../core/protocol-kit/client.ts'
 import { union } from './causality.ts'
 import { counterStamp, later, risingStamp } from './stamps.ts'
@@ -29,7 +29,7 @@ export const client: Manner<Memory, RegisterResponse, Config> = {
     const seen = config.after === 'client' ? memory.seen[key] : undefined
     return {
       memory: stamp ? { ...memory, last: stamp } : memory,
-      inscription: { lot: uniform(random(), 'lot'), ...(stamp && { stamp }), ...(seen && { seen }) },
+      inscription: { lot: drawUniform(random(), 'lot'), ...(stamp && { stamp }), ...(seen && { seen }) },
     }
   },
 

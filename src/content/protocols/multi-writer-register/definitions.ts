@@ -1,4 +1,4 @@
-import type { Boot, Micros, NodeId } from '../../../core/engine/protocol.ts'
+import type { BootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { RequestMessage, ResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
@@ -47,7 +47,7 @@ export interface Asking {
 
 const NEW_DISK: Disk = { store: {}, last: null, numbers: 0 }
 
-export function boot({ self, members, disk: left }: Boot<never>): Server {
+export function boot({ self, members, disk: left }: BootInfo<never>): Server {
   const disk = (left as Disk | undefined) ?? NEW_DISK
   return { self, members, disk, asking: [], waiting: [] }
 }

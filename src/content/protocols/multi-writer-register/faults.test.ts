@@ -12,7 +12,7 @@ import { pastOf } from './versions.ts'
 const FAULTS_UNTIL_MS = 3000
 
 /** Two writers at two to four servers; in the end all is well. */
-const weather = ({ one }: KeyedRng): Weather => {
+const weather = ({ pick: one }: KeyedRng): Weather => {
   const servers = ['n1', 'n2', 'n3', 'n4'].slice(0, one('size', [2, 3, 3, 4]))
   const every = { untilMs: FAULTS_UNTIL_MS, key: 'x' }
   return {
@@ -55,13 +55,13 @@ const settled = (knobs: Readonly<Record<string, unknown>>) => (dice: KeyedRng) =
 }
 
 const storesOf = ({ world }: Survived) =>
-  world.nodes.filter(({ client }) => !client).map(({ now }) => (now.context as Server).disk.store['x'] ?? [])
+  world.nodes.filter(({ client }) => !client).map(({ state: now }) => (now.context as Server).disk.store['x'] ?? [])
 
 survives('the invariants hold under whatever is tolerated', { protocol, weather })
 
 survives('after the storm all servers hold the same, whatever puts writes in order', {
   protocol,
-  weather: (dice) => settled({ ties: dice.one('tie', ['value', 'lot']) })(dice),
+  weather: (dice) => settled({ ties: dice.pick('tie', ['value', 'lot']) })(dice),
   pinned: { 520083: 'a client was still writing when the servers were compared' },
   and(run) {
     const [first = [], ...others] = storesOf(run).map((store) => store.map(({ op }) => op))
@@ -77,7 +77,7 @@ survives('with vectors no write of a server is missing: it is there, or was seen
     const known = (storesOf(run)[0] ?? []).map(pastOf).reduce(union, nothing)
     const stamps = run
       .replay()
-      .of('note')
+      .events('note')
       .filter(({ note }) => note === 'stamps')
     const vector: Record<string, number> = {}
     for (const { node } of stamps) vector[node] = (vector[node] ?? 0) + 1

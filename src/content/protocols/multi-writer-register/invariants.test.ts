@@ -20,7 +20,7 @@ const server = (...x: readonly Version[]): NodeState<Server> => {
 }
 
 function violationOf(id: string, order: string, before: NodeState, after: NodeState): string | undefined {
-  const event: StepInfo = { at: 0, mono: 0, wall: 0, step: 1, node: 'n1', type: 'replicate', trace: 1 }
+  const event: StepInfo = { at: 0, mono: 0, wall: 0, step: 1, node: 'n1', type: 'replicate', traceId: 1 }
   const invariant = invariants.find((each) => each.id === id) as Invariant<null> | undefined
   return invariant?.step(null, event, before, after, { order, rules: {} }).violation?.why
 }

@@ -23,14 +23,14 @@ function ofServers(
     title,
     start: () => null,
     step(h, event, before, after, config) {
-      if (!isServer(before) || !isServer(after) || before.context === after.context) return { h }
+      if (!isServer(before) || !isServer(after) || before.context === after.context) return { state: h }
       return violated(look(event, before, after, config as unknown as Config), after)
     },
   }
 }
 
-const violated = (why: string | undefined, { id }: NodeState): { h: null; violation?: Violation } =>
-  why === undefined ? { h: null } : { h: null, violation: { why, nodes: [id] } }
+const violated = (why: string | undefined, { id }: NodeState): { state: null; violation?: Violation } =>
+  why === undefined ? { state: null } : { state: null, violation: { why, nodes: [id] } }
 
 interface Changed {
   readonly key: string
@@ -126,9 +126,9 @@ const stampsRise: Invariant<Readonly<Record<NodeId, Stamp>>> = {
     const h = given ? { ...known, [after.id]: given } : known
     const isByClient = !isServer(after) && event.type === 'op' && lastOf(before) !== lastOf(after)
     const [was, is] = isByClient ? [lastOf(before), lastOf(after)] : [known[after.id], given]
-    if (!was || !is || was.kind !== is.kind || compareStamps(is, was) > 0) return { h }
+    if (!was || !is || was.kind !== is.kind || compareStamps(is, was) > 0) return { state: h }
     const why = `${after.id} stamped a write ${stampText(is)}, having stamped an earlier one ${stampText(was)}.`
-    return { h, violation: { why, nodes: [after.id] } }
+    return { state: h, violation: { why, nodes: [after.id] } }
   },
 }
 

@@ -86,7 +86,7 @@ describe('version vectors', () => {
     })
     expect(run.held('n1', 1900)).toEqual(['tea {n1:1}', 'milk {n2:1}'])
     expect(run.held('n2', 1900)).toEqual(run.held('n1', 1900))
-    expect(run.answers()[2]).toEqual(['tea', 'milk'])
+    expect(run.responses()[2]).toEqual(['tea', 'milk'])
     expect(run.held('n2')).toEqual(['both {n1:2, n2:1}'])
   })
 

@@ -60,6 +60,6 @@ test('reads: nothing yet, a value, and what is unknown to the server is refused'
       { atMs: 300, client: 'c1', op: 'write', key: 'y', value: 'green', to: 'n1' },
     ],
   })
-  expect(run.answers()).toEqual([null, undefined, 'red', undefined])
+  expect(run.responses()).toEqual([null, undefined, 'red', undefined])
   expect(run.held('n2', undefined, 'y')).toEqual(['green 302 ms'])
 })

@@ -1,4 +1,4 @@
-import { millis } from '../../../core/engine/protocol.ts'
+import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Micros } from '../../../core/engine/protocol.ts'
 
 /**
@@ -20,7 +20,7 @@ export const later = (a: Stamp | null, b: Stamp | null): Stamp | null =>
 /** Reads the clock. */
 export const clockStamp = (wall: Micros): Stamp => ({
   kind: 'clock',
-  time: Math.floor(millis(wall)),
+  time: Math.floor(microsToMs(wall)),
   count: 0,
 })
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { placesIn } from '../../../core/engine/testing/lies.ts'
+import { getNodeCollections } from '../../../core/engine/testing/collection-items.ts'
 import { protocol } from './protocol.ts'
 import { playCluster, write } from './testing/cluster.ts'
 
@@ -23,24 +23,24 @@ const healed = playCluster({
 
 test('nobody leads; a version shows its stamp', () => {
   expect(clocks.view('n2')).toEqual({ kind: 'other', label: 'replica' })
-  expect(clocks.lies('n2', 'store')).toEqual(['x: red · 5.102 s', 'y: green · 102 ms'])
-  expect(placesIn(protocol, clocks.node('n2').now)[0]?.things[0]).toMatchObject({
-    says: 'x = red, stamped 5.102 s by n1.',
+  expect(clocks.items('n2', 'store')).toEqual(['x: red · 5.102 s', 'y: green · 102 ms'])
+  expect(getNodeCollections(protocol, clocks.node('n2').state)[0]?.items[0]).toMatchObject({
+    description: 'x = red, stamped 5.102 s by n1.',
     op: 'c1@100',
   })
 })
 
 test('siblings stand beside each other under one key; beside it stands what each of them follows on; two copies', () => {
-  expect(healed.lies('n2', 'store')).toEqual(['x: tea | milk'])
-  expect(healed.lies('n2', 'versions of x')).toEqual(['tea: {n1:1}', 'milk: {n2:1}'])
-  expect(protocol.replica(healed.node('n2').now).map(({ key, value }) => [key, value])).toEqual([
+  expect(healed.items('n2', 'store')).toEqual(['x: tea | milk'])
+  expect(healed.items('n2', 'versions of x')).toEqual(['tea: {n1:1}', 'milk: {n2:1}'])
+  expect(protocol.replica(healed.node('n2').state).map(({ key, value }) => [key, value])).toEqual([
     ['x', 'tea'],
     ['x', 'milk'],
   ])
 })
 
 test('on the packets stands what they bring, and with what stamp', () => {
-  const texts = [...clocks.of('send'), ...vectors.of('send')].map(({ message }) => protocol.label(message).text)
+  const texts = [...clocks.events('send'), ...vectors.events('send')].map(({ message }) => protocol.label(message).text)
   expect(texts).toContain('x = red·5.102 s')
   expect(texts).toContain('x = tea·{n1:1}')
   expect(texts).toContain('sync red·5.102 s | green·102 ms')

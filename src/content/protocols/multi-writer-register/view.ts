@@ -1,5 +1,5 @@
-import type { Copy, Label, NodeState, View } from '../../../core/engine/protocol.ts'
-import { rowOf, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import type { ReplicaEntry, MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
+import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { stampText } from './stamps.ts'
 import type { Stamp } from './stamps.ts'
@@ -14,7 +14,7 @@ export const view = (): View => ({ kind: 'other', label: 'replica' })
 export function marks(server: NodeState<Server>): readonly Visual[] {
   const keys = keysOf(server)
   return [
-    rowOf('store', 'Store', keys.map(thing)),
+    createRow('store', 'Store', keys.map(thing)),
     ...keys.filter(([, versions]) => versions.length > 1).map(vectorsOf),
   ]
 }
@@ -30,8 +30,8 @@ function thing([key, versions]: readonly [string, readonly Version[]]): Item {
     at: key,
     text: versions.map(({ value }) => valueText(value)).join(' | '),
     ...(only && !second && { version: orderText(only), op: only.op }),
-    ...(only && !second && { stamp: only.stamp.kind === 'vector' ? orderText(only) : stampText(only.stamp) }),
-    says: versions.map((version) => inWords(key, version)).join(' '),
+    ...(only && !second && { shortVersion: only.stamp.kind === 'vector' ? orderText(only) : stampText(only.stamp) }),
+    description: versions.map((version) => inWords(key, version)).join(' '),
   }
 }
 
@@ -46,25 +46,25 @@ const inWords = (key: string, version: Version): string =>
 function vectorsOf([key, versions]: readonly [string, readonly Version[]]): Visual {
   const names = versions.map(({ value }) => valueText(value))
   const isPlain = new Set(names).size === names.length && !names.includes('')
-  return rowOf(
+  return createRow(
     `versions of ${key}`,
     `Versions of ${key}`,
     versions.map((version, i) => ({
       at: isPlain ? (names[i] ?? '') : `${names[i]} (${version.by} ${version.stamp.time})`,
       text: orderText(version),
-      says: inWords(key, version),
+      description: inWords(key, version),
       op: version.op,
     })),
   )
 }
 
 /** Concurrent versions stand beside each other, each a copy of its own. */
-export const replica = (server: NodeState<Server>): readonly Copy[] =>
+export const replica = (server: NodeState<Server>): readonly ReplicaEntry[] =>
   keysOf(server).flatMap(([key, versions]) =>
-    versions.map(({ op, value }): Copy => ({ key, value, op, fate: 'stored' })),
+    versions.map(({ op, value }): ReplicaEntry => ({ key, value, op, state: 'stored' })),
   )
 
-export function label(sent: RegisterMessage | ClientMessage): Label | undefined {
+export function label(sent: RegisterMessage | ClientMessage): MessageLabel | undefined {
   switch (sent.type) {
     case 'replicate':
       return { text: `${sent.key} = ${short(sent.version)}`, routine: false, carries: [sent.version.op] }

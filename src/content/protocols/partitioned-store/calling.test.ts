@@ -20,7 +20,7 @@ describe('a call', () => {
   test('is run by every copy, and answered once all have', () => {
     const run = playStores({ workload: [buys(100), buys(200, 'Ben')] })
     expect(run.outcomes()).toEqual(['ok@24', 'ok@24'])
-    expect(run.answers()).toEqual([1, 2])
+    expect(run.responses()).toEqual([1, 2])
     expect(['n1', 'n2'].map((id) => run.rows(id, 'seat'))).toEqual(['1·Ana 2·Ben', '1·Ana 2·Ben'])
   })
 
@@ -76,7 +76,7 @@ test('a read is answered by the copy that is asked, which may be behind', () => 
       { atMs: 125, client: 'c2', op: 'read', key: 'seat', to: 'n2' },
     ],
   })
-  expect(run.answers()).toEqual([1, [], ['Ana']])
+  expect(run.responses()).toEqual([1, [], ['Ana']])
 })
 
 test('a safe read is answered once all copies have run it, with what came before it and nothing else', () => {
@@ -91,7 +91,7 @@ test('a safe read is answered once all copies have run it, with what came before
   })
   expect(run.notes('runs')).toEqual(['runs n1@102', 'runs n1@107', 'runs n1@112'])
   expect(run.outcomes()).toEqual(['ok@24', 'ok@28', 'ok@24'])
-  expect(run.answers()).toEqual([1, ['Ana'], 2])
+  expect(run.responses()).toEqual([1, ['Ana'], 2])
 })
 
 describe('when the leader dies', () => {

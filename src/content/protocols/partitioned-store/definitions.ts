@@ -1,4 +1,4 @@
-import type { Boot, EngineEffect, Micros, NodeId } from '../../../core/engine/protocol.ts'
+import type { BootInfo, EngineEffect, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 import { holdersOf, nobody, nodeOf } from './cluster.ts'
@@ -102,7 +102,7 @@ export const empty = ({ self, members }: Pick<Host, 'self' | 'members'>): Host =
 })
 
 /** With the data that is on its disk. */
-export function boot({ self, members, disk: left, config }: Omit<Boot<Config>, 'clients' | 'run'>): Host {
+export function boot({ self, members, disk: left, config }: Omit<BootInfo<Config>, 'clients' | 'run'>): Host {
   const disk = (left as Disk | null | undefined) ?? null
   return { ...empty({ self, members }), disk, copies: disk ? replayed(disk, self, config) : {} }
 }

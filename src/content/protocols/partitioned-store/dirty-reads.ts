@@ -1,5 +1,5 @@
 import type { Config, StepInfo, Invariant, Metric, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { millis } from '../../../core/engine/protocol.ts'
+import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { RequestMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { partitionOf } from './cluster.ts'
 import { isOpen } from './rules/calls.ts'
@@ -40,7 +40,7 @@ function readsAnswered(
     return pending
       .filter(({ call, number }) => call.procedure === 'read' && number <= settled)
       .map(({ call: { key }, client, number, sentAt }): Answer => {
-        return { client, partition, key, call: number, waitedMs: millis(mono - sentAt) }
+        return { client, partition, key, call: number, waitedMs: microsToMs(mono - sentAt) }
       })
   })
 }
@@ -115,12 +115,12 @@ export const noDirtyReads: Invariant<Reads, Host> = {
   step(then, event, before, after, config) {
     const h = step(then, event, before, after, config)
     const [gone] = h === then ? [] : takenBack(h)
-    if (!gone) return { h }
+    if (!gone) return { state: h }
     const { client, key, row, by, partition } = gone
     const name = `${key} ${row.number} = ${String(row.value)}`
     const next = h.led[partition]?.by ?? after.id
     const why = `${by} showed ${client} ${name}, and ${next} has gone on without it.`
-    return { h, violation: { why, nodes: [by, next], entries: [name] } }
+    return { state: h, violation: { why, nodes: [by, next], entries: [name] } }
   },
 }
 

@@ -1,6 +1,6 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { randomFaults } from '../../../core/engine/testing/faults.ts'
+import { createRandomScript } from '../../../core/engine/testing/random-script.ts'
 import { allButAmnesiaAndLies } from '../../../core/protocol-kit/faults.ts'
 import { breaks } from '../testing/breaks.ts'
 import { survives } from '../testing/survives.ts'
@@ -49,14 +49,14 @@ const storms: Storms = {
       })),
       faults: 0,
       script: [
-        ...randomFaults({
+        ...createRandomScript({
           seed,
           kinds: allButAmnesiaAndLies,
           servers,
           clients,
           timers: ['heartbeat', 'flush'],
           untilMs: FAULTS_UNTIL_MS,
-          faults: 6,
+          faultCount: 6,
         }),
         ...outage(FAULTS_UNTIL_MS / 2, servers),
         { atMs: FAULTS_UNTIL_MS + 5, do: 'heal', all: true },
@@ -69,7 +69,7 @@ const storms: Storms = {
 survives('what was acknowledged is there when the power comes back', {
   ...storms,
   and({ world }) {
-    const hosts = world.nodes.filter(({ client }) => !client).map(({ now }) => now as NodeState<Host>)
+    const hosts = world.nodes.filter(({ client }) => !client).map(({ state: now }) => now as NodeState<Host>)
     const states = hosts.map((host) => host.leaf.path)
     if (!hosts.every(isServing)) throw new Error(`they are ${states.join()}`)
   },

@@ -1,6 +1,6 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { randomFaults } from '../../../core/engine/testing/faults.ts'
+import { createRandomScript } from '../../../core/engine/testing/random-script.ts'
 import { breaks } from '../testing/breaks.ts'
 import { survives } from '../testing/survives.ts'
 import type { Storms, Survived } from '../testing/survives.ts'
@@ -18,14 +18,14 @@ const storms: Storms = {
   weather({ seed }) {
     const nodes = 2 + (seed % 4)
     const every = { every: 200, untilMs: FAULTS_UNTIL_MS }
-    const faults = randomFaults({
+    const faults = createRandomScript({
       seed,
       kinds: protocol.tolerates,
       servers: ['n1', 'n2', 'n3', 'n4', 'n5'].slice(0, nodes),
       clients: ['c1', 'c2', 'c3'],
       timers: ['heartbeat'],
       untilMs: FAULTS_UNTIL_MS,
-      faults: 6,
+      faultCount: 6,
     })
     return {
       nodes,
@@ -60,7 +60,7 @@ const storms: Storms = {
 }
 
 const hostsOf = ({ world }: Survived) =>
-  world.nodes.filter(({ client }) => !client).map(({ now }) => now as NodeState<Host>)
+  world.nodes.filter(({ client }) => !client).map(({ state: now }) => now as NodeState<Host>)
 
 survives('through whatever faults there is one database, and its copies are equal', {
   ...storms,

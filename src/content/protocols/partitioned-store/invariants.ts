@@ -134,7 +134,7 @@ const givenOnce: Invariant<Sales, Host> = {
     const isSame = known.clusters[after.id] === cluster
     const h = isSame ? known : { ...known, clusters: { ...known.clusters, [after.id]: cluster } }
     const sales = answeredIn(before, after)
-    if (sales.length === 0) return { h }
+    if (sales.length === 0) return { state: h }
     const next = { ...h.given }
     let violation: Violation | undefined
     for (const { key, row } of sales) {
@@ -151,9 +151,9 @@ const givenOnce: Invariant<Sales, Host> = {
       }
       next[name] ??= { op: row.op, value, by: after.id }
     }
-    return { h: { ...h, given: next }, ...(violation && { violation }) }
+    return { state: { ...h, given: next }, ...(violation && { violation }) }
   },
-  isOver: hasStopped,
+  isResolved: hasStopped,
 }
 
 const parting = (
@@ -167,9 +167,9 @@ const parting = (
   step(then, _event, before, after) {
     const h = follow(then, before, after)
     const violation = h === then ? undefined : violationOf(h, then)
-    return { h, ...(violation && { violation }) }
+    return { state: h, ...(violation && { violation }) }
   },
-  isOver: hasStopped,
+  isResolved: hasStopped,
 })
 
 const violationAt = ({ nodes, calls, rows }: Parting, more = ''): Violation => ({

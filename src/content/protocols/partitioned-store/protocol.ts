@@ -19,7 +19,7 @@ export const protocol = defineProtocol(partitionedStore, rules, {
   id: 'partitioned-store',
   version: 2,
   title: 'Partitioned store',
-  readsTimeOfDay: ['stamp'],
+  wallClockOps: ['stamp'],
   // What a die or a clock gives is in nobody’s call, and a read shows that too: so only orders are in the history that is judged.
   operations: [
     {
@@ -27,8 +27,8 @@ export const protocol = defineProtocol(partitionedStore, rules, {
       label: 'Order',
       by: 'client',
       takes: ['key', 'value'],
-      does: 'add',
-      says: 'order {key} = {value}',
+      semantics: 'add',
+      template: 'order {key} = {value}',
     },
     { op: 'roll', label: 'Roll a die for', by: 'client', takes: ['key'] },
     { op: 'stamp', label: 'Stamp the time on', by: 'client', takes: ['key'] },
@@ -40,14 +40,14 @@ export const protocol = defineProtocol(partitionedStore, rules, {
   // A disk that forgets is none that was relied on: without a log it is all in memory.
   tolerates: [...allButAmnesiaAndLies, 'wipe', 'noFsync'],
   invariants,
-  measures,
+  metrics: measures,
   view,
-  marks,
+  visuals: marks,
   label,
   replica,
-  keepsCopies,
-  copiesOf,
-  takesWrites,
+  isReplica: keepsCopies,
+  replicationFactor: copiesOf,
+  acceptsWrites: takesWrites,
   clusterOf,
   start: boot,
   chart: {

@@ -72,6 +72,6 @@ test.each<[string, Partial<Scenario>, string, string[]]>([
 
 test('with the comparison on the first difference stops the whole database, and nobody is answered', () => {
   const { world, measures } = finish({ ...stores(), ...twice('roll'), rulesOff: ['seeded-random'] }, protocol)
-  expect(world.nodes.map(({ now }) => now.leaf.path)).toEqual(['stopped', 'stopped', 'idle'])
+  expect(world.nodes.map(({ state: now }) => now.leaf.path)).toEqual(['stopped', 'stopped', 'idle'])
   expect(measures).toMatchObject({ ok: 1, callsAlike: 1, callsServedAfterMismatch: 0 })
 })

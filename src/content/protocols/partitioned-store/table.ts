@@ -1,5 +1,5 @@
 import type { Config, Micros, Value } from '../../../core/engine/protocol.ts'
-import { between, hashId, uniform } from '../../../core/engine/random.ts'
+import { scaleToInteger, hashId, drawUniform } from '../../../core/engine/random.ts'
 
 /**
  * What is in one partition, and what stored procedures do to it. A procedure is the whole transaction: it takes one of the rows that
@@ -96,7 +96,7 @@ function written({ id, procedure, value, acceptedAt }: Call, { wall, random, con
   switch (procedure) {
     case 'roll': {
       const drawn = config.rules['seeded-random'] ? (hashId(id) >>> 0) / 4_294_967_296 : random()
-      return between(uniform(drawn, 'die'), 1, SIDES)
+      return scaleToInteger(drawUniform(drawn, 'die'), 1, SIDES)
     }
     case 'stamp':
       return clockText(config.rules['call-time'] ? acceptedAt : wall)

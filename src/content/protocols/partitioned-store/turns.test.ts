@@ -83,6 +83,6 @@ test('calls that overlap find the same row free, on every copy', () => {
     rulesOff: ['one-at-a-time'],
     workload: orders('seat', 'seat', 'seat'),
   })
-  expect(run.answers()).toEqual([1, 1, 1])
+  expect(run.responses()).toEqual([1, 1, 1])
   expect(['n1', 'n2'].map((id) => run.rows(id, 'seat'))).toEqual(['1·Chi', '1·Chi'])
 })

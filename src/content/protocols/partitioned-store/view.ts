@@ -1,5 +1,5 @@
-import type { Copy, Label, NodeState, View } from '../../../core/engine/protocol.ts'
-import { rowOf, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import type { ReplicaEntry, MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
+import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { partitionOf, type Catalog } from './cluster.ts'
 import { isAlone } from './rules/membership.ts'
@@ -28,14 +28,14 @@ export function view(node: NodeState<Host>): View {
 }
 
 export const marks = (node: NodeState<Host>): readonly Visual[] => [
-  rowOf(
+  createRow(
     'log',
     'Rows',
     rowsOf(node).map(({ row: { number, value, op }, isSettled }) => ({
       at: number,
       text: `${number}: ${String(value)}`,
       state: isSettled ? 'plain' : 'open',
-      says: `Row ${number}: ${String(value)}.`,
+      description: `Row ${number}: ${String(value)}.`,
       op,
     })),
   ),
@@ -45,7 +45,7 @@ export const marks = (node: NodeState<Host>): readonly Visual[] => [
     key: 'line',
     as: 'queue',
     name: 'In line',
-    things: isServing(node) ? [...node.context.line, ...toGather(node.context)].map(thingOf) : [],
+    items: isServing(node) ? [...node.context.line, ...toGather(node.context)].map(thingOf) : [],
   },
 ]
 
@@ -58,7 +58,7 @@ type Waiting = Pick<InLine, 'call' | 'until' | 'stands'>
 const thingOf = ({ call: { id, procedure, key, value }, until, stands }: Waiting): Item => ({
   text: value === null ? procedure : String(value),
   state: until === null && !stands ? 'plain' : 'open',
-  says: `${stands ? 'Stands still for' : until === null ? 'Waits' : 'Runs'}: ${procedure} ${key}`.trimEnd(),
+  description: `${stands ? 'Stands still for' : until === null ? 'Waits' : 'Runs'}: ${procedure} ${key}`.trimEnd(),
   op: id,
 })
 
@@ -70,8 +70,8 @@ const partsOf = ({ homes }: Catalog): readonly Visual[] =>
         is: 'tie',
         key: `part ${partition + 1}`,
         as: 'part',
-        ends,
-        says: `Part ${partition + 1} of the data, on ${ends.length} ${ends.length === 1 ? 'host' : 'hosts'}`,
+        nodeIds: ends,
+        description: `Part ${partition + 1} of the data, on ${ends.length} ${ends.length === 1 ? 'host' : 'hosts'}`,
       }))
 
 const text = ({ number, value }: Row): string => `${number}·${String(value)}`
@@ -95,12 +95,12 @@ function rowsOf(node: NodeState<Host>): readonly Held[] {
   })
 }
 
-export const replica = (node: NodeState<Host>): readonly Copy[] =>
+export const replica = (node: NodeState<Host>): readonly ReplicaEntry[] =>
   rowsOf(node).map(({ key, row, isSettled }) => ({
     key,
     value: text(row),
     op: row.op,
-    fate: isSettled ? 'committed' : 'stored',
+    state: isSettled ? 'committed' : 'stored',
   }))
 
 /** What lies in the partitions that it has. Who is empty is still to get them. */
@@ -117,7 +117,7 @@ export const takesWrites = (node: NodeState<Host>): boolean => isServing(node) &
 export const clusterOf = (node: NodeState<Host>): string | undefined =>
   isServing(node) ? node.context.cluster.hosts.join() : undefined
 
-export function label(sent: HostMessage | ClientMessage): Label | undefined {
+export function label(sent: HostMessage | ClientMessage): MessageLabel | undefined {
   switch (sent.type) {
     case 'heartbeat':
       if (sent.next === null) return { text: '♥', routine: true }

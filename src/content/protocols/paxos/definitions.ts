@@ -1,4 +1,4 @@
-import type { Boot, NodeId, Value } from '../../../core/engine/protocol.ts'
+import type { BootInfo, NodeId, Value } from '../../../core/engine/protocol.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
@@ -85,7 +85,7 @@ export interface Server {
   readonly chosen: { readonly value: Value } | null
 }
 
-export function boot({ self, members, disk }: Pick<Boot, 'self' | 'members' | 'disk'>): Server {
+export function boot({ self, members, disk }: Pick<BootInfo, 'self' | 'members' | 'disk'>): Server {
   const kept = (disk as Disk | undefined) ?? { promised: 0, accepted: null }
   return {
     self,

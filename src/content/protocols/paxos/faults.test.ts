@@ -5,7 +5,7 @@ import { protocol } from './protocol.ts'
 
 const storms: Storms = {
   protocol,
-  weather: ({ one }) => ({
+  weather: ({ pick: one }) => ({
     nodes: one('nodes', [3, 5]),
     knobs: {
       retryMs: one('retryMs', [

@@ -1,4 +1,4 @@
-import { millis } from '../../../core/engine/protocol.ts'
+import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Invariant, Metric, Micros, NodeId, NodeState, Value } from '../../../core/engine/protocol.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import type { Proposal, Server } from './definitions.ts'
@@ -43,11 +43,11 @@ const oneValue: Invariant<Known, Server> = {
             why: `${after.id} took ${String(learnt.value)} for chosen`,
             nodes: [after.id],
           }
-    if (!found) return { h }
+    if (!found) return { state: h }
     const { value, why, nodes } = found
-    if (!h.chosen) return { h: { ...h, chosen: { value, why } } }
-    if (JSON.stringify(h.chosen.value) === JSON.stringify(value)) return { h }
-    return { h, violation: { why: `${h.chosen.why}, and ${why}.`, nodes } }
+    if (!h.chosen) return { state: { ...h, chosen: { value, why } } }
+    if (JSON.stringify(h.chosen.value) === JSON.stringify(value)) return { state: h }
+    return { state: h, violation: { why: `${h.chosen.why}, and ${why}.`, nodes } }
   },
 }
 
@@ -68,8 +68,8 @@ const decidedAfterMs: Metric<Asking, Server> = {
     if (h.since === null) return type === 'request' ? { ...h, since: at } : h
     return h.until === null && after.context.chosen ? { ...h, until: at } : h
   },
-  value: ({ since, until }) => (since === null || until === null ? null : millis(until - since)),
-  soFar: ({ since, until }, at) => (since !== null && until === null ? millis(at - since) : null),
+  value: ({ since, until }) => (since === null || until === null ? null : microsToMs(until - since)),
+  lowerBound: ({ since, until }, at) => (since !== null && until === null ? microsToMs(at - since) : null),
 }
 
 /** How often somebody has asked for promises. */

@@ -1,5 +1,5 @@
-import type { Label, NodeState, Value, View } from '../../../core/engine/protocol.ts'
-import { rowOf, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import type { MessageLabel, NodeState, Value, View } from '../../../core/engine/protocol.ts'
+import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { PaxosMessage, Proposal, Server } from './definitions.ts'
 
@@ -22,23 +22,25 @@ export function view({ leaf, context: { proposal, chosen } }: NodeState<Server>)
 
 /** What it must not forget: what it has accepted, and up to which number it has promised. */
 export const marks = ({ context: { self, disk, chosen } }: NodeState<Server>): readonly Visual[] => [
-  rowOf('accepted', 'Accepted', disk.accepted ? [acceptedThing(disk.accepted, chosen)] : []),
-  rowOf(
+  createRow('accepted', 'Accepted', disk.accepted ? [acceptedThing(disk.accepted, chosen)] : []),
+  createRow(
     'promised',
     'Heeds nothing below',
-    disk.promised > 0 ? [{ text: `#${disk.promised}`, says: `${self} heeds nothing below ${disk.promised}.` }] : [],
+    disk.promised > 0
+      ? [{ text: `#${disk.promised}`, description: `${self} heeds nothing below ${disk.promised}.` }]
+      : [],
   ),
 ]
 
 const acceptedThing = (accepted: Proposal, chosen: { readonly value: Value } | null): Item => ({
   text: text(accepted),
   state: chosen?.value === accepted.value ? 'sure' : 'open',
-  says: `Accepted: ${String(accepted.value)}, with number ${accepted.n}.`,
+  description: `Accepted: ${String(accepted.value)}, with number ${accepted.n}.`,
 })
 
 // ---------------------------------------------------------------- messages
 
-export function label(sent: PaxosMessage | ClientMessage): Label | undefined {
+export function label(sent: PaxosMessage | ClientMessage): MessageLabel | undefined {
   switch (sent.type) {
     case 'request':
       return { text: `${String(sent.value ?? sent.key ?? 'a value')}, please`, routine: false }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { fromArray } from '../../../core/engine/chunked-list.ts'
+import { toChunkedList } from '../../../core/engine/chunked-list.ts'
 import { write } from '../testing/cluster.ts'
 import { split } from '../testing/script.ts'
 import { replay } from './log.ts'
@@ -62,7 +62,7 @@ test('§5.4.2 entries of an older epoch are safe once one of the present epoch s
     run: { seed: 1 },
     config: undefined as never,
   })
-  const log = fromArray([entry(1), entry(1), entry(2)])
+  const log = toChunkedList([entry(1), entry(1), entry(2)])
   const reached = (acked: number) =>
     copied(
       {
@@ -88,7 +88,7 @@ describe('shipping', () => {
       knobs: { shipEveryMs: 100 },
       workload: [write(50, 1), write(60, 2), write(110, 3)],
     })
-    const ships = run.of('send').filter(({ birth }) => birth.type === 'ship' && birth.to === 'n2')
+    const ships = run.events('send').filter(({ birth }) => birth.type === 'ship' && birth.to === 'n2')
     expect(ships.map(({ at, message }) => [at / 1000, 'entries' in message && message.entries])).toMatchObject([
       [100, [{ write: { value: 1 } }, { write: { value: 2 } }]],
       [200, [{ write: { value: 3 } }]],
@@ -125,7 +125,7 @@ describe('shipping', () => {
     ]
     const run = playCluster({ script, workload: [write(100, 1)], endMs: 2000 })
     expect(
-      run.of('deliver').filter(({ birth, at }) => birth.type === 'shipAck' && birth.from === 'n2' && at > 1e6),
+      run.events('deliver').filter(({ birth, at }) => birth.type === 'shipAck' && birth.from === 'n2' && at > 1e6),
     ).toHaveLength(1)
     expect(run.server('n1').office?.peers['n2']?.acked).toBe(0)
   })
@@ -231,6 +231,6 @@ describe('a repeated request', () => {
     })
     expect(run.log('n1')).toEqual(['1·1'])
     expect(run.outcomes()).toEqual([expect.stringContaining('ok@')])
-    expect(run.of('send').filter(({ birth }) => birth.type === 'response')).toHaveLength(1)
+    expect(run.events('send').filter(({ birth }) => birth.type === 'response')).toHaveLength(1)
   })
 })

@@ -28,5 +28,5 @@ export function viewOfClient(node: NodeState): View {
   if (!memory) return clientView(node)
   const { id, value } = memory.seen
   const amiss = JSON.stringify(value) !== JSON.stringify(memory.rows[id])
-  return { ...clientView(node), badge: `${id} ${String(value ?? '–')}`, amiss }
+  return { ...clientView(node), badge: `${id} ${String(value ?? '–')}`, isBadgeError: amiss }
 }

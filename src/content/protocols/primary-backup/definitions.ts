@@ -1,5 +1,5 @@
-import { empty } from '../../../core/engine/chunked-list.ts'
-import type { Boot, Micros, NodeId } from '../../../core/engine/protocol.ts'
+import { emptyChunkedList } from '../../../core/engine/chunked-list.ts'
+import type { BootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { Database, Entry, Log, LogEnd } from './log.ts'
@@ -128,13 +128,13 @@ const NEW_DISK: Disk = {
   epoch: 0,
   votedFor: null,
   primary: false,
-  log: empty(),
+  log: emptyChunkedList(),
   rollback: [],
   waitsFor: null,
   snapshot: null,
 }
 
-export function boot({ self, members, disk: left }: Boot<never>): Server {
+export function boot({ self, members, disk: left }: BootInfo<never>): Server {
   const disk = (left as Disk | undefined) ?? NEW_DISK
   return { self, members, disk, leader: null, heardAt: 0, safe: 0, votes: [], office: null }
 }

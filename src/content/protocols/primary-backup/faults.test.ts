@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import { slice } from '../../../core/engine/chunked-list.ts'
+import { chunkedSlice } from '../../../core/engine/chunked-list.ts'
 import { breaks } from '../testing/breaks.ts'
 import { survives } from '../testing/survives.ts'
 import type { Storms } from '../testing/survives.ts'
@@ -25,7 +25,7 @@ survives('one primary an epoch, nothing done twice, logs that agree: whatever is
   weather: failovers,
   and({ world }) {
     const servers = world.nodes.filter(({ client }) => !client)
-    const logs = servers.map(({ now }) => slice((now.context as Server).disk.log))
+    const logs = servers.map(({ state: now }) => chunkedSlice((now.context as Server).disk.log))
     expect(disagreements(logs)).toEqual([])
     for (const log of logs) {
       const ids = log.flatMap(({ write }) => (write ? [write.id] : []))

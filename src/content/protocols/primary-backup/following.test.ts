@@ -50,19 +50,19 @@ describe('rollback', () => {
 
   test('it is on disk, shown, and not served', () => {
     const run = forked(2000)
-    const { now, disk } = run.node('n1')
+    const { state: now, disk } = run.node('n1')
     expect(disk).toBe(run.server('n1').disk)
-    expect([run.lies('n1', 'log'), run.lies('n1', 'rollback')]).toEqual([
+    expect([run.items('n1', 'log'), run.items('n1', 'rollback')]).toEqual([
       ['x = 1 · epoch 1, sure', '· epoch 2, sure', 'x = 7 · epoch 2, sure'],
       ['x = 2 · epoch 1, out', 'x = 3 · epoch 1, out'],
     ])
-    expect(protocol.replica(now).map(({ op, fate }) => `${op} ${fate}`)).toEqual([
+    expect(protocol.replica(now).map(({ op, state: fate }) => `${op} ${fate}`)).toEqual([
       'c1@100 committed',
       'c2@800 committed',
       'c1@600 undone',
       'c1@650 undone',
     ])
-    expect(run.answers().at(-1)).toBe(7)
+    expect(run.responses().at(-1)).toBe(7)
   })
 
   test('where the logs part is found epoch by epoch, not entry by entry', () => {
@@ -71,7 +71,7 @@ describe('rollback', () => {
     const run = playCluster({ script, workload })
     expect(run.rollback('n1')).toHaveLength(130)
     const refused = run
-      .of('send')
+      .events('send')
       .filter(({ birth, message }) => birth.from === 'n1' && 'answer' in message && message.answer === 'differs')
     expect(refused).toHaveLength(1)
   })

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { slice } from '../../../core/engine/chunked-list.ts'
+import { chunkedSlice } from '../../../core/engine/chunked-list.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { OpSpec } from '../../../core/engine/scenario.ts'
 import { breaks } from '../testing/breaks.ts'
@@ -24,7 +24,7 @@ const insert = (atMs: number, value: string, more: Partial<OpSpec> = {}): OpSpec
 
 /** `101 Ana` */
 const rowsOf = (run: Cluster, id: string): readonly string[] =>
-  slice(run.server(id).disk.log).flatMap(({ write: row }) => (row ? [`${row.key} ${String(row.value)}`] : []))
+  chunkedSlice(run.server(id).disk.log).flatMap(({ write: row }) => (row ? [`${row.key} ${String(row.value)}`] : []))
 
 const idsTold = (run: Cluster): readonly (string | undefined)[] => run.operations().map(({ op }) => op.key)
 
@@ -42,7 +42,7 @@ describe('the next free id', () => {
     const run = playCluster({
       workload: [insert(100, 'Ana'), read(200), write(300, 7, { key: '1' }), read(400)],
     })
-    expect(run.answers()).toEqual([undefined, 'Ana', undefined, 7])
+    expect(run.responses()).toEqual([undefined, 'Ana', undefined, 7])
   })
 
   test('an id that somebody chose counts too, other keys do not', () => {
@@ -91,10 +91,10 @@ test('a log shows rows by their ids, and a client what it was last shown of its 
   const run = playCluster({
     workload: [write(50, 1), insert(100, 'Ana'), read(200), write(300, 7, { key: '1' }), read(400)],
   })
-  expect(run.lies('n1', 'log')).toEqual(['x = 1 · epoch 1, sure', '1 Ana · epoch 1, sure', '1 7 · epoch 1, sure'])
+  expect(run.items('n1', 'log')).toEqual(['x = 1 · epoch 1, sure', '1 Ana · epoch 1, sure', '1 7 · epoch 1, sure'])
   expect(run.view('c1', 99)).not.toHaveProperty('badge')
-  expect(run.view('c1', 204)).toMatchObject({ badge: '1 Ana', amiss: false })
-  expect(run.view('c1', 404)).toMatchObject({ badge: '1 7', amiss: true })
+  expect(run.view('c1', 204)).toMatchObject({ badge: '1 Ana', isBadgeError: false })
+  expect(run.view('c1', 404)).toMatchObject({ badge: '1 7', isBadgeError: true })
   const asked = { id: 'a', session: 'c1', serial: 1, value: 'Ana' }
   expect(protocol.label({ type: 'request', op: 'insert', ...asked } as never).text).toBe('insert Ana')
   expect(protocol.label({ type: 'response', id: 'a', outcome: 'ok', key: '1' } as never).text).toBe('ok 1')

@@ -1,4 +1,4 @@
-import { millis } from '../../../core/engine/protocol.ts'
+import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { oneLeaderATerm } from '../../../core/protocol-kit/one-leader.ts'
 import type { Server } from './definitions.ts'
@@ -11,7 +11,7 @@ const onePrimaryPerEpoch = oneLeaderATerm<Server>({
   claimed: (before, after) => (after.leaf !== before.leaf && isPrimary(after) ? after.context.disk.epoch : undefined),
   deed: 'been primary of term',
   prefix: 'E',
-  isOver: ({ entries }, before, after) =>
+  isResolved: ({ entries }, before, after) =>
     entries?.[0] === `E${before.context.disk.epoch}` &&
     isPrimary(before) &&
     (!isPrimary(after) || after.context.disk.epoch !== before.context.disk.epoch),
@@ -73,7 +73,7 @@ const overlapByClocksMs: Metric<Offices> = {
     if (!isPrimary(before)) return longer({ ...h, isAskew, takeover: { node: after.id, wall } })
     return type === 'request' ? longer({ ...h, isAskew, served: { ...h.served, [after.id]: wall } }) : h
   },
-  value: ({ longest, isAskew }) => (isAskew ? millis(longest) : null),
+  value: ({ longest, isAskew }) => (isAskew ? microsToMs(longest) : null),
 }
 
 function longer(h: Offices): Offices {

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { fromArray, slice } from '../../../core/engine/chunked-list.ts'
+import { toChunkedList, chunkedSlice } from '../../../core/engine/chunked-list.ts'
 import { commonLength, endOf, epochAt, isUpToDate, merge, replay } from './log.ts'
 import type { Entry, Log } from './log.ts'
 
@@ -8,7 +8,7 @@ const entry = (epoch: number, id: string): Entry => ({
   epoch,
   write: { id, session: 's', serial: 1, key: 'x', value: id },
 })
-const logOf = (...epochs: number[]): Log => fromArray(epochs.map((epoch, i) => entry(epoch, `${epoch}.${i}`)))
+const logOf = (...epochs: number[]): Log => toChunkedList(epochs.map((epoch, i) => entry(epoch, `${epoch}.${i}`)))
 
 describe('§5.4.1 which log is more up to date', () => {
   test.each([
@@ -27,8 +27,8 @@ describe('merging a shipment', () => {
   const log = logOf(1, 1, 1)
 
   test('what is there already changes nothing, not even by being shorter', () => {
-    expect(merge(log, 0, slice(log, 0, 2))).toEqual({ log, removed: [] })
-    expect(merge(log, 0, slice(log, 0, 2)).log).toBe(log)
+    expect(merge(log, 0, chunkedSlice(log, 0, 2))).toEqual({ log, removed: [] })
+    expect(merge(log, 0, chunkedSlice(log, 0, 2)).log).toBe(log)
   })
 
   test('what is new is appended', () => {
@@ -38,7 +38,7 @@ describe('merging a shipment', () => {
 
   test('what differs makes place, and all that follows it', () => {
     const { log: merged, removed } = merge(log, 1, [entry(2, '2.1')])
-    expect([merged, removed]).toEqual([logOf(1, 2), slice(log, 1)])
+    expect([merged, removed]).toEqual([logOf(1, 2), chunkedSlice(log, 1)])
   })
 })
 
@@ -59,13 +59,13 @@ test('two logs find where they part, in no more rounds than they have epochs', (
         rounds++
       }
       expect(rounds).toBeLessThanOrEqual(6)
-      const { log } = merge(backup, sent, slice(primary, sent))
-      expect(slice(log, sent, primary.length)).toEqual(slice(primary, sent))
+      const { log } = merge(backup, sent, chunkedSlice(primary, sent))
+      expect(chunkedSlice(log, sent, primary.length)).toEqual(chunkedSlice(primary, sent))
     }),
   )
 })
 
 test('a database is what its log wrote last', () => {
-  const log = fromArray<Entry>([entry(1, 'a'), { epoch: 2, write: null }, entry(2, 'b')])
+  const log = toChunkedList<Entry>([entry(1, 'a'), { epoch: 2, write: null }, entry(2, 'b')])
   expect(replay(log)).toEqual({ values: { x: 'b' }, sessions: { s: { serial: 1, length: 3 } } })
 })

@@ -1,5 +1,11 @@
-import { at, last, push, slice, truncate } from '../../../core/engine/chunked-list.ts'
-import type { Chunks } from '../../../core/engine/chunked-list.ts'
+import {
+  chunkedAt,
+  chunkedLast,
+  chunkedPush,
+  chunkedSlice,
+  chunkedTruncate,
+} from '../../../core/engine/chunked-list.ts'
+import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { Value } from '../../../core/engine/protocol.ts'
 
 export interface Write {
@@ -18,12 +24,12 @@ export interface Entry {
 }
 
 /** The log is the database: a key holds what was written to it last. */
-export type Log = Chunks<Entry>
+export type Log = ChunkedList<Entry>
 
 /** The epoch of the last of the first `length` entries; 0 where there is none. */
-export const epochAt = (log: Log, length: number): number => at(log, length - 1)?.epoch ?? 0
+export const epochAt = (log: Log, length: number): number => chunkedAt(log, length - 1)?.epoch ?? 0
 
-const lastEpoch = (log: Log): number => last(log)?.epoch ?? 0
+const lastEpoch = (log: Log): number => chunkedLast(log)?.epoch ?? 0
 
 /** What a candidate says of its log. */
 export interface LogEnd {
@@ -60,11 +66,13 @@ export interface Merged {
 
 /** The log with `entries` after its first `length`. What is there already stays, and so does what comes after it. */
 export function merge(log: Log, length: number, entries: readonly Entry[]): Merged {
-  const known = entries.findIndex((entry, i) => !isSame(at(log, length + i), entry))
+  const known = entries.findIndex((entry, i) => !isSame(chunkedAt(log, length + i), entry))
   if (known < 0) return { log, removed: [] }
   const common = length + known
-  const merged = entries.slice(known).reduce<Log>((list, entry) => push(list, entry), truncate(log, common))
-  return { log: merged, removed: slice(log, common) }
+  const merged = entries
+    .slice(known)
+    .reduce<Log>((list, entry) => chunkedPush(list, entry), chunkedTruncate(log, common))
+  return { log: merged, removed: chunkedSlice(log, common) }
 }
 
 const isSame = (a: Entry | undefined, b: Entry): boolean =>
@@ -90,7 +98,7 @@ export const highestId = ({ values }: Database): number =>
 export function replay(log: Log): Database {
   const values: Record<string, Value> = {}
   const sessions: Record<string, { serial: number; length: number }> = {}
-  slice(log).forEach(({ write }, i) => {
+  chunkedSlice(log).forEach(({ write }, i) => {
     if (!write) return
     values[write.key] = write.value
     sessions[write.session] = { serial: write.serial, length: i + 1 }

@@ -33,7 +33,7 @@ describe('manual failover', () => {
       { atMs: 1200, client: 'c1', op: 'read', key: 'y', to: 'n2' },
     ]
     const run = playCluster({ script: [crash(1000, 'n1'), promote(1050, 'n2')], workload })
-    expect(run.answers()).toEqual([undefined, undefined, 1, 2])
+    expect(run.responses()).toEqual([undefined, undefined, 1, 2])
     expect(run.log('n2')).toEqual(['1·1', '2·1', '–·2'])
     expect([run.role('n2'), run.role('n3'), run.server('n3').leader]).toEqual(['primary E2', 'backup E2', 'n2'])
   })
@@ -164,7 +164,7 @@ describe('automatic failover', () => {
       detect(1420, 'n2'),
     ]
     const run = playCluster({ nodes: 5, knobs, script, endMs: 1450 })
-    expect(run.of('deliver').filter(({ birth, node }) => birth.type === 'vote' && node === 'n2')).toHaveLength(2)
+    expect(run.events('deliver').filter(({ birth, node }) => birth.type === 'vote' && node === 'n2')).toHaveLength(2)
     expect(run.notes('stands', 'elected')).toEqual([])
   })
 
@@ -215,7 +215,7 @@ describe('a full disk', () => {
 
   test('stops the server, which promises nothing that it cannot keep', () => {
     const run = playCluster({ script: [full(50, 'n1', true)], workload: [write(100, 1)] })
-    expect(run.node('n1').now.up).toBe('down')
+    expect(run.node('n1').state.up).toBe('down')
     expect(run.outcomes()).toEqual(['unknown@1000'])
     expect([run.log('n1'), run.log('n2')]).toEqual([[], []])
   })
@@ -227,8 +227,8 @@ describe('a full disk', () => {
       script: [crash(100, 'n1'), full(110, 'n3', true), promote(200, 'n2')],
       endMs: 500,
     })
-    expect([run.role('n2'), run.node('n3').now.up]).toEqual(['candidate.election E2', 'down'])
-    expect(run.of('send').filter(({ birth }) => birth.type === 'vote')).toEqual([])
+    expect([run.role('n2'), run.node('n3').state.up]).toEqual(['candidate.election E2', 'down'])
+    expect(run.events('send').filter(({ birth }) => birth.type === 'vote')).toEqual([])
   })
 
   test('with room again and a restart it goes on', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { placesIn } from '../../../core/engine/testing/lies.ts'
+import { getNodeCollections } from '../../../core/engine/testing/collection-items.ts'
 import { write } from '../testing/cluster.ts'
 import { split } from '../testing/script.ts'
 import { protocol } from './protocol.ts'
@@ -32,43 +32,43 @@ test('a node shows what it is, and of which epoch', () => {
 
 test('what lies on it says what stands in the log, and how safe it is', () => {
   const run = playCluster({ script: [promote(500, 'n2')], workload: [write(100, 1)] })
-  const logOf = (id: string, ms?: number) => placesIn(protocol, run.node(id, ms).now)[0]?.things
+  const logOf = (id: string, ms?: number) => getNodeCollections(protocol, run.node(id, ms).state)[0]?.items
   expect(logOf('n2')).toEqual([
     {
       at: 1,
       text: 'x = 1',
       version: 'epoch 1',
       state: 'sure',
-      says: 'Entry 1: x = 1, of epoch 1; committed.',
+      description: 'Entry 1: x = 1, of epoch 1; committed.',
       op: 'c1@100',
     },
-    { at: 2, text: '', version: 'epoch 2', state: 'sure', says: 'Entry 2: epoch 2 begins; committed.' },
+    { at: 2, text: '', version: 'epoch 2', state: 'sure', description: 'Entry 2: epoch 2 begins; committed.' },
   ])
-  expect(logOf('n1', 103)?.[0]?.says).toBe('Entry 1: x = 1, of epoch 1; stored, not known to be committed.')
+  expect(logOf('n1', 103)?.[0]?.description).toBe('Entry 1: x = 1, of epoch 1; stored, not known to be committed.')
 })
 
 test('its store is what a read would be answered with, and says which write that was', () => {
   const run = playCluster({ workload: [write(100, 1), write(300, 2), write(500, 7, { key: 'y' })] })
-  expect(placesIn(protocol, run.node('n1', 503).now).at(-1)).toMatchObject({
+  expect(getNodeCollections(protocol, run.node('n1', 503).state).at(-1)).toMatchObject({
     name: 'Store',
-    things: [
+    items: [
       {
         at: 'x',
         text: '2',
         state: 'sure',
-        says: 'x = 2, by entry 2, of epoch 1; committed.',
+        description: 'x = 2, by entry 2, of epoch 1; committed.',
         op: 'c1@300',
       },
       {
         at: 'y',
         text: '7',
         state: 'open',
-        says: 'y = 7, by entry 3, of epoch 1; stored, not known to be committed.',
+        description: 'y = 7, by entry 3, of epoch 1; stored, not known to be committed.',
         op: 'c1@500',
       },
     ],
   })
-  expect(placesIn(protocol, run.node('c1').now)).toEqual([])
+  expect(getNodeCollections(protocol, run.node('c1').state)).toEqual([])
 })
 
 test('after a rollback the store holds the new primary’s value; the other lies in the rollback file', () => {
@@ -78,9 +78,9 @@ test('after a rollback the store holds the new primary’s value; the other lies
     clients: 2,
     workload: [write(600, 2), write(2500, 7, { client: 'c2', to: 'n2' })],
   })
-  expect(['n1', 'n2'].map((id) => run.lies(id, 'store', 2900))).toEqual([['x: 2, open'], ['x: 7, sure']])
-  expect(run.lies('n1', 'store', 4900)).toEqual(['x: 7, sure'])
-  expect(run.lies('n1', 'rollback', 4900)).toEqual(['x = 2 · epoch 1, out'])
+  expect(['n1', 'n2'].map((id) => run.items(id, 'store', 2900))).toEqual([['x: 2, open'], ['x: 7, sure']])
+  expect(run.items('n1', 'store', 4900)).toEqual(['x: 7, sure'])
+  expect(run.items('n1', 'rollback', 4900)).toEqual(['x = 2 · epoch 1, out'])
 })
 
 test('what is written on a packet', () => {
@@ -89,7 +89,7 @@ test('what is written on a packet', () => {
     script: [alone, { atMs: 3000, do: 'heal' }, promote(4000, 'n2')],
     workload: [write(100, 1), write(600, 2), { atMs: 200, client: 'c1', op: 'read', key: 'x', to: 'n3' }],
   })
-  const labels = new Set(run.of('send').map(({ message }) => protocol.label(message).text))
+  const labels = new Set(run.events('send').map(({ message }) => protocol.label(message).text))
   expect([...labels].toSorted()).toEqual([
     'ask n1',
     'differs after 1',

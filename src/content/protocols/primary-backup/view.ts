@@ -1,7 +1,7 @@
-import { slice } from '../../../core/engine/chunked-list.ts'
-import { millis } from '../../../core/engine/protocol.ts'
-import type { Copy, CopyState, Label, NodeState, Value, View } from '../../../core/engine/protocol.ts'
-import { rowOf, type Visual, type State, type Item } from '../../../core/engine/visuals.ts'
+import { chunkedSlice } from '../../../core/engine/chunked-list.ts'
+import { microsToMs } from '../../../core/engine/protocol.ts'
+import type { ReplicaEntry, CopyState, MessageLabel, NodeState, Value, View } from '../../../core/engine/protocol.ts'
+import { createRow, type Visual, type ItemState, type Item } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { isId } from './log.ts'
@@ -34,14 +34,14 @@ const votesOf = ({ votes, members }: Server): string => `${votes.length}/${major
 
 /** The log, what a rollback took out of it, and the store that the log comes to. */
 export function marks({ context: { disk, safe } }: NodeState<Server>): readonly Visual[] {
-  const log = slice(disk.log)
-  const stateOf = (place: number): State => (place < safe ? 'sure' : 'open')
+  const log = chunkedSlice(disk.log)
+  const stateOf = (place: number): ItemState => (place < safe ? 'sure' : 'open')
   const latest = new Map<string, Item>()
   log.forEach(({ epoch, write }, i) => {
     if (write) latest.set(write.key, stored(write, epoch, i + 1, stateOf(i)))
   })
   return [
-    rowOf(
+    createRow(
       'log',
       'Log',
       log.map((entry, i) => thing(entry, i + 1, stateOf(i))),
@@ -51,9 +51,9 @@ export function marks({ context: { disk, safe } }: NodeState<Server>): readonly 
       key: 'rollback',
       as: 'box',
       name: 'Rollback file, read by nobody',
-      things: disk.rollback.map((entry, i) => thing(entry, i + 1, 'out')),
+      items: disk.rollback.map((entry, i) => thing(entry, i + 1, 'out')),
     },
-    rowOf('store', 'Store', [...latest.values()]),
+    createRow('store', 'Store', [...latest.values()]),
     ...(disk.snapshot ? [snapshotOf(disk.snapshot)] : []),
   ]
 }
@@ -62,23 +62,23 @@ const snapshotOf = ({ takenAt, values }: NonNullable<Disk['snapshot']>): Visual 
   is: 'place',
   key: 'snapshot',
   as: 'box',
-  name: `Snapshot of ${(millis(takenAt) / 1000).toFixed(1)} s`,
-  things: Object.entries(values).map(([key, value]) => ({ text: `${key} = ${text(value)}` })),
+  name: `Snapshot of ${(microsToMs(takenAt) / 1000).toFixed(1)} s`,
+  items: Object.entries(values).map(([key, value]) => ({ text: `${key} = ${text(value)}` })),
 })
 
-const inWords = (state: State): string => {
+const inWords = (state: ItemState): string => {
   if (state === 'out') return 'rolled back, no longer served'
   return state === 'sure' ? 'committed' : 'stored, not known to be committed'
 }
 
-function thing({ epoch, write }: Entry, at: number, state: State): Item {
+function thing({ epoch, write }: Entry, at: number, state: ItemState): Item {
   const what = write ? `${write.key} = ${text(write.value)}, of epoch ${epoch}` : `epoch ${epoch} begins`
   return {
     at,
     text: write ? `${write.key}${isId(write.key) ? '' : ' ='} ${text(write.value)}` : '',
     version: `epoch ${epoch}`,
     state,
-    says: `${state === 'out' ? '' : `Entry ${at}: `}${what}; ${inWords(state)}.`,
+    description: `${state === 'out' ? '' : `Entry ${at}: `}${what}; ${inWords(state)}.`,
     ...(write && { op: write.id }),
   }
 }
@@ -86,11 +86,11 @@ function thing({ epoch, write }: Entry, at: number, state: State): Item {
 const text = (value: Value): string => (Array.isArray(value) ? value.map(text).join(',') : String(value))
 
 /** What a read would be answered with, were this node to serve: a key holds what the log wrote to it last. */
-const stored = ({ key, value, id }: Write, epoch: number, index: number, state: State): Item => ({
+const stored = ({ key, value, id }: Write, epoch: number, index: number, state: ItemState): Item => ({
   at: key,
   text: text(value),
   state,
-  says: `${key} = ${text(value)}, by entry ${index}, of epoch ${epoch}; ${inWords(state)}.`,
+  description: `${key} = ${text(value)}, by entry ${index}, of epoch ${epoch}; ${inWords(state)}.`,
   op: id,
 })
 
@@ -98,21 +98,21 @@ const stored = ({ key, value, id }: Write, epoch: number, index: number, state: 
  * Every write in the log, and every write set aside. What is copied are entries, not the present value of a key: `x[3]` is
  * the third entry, which wrote x. So a write that no log holds is lost, and not taken for one that was overwritten.
  */
-export function replica(node: NodeState<Server>): readonly Copy[] {
+export function replica(node: NodeState<Server>): readonly ReplicaEntry[] {
   const { disk, safe } = node.context
-  const copies: Copy[] = []
-  slice(disk.log).forEach(({ write }, i) => {
+  const copies: ReplicaEntry[] = []
+  chunkedSlice(disk.log).forEach(({ write }, i) => {
     if (write) copies.push(copy(write, `${write.key}[${i + 1}]`, i < safe ? 'committed' : 'stored'))
   })
   for (const { write } of disk.rollback) if (write) copies.push(copy(write, write.key, 'undone'))
   return copies
 }
 
-const copy = ({ value, id: op }: Write, key: string, fate: CopyState): Copy => ({ key, value, op, fate })
+const copy = ({ value, id: op }: Write, key: string, fate: CopyState): ReplicaEntry => ({ key, value, op, state: fate })
 
 // ---------------------------------------------------------------- messages
 
-export function label(sent: ServerMessage | ClientMessage): Label | undefined {
+export function label(sent: ServerMessage | ClientMessage): MessageLabel | undefined {
   switch (sent.type) {
     case 'ship':
       return {
@@ -147,7 +147,7 @@ function shipped(entries: readonly Entry[]): string {
   return first.write ? `${first.write.key} = ${text(first.write.value)}` : 'new term'
 }
 
-function acked({ answer, length, epoch }: ShipAck): Label {
+function acked({ answer, length, epoch }: ShipAck): MessageLabel {
   switch (answer) {
     case 'has':
       return { text: `has ${length}`, routine: true }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { makePlan } from '../../../core/engine/plan.ts'
+import { createPlan } from '../../../core/engine/plan.ts'
 import { Simulation } from '../../../core/engine/simulation.ts'
 import { finish } from '../../../runtime/verdicts.ts'
 import { cluster, read, write } from '../testing/cluster.ts'
@@ -40,8 +40,8 @@ describe('overlap (Gifford 1979): the worst that can happen, for every N up to 5
     'N = %i, R = %i, W = %i: an old read is possible if R + W ≤ N, and only then, and that is said',
     (n, r, w) => {
       expect(staleAt(n, r, w)).toBe(r + w <= n ? 1 : 0)
-      const { config } = makePlan(cluster(protocol, { knobs: { readQuorum: r, writeQuorum: w } }), protocol)
-      expect(protocol.doubts?.(config, n)).toHaveLength(r + w <= n ? 1 : 0)
+      const { config } = createPlan(cluster(protocol, { knobs: { readQuorum: r, writeQuorum: w } }), protocol)
+      expect(protocol.configWarnings?.(config, n)).toHaveLength(r + w <= n ? 1 : 0)
     },
   )
 })
@@ -93,7 +93,7 @@ describe('probabilistically bounded staleness (Bailis et al. 2012): R = W = 1 of
         { ...every, atMs: 1, op: 'read' },
       ],
     })
-    const simulation = new Simulation(makePlan(scenario, protocol), { folds: [staleReads] })
+    const simulation = new Simulation(createPlan(scenario, protocol), { reducers: [staleReads] })
     simulation.runTo(simulation.plan.endsAt)
     return simulation
   }
@@ -101,7 +101,7 @@ describe('probabilistically bounded staleness (Bailis et al. 2012): R = W = 1 of
   function stale(seeds: number, delayMs: readonly [number, number]): number {
     const counts = upTo(seeds).map((seed) => {
       const simulation = pairs(seed, delayMs, 1)
-      return staleReads.value(simulation.memoryOf(staleReads), simulation.plan.endsAt) ?? NaN
+      return staleReads.value(simulation.getReducerState(staleReads), simulation.plan.endsAt) ?? NaN
     })
     return counts.reduce((sum, count) => sum + count, 0) / (seeds * PAIRS)
   }

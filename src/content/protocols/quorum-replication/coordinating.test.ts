@@ -84,7 +84,7 @@ describe('versions (Lynch & Shvartsman 1997)', () => {
       knobs: { clientTimeoutMs: 100 },
     })
     expect(run.outcomes()).toEqual(['ok@44', 'unknown@100', 'ok@44', 'ok 3@24'])
-    const by = ['n1', 'n2'].map((id) => (run.node(id).now.context as Node).disk?.copies['x']?.version.by)
+    const by = ['n1', 'n2'].map((id) => (run.node(id).state.context as Node).disk?.copies['x']?.version.by)
     expect(by).toEqual(['n1#260000', 'n1#260000'])
   })
 })

@@ -1,4 +1,4 @@
-import type { Boot, Micros, NodeId, Outcome, Value } from '../../../core/engine/protocol.ts'
+import type { BootInfo, Micros, NodeId, Outcome, Value } from '../../../core/engine/protocol.ts'
 import type { RequestMessage, ResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { client } from '../../../core/protocol-kit/client.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
@@ -85,13 +85,13 @@ export interface Ending extends Pick<Asked, 'id' | 'op' | 'key'> {
 const NEW_DISK: Disk = { copies: {}, hints: {}, served: {} }
 
 /** A server: a replica, and a coordinator for the clients that ask it. */
-export const bootServer = ({ self, members, disk }: Boot<never>): Node => ({
+export const bootServer = ({ self, members, disk }: BootInfo<never>): Node => ({
   ...newNode(self, members),
   disk: (disk as Disk | undefined) ?? NEW_DISK,
 })
 
 /** A client, which coordinates its operations itself or leaves that to a server. It is no replica. */
-export const bootClient = ({ self, members, clients }: Boot<never>): Node => ({
+export const bootClient = ({ self, members, clients }: BootInfo<never>): Node => ({
   ...newNode(self, members),
   near: members[clients.indexOf(self) % members.length] ?? members[0] ?? self,
 })

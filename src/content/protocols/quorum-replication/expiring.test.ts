@@ -100,7 +100,7 @@ describe('no quorum in time', () => {
 })
 
 describe('hinted handoff (DeCandia et al. 2007, §4.6)', () => {
-  const hintsOf = ({ now }: NodeView) => (now.context as Node).disk?.hints
+  const hintsOf = ({ state: now }: NodeView) => (now.context as Node).disk?.hints
   const knobs = { handoffEveryMs: 100, withoutQuorum: 'answer' } as const
 
   test('who missed a write is offered it until it has it', () => {
@@ -159,6 +159,6 @@ describe('a full disk', () => {
   test('stops the replica: it confirms nothing that it cannot keep', () => {
     const run = playCluster({ workload: [write(100, 1)], script: [full] })
     expect([run.outcomes(), run.copies()]).toEqual([['ok@44'], ['1 · v1', '1 · v1', undefined]])
-    expect(run.node('n3').now.up).toBe('down')
+    expect(run.node('n3').state.up).toBe('down')
   })
 })

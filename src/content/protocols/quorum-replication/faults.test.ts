@@ -6,7 +6,7 @@ import { protocol } from './protocol.ts'
 /** Any R and W that overlap. */
 const storms = (knobs: Readonly<Record<string, unknown>> = {}): Storms => ({
   protocol,
-  weather({ one, integer }) {
+  weather({ pick: one, integer }) {
     const nodes = one('nodes', [2, 3, 3, 4, 5])
     const readQuorum = integer('R', 1, nodes)
     return {

@@ -18,10 +18,10 @@ function violationOf(...held: readonly NodeState<Node>[]) {
   if (!invariant) throw new RangeError('no such invariant')
   let h = invariant.start([], undefined as never) as never
   for (const after of held) {
-    const event: StepInfo = { at: 0, mono: 0, wall: 0, step: 0, node: after.id, type: 'put', trace: 0 }
+    const event: StepInfo = { at: 0, mono: 0, wall: 0, step: 0, node: after.id, type: 'put', traceId: 0 }
     const step = invariant.step(h, event, server(after.id), after, undefined as never)
     if (step.violation) return step.violation
-    h = step.h as never
+    h = step.state as never
   }
   return undefined
 }

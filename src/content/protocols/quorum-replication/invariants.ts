@@ -1,6 +1,6 @@
-import { empty, push, slice } from '../../../core/engine/chunked-list.ts'
-import type { Chunks } from '../../../core/engine/chunked-list.ts'
-import { millis } from '../../../core/engine/protocol.ts'
+import { emptyChunkedList, chunkedPush, chunkedSlice } from '../../../core/engine/chunked-list.ts'
+import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
+import { microsToMs } from '../../../core/engine/protocol.ts'
 import type {
   StepInfo,
   Invariant,
@@ -31,7 +31,7 @@ const versionsNeverGoBack: Invariant<null, Node> = {
   step(h, { type }, before, after) {
     const [had, has] = [before.context.disk?.copies, after.context.disk?.copies]
     // A disk that is lost gives up nothing for anything.
-    if (!had || had === has || type === 'wipe') return { h }
+    if (!had || had === has || type === 'wipe') return { state: h }
     for (const [key, { version, value }] of Object.entries(had)) {
       const now = has?.[key]
       if (now && !isNewer(version, now.version)) continue
@@ -40,9 +40,9 @@ const versionsNeverGoBack: Invariant<null, Node> = {
         type === 'crash'
           ? `${after.id} lost ${entry} when it crashed.`
           : `${after.id} has given up a newer version of ${key}.`
-      return { h, violation: { why, nodes: [after.id], entries: [entry] } }
+      return { state: h, violation: { why, nodes: [after.id], entries: [entry] } }
     }
-    return { h }
+    return { state: h }
   },
 }
 
@@ -80,9 +80,9 @@ const oneWritePerVersion: Invariant<Writes, Node> = {
         violation ??= { why, nodes, entries: [held.key] }
       }
     }
-    return { h: next, ...(violation && { violation }) }
+    return { state: next, ...(violation && { violation }) }
   },
-  isOver: ({ entries: [key = ''] = [] }, before, after) =>
+  isResolved: ({ entries: [key = ''] = [] }, before, after) =>
     before.context.disk?.copies[key] !== after.context.disk?.copies[key],
 }
 
@@ -128,13 +128,13 @@ const quorumsMeet: Invariant<Overlap, Node> = {
     // Those of a client that has left its operation to a server rest on no replica's answer.
     const ended = endedBy(before, after).filter(({ answered, kept }) => answered.length + kept.length > 0)
     const noted = noteBegun(h, before, after)
-    if (ended.length === 0) return { h: noted }
+    if (ended.length === 0) return { state: noted }
     const missed = ended.find((ending) => dueTo(h, ending).some((due) => isNewer(due, ending.version ?? undefined)))
     const isTested = h.isTested || ended.some((ending) => dueTo(h, ending).length > 0)
     const next = { ...ended.reduce(acknowledge, forget(noted, ended)), isTested }
-    return missed ? { h: next, violation: missedText(missed, event) } : { h: next }
+    return missed ? { state: next, violation: missedText(missed, event) } : { state: next }
   },
-  whyUntested: ({ isTested }) => (isTested ? undefined : 'No read had to meet an acknowledged write.'),
+  whyVacuous: ({ isTested }) => (isTested ? undefined : 'No read had to meet an acknowledged write.'),
 }
 
 function noteBegun(h: Overlap, before: NodeState<Node>, after: NodeState<Node>): Overlap {
@@ -218,7 +218,7 @@ const isAnswered = ({ op, outcome }: Ending): boolean => op === 'read' && outcom
 
 interface Latencies {
   readonly since: Readonly<Record<NodeId, Micros>>
-  readonly took: Chunks<Micros>
+  readonly took: ChunkedList<Micros>
 }
 
 /** From the call of a read to its answer; the median. */
@@ -226,18 +226,18 @@ const readLatencyMs = atClients<Latencies>(
   'readLatencyMs',
   'Read latency',
   'ms',
-  { since: {}, took: empty() },
+  { since: {}, took: emptyChunkedList() },
   ({ since, took }, { event: { at }, client, begun, ended }) => ({
     since: begun.length > 0 ? { ...since, [client]: at } : since,
-    took: ended.some(isAnswered) ? push(took, at - (since[client] ?? at)) : took,
+    took: ended.some(isAnswered) ? chunkedPush(took, at - (since[client] ?? at)) : took,
   }),
-  ({ took }) => medianMs(slice(took)),
+  ({ took }) => medianMs(chunkedSlice(took)),
 )
 
 function medianMs(took: readonly Micros[]): number | null {
   const sorted = took.toSorted((a, b) => a - b)
   const [lower, upper] = [sorted[Math.ceil(took.length / 2) - 1], sorted[Math.floor(took.length / 2)]]
-  return lower === undefined || upper === undefined ? null : millis((lower + upper) / 2)
+  return lower === undefined || upper === undefined ? null : microsToMs((lower + upper) / 2)
 }
 
 /** By key. */

@@ -13,7 +13,7 @@ describe('a list', () => {
     })),
   )
   const guests = (lists: string, workload = adds) =>
-    playCluster({ clients: 2, knobs: { coordination: 'client', lists }, workload }).lies('n1', 'store')
+    playCluster({ clients: 2, knobs: { coordination: 'client', lists }, workload }).items('n1', 'store')
 
   test('that is written back replaces what others have added meanwhile, unless lists are joined', () => {
     expect(guests('replace')).toEqual([expect.stringContaining('3 entries')])
@@ -39,7 +39,7 @@ describe('a list', () => {
       ],
     })
     const held = (ms: number) =>
-      ['n1', 'n2', 'n3'].map((id) => (run.node(id, ms).now.context as Node).disk?.copies['guests']?.value)
+      ['n1', 'n2', 'n3'].map((id) => (run.node(id, ms).state.context as Node).disk?.copies['guests']?.value)
     expect(held(400)).toEqual([[1], [1], undefined])
     expect(held(1000)).toEqual([
       [2, 1],

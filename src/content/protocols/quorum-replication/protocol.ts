@@ -54,24 +54,24 @@ export const protocol = defineProtocol(quorum, rules, {
   title: 'Read and write quorums',
   client,
   operations: [
-    { op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'], does: 'write' },
-    { op: 'add', label: 'Add to a list', by: 'client', takes: ['key', 'value'], does: 'add' },
-    { op: 'read', label: 'Read', by: 'client', takes: ['key'], does: 'read' },
-    { op: 'cas', label: 'Compare and set', by: 'client', takes: ['key', 'value'], does: 'cas' },
+    { op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'], semantics: 'write' },
+    { op: 'add', label: 'Add to a list', by: 'client', takes: ['key', 'value'], semantics: 'add' },
+    { op: 'read', label: 'Read', by: 'client', takes: ['key'], semantics: 'read' },
+    { op: 'cas', label: 'Compare and set', by: 'client', takes: ['key', 'value'], semantics: 'cas' },
   ],
-  clientsChoose: ({ coordination }) => coordination === 'client',
+  clientsPickServer: ({ coordination }) => coordination === 'client',
   invariants,
-  further: [{ check: 'enough-answered' }],
-  measures,
+  optionalChecks: [{ check: 'enough-answered' }],
+  metrics: measures,
   /** Gifford 1979: else there are two quorums that have nobody in common. */
-  doubts: ({ readQuorum, writeQuorum }, servers) =>
+  configWarnings: ({ readQuorum, writeQuorum }, servers) =>
     readQuorum + writeQuorum > servers
       ? []
       : [
           `With ${servers} servers, ${readQuorum} + ${writeQuorum} is not more than ${servers}: a read may miss the last write.`,
         ],
   view,
-  marks,
+  visuals: marks,
   replica,
   repairOverwrites,
   label,

@@ -12,7 +12,7 @@ test('a client shows how many replicas it has heard', () => {
     workload,
   })
   const looks = [100, 103, 105, 107, 300].map((ms) => {
-    const { label, badge } = protocol.view(run.node('c1', ms).now)
+    const { label, badge } = protocol.view(run.node('c1', ms).state)
     return [label, badge]
   })
   expect(looks).toEqual([
@@ -26,13 +26,13 @@ test('a client shows how many replicas it has heard', () => {
 
 test('a server shows its copies with their versions', () => {
   const run = playCluster({ workload })
-  expect(run.lies('n2', 'store')).toEqual(['x: 1 · v1'])
-  expect(protocol.replica(run.node('n2').now)).toEqual([{ key: 'x', value: 1, op: 'c1@100', fate: 'stored' }])
+  expect(run.items('n2', 'store')).toEqual(['x: 1 · v1'])
+  expect(protocol.replica(run.node('n2').state)).toEqual([{ key: 'x', value: 1, op: 'c1@100', state: 'stored' }])
 })
 
 test('what is on packets: the first round of a write asks for the version only', () => {
   const run = playCluster({ workload })
-  const pills = run.of('deliver').map(({ message }) => protocol.label(message).text)
+  const pills = run.events('deliver').map(({ message }) => protocol.label(message).text)
   expect([...new Set(pills)]).toEqual([
     'write x = 1',
     'version of x?',

@@ -1,5 +1,5 @@
-import type { Config, Copy, Label, NodeState, Value, View } from '../../../core/engine/protocol.ts'
-import { rowOf, type Visual } from '../../../core/engine/visuals.ts'
+import type { Config, ReplicaEntry, MessageLabel, NodeState, Value, View } from '../../../core/engine/protocol.ts'
+import { createRow, type Visual } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { Got, Node, QuorumMessage, Task } from './definitions.ts'
 import { isNewer, text } from './versions.ts'
@@ -27,29 +27,29 @@ const keysOf = (copies: Readonly<Record<string, Stored>>): readonly (readonly [s
   Object.entries(copies).toSorted(([a], [b]) => (a < b ? -1 : 1))
 
 export const marks = ({ context: { disk } }: NodeState<Node>): readonly Visual[] => [
-  rowOf(
+  createRow(
     'store',
     'Store',
     keysOf(disk?.copies ?? {}).map(([key, { value, version, op }]) => ({
       at: key,
       text: text(value),
       version: `v${version.number}`,
-      says: `${key} = ${text(value)}, version ${version.number}.`,
+      description: `${key} = ${text(value)}, version ${version.number}.`,
       op,
     })),
   ),
 ]
 
-export const replica = ({ context: { disk } }: NodeState<Node>): readonly Copy[] =>
+export const replica = ({ context: { disk } }: NodeState<Node>): readonly ReplicaEntry[] =>
   keysOf(disk?.copies ?? {}).flatMap(([key, { value, op, addedBy }]) =>
     addedBy
       ? addedBy.map((by, i) => ({
           key,
           value: (value as readonly Value[])[i] ?? null,
           op: by,
-          fate: 'stored',
+          state: 'stored',
         }))
-      : [{ key, value, op, fate: 'stored' }],
+      : [{ key, value, op, state: 'stored' }],
   )
 
 export function repairOverwrites(servers: readonly NodeState<Node>[], config: Config): readonly string[] {
@@ -62,7 +62,7 @@ export function repairOverwrites(servers: readonly NodeState<Node>[], config: Co
 
 // ---------------------------------------------------------------- messages
 
-export function label(sent: QuorumMessage | ClientMessage): Label | undefined {
+export function label(sent: QuorumMessage | ClientMessage): MessageLabel | undefined {
   switch (sent.type) {
     case 'get':
       return { text: sent.op === 'write' ? `version of ${sent.key}?` : `${sent.key}?`, routine: false }

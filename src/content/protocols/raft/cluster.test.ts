@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { NodeSpec, Scenario } from '../../../core/engine/scenario.ts'
-import { play } from '../../../core/engine/testing/play.ts'
+import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { finish } from '../../../runtime/verdicts.ts'
 import { split } from '../testing/script.ts'
 import { raftTable, testCases } from '../../../testing/test-cases.ts'
@@ -10,7 +10,7 @@ import { append, campaign, disk, raft, serversOf } from './testing/cluster.ts'
 
 /** The pinned scenarios of etcd and of the paper that need no snapshots and no change of members. */
 
-const serversAt = (scenario: Scenario, ms: number) => serversOf(play(scenario, protocol).at(ms))
+const serversAt = (scenario: Scenario, ms: number) => serversOf(runTestScenario(scenario, protocol).worldAt(ms))
 const serversAfter = (scenario: Scenario) => serversAt(scenario, scenario.endMs)
 const outcomesOf = (scenario: Scenario) =>
   finish(scenario, protocol).world.operations.map(({ outcome, value }) => [outcome, value])
@@ -311,7 +311,7 @@ describe('thesis §6.4 a leader that has been replaced', () => {
       workload: [{ atMs: 45, op: 'read', key: 'list' }, append(58, 'z', { client: 'c2' })],
       endMs: 1000,
     })
-    const notes = play(scenario, protocol).of('note')
+    const notes = runTestScenario(scenario, protocol).events('note')
     expect(notes.find(({ note }) => note === 'readHeldForTerm')?.at).toBe(47_000)
     expect(notes.find(({ note }) => note === 'readConfirmed')).toMatchObject({
       at: 80_000,
@@ -361,6 +361,6 @@ test('a full disk: what a follower could not store it does not acknowledge, in a
     endMs: 1500,
   })
   expect(serversAfter(scenario)['n1']?.commitIndex).toBe(1)
-  expect(finish(scenario, protocol).world.nodes[1]?.now.up).toBe('down')
+  expect(finish(scenario, protocol).world.nodes[1]?.state.up).toBe('down')
   expect(outcomesOf(scenario)).toEqual([['unknown', undefined]])
 })

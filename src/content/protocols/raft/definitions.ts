@@ -1,5 +1,5 @@
-import { empty, fromArray } from '../../../core/engine/chunked-list.ts'
-import type { Boot, Micros, NodeId } from '../../../core/engine/protocol.ts'
+import { emptyChunkedList, toChunkedList } from '../../../core/engine/chunked-list.ts'
+import type { BootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { Ballot } from '../../../core/protocol-kit/quorum.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
@@ -303,14 +303,14 @@ export type Decision = DecisionOf<Server>
 
 // ---------------------------------------------------------------- disks
 
-const newDisk: Disk = { currentTerm: 0, votedFor: null, log: empty() }
+const newDisk: Disk = { currentTerm: 0, votedFor: null, log: emptyChunkedList() }
 
 function diskFrom(disk: Disk | GivenDisk): Disk {
   if (!('term' in disk)) return disk
-  return { currentTerm: disk.term, votedFor: disk.vote ?? null, log: fromArray(disk.log.map(givenEntry)) }
+  return { currentTerm: disk.term, votedFor: disk.vote ?? null, log: toChunkedList(disk.log.map(givenEntry)) }
 }
 
-export function boot({ self, members: present, disk: left }: Pick<Boot, 'self' | 'members' | 'disk'>): Server {
+export function boot({ self, members: present, disk: left }: Pick<BootInfo, 'self' | 'members' | 'disk'>): Server {
   const disk = left === undefined ? newDisk : diskFrom(left as Disk | GivenDisk)
   const members = membersIn(disk.log, 1) ?? present
   return {

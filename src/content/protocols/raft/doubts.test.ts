@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { makePlan } from '../../../core/engine/plan.ts'
+import { createPlan } from '../../../core/engine/plan.ts'
 import { finish } from '../../../runtime/verdicts.ts'
 import { cluster } from '../testing/cluster.ts'
 import { protocol } from './protocol.ts'
 
 const doubts = (servers: number, knobs = {}) =>
-  protocol.doubts?.(makePlan(cluster(protocol, { knobs }), protocol).config, servers)
+  protocol.configWarnings?.(createPlan(cluster(protocol, { knobs }), protocol).config, servers)
 
 test('an even number of servers is doubted, an odd one is not', () => {
   expect([1, 2, 3, 4, 5].filter((servers) => doubts(servers)?.length === 0)).toEqual([1, 3, 5])
@@ -35,7 +35,7 @@ test.each([
   ['a majority of the members is behind', 1, [disk(5, all, { term: 5 }), disk(1), disk(1)]],
 ])('initial disks where %s get %i warnings', (_name, count, given) => {
   const nodes = given.map((each, i) => ({ id: `n${i + 1}`, ...(each && { disk: each }) }))
-  const plan = makePlan(cluster(protocol, { nodes, clients: 0 }), protocol)
+  const plan = createPlan(cluster(protocol, { nodes, clients: 0 }), protocol)
   const disks = new Map(plan.nodes.map((node) => [node.id, node.disk]))
-  expect(protocol.doubts?.(plan.config, 3, disks)).toHaveLength(count)
+  expect(protocol.configWarnings?.(plan.config, 3, disks)).toHaveLength(count)
 })

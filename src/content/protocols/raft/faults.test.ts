@@ -6,7 +6,7 @@ import { protocol } from './protocol.ts'
 const storms: Storms = {
   protocol,
   checks: 'all',
-  weather: ({ one }) => ({
+  weather: ({ pick: one }) => ({
     knobs: {
       electionTimeoutMs: [150, 300],
       readMode: one('readMode', ['log', 'readIndex']),

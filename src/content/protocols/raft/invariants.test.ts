@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { fromArray } from '../../../core/engine/chunked-list.ts'
+import { toChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { StepInfo, NodeState } from '../../../core/engine/protocol.ts'
 import { invariants } from './invariants.ts'
 import { boot } from './definitions.ts'
@@ -31,14 +31,14 @@ const entry = (text: string, index: number) => {
 }
 
 function node(id: string, { leaf = 'follower', term = 1, log = '', commitIndex = 0 }: Told = {}): NodeState<Server> {
-  const entries = fromArray(log === '' ? [] : log.split(' ').map(entry))
+  const entries = toChunkedList(log === '' ? [] : log.split(' ').map(entry))
   const context = {
     ...boot({ self: id, members: members(3), disk: undefined }),
     currentTerm: term,
     log: entries,
     commitIndex,
   }
-  return { id, role: 'server', up: 'up', leaf: stepper.leafOf(leaf), context }
+  return { id, role: 'server', up: 'up', leaf: stepper.getLeaf(leaf), context }
 }
 
 /** The first violation in a story of changes, each `[node, before, after]`. */
@@ -51,10 +51,10 @@ function violationOf(id: string, story: readonly (readonly [node: string, before
     config,
   ) as never
   for (const [who, before, after] of story) {
-    const event: StepInfo = { at: 0, mono: 0, wall: 0, step: 0, node: who, type: 'test', trace: 0 }
+    const event: StepInfo = { at: 0, mono: 0, wall: 0, step: 0, node: who, type: 'test', traceId: 0 }
     const step = invariant.step(h, event, node(who, before), node(who, after), config)
     if (step.violation) return step.violation
-    h = step.h as never
+    h = step.state as never
   }
   return undefined
 }

@@ -1,6 +1,11 @@
-import { at as itemAt, empty, push, replace } from '../../../core/engine/chunked-list.ts'
-import type { Chunks } from '../../../core/engine/chunked-list.ts'
-import { millis } from '../../../core/engine/protocol.ts'
+import {
+  chunkedAt as itemAt,
+  emptyChunkedList,
+  chunkedPush,
+  chunkedReplace,
+} from '../../../core/engine/chunked-list.ts'
+import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
+import { microsToMs } from '../../../core/engine/protocol.ts'
 import type {
   StepInfo,
   Invariant,
@@ -18,7 +23,7 @@ import type { Server } from './definitions.ts'
 /** The five properties of Figure 3. Each step looks only at what the server that was touched has changed. */
 
 type Shown = NodeState<Server>
-type Verdict<H> = { readonly h: H; readonly violation?: Violation }
+type Verdict<H> = { readonly state: H; readonly violation?: Violation }
 
 const leads = ({ leaf }: Shown): boolean => leaf.path === 'leader'
 
@@ -41,7 +46,7 @@ const oneLeaderPerTerm = oneLeaderATerm<Server>({
   title: 'Election safety: at most one leader in a term',
   claimed: (before, after) => (tookOffice(before, after) ? after.context.currentTerm : undefined),
   deed: 'led term',
-  isOver: ({ entries }, before, after) =>
+  isResolved: ({ entries }, before, after) =>
     entries?.[0] === `term ${before.context.currentTerm}` &&
     leads(before) &&
     (!leads(after) || tookOffice(before, after)),
@@ -55,12 +60,12 @@ const leaderAppendOnly: Invariant<null, Server> = {
   start: () => null,
   step(h, _event, before, after) {
     const { log } = before.context
-    if (log === after.context.log || !leads(before) || !leads(after)) return { h }
+    if (log === after.context.log || !leads(before) || !leads(after)) return { state: h }
     const index = firstDifference(log, after.context.log)
-    if (index > log.length) return { h }
+    if (index > log.length) return { state: h }
     const [was, is] = [entryAt(log, index), entryAt(after.context.log, index)]
     const why = `${after.id} led and yet changed its own entry ${index} from ${toldAt(was)} to ${toldAt(is)}.`
-    return { h, violation: { why, nodes: [after.id], entries: [`entry ${index}`] } }
+    return { state: h, violation: { why, nodes: [after.id], entries: [`entry ${index}`] } }
   },
 }
 
@@ -82,7 +87,7 @@ interface Sighting {
   readonly prevTerm: number
 }
 /** For each index the entries seen there, one for each term. */
-type Sightings = Chunks<readonly Sighting[]>
+type Sightings = ChunkedList<readonly Sighting[]>
 
 /**
  * Only the link from each entry to the one before is compared: by induction, two logs with an equal entry then agree in all that
@@ -99,12 +104,12 @@ function sighted(h: Sightings, { id, context: { log } }: Shown, from: number): V
     const known = there.find((each) => each.entry.term === entry.term)
     if (!known) {
       const seen = [...there, { node: id, entry, prevTerm }]
-      sightings = index > sightings.length ? push(sightings, seen) : replace(sightings, index - 1, seen)
+      sightings = index > sightings.length ? chunkedPush(sightings, seen) : chunkedReplace(sightings, index - 1, seen)
     } else if (known.prevTerm !== prevTerm || !isSameEntry(known.entry, entry)) {
       violation ??= mismatch(known, { node: id, entry, prevTerm }, index)
     }
   }
-  return violation ? { h: sightings, violation } : { h: sightings }
+  return violation ? { state: sightings, violation } : { state: sightings }
 }
 
 function mismatch(first: Sighting, second: Sighting, index: number): Violation {
@@ -122,21 +127,21 @@ function mismatch(first: Sighting, second: Sighting, index: number): Violation {
 const logMatching: Invariant<Sightings, Server> = {
   id: 'log-matching',
   title: 'Logs with an equal entry are equal up to it',
-  start: () => empty(),
+  start: () => emptyChunkedList(),
   step(h, { type }, before, after) {
     // A server starts with the log on its disk, which the scenario may have given to it.
     if (type === 'start') return sighted(h, after, 1)
     const [old, log] = [before.context.log, after.context.log]
-    return old === log ? { h } : sighted(h, after, firstDifference(old, log))
+    return old === log ? { state: h } : sighted(h, after, firstDifference(old, log))
   },
-  isOver: isErased,
+  isResolved: isErased,
 }
 
 // ------------------------------------------------------------- leader completeness
 
 interface Committed {
   /** Each entry as the first server committed it, with the term of that server. */
-  readonly entries: Chunks<{ readonly entry: Entry; readonly term: number }>
+  readonly entries: ChunkedList<{ readonly entry: Entry; readonly term: number }>
   /** Whoever led the highest term, with the log that it was elected with. */
   readonly latest: Shown | null
 }
@@ -144,12 +149,12 @@ interface Committed {
 const leaderCompleteness: Invariant<Committed, Server> = {
   id: 'leader-completeness',
   title: 'What is committed is in the log of every later leader',
-  start: () => ({ entries: empty(), latest: null }),
+  start: () => ({ entries: emptyChunkedList(), latest: null }),
   step(h, _event, before, after) {
-    const { h: elected, violation } = tookOffice(before, after) ? seated(h, after) : { h }
-    const next = after.context.commitIndex > before.context.commitIndex ? committed(elected, after) : { h: elected }
+    const { state: elected, violation } = tookOffice(before, after) ? seated(h, after) : { state: h }
+    const next = after.context.commitIndex > before.context.commitIndex ? committed(elected, after) : { state: elected }
     const first = violation ?? next.violation
-    return first ? { h: next.h, violation: first } : { h: next.h }
+    return first ? { state: next.state, violation: first } : { state: next.state }
   },
 }
 
@@ -157,19 +162,19 @@ function seated(h: Committed, leader: Shown): Verdict<Committed> {
   const { currentTerm: term } = leader.context
   const latest = h.latest && h.latest.context.currentTerm > term ? h.latest : leader
   const violation = lacking(h.entries, 1, leader)
-  return violation ? { h: { ...h, latest }, violation } : { h: { ...h, latest } }
+  return violation ? { state: { ...h, latest }, violation } : { state: { ...h, latest } }
 }
 
 function committed(h: Committed, { context: { log, commitIndex, currentTerm: term } }: Shown): Verdict<Committed> {
   let { entries } = h
   for (let index = entries.length + 1; index <= commitIndex; index++) {
     const entry = entryAt(log, index)
-    if (entry) entries = push(entries, { entry, term })
+    if (entry) entries = chunkedPush(entries, { entry, term })
   }
-  if (entries === h.entries) return { h }
+  if (entries === h.entries) return { state: h }
   const next = { ...h, entries }
   const violation = h.latest && lacking(entries, h.entries.length + 1, h.latest)
-  return violation ? { h: next, violation } : { h: next }
+  return violation ? { state: next, violation } : { state: next }
 }
 
 /**
@@ -196,12 +201,12 @@ function lacking(
 // ------------------------------------------------------------- state machine safety
 
 /** What was applied at each index first, and by whom. */
-type AppliedFirst = Chunks<{ readonly node: NodeId; readonly entry: Entry }>
+type AppliedFirst = ChunkedList<{ readonly node: NodeId; readonly entry: Entry }>
 
 const stateMachineSafety: Invariant<AppliedFirst, Server> = {
   id: 'state-machine-safety',
   title: 'No two servers apply different entries at the same index',
-  start: () => empty(),
+  start: () => emptyChunkedList(),
   step(h, _event, before, { id, context: { log, commitIndex } }) {
     let applied = h
     // A server whose applied entries are overwritten applies the new ones in the same step.
@@ -210,15 +215,15 @@ const stateMachineSafety: Invariant<AppliedFirst, Server> = {
       const entry = entryAt(log, index)
       if (!entry) break
       const first = itemAt(applied, index - 1)
-      if (!first) applied = push(applied, { node: id, entry })
+      if (!first) applied = chunkedPush(applied, { node: id, entry })
       else if (!isSameEntry(first.entry, entry)) {
         const why = `At index ${index}, ${first.node} applied ${told(first.entry)}, but ${id === first.node ? 'later it' : id} applied ${told(entry)}.`
-        return { h: applied, violation: { why, nodes: [first.node, id], entries: [`entry ${index}`] } }
+        return { state: applied, violation: { why, nodes: [first.node, id], entries: [`entry ${index}`] } }
       }
     }
-    return { h: applied }
+    return { state: applied }
   },
-  isOver: isErased,
+  isResolved: isErased,
 }
 
 export const invariants = [oneLeaderPerTerm, leaderAppendOnly, logMatching, leaderCompleteness, stateMachineSafety]
@@ -278,7 +283,7 @@ const electionRounds: Metric<Elections, Server> = {
   start: () => noElections,
   step: electionStep,
   value: ({ rounds, decidedAfter }) => (rounds > 0 ? rounds : decidedAfter),
-  soFar: ({ rounds }) => (rounds > 0 ? rounds : null),
+  lowerBound: ({ rounds }) => (rounds > 0 ? rounds : null),
 }
 
 // ------------------------------------------------------------- replication
@@ -339,8 +344,8 @@ const oldEntryCommitMs: Metric<OldEntries, Server> = {
   unit: 'ms',
   start: () => ({ waiting: null, took: null }),
   step: oldEntriesStep,
-  value: ({ took }) => (took === null ? null : millis(took)),
-  soFar: ({ waiting }, at) => waiting && millis(at - waiting.since),
+  value: ({ took }) => (took === null ? null : microsToMs(took)),
+  lowerBound: ({ waiting }, at) => waiting && microsToMs(at - waiting.since),
 }
 
 export const measures = [termsSeen, splitVotes, electionRounds, rejections, entriesWithoutClient, oldEntryCommitMs]

@@ -1,5 +1,5 @@
-import { at, truncate } from '../../../core/engine/chunked-list.ts'
-import type { Chunks } from '../../../core/engine/chunked-list.ts'
+import { chunkedAt, chunkedTruncate } from '../../../core/engine/chunked-list.ts'
+import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { NodeId, Value } from '../../../core/engine/protocol.ts'
 
 /** What a client asked for, as it stands in the log. */
@@ -49,9 +49,9 @@ export interface Entry {
 }
 
 /** Entry 1 is the first, as in the paper: index 0 stands for the empty log. */
-export type Log = Chunks<Entry>
+export type Log = ChunkedList<Entry>
 
-export const entryAt = (log: Log, index: number): Entry | undefined => at(log, index - 1)
+export const entryAt = (log: Log, index: number): Entry | undefined => chunkedAt(log, index - 1)
 
 export const termAt = (log: Log, index: number): number => entryAt(log, index)?.term ?? 0
 
@@ -101,7 +101,7 @@ export function conflictOf(log: Log, prevIndex: number, entries: readonly Entry[
   return 0
 }
 
-export const upTo = (log: Log, index: number): Log => truncate(log, index)
+export const upTo = (log: Log, index: number): Log => chunkedTruncate(log, index)
 
 /**
  * The first index at which two versions of one server's log differ; one past the shorter log if there is none. The search runs backwards

@@ -126,5 +126,5 @@ test('a new machine takes the place of an old one: it belongs to nothing before 
   expect(verdicts.filter(({ holds }) => holds === false)).toEqual([])
   expect(verdicts.find(({ check }) => check === 'replicas-converge')?.holds).toBe(true)
   expect(measures).toMatchObject({ ok: 19, failed: 0, unknown: 0, termsSeen: 1 })
-  expect(world.nodes.map(({ now }) => protocol.view(now).label)).toContain('follower T1')
+  expect(world.nodes.map(({ state: now }) => protocol.view(now).label)).toContain('follower T1')
 })

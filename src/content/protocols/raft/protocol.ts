@@ -32,32 +32,32 @@ export const protocol = defineProtocol(
     title: 'Raft',
     takesIn: 'new',
     operations: [
-      { op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'], does: 'write' },
-      { op: 'append', label: 'Append to a list', by: 'client', takes: ['key', 'value'], does: 'append' },
+      { op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'], semantics: 'write' },
+      { op: 'append', label: 'Append to a list', by: 'client', takes: ['key', 'value'], semantics: 'append' },
       {
         op: 'cas',
         label: 'Compare and set [expected, new]',
         by: 'client',
         takes: ['key', 'value'],
-        does: 'cas',
+        semantics: 'cas',
       },
-      { op: 'read', label: 'Read', by: 'client', takes: ['key'], does: 'read' },
+      { op: 'read', label: 'Read', by: 'client', takes: ['key'], semantics: 'read' },
       {
         op: 'reconfigure',
         label: 'Name the members',
         by: 'operator',
         takes: ['value'],
-        says: 'let the members be {value}',
-        onLeader: true,
-        names: {
+        template: 'let the members be {value}',
+        leaderOnly: true,
+        serverArgument: {
           in: 'value',
           label: 'Members',
-          now: ({ context }: NodeState<Server>) => context.members,
+          candidates: ({ context }: NodeState<Server>) => context.members,
         },
       },
     ],
     invariants,
-    further: [
+    optionalChecks: [
       { check: 'nobody-leads-alone' },
       { check: 'somebody-leads' },
       { check: 'sure-entries-agree' },
@@ -65,9 +65,9 @@ export const protocol = defineProtocol(
       { check: 'seen-writes-survive' },
       { check: 'enough-answered' },
     ],
-    measures,
+    metrics: measures,
     /** §5.6: broadcastTime ≪ electionTimeout. */
-    doubts: ({ heartbeatMs, electionTimeoutMs: [shortest] }, count, disks = new Map()) => [
+    configWarnings: ({ heartbeatMs, electionTimeoutMs: [shortest] }, count, disks = new Map()) => [
       ...doubtEven(count),
       ...unelectedLeaderWarnings(disks as ReadonlyMap<string, GivenDisk | undefined>),
       ...(heartbeatMs < shortest
@@ -78,10 +78,10 @@ export const protocol = defineProtocol(
     ],
     view,
     label,
-    marks,
+    visuals: marks,
     replica,
-    replicaInPieces,
-    keepsCopies,
+    replicaChunks: replicaInPieces,
+    isReplica: keepsCopies,
     clusterOf: ({ id, leaf }) => (leaf.path === 'leader' ? id : undefined),
     start: boot,
     diskSchema,

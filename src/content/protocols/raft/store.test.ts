@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { slice } from '../../../core/engine/chunked-list.ts'
+import { chunkedSlice } from '../../../core/engine/chunked-list.ts'
 import type { Command } from './log.ts'
 import { apply, emptyStore } from './store.ts'
 
@@ -20,5 +20,5 @@ test('servers that apply the same entry to the same store share what comes of it
 test('a repetition is applied again by whoever has that rule off, also right after one who has it on', () => {
   const { store } = apply(emptyStore, 1, command, true)
   const lists = [true, false, true].map((once) => apply(store, 2, command, once).store.lists['x'])
-  expect(lists.map((list) => list && slice(list))).toEqual([[1], [1, 1], [1]])
+  expect(lists.map((list) => list && chunkedSlice(list))).toEqual([[1], [1, 1], [1]])
 })

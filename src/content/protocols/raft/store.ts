@@ -1,5 +1,5 @@
-import { empty, push, slice } from '../../../core/engine/chunked-list.ts'
-import type { Chunks } from '../../../core/engine/chunked-list.ts'
+import { emptyChunkedList, chunkedPush, chunkedSlice } from '../../../core/engine/chunked-list.ts'
+import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { Value } from '../../../core/engine/protocol.ts'
 import { expectedAndNext } from './log.ts'
 import type { Command } from './log.ts'
@@ -15,7 +15,7 @@ export interface Answer {
 /** The replicated state machine: it follows from the log alone, sessions included. */
 export interface Store {
   readonly registers: Readonly<Record<string, Value>>
-  readonly lists: Readonly<Record<string, Chunks<Value>>>
+  readonly lists: Readonly<Record<string, ChunkedList<Value>>>
   readonly sessions: Readonly<Record<string, Answer>>
   /** Indexes of entries that asked for a change and made none: repetitions, and a `cas` that found something else. */
   readonly idle: readonly number[]
@@ -26,7 +26,7 @@ export const emptyStore: Store = { registers: {}, lists: {}, sessions: {}, idle:
 /** A key's present value: its list if something was appended to it, else its register, else null. */
 export function read(store: Store, key: string): Value {
   const list = store.lists[key]
-  return list ? slice(list) : (store.registers[key] ?? null)
+  return list ? chunkedSlice(list) : (store.registers[key] ?? null)
 }
 
 export interface Applied {
@@ -91,7 +91,7 @@ function perform(store: Store, index: number, { serial, op, key, value }: Comman
       return { changed: { registers: put(registers, key, value) }, answer: done }
     case 'append':
       return {
-        changed: { lists: put(lists, key, push(lists[key] ?? empty<Value>(), value)) },
+        changed: { lists: put(lists, key, chunkedPush(lists[key] ?? emptyChunkedList<Value>(), value)) },
         answer: done,
       }
     case 'cas': {

@@ -4,7 +4,7 @@ import { marks } from './view.ts'
 
 const lie = ({ state }: Server, key: 'log' | 'store') =>
   marks({ id: 'n1', role: 'server', up: 'up', ...state }).flatMap((mark) =>
-    mark.is === 'place' && mark.key === key ? mark.things : [],
+    mark.is === 'place' && mark.key === key ? mark.items : [],
   )
 const seen = (server: Server) => lie(server, 'store').map(({ at, text, op }) => `${at} = ${text} by ${op}`)
 
@@ -25,7 +25,7 @@ describe('the store of a node', () => {
     expect(seen(server)).toEqual(['x = 1 by a'])
     expect(seen(server.ask('c1', 'b', 'write', 'x', 2, 2))).toEqual(['x = 1 by a'])
     expect(lie(commit(server), 'store')).toEqual([
-      { at: 'x', text: '2', state: 'sure', says: 'x = 2, by entry 3, of term 1; committed.', op: 'b' },
+      { at: 'x', text: '2', state: 'sure', description: 'x = 2, by entry 3, of term 1; committed.', op: 'b' },
     ])
   })
 

@@ -1,5 +1,5 @@
-import type { Copy, Label, NodeState, Value, View } from '../../../core/engine/protocol.ts'
-import { rowOf, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import type { ReplicaEntry, MessageLabel, NodeState, Value, View } from '../../../core/engine/protocol.ts'
+import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { viewOfNewcomer } from '../../../core/protocol-kit/unjoined-node.ts'
 import { ballotsCast, majorityOf } from '../../../core/protocol-kit/quorum.ts'
@@ -29,8 +29,8 @@ const votes = ({ ballots, members }: Server): string => `${ballotsCast(ballots, 
 
 /** The log, and the state machine that the committed entries have come to. Only a leader answers reads from it. */
 export const marks = ({ context }: NodeState<Server>): readonly Visual[] => [
-  rowOf('log', 'Log', viewEntries(context, thingsOf, thing).flat()),
-  rowOf('store', 'Store', storeOf(context)),
+  createRow('log', 'Log', viewEntries(context, thingsOf, thing).flat()),
+  createRow('store', 'Store', storeOf(context)),
 ]
 
 const thingsOf: Known<Item> = new WeakMap()
@@ -45,9 +45,9 @@ function thing({ term, command, members }: Entry, index: number, isCommitted: bo
     at: index,
     text: members ? `${members.length} members` : command === null || command.op === 'read' ? '' : deed(command),
     version: `term ${term}`,
-    stamp: `T${term}`,
+    shortVersion: `T${term}`,
     state: isCommitted ? 'sure' : 'open',
-    says: `Entry ${index}: ${what}; ${isCommitted ? 'committed' : 'stored, not known to be committed'}.`,
+    description: `Entry ${index}: ${what}; ${isCommitted ? 'committed' : 'stored, not known to be committed'}.`,
     ...(command && { op: command.id }),
   }
 }
@@ -63,21 +63,21 @@ const deed = (command: Command): string =>
   command.op === 'append' ? `append ${shown(command)}` : `${command.key} = ${shown(command)}`
 
 /** The entries of its log that change something, as far as is known yet: reads and no-ops leave no copy of anything. */
-export const replica = (node: NodeState<Server>): readonly Copy[] => replicaInPieces(node).flat()
+export const replica = (node: NodeState<Server>): readonly ReplicaEntry[] => replicaInPieces(node).flat()
 
-export function replicaInPieces({ context }: NodeState<Server>): readonly (readonly Copy[])[] {
+export function replicaInPieces({ context }: NodeState<Server>): readonly (readonly ReplicaEntry[])[] {
   const idle = new Set(context.store.idle)
   return viewEntries(context, copiesOf, (entry, index, isCommitted) =>
     idle.has(index) ? null : copy(entry, isCommitted),
   )
 }
 
-const copiesOf: Known<Copy> = new WeakMap()
+const copiesOf: Known<ReplicaEntry> = new WeakMap()
 
-function copy({ command }: Entry, isCommitted: boolean): Copy | null {
+function copy({ command }: Entry, isCommitted: boolean): ReplicaEntry | null {
   if (command === null || command.op === 'read') return null
   const { id, op, key, value } = command
-  return { key, value: written({ op, value }), op: id, fate: isCommitted ? 'committed' : 'stored' }
+  return { key, value: written({ op, value }), op: id, state: isCommitted ? 'committed' : 'stored' }
 }
 
 /** From the last applied entry back, until each key has met the one that gave it its value: a few steps in a long log. */
@@ -94,7 +94,7 @@ function storeOf({ log, commitIndex, store }: Server): readonly Item[] {
     const text = spokenValue(read(store, key))
     const what = isList ? `${key} ends with ${spokenValue(entry.command.value)}` : `${key} = ${text}`
     const says = `${what}, by entry ${index}, of term ${entry.term}; committed.`
-    things.push({ at: key, text, state: 'sure', says, op: id })
+    things.push({ at: key, text, state: 'sure', description: says, op: id })
   }
   return things
 }
@@ -116,7 +116,7 @@ type Servers = readonly NodeState<Server>[]
 
 // ------------------------------------------------------------- messages
 
-export function label(sent: Rpc | ClientMessage): Label | undefined {
+export function label(sent: Rpc | ClientMessage): MessageLabel | undefined {
   switch (sent.type) {
     case 'requestVote':
       return {

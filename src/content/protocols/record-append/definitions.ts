@@ -1,4 +1,4 @@
-import type { Boot, NodeId, Value } from '../../../core/engine/protocol.ts'
+import type { BootInfo, NodeId, Value } from '../../../core/engine/protocol.ts'
 import type { ResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
@@ -54,7 +54,7 @@ export interface Server {
   readonly done: Pending | null
 }
 
-export const boot = ({ self, members, disk }: Boot<never>): Server => ({
+export const boot = ({ self, members, disk }: BootInfo<never>): Server => ({
   self,
   members,
   disk: (disk as Server['disk'] | undefined) ?? { file: [] },

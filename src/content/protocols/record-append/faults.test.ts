@@ -6,7 +6,7 @@ import { protocol } from './protocol.ts'
 /** Writers who try again, and a reader of any copy. */
 const storms: Storms = {
   protocol,
-  weather: ({ one }) => ({
+  weather: ({ pick: one }) => ({
     nodes: one('nodes', [2, 3, 5]),
     knobs: { clientTimeoutMs: 200, clientRetries: 5 },
     workload: [

@@ -57,7 +57,7 @@ const has = (file: File | undefined, id: string): boolean => file?.some((entry) 
 const acknowledgedEverywhere: Invariant<Copies> = {
   id: 'acknowledged-everywhere',
   title: 'A record that was acknowledged is in every copy',
-  tellsLast: true,
+  reportsLatest: true,
   start: (nodes) => ({
     files: Object.fromEntries(nodes.filter(isServer).map(({ id, context }) => [id, context.disk.file])),
     heard: nothingHeard,
@@ -65,17 +65,17 @@ const acknowledgedEverywhere: Invariant<Copies> = {
   step(before, event, last, now) {
     const h = isServer(now) ? withFile(before, now) : withHeard(before, listen(before.heard, event, last, now))
     const { told } = h.heard
-    if (told !== before.heard.told) return { h, ...withoutCopy(h, told.at(-1)) }
-    if (h.files === before.files) return { h }
+    if (told !== before.heard.told) return { state: h, ...withoutCopy(h, told.at(-1)) }
+    if (h.files === before.files) return { state: h }
     // A message only adds to a copy: others may still lack what it brings.
     const { message } = event
     const brought = (message as Partial<Put> | undefined)?.entry
     const record = told.find(({ id }) => id === brought?.id)
-    if (message !== undefined) return { h, ...withoutCopy(h, record) }
+    if (message !== undefined) return { state: h, ...withoutCopy(h, record) }
     const lost = told.find(({ id }) => has(before.files[now.id], id) && !has(h.files[now.id], id))
-    return { h, ...(lost && lackOf(lost, now.id, 'lost it')) }
+    return { state: h, ...(lost && lackOf(lost, now.id, 'lost it')) }
   },
-  isOver: ({ nodes: [node = ''], entries: [id = ''] = [] }, _before, _after, { files }) => has(files[node], id),
+  isResolved: ({ nodes: [node = ''], entries: [id = ''] = [] }, _before, _after, { files }) => has(files[node], id),
 }
 
 const withHeard = (h: Copies, heard: Hearsay): Copies => (heard === h.heard ? h : { ...h, heard })
@@ -120,8 +120,8 @@ const countedOnce: Invariant<Hearsay> = {
   start: () => nothingHeard,
   step(before, event, last, now) {
     const h = listen(before, event, last, now)
-    if (h.last === null || h.last === before.last || mistakesIn(h.last) === 0) return { h }
-    return { h, violation: { why: `${now.id} ${countText(h.last)}`, nodes: [now.id] } }
+    if (h.last === null || h.last === before.last || mistakesIn(h.last) === 0) return { state: h }
+    return { state: h, violation: { why: `${now.id} ${countText(h.last)}`, nodes: [now.id] } }
   },
 }
 

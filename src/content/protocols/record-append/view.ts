@@ -1,5 +1,5 @@
-import type { Label, NodeState, View } from '../../../core/engine/protocol.ts'
-import { rowOf, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import type { MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
+import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
 import { clientView } from '../../../core/protocol-kit/client.ts'
 import type { ClientContext } from '../../../core/protocol-kit/client.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
@@ -11,14 +11,14 @@ export const view = ({ context }: NodeState<Server>): View =>
   isPrimary(context) ? { kind: 'leader', label: 'PRIMARY' } : { kind: 'follower', label: 'copy' }
 
 export const marks = ({ context: { disk } }: NodeState<Server>): readonly Visual[] => [
-  rowOf(
+  createRow(
     'log',
     'File',
     disk.file.map((entry, i): Item => {
       const at = i + 1
-      if (entry === null) return { at, text: '–', state: 'empty', says: `Nothing has come for place ${at}.` }
+      if (entry === null) return { at, text: '–', state: 'empty', description: `Nothing has come for place ${at}.` }
       const text = String(entry.value)
-      return { at, text, says: `${text}, at place ${at}.`, op: entry.id }
+      return { at, text, description: `${text}, at place ${at}.`, op: entry.id }
     }),
   ),
 ]
@@ -26,10 +26,10 @@ export const marks = ({ context: { disk } }: NodeState<Server>): readonly Visual
 export function viewOfClient(node: NodeState): View {
   const reading = (node.context as ClientContext).memory as Reading | null
   if (reading === null) return clientView(node)
-  return { ...clientView(node), badge: `counts ${reading.counted}`, amiss: reading.wrong > 0 }
+  return { ...clientView(node), badge: `counts ${reading.counted}`, isBadgeError: reading.wrong > 0 }
 }
 
-export function label(sent: AppendMessage | ClientMessage): Label | undefined {
+export function label(sent: AppendMessage | ClientMessage): MessageLabel | undefined {
   switch (sent.type) {
     case 'put':
       return { text: `${sent.place}: ${String(sent.entry.value)}`, routine: false, carries: [sent.entry.id] }

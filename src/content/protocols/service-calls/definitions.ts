@@ -1,9 +1,9 @@
 import * as v from 'valibot'
 import { inputLimits } from '../../../core/engine/input-limits.ts'
-import { empty } from '../../../core/engine/chunked-list.ts'
-import type { Chunks } from '../../../core/engine/chunked-list.ts'
-import type { Boot, Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
-import { fewOf, listOf } from '../../../core/engine/schema.ts'
+import { emptyChunkedList } from '../../../core/engine/chunked-list.ts'
+import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
+import type { BootInfo, Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
+import { shortListSchema, listSchema } from '../../../core/engine/schema.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
@@ -68,11 +68,11 @@ export interface Part {
 /** A few questions, each to one of any number of equals; but not all of them to all. */
 const asksSchema = (nodeId: v.GenericSchema<string>) =>
   v.pipe(
-    fewOf(v.pipe(listOf(nodeId), v.minLength(1))),
-    v.check((asks) => asks.flat().length <= inputLimits.items, `at most ${inputLimits.items} names in all`),
+    shortListSchema(v.pipe(listSchema(nodeId), v.minLength(1))),
+    v.check((asks) => asks.flat().length <= inputLimits.listItems, `at most ${inputLimits.listItems} names in all`),
   )
 
-export function diskSchema(serverId: v.GenericSchema<string>, { self }: Pick<Boot, 'self'>) {
+export function diskSchema(serverId: v.GenericSchema<string>, { self }: Pick<BootInfo, 'self'>) {
   const otherId = v.pipe(serverId, v.notValue(self, 'another server: a service cannot call itself'))
   return v.pipe(
     v.strictObject({
@@ -155,7 +155,7 @@ export interface Payment {
 
 interface Disk {
   readonly part: Part
-  readonly payments: Chunks<Payment>
+  readonly payments: ChunkedList<Payment>
   /** The customers that it passes on to whom it splits to. */
   readonly moved: readonly string[]
   /** What it was given to keep, by name. */
@@ -209,14 +209,14 @@ export interface Service {
   readonly ended: readonly Ended[]
 }
 
-export function boot({ self, members, disk: left }: Pick<Boot, 'self' | 'members' | 'disk'>): Service {
+export function boot({ self, members, disk: left }: Pick<BootInfo, 'self' | 'members' | 'disk'>): Service {
   const given = left as Disk | GivenDisk | undefined
   const disk: Disk =
     given && 'part' in given
       ? given
       : {
           part: given ? partFrom(given) : usualPart(self, members),
-          payments: empty(),
+          payments: emptyChunkedList(),
           moved: [],
           kept: given?.keeps ?? {},
         }

@@ -6,7 +6,7 @@ import { protocol } from './protocol.ts'
 /** A shop, those who take payments for it, and a ledger. Services give up and ask again long before clients do. */
 const storms: Storms = {
   protocol,
-  weather: ({ one }) => ({
+  weather: ({ pick: one }) => ({
     nodes: one('nodes', [3, 4, 5]),
     // Few enough to be answered, or given up, by the end.
     workload: ['c1', 'c2'].flatMap((client) => [

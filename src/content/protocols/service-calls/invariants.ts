@@ -1,5 +1,5 @@
-import { at } from '../../../core/engine/chunked-list.ts'
-import { millis } from '../../../core/engine/protocol.ts'
+import { chunkedAt } from '../../../core/engine/chunked-list.ts'
+import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Invariant, Metric, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { inLine } from './definitions.ts'
 import type { Ended, Payment, Service } from './definitions.ts'
@@ -7,7 +7,7 @@ import type { Ended, Payment, Service } from './definitions.ts'
 /** The payment that this step has written down. */
 function paidIn(before: NodeState<Service>, after: NodeState<Service>): Payment | undefined {
   const { payments } = after.context.disk
-  return payments.length > before.context.disk.payments.length ? at(payments, payments.length - 1) : undefined
+  return payments.length > before.context.disk.payments.length ? chunkedAt(payments, payments.length - 1) : undefined
 }
 
 /** Where each payment was made first. */
@@ -20,12 +20,12 @@ const paidOnce: Invariant<Made, Service> = {
   start: () => ({}),
   step(h, _event, before, after) {
     const paid = paidIn(before, after)
-    if (!paid) return { h }
+    if (!paid) return { state: h }
     const first = h[paid.id]
-    if (first === undefined) return { h: { ...h, [paid.id]: after.id } }
+    if (first === undefined) return { state: { ...h, [paid.id]: after.id } }
     const where = first === after.id ? `${first} twice` : `${first}, and by ${after.id}`
     return {
-      h,
+      state: h,
       violation: {
         why: `One payment of ${paid.amount} from ${paid.account} was taken by ${where}.`,
         nodes: first === after.id ? [first] : [first, after.id],
@@ -125,7 +125,7 @@ const besideIdlePct: Metric<Lines, Service> = {
 export const measures = [
   paidTwice,
   ofRequests('answeredAfterMs', 'Mean time to an answer', 'ms', ({ answered, took }) =>
-    answered === 0 ? null : millis(took / answered),
+    answered === 0 ? null : microsToMs(took / answered),
   ),
   ofRequests('refusedPct', 'Requests refused, %', '%', ({ all, refused }) =>
     all === 0 ? null : (100 * refused) / all,

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import type { NodeSpec, OpSpec, Scenario } from '../../../core/engine/scenario.ts'
-import { play } from '../../../core/engine/testing/play.ts'
+import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { cluster } from '../testing/cluster.ts'
 import { protocol } from './protocol.ts'
 
 /** Ana asks a shop; 10 ms between services, 2 ms to her. */
 const playShop = (nodes: Readonly<Record<string, NodeSpec['disk']>>, change: Partial<Scenario>) =>
-  play(
+  runTestScenario(
     cluster(
       protocol,
       {
@@ -37,7 +37,7 @@ describe('a service', () => {
     const run = playShop({ shop: { asks: [['a']] }, a: { workMs: 50 } }, { workload: crowd(100, 3) })
     const arrivals = run.arrivals('a').map((each) => Number(each.split('@')[1]))
     expect(arrivals).toEqual([111, 112, 113])
-    expect(run.lies('a', 'line', 115)).toEqual(['job, open', 'job', 'job'])
+    expect(run.items('a', 'line', 115)).toEqual(['job, open', 'job', 'job'])
   })
 
   test('refuses when its line is full, and whoever asked passes that on', () => {
@@ -72,7 +72,7 @@ describe('of several equals', () => {
     })
     expect(run.arrivals('a')).toEqual(['call@111', 'call@231'])
     expect(run.arrivals('b')).toEqual(['call@112'])
-    expect(run.lies('shop', 'line', 115)).toEqual(['job'])
+    expect(run.items('shop', 'line', 115)).toEqual(['job'])
   })
 
   test('another is asked when one is silent, and the silent one not again until it is heard', () => {
@@ -111,7 +111,7 @@ describe('a payment', () => {
       { shop: { asks: [['till', 'spare']] }, till, spare: till, book: {} },
       { workload: [pay(100)], script: lost, rulesOff: [...rulesOff] },
     )
-    return ['till', 'spare', 'book'].map((id) => run.lies(id, 'payments').length)
+    return ['till', 'spare', 'book'].map((id) => run.items(id, 'payments').length)
   }
 
   test('whose answer is lost is made again by another, unless both ask one ledger', () => {
@@ -129,7 +129,7 @@ describe('a payment', () => {
       },
     )
     expect(run.notes('refusedToo')).toEqual(['refusedToo shop@423'])
-    expect(run.lies('till', 'payments')).toHaveLength(1)
+    expect(run.items('till', 'payments')).toHaveLength(1)
     expect(run.outcomes()).toEqual(['unknown@1000'])
   })
 
@@ -214,7 +214,7 @@ test('what is kept is found where it was put, and nowhere else', () => {
       },
     )
     return run
-      .of('deliver')
+      .events('deliver')
       .flatMap(({ node, message }) => (node === 'ana' && 'value' in message ? [message.value] : []))
   }
   expect(looks({})).toEqual(['empty', 'tea', 'empty'])
@@ -242,14 +242,14 @@ describe('a box with a second one', () => {
     const run = split()
     expect(run.notes('splits')).toEqual(['splits shop@30'])
     expect(run.notes('hasMoved')).toEqual(['hasMoved shop@250', 'hasMoved shop@470'])
-    expect(run.lies('shop', 'customers')).toEqual(['c', 'd'])
-    expect(run.lies('other', 'customers')).toEqual(['a', 'b'])
+    expect(run.items('shop', 'customers')).toEqual(['c', 'd'])
+    expect(run.items('other', 'customers')).toEqual(['a', 'b'])
     expect(run.arrivals('other').filter((each) => each.startsWith('call')).length).toBe(6)
   })
 
   test('keeps those of whom it does not hear that they have arrived', () => {
     const run = split({ script: [{ atMs: 5, do: 'crash', node: 'other' }] })
-    expect(run.lies('shop', 'customers')).toEqual(['a', 'b', 'c', 'd'])
+    expect(run.items('shop', 'customers')).toEqual(['a', 'b', 'c', 'd'])
     expect(run.notes('hasMoved')).toEqual([])
   })
 

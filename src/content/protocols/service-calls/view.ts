@@ -1,6 +1,6 @@
-import { slice } from '../../../core/engine/chunked-list.ts'
-import type { Copy, Label, NodeState, Value, View } from '../../../core/engine/protocol.ts'
-import { rowOf, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import { chunkedSlice } from '../../../core/engine/chunked-list.ts'
+import type { ReplicaEntry, MessageLabel, NodeState, Value, View } from '../../../core/engine/protocol.ts'
+import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
 import type { ClientMessage, RequestMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { inLine, ownCustomers } from './definitions.ts'
 import type { Request, Service, ServiceMessage } from './definitions.ts'
@@ -26,7 +26,7 @@ export function marks({ context }: NodeState<Service>): readonly Visual[] {
       key: 'line',
       as: 'queue',
       name: 'In line',
-      things: [...(atWork ? [{ ...thingOf(atWork), state: 'open' as const }] : []), ...inLine(context).map(thingOf)],
+      items: [...(atWork ? [{ ...thingOf(atWork), state: 'open' as const }] : []), ...inLine(context).map(thingOf)],
     },
     ...(isBox
       ? [
@@ -35,7 +35,7 @@ export function marks({ context }: NodeState<Service>): readonly Visual[] {
             key: 'customers',
             as: 'box',
             name: 'Customers',
-            things: customers.map((text): Item => ({ text })),
+            items: customers.map((text): Item => ({ text })),
           } as const,
         ]
       : []),
@@ -46,17 +46,17 @@ export function marks({ context }: NodeState<Service>): readonly Visual[] {
             key: 'kept',
             as: 'box',
             name: 'Kept',
-            things: remembered.map(([key, value]): Item => ({ text: `${key}: ${String(value)}` })),
+            items: remembered.map(([key, value]): Item => ({ text: `${key}: ${String(value)}` })),
           } as const,
         ]
       : []),
-    rowOf(
+    createRow(
       'payments',
       'Payments',
-      slice(disk.payments).map(({ id, account, amount }, i): Item => ({
+      chunkedSlice(disk.payments).map(({ id, account, amount }, i): Item => ({
         at: i + 1,
         text: `−${amount}`,
-        says: `${amount} taken from ${account}.`,
+        description: `${amount} taken from ${account}.`,
         op: id,
       })),
     ),
@@ -70,24 +70,24 @@ export function marks({ context }: NodeState<Service>): readonly Visual[] {
 
 const thingOf = ({ id, op, key, from }: Request): Item => ({
   text: key,
-  says: `${from} asks: ${op} ${key}`.trimEnd(),
+  description: `${from} asks: ${op} ${key}`.trimEnd(),
   op: id,
 })
 
 const asked = ({ op, key = '', value }: Pick<RequestMessage, 'op' | 'key' | 'value'>): string =>
   op === 'pay' && typeof value === 'number' ? `pay ${value}` : key || op
 
-export const replica = ({ context }: NodeState<Service>): readonly Copy[] =>
-  slice(context.disk.payments).map(({ id, account, amount }, i) => ({
+export const replica = ({ context }: NodeState<Service>): readonly ReplicaEntry[] =>
+  chunkedSlice(context.disk.payments).map(({ id, account, amount }, i) => ({
     key: `${account}[${i + 1}]`,
     value: amount,
     op: id,
-    fate: 'committed',
+    state: 'committed',
   }))
 
 // ---------------------------------------------------------------- messages
 
-export function label(sent: ServiceMessage | ClientMessage): Label | undefined {
+export function label(sent: ServiceMessage | ClientMessage): MessageLabel | undefined {
   switch (sent.type) {
     case 'request':
     case 'call':

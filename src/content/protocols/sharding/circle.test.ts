@@ -10,7 +10,7 @@ function circleAt(ms: number, variant?: string): Circle {
   const { timeline } = Run.create(variant === undefined ? scenario : applyVariant(scenario, variant), protocol)
   timeline.advanceTo(ms * 1000)
   const { nodes } = timeline.worldAt(timeline.frontier)
-  const circle = circleOf(nodes.flatMap(({ now, client }) => (client ? [] : [now])))
+  const circle = circleOf(nodes.flatMap(({ state: now, client }) => (client ? [] : [now])))
   if (!circle) throw new Error('nobody has a map')
   return circle
 }

@@ -1,5 +1,5 @@
 import { inputLimits } from '../../../core/engine/input-limits.ts'
-import type { Boot, NodeId } from '../../../core/engine/protocol.ts'
+import type { BootInfo, NodeId } from '../../../core/engine/protocol.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import type { RequestMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
@@ -69,13 +69,13 @@ export interface Server {
   readonly waiting: readonly Waiting[]
 }
 
-export function boot({ self, members, disk: left, run, config }: Boot<Config>): Server {
+export function boot({ self, members, disk: left, run, config }: BootInfo<Config>): Server {
   const disk = (left as Disk | undefined) ?? diskAtStart(self, firstMaps(run, members)(config), config)
   return { self, members, disk, waiting: [] }
 }
 
 /** All servers begin with the same map, which is laid out once. */
-const firstMaps = memoizeWeak(({ seed }: Boot['run'], members: readonly NodeId[]) =>
+const firstMaps = memoizeWeak(({ seed }: BootInfo['run'], members: readonly NodeId[]) =>
   memoizeWeak((config: Config) =>
     firstMap(members.slice(1, 1 + config.shards), { ...config, ...(config.drawsTokens && { seed }) }),
   ),
@@ -120,7 +120,7 @@ export const sharding = protocolSpec({
       kind: 'number',
       default: 3,
       min: 1,
-      max: inputLimits.nodesUnseen - 1,
+      max: inputLimits.headlessNodes - 1,
       step: 1,
       label: 'Shards at the start',
       costs: 'The servers left over hold nothing until they join.',

@@ -19,7 +19,7 @@ const ALL_ASKED_MS = 12_000
 const SERVERS = ['n1', 'n2', 'n3', 'n4', 'n5']
 
 /** Every 100 ms a server is told to join or to leave, or another placement is chosen. */
-const orders = ({ one }: KeyedRng) =>
+const orders = ({ pick: one }: KeyedRng) =>
   Array.from({ length: FAULTS_UNTIL_MS / 100 - 1 }, (_, i): readonly Intervention[] => {
     const atMs = 100 * (i + 1) + 1
     const op = one(`op ${i}`, ['join', 'leave', 'join', 'leave', 'remap'] as const)
@@ -54,7 +54,7 @@ const storms: Storms = {
 }
 
 const disksOf = ({ world }: Survived) =>
-  world.nodes.flatMap(({ now, client }) => (client ? [] : [(now.context as Server).disk]))
+  world.nodes.flatMap(({ state: now, client }) => (client ? [] : [(now.context as Server).disk]))
 
 survives('each key stays in one place, written and read as if there were one server, and every change is carried out', {
   ...storms,

@@ -32,11 +32,11 @@ const followed = (
     return places
   },
   step(h, _event, { context: { disk: was } }, { id: node, context: { disk: is } }) {
-    if (was.rows === is.rows && was.outgoing === is.outgoing) return { h }
+    if (was.rows === is.rows && was.outgoing === is.outgoing) return { state: h }
     const has = new Set(keysOf(is))
     const had = keysOf(was)
     const changed = [...had.filter((key) => !has.has(key)), ...[...has].filter((key) => !isAt(h, key, node))]
-    if (changed.length === 0) return { h }
+    if (changed.length === 0) return { state: h }
     const moved = Object.fromEntries(
       changed.map((key) => {
         const others = (h[key] ?? []).filter((other) => other !== node)
@@ -44,9 +44,9 @@ const followed = (
       }),
     )
     const [violation] = changed.flatMap((key) => violationOf(key, moved[key] ?? []) ?? [])
-    return { h: { ...h, ...moved }, ...(violation && { violation }) }
+    return { state: { ...h, ...moved }, ...(violation && { violation }) }
   },
-  isOver: ({ entries: [key = ''] = [] }, _before, _after, h) => violationOf(key, h[key] ?? []) === undefined,
+  isResolved: ({ entries: [key = ''] = [] }, _before, _after, h) => violationOf(key, h[key] ?? []) === undefined,
 })
 
 const isAt = (places: Places, key: string, node: NodeId): boolean => places[key]?.includes(node) ?? false
@@ -73,15 +73,15 @@ const newestStays: Invariant<Readonly<Record<string, number>>, Server> = {
     const { rows } = after.context.disk
     if (type === 'request') {
       const isAccepted = rows !== before.context.disk.rows || after.context.waiting !== before.context.waiting
-      return { h: isAccepted ? { ...h, [(message as RequestMessage).id]: step } : h }
+      return { state: isAccepted ? { ...h, [(message as RequestMessage).id]: step } : h }
     }
-    if (type !== 'move') return { h }
+    if (type !== 'move') return { state: h }
     const stepOf = (row: Row | undefined): number => h[row?.op ?? ''] ?? -1
     const replaced = Object.entries(before.context.disk.rows).find(([key, row]) => stepOf(row) > stepOf(rows[key]))
-    if (!replaced) return { h }
+    if (!replaced) return { state: h }
     const [key, { value }] = replaced
     const why = `${key} = ${String(value)} was written on ${after.id}, and what ${from} had of ${key} has replaced it.`
-    return { h, violation: { why, nodes: [after.id], entries: [key] } }
+    return { state: h, violation: { why, nodes: [after.id], entries: [key] } }
   },
 }
 

@@ -1,4 +1,4 @@
-import type { Visual, State } from '../../../core/engine/visuals.ts'
+import type { Visual, ItemState } from '../../../core/engine/visuals.ts'
 import type { OverlayInput } from '../../../core/engine/world.ts'
 import { circleOf } from './circle.ts'
 import type { Arc, Move } from './circle.ts'
@@ -14,7 +14,7 @@ export function overlay({ servers, nameOf }: OverlayInput): readonly Visual[] {
     key,
     as: 'ring',
     name,
-    things: arcs.map(({ from, to, shard, move }) => ({
+    items: arcs.map(({ from, to, shard, move }) => ({
       text: nameOf(shard),
       span: [from, to],
       state: isCompared ? states[move] : 'plain',
@@ -25,11 +25,11 @@ export function overlay({ servers, nameOf }: OverlayInput): readonly Visual[] {
     : [ring('now', rule(map), now, false)]
   if (!previous) {
     const says = `keys on ${map.shards.length} shards`
-    return [{ is: 'figure', key: 'keys', text: count(keys.length), says }, ...rings]
+    return [{ is: 'figure', key: 'keys', text: count(keys.length), description: says }, ...rings]
   }
   const countOf = (move: Move) => keys.filter((key) => key.move === move).length
   const onTheirWay = keys.filter(({ isOnItsWay }) => isOnItsWay).length
-  const parts: readonly (readonly [number, string, State])[] = [
+  const parts: readonly (readonly [number, string, ItemState])[] = [
     [countOf('stays'), 'stay', states.stays],
     [countOf('needed'), whereTo(map, previous, nameOf), states.needed],
     [countOf('idle'), 'hop between old shards', states.idle],
@@ -40,7 +40,7 @@ export function overlay({ servers, nameOf }: OverlayInput): readonly Visual[] {
       is: 'figure',
       key: 'keys',
       text: count(countOf('needed') + countOf('idle')),
-      says: `of ${count(keys.length)} keys ${onTheirWay > 0 ? 'have to move' : 'have moved'}`,
+      description: `of ${count(keys.length)} keys ${onTheirWay > 0 ? 'have to move' : 'have moved'}`,
     },
     ...rings,
     {
@@ -48,14 +48,14 @@ export function overlay({ servers, nameOf }: OverlayInput): readonly Visual[] {
       key: 'parts',
       as: 'row',
       name: 'Keys',
-      things: parts
+      items: parts
         .filter(([number]) => number > 0)
         .map(([number, what, state]) => ({ text: `${number} ${what}`, state })),
     },
   ]
 }
 
-const states: Readonly<Record<Move, State>> = { stays: 'sure', needed: 'open', idle: 'plain' }
+const states: Readonly<Record<Move, ItemState>> = { stays: 'sure', needed: 'open', idle: 'plain' }
 
 /** 1,000. */
 const count = (number: number): string => String(number).replaceAll(/\B(?=(\d{3})+$)/g, ',')

@@ -37,7 +37,7 @@ describe('a shard joins', () => {
     const run = playShards({ knobs: ranges, workload: [asks(1, 'write', 'lamps', 'n2', 7)] })
     const shown = ['n2', 'n3', 'n4'].flatMap((id) =>
       marks({ context: run.server(id) } as Parameters<typeof marks>[0]).flatMap((mark) =>
-        mark.is === 'place' && mark.key === 'keys' ? mark.things.map(({ text }) => text) : [],
+        mark.is === 'place' && mark.key === 'keys' ? mark.items.map(({ text }) => text) : [],
       ),
     )
     expect(shown.toSorted()).toEqual([
@@ -63,7 +63,7 @@ describe('a shard joins', () => {
       workload: [asks(1, 'write', 'k1', 'n2', 7), asks(300, 'read', 'k1', 'n2'), asks(400, 'read', 'k1', 'n1')],
       script: [order(101, 'join', 'n5')],
     })
-    expect(run.answers()).toEqual(['ok', 7, 7])
+    expect(run.responses()).toEqual(['ok', 7, 7])
     expect(run.notes('clientFollows')).toEqual(['clientFollows c1@304', 'clientFollows c1@404'])
   })
 
@@ -74,7 +74,7 @@ describe('a shard joins', () => {
       script: [order(101, 'join', 'n5'), { atMs: 105, do: 'drop', from: 'n2', to: 'n5', type: 'move', nth: 1 }],
     })
     expect(run.notes('waitsForKey', 'takes')).toEqual(['waitsForKey n5@132', 'takes n5@621'])
-    expect(run.answers()).toEqual(['ok', 7])
+    expect(run.responses()).toEqual(['ok', 7])
   })
 
   test('a crash on either side loses nothing: what is on disk is sent again', () => {

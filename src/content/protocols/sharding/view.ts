@@ -1,5 +1,5 @@
-import type { Copy, CopyState, Label, NodeState, View } from '../../../core/engine/protocol.ts'
-import { rowOf, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import type { ReplicaEntry, CopyState, MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
+import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { ownerOf } from './placement/map.ts'
 import type { ShardMap } from './placement/map.ts'
@@ -39,8 +39,8 @@ const NUMBERED = /^k\d+$/
 
 /** The first keys, and those that clients have named; and where all were before the last change, by the map before it. */
 export const marks = ({ context: server }: NodeState<Server>): readonly Visual[] => [
-  rowOf('keys', 'Keys', firstKeys(server.disk)),
-  rowOf('origins', 'Keys, by where they were', isKeeper(server) ? [] : originsOf(server)),
+  createRow('keys', 'Keys', firstKeys(server.disk)),
+  createRow('origins', 'Keys, by where they were', isKeeper(server) ? [] : originsOf(server)),
 ]
 
 function firstKeys({ rows, outgoing }: Disk): readonly Item[] {
@@ -58,7 +58,7 @@ const thing = (at: number | string, key: string, { value, op }: Row, isHome: boo
   at,
   text: key,
   state: isHome ? 'plain' : 'open',
-  says: `${key}${value === null ? '' : ` = ${String(value)}`}: ${
+  description: `${key}${value === null ? '' : ` = ${String(value)}`}: ${
     isHome ? 'at home here.' : 'kept until its new shard has it.'
   }`,
   ...(op !== undefined && { op }),
@@ -73,12 +73,13 @@ function originsOf({ self, disk: { previous, rows } }: Server): readonly Item[] 
   return Object.entries(counts).map(([at, count]) => ({
     at,
     text: String(count),
-    says: at === self ? `${keysText(count)} stayed on ${self}.` : `${keysText(count)} came to ${self} from ${at}.`,
+    description:
+      at === self ? `${keysText(count)} stayed on ${self}.` : `${keysText(count)} came to ${self} from ${at}.`,
   }))
 }
 
 /** What was written: at home, or kept for another shard until that has it. */
-export const replica = ({ context }: NodeState<Server>): readonly Copy[] => {
+export const replica = ({ context }: NodeState<Server>): readonly ReplicaEntry[] => {
   const { rows, outgoing } = context.disk
   const leaving = Object.values(outgoing).flatMap((part) => Object.entries(part))
   return [
@@ -87,12 +88,12 @@ export const replica = ({ context }: NodeState<Server>): readonly Copy[] => {
   ]
 }
 
-const copyOf = ([key, { value, op }]: readonly [string, Row], fate: CopyState): readonly Copy[] =>
-  op === undefined ? [] : [{ key, value, op, fate }]
+const copyOf = ([key, { value, op }]: readonly [string, Row], fate: CopyState): readonly ReplicaEntry[] =>
+  op === undefined ? [] : [{ key, value, op, state: fate }]
 
 // ---------------------------------------------------------------- messages
 
-export function label(sent: ShardingMessage | ClientMessage): Label | undefined {
+export function label(sent: ShardingMessage | ClientMessage): MessageLabel | undefined {
   switch (sent.type) {
     case 'map':
       return { text: `map ${sent.map.epoch}`, routine: false }

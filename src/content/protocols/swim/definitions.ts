@@ -1,4 +1,4 @@
-import type { Boot, Micros, NodeId } from '../../../core/engine/protocol.ts'
+import type { BootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
@@ -70,7 +70,7 @@ export interface Member {
   readonly hasList?: true
 }
 
-export const boot = ({ self, members }: Boot<never>): Member => ({
+export const boot = ({ self, members }: BootInfo<never>): Member => ({
   self,
   members,
   life: 0,

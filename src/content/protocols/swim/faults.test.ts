@@ -8,7 +8,7 @@ import type { Member } from './definitions.ts'
 
 const storms: Storms = {
   protocol,
-  weather: ({ one }) => ({
+  weather: ({ pick: one }) => ({
     nodes: one('nodes', [3, 5, 7]),
     knobs: { periodMs: 100, ackMs: 30, suspicionMs: one('suspicionMs', [200, 500]), deathIsFinal: false },
     network: { delayMs: [1, 10] },
@@ -19,7 +19,7 @@ const storms: Storms = {
 survives('once the faults are over each member counts all, whoever had been taken for dead', {
   ...storms,
   and({ world }) {
-    const members = world.nodes.filter(({ client }) => !client).map(({ now }) => now.context as Member)
+    const members = world.nodes.filter(({ client }) => !client).map(({ state: now }) => now.context as Member)
     expect(members.map((member) => [member.self, livingOf(member).length + 1])).toEqual(
       members.map(({ self }) => [self, members.length]),
     )

@@ -1,4 +1,4 @@
-import { millis } from '../../../core/engine/protocol.ts'
+import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Invariant, Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { crashNoticedMs, falselyAccused } from '../../../core/protocol-kit/measures.ts'
 import { livingOf } from './definitions.ts'
@@ -22,13 +22,13 @@ const heardFirst: Invariant<readonly NodeId[], Member> = {
     const others = was.filter((id) => id !== after.id)
     const h = before.up === after.up ? was : after.up === 'down' ? [...others, after.id] : others
     // What others have declared is only passed on.
-    if (!type.endsWith('Timeout')) return { h }
+    if (!type.endsWith('Timeout')) return { state: h }
     const unheard = buriedIn(before, after).find((id) => before.context.known[id]?.is !== 'suspect')
-    if (unheard === undefined) return { h }
+    if (unheard === undefined) return { state: h }
     const why = `${after.id} declared ${unheard} dead at once, and ${unheard} could not object.`
-    return { h, violation: { why, nodes: [after.id, ...(h.includes(unheard) ? [] : [unheard])] } }
+    return { state: h, violation: { why, nodes: [after.id, ...(h.includes(unheard) ? [] : [unheard])] } }
   },
-  isOver: ({ nodes: [who, whom = ''] }, _before, after) =>
+  isResolved: ({ nodes: [who, whom = ''] }, _before, after) =>
     after.id === who ? after.context.known[whom]?.is !== 'dead' : after.up === 'down',
 }
 
@@ -72,8 +72,8 @@ const firstDetection: Metric<Crash | null, Member> = {
     if (type === 'restart' && node === h.node) return null
     return missedIn(type, before) === h.node ? { ...h, took: at - h.at } : h
   },
-  value: (h) => (h === null || h.took === null ? null : millis(h.took)),
-  soFar: (h, at) => (h?.took === null ? millis(at - h.at) : null),
+  value: (h) => (h === null || h.took === null ? null : microsToMs(h.took)),
+  lowerBound: (h, at) => (h?.took === null ? microsToMs(at - h.at) : null),
 }
 
 interface Probes {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import { play } from '../../../core/engine/testing/play.ts'
+import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { finish } from '../../../runtime/verdicts.ts'
 import { cluster } from '../testing/cluster.ts'
 import { cut } from '../testing/script.ts'
@@ -21,13 +21,13 @@ describe('§3.1 the failure detector', () => {
   })
 
   test('whoever cannot be reached is tried by others, over ways of their own', () => {
-    const run = play(group({ script: [cut(5, 'n1', 'n2')] }), protocol)
+    const run = runTestScenario(group({ script: [cut(5, 'n1', 'n2')] }), protocol)
     expect(run.notes('asksOthers').length).toBeGreaterThan(0)
     expect(run.notes('suspects')).toEqual([])
   })
 
   test('§4.3 each is probed once in a round, so that nobody is forgotten', () => {
-    const run = play(group({ endMs: 7000 }), protocol)
+    const run = runTestScenario(group({ endMs: 7000 }), protocol)
     for (const id of ids) expect(run.arrivals(id).filter((each) => each.startsWith('ping@')).length).toBeGreaterThanOrEqual(5) // prettier-ignore
   })
 })
@@ -36,9 +36,9 @@ describe('§4.1 and §4.2', () => {
   const crash: Scenario['script'] = [{ atMs: 2005, do: 'crash', node: 'n2' }]
 
   test('a death is noticed by one, suspected for the set time, and known to all', () => {
-    const run = play(group({ script: crash }), protocol)
+    const run = runTestScenario(group({ script: crash }), protocol)
     expect(run.notes('gaveUp').length).toBeGreaterThan(0)
-    for (const id of ids.filter((each) => each !== 'n2')) expect(run.lies(id, 'dead')).toEqual(['n2, out'])
+    for (const id of ids.filter((each) => each !== 'n2')) expect(run.items(id, 'dead')).toEqual(['n2, out'])
     const { crashKnownMs, buriedAlive } = measured({ script: crash })
     expect(crashKnownMs).toBeGreaterThan(3000)
     expect(buriedAlive).toBe(0)
@@ -46,9 +46,9 @@ describe('§4.1 and §4.2', () => {
 
   test('who hears of its own death begins a new life, and is counted in again', () => {
     const script: Scenario['script'] = [...crash, { atMs: 8005, do: 'restart', node: 'n2' }]
-    const run = play(group({ script, endMs: 16_000 }), protocol)
+    const run = runTestScenario(group({ script, endMs: 16_000 }), protocol)
     expect(run.notes('objects').length).toBeGreaterThan(0)
-    for (const id of ids) expect(run.lies(id, 'dead')).toEqual([])
+    for (const id of ids) expect(run.items(id, 'dead')).toEqual([])
   })
 
   test('§3 whoever joins speaks to one, and soon all count it; so they do if it comes back under its old name', () => {
@@ -57,8 +57,8 @@ describe('§4.1 and §4.2', () => {
       { atMs: 7000, do: 'remove', node: 'n2' },
       { atMs: 20_000, do: 'add', node: 'n2' },
     ]
-    const run = play(group({ script, endMs: 40_000 }), protocol)
-    const counts = (ms: number) => run.at(ms).nodes.map(({ now }) => protocol.view(now).label)
+    const run = runTestScenario(group({ script, endMs: 40_000 }), protocol)
+    const counts = (ms: number) => run.worldAt(ms).nodes.map(({ state: now }) => protocol.view(now).label)
     expect([2000, 6999, 19_999, 40_000].map((ms) => [...new Set(counts(ms))])).toEqual([
       ['counts 7'],
       ['counts 8'],
@@ -71,10 +71,10 @@ describe('§4.1 and §4.2', () => {
 describe('§3.2 a group that grows from one member', () => {
   const joins: Scenario['script'] = ids.slice(1).map((node, i) => ({ atMs: 3000 * (i + 1), do: 'add', node }))
   const grown = (listOnJoin: boolean, endMs: number) =>
-    play(group({ nodes: 1, script: joins, knobs: { listOnJoin }, endMs }), protocol)
+    runTestScenario(group({ nodes: 1, script: joins, knobs: { listOnJoin }, endMs }), protocol)
 
   test('whoever is told the list counts all after its first probe; without it, it does not', () => {
-    const counts = (listOnJoin: boolean) => protocol.view(grown(listOnJoin, 19_100).node('n7').now).label
+    const counts = (listOnJoin: boolean) => protocol.view(grown(listOnJoin, 19_100).node('n7').state).label
     expect(counts(true)).toBe('counts 7')
     expect(counts(false)).not.toBe('counts 7')
   })
@@ -89,8 +89,8 @@ test('§4.2 where a death is final, whoever comes back stays out', () => {
     { atMs: 2005, do: 'crash', node: 'n2' },
     { atMs: 12_000, do: 'restart', node: 'n2' },
   ]
-  const run = play(group({ script, knobs: { deathIsFinal: true }, endMs: 24_000 }), protocol)
-  for (const id of ids.filter((each) => each !== 'n2')) expect(run.lies(id, 'dead')).toEqual(['n2, out'])
+  const run = runTestScenario(group({ script, knobs: { deathIsFinal: true }, endMs: 24_000 }), protocol)
+  for (const id of ids.filter((each) => each !== 'n2')) expect(run.items(id, 'dead')).toEqual(['n2, out'])
 })
 
 describe('§5 what is measured', () => {

@@ -1,6 +1,6 @@
-import { micros } from '../../../core/engine/protocol.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, NodeId } from '../../../core/engine/protocol.ts'
-import { uniform } from '../../../core/engine/random.ts'
+import { drawUniform } from '../../../core/engine/random.ts'
 import { livingOf, swim } from './definitions.ts'
 import type { Decision, Event, Known, Member, News, On, Rumour, Standing, SwimMessage } from './definitions.ts'
 
@@ -23,7 +23,7 @@ const begun = (member: Member): Turn => ({ member, effects: [] })
 
 /** Unless they keep in step they begin at different moments, so that not all probe at once. */
 export const begin = (_member: Member, { config, random }: On<'start'>): Decision => ({
-  effects: [startTimer('period', config.periodMs * (config.inStep ? 1 : uniform(random(), 'phase')))],
+  effects: [startTimer('period', config.periodMs * (config.inStep ? 1 : drawUniform(random(), 'phase')))],
 })
 
 /**
@@ -46,7 +46,7 @@ export function probeNext(member: Member, event: On<'periodTimeout'>): Decision 
 }
 
 const shuffled = (ids: readonly NodeId[], random: number): readonly NodeId[] =>
-  ids.toSorted((a, b) => uniform(random, a) - uniform(random, b))
+  ids.toSorted((a, b) => drawUniform(random, a) - drawUniform(random, b))
 
 const isDead = ({ known }: Member, id: NodeId): boolean => known[id]?.is === 'dead'
 
@@ -139,7 +139,7 @@ export function missTarget(member: Member, event: On<'periodTimeout'>): Decision
 export function giveUp(member: Member, event: On<'suspicionTimeout'>): Decision {
   const { mono, config } = event
   const suspects = suspectsOf(member)
-  const overdue = suspects.filter(([, { since }]) => since + micros(config.suspicionMs) <= mono)
+  const overdue = suspects.filter(([, { since }]) => since + msToMicros(config.suspicionMs) <= mono)
   // Set off before its time, it means the one that is due first.
   const dead = overdue.length > 0 ? overdue : suspects.slice(0, 1)
   const after = dead.reduce((now, [about, { life }]) => believe(now, { about, is: 'dead', life }, mono), member)
@@ -160,7 +160,7 @@ const suspectsOf = ({ known }: Member): readonly (readonly [NodeId, Known])[] =>
 function awaitObjections(member: Member, { mono, config }: Event): readonly EngineEffect[] {
   const [first] = suspectsOf(member)
   if (!first) return [stopTimer('suspicion')]
-  return [startTimerUntil('suspicion', first[1].since + micros(config.suspicionMs), mono)]
+  return [startTimerUntil('suspicion', first[1].since + msToMicros(config.suspicionMs), mono)]
 }
 
 // ---------------------------------------------------------------- §4.1 news

@@ -1,5 +1,5 @@
-import type { Label, NodeState, View } from '../../../core/engine/protocol.ts'
-import { rowOf, type Visual } from '../../../core/engine/visuals.ts'
+import type { MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
+import { createRow, type Visual } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { livingOf } from './definitions.ts'
 import type { Member, News, SwimMessage } from './definitions.ts'
@@ -11,19 +11,19 @@ export const view = ({ context }: NodeState<Member>): View => ({
 
 /** Of whom it thinks that they may be dead, or are. */
 export const marks = ({ context: { known } }: NodeState<Member>): readonly Visual[] => [
-  rowOf(
+  createRow(
     'dead',
     'Takes for dead',
     Object.entries(known).flatMap(([id, { is }]) => {
       if (is === 'alive') return []
       const isSuspect = is === 'suspect'
       const says = isSuspect ? `${id} may be dead.` : `${id} is dead, as far as is known here.`
-      return [{ at: id, text: id, state: isSuspect ? 'doubt' : 'out', says }]
+      return [{ at: id, text: id, state: isSuspect ? 'doubt' : 'out', description: says }]
     }),
   ),
 ]
 
-export function label(sent: SwimMessage | ClientMessage): Label | undefined {
+export function label(sent: SwimMessage | ClientMessage): MessageLabel | undefined {
   switch (sent.type) {
     case 'ping':
       return withNews('ping', sent.news)
@@ -39,6 +39,6 @@ export function label(sent: SwimMessage | ClientMessage): Label | undefined {
 const WORDS = { alive: 'lives', suspect: 'dead?', dead: 'dead' } as const
 
 /** The first of them will do. */
-function withNews(what: string, [first]: readonly News[], isRoutine = first === undefined): Label {
+function withNews(what: string, [first]: readonly News[], isRoutine = first === undefined): MessageLabel {
   return { text: first ? `${what}: ${first.about} ${WORDS[first.is]}` : what, routine: isRoutine }
 }

@@ -56,7 +56,7 @@ function flaw(protocol: Protocol, whole: Scenario, broken: Scenario, by: string)
   const { verdict, world } = verdictOf(broken)
   if (verdict?.holds !== false) return `${by} finds nothing: ${verdict?.why}`
   const names = [
-    ...world.nodes.map(({ now }) => now.id),
+    ...world.nodes.map(({ state: now }) => now.id),
     ...world.operations.flatMap(({ op }) => op.key ?? []),
     ...(verdict.evidence.entries ?? []),
   ]

@@ -1,6 +1,6 @@
-import type { Knob, Operation, Protocol, Value } from '../../../core/engine/protocol.ts'
+import type { Knob, OperationSpec, Protocol, Value } from '../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { pick } from '../../../core/engine/random.ts'
+import { pickRandom } from '../../../core/engine/random.ts'
 import type { OpSpec } from '../../../core/engine/scenario.ts'
 import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
 import type { Weather } from './random-faults.ts'
@@ -18,12 +18,12 @@ const UNTIL_MS = 1000
 export function calm(protocol: Protocol, { seed, integer }: KeyedRng): Weather {
   const inTurn = <T>(name: string, values: readonly T[]): T => {
     const round = Math.floor(seed / values.length) / 4_294_967_296
-    return values[(seed + pick(round, name, [...values.keys()])) % values.length] as T
+    return values[(seed + pickRandom(round, name, [...values.keys()])) % values.length] as T
   }
   const nodes = inTurn('servers', SERVERS)
   const clients = inTurn('clients', [2, 1, 3])
   const operations = protocol.operations.filter(({ by }) => by === 'client')
-  const isMixed = ['write', 'append'].every((does) => operations.some((each) => each.does === does))
+  const isMixed = ['write', 'append'].every((does) => operations.some((each) => each.semantics === does))
   return {
     kinds: [],
     faults: 0,
@@ -38,7 +38,7 @@ export function calm(protocol: Protocol, { seed, integer }: KeyedRng): Weather {
     workload: Array.from({ length: ASKED }, (_, i) => ({
       atMs: integer(`at ${i}`, 0, UNTIL_MS - 1),
       client: `c${integer(`client ${i}`, 1, clients)}`,
-      ...asked(operations[integer(`op ${i}`, 0, operations.length - 1)] as Operation, {
+      ...asked(operations[integer(`op ${i}`, 0, operations.length - 1)] as OperationSpec, {
         key: KEYS[integer(`key ${i}`, 0, KEYS.length - 1)] as string,
         value: i + 1,
         earlier: integer(`earlier ${i}`, 1, ASKED),
@@ -60,7 +60,7 @@ interface About {
 
 /** Each value is written once, so that it can be told who was shown what. */
 function asked(
-  { op, does, takes, removes }: Operation,
+  { op, semantics: does, takes, removes }: OperationSpec,
   { key: drawn, value, earlier, isMixed }: About,
 ): Pick<OpSpec, 'op' | 'key' | 'value' | 'txn'> {
   const [first = '', list = ''] = [KEYS[0], KEYS.at(-1)]

@@ -1,7 +1,7 @@
 import type { Protocol } from '../../../core/engine/protocol.ts'
 import { createKeyedRng, type KeyedRng } from '../../../core/engine/keyed-rng.ts'
 import type { OpSpec, Scenario } from '../../../core/engine/scenario.ts'
-import { randomFaults } from '../../../core/engine/testing/faults.ts'
+import { createRandomScript } from '../../../core/engine/testing/random-script.ts'
 import { cluster } from './cluster.ts'
 
 /** A storm that differs from the usual one. Its `script` comes on top of the faults. */
@@ -27,7 +27,7 @@ export function storm(protocol: Protocol, seed: number, changeOf: (dice: KeyedRn
   const scenario = cluster(
     protocol,
     {
-      nodes: dice.one('nodes', [1, 2, 3, 3, 5]),
+      nodes: dice.pick('nodes', [1, 2, 3, 3, 5]),
       clients: CLIENTS,
       network: {
         delayMs: [1, 20],
@@ -47,7 +47,7 @@ export function storm(protocol: Protocol, seed: number, changeOf: (dice: KeyedRn
     ...scenario,
     workload: change.workload ?? requests(protocol, clients, untilMs),
     script: [
-      ...randomFaults({ seed, kinds, servers, clients, timers: protocol.timers, untilMs, faults }),
+      ...createRandomScript({ seed, kinds, servers, clients, timers: protocol.timers, untilMs, faultCount: faults }),
       ...script,
     ].toSorted((a, b) => a.atMs - b.atMs),
   }
@@ -59,8 +59,8 @@ const namesOf = (letter: string, nodes: Scenario['nodes']): readonly string[] =>
 /** Choices and flags at random, clients that ask again; the rest as it comes. */
 function settings({ knobs }: Protocol, dice: KeyedRng): Record<string, unknown> {
   const chosen = Object.entries(knobs).flatMap(([name, knob]) => {
-    if (knob.kind === 'choice') return [[name, dice.one(name, knob.choices)]]
-    return knob.kind === 'flag' ? [[name, dice.one(name, [true, false])]] : []
+    if (knob.kind === 'choice') return [[name, dice.pick(name, knob.choices)]]
+    return knob.kind === 'flag' ? [[name, dice.pick(name, [true, false])]] : []
   })
   return {
     ...Object.fromEntries(chosen),
@@ -73,7 +73,7 @@ function requests(protocol: Protocol, clients: readonly string[], untilMs: numbe
   const all = clients.flatMap((client) =>
     protocol.operations
       .filter(({ by }) => by === 'client')
-      .flatMap(({ op, does, takes }): OpSpec[] => {
+      .flatMap(({ op, semantics: does, takes }): OpSpec[] => {
         if (does === 'read') return ['register', 'list'].map((key) => ({ op, key }))
         if (does === 'txn') return [{ op, key: 'register', ...(takes.length === 0 && { txn: stepsOf(client) }) }]
         if (does === 'cas') return [{ op, key: 'register', value: [null, 1] }]

@@ -2,7 +2,7 @@ import { verdictOf } from '../../../core/checkers/checker.ts'
 import { judgesOf } from '../../../core/checkers/checker-set.ts'
 import { asking, suiteOf } from '../../../core/checkers/suite.ts'
 import type { Protocol } from '../../../core/engine/protocol.ts'
-import { makePlan } from '../../../core/engine/plan.ts'
+import { createPlan } from '../../../core/engine/plan.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { Simulation } from '../../../core/engine/simulation.ts'
 import { factsAtEnd } from '../../../runtime/check-input.ts'
@@ -10,11 +10,11 @@ import { unlimitedBudget } from '../../../core/engine/budget.ts'
 
 /** Plays to the end, and asks the protocol's invariants and these checks; or all there are, where they can be judged. */
 export function judged(scenario: Scenario, protocol: Protocol, checks: readonly string[] | 'all') {
-  const plan = makePlan(scenario, protocol, undefined, unlimitedBudget)
+  const plan = createPlan(scenario, protocol, undefined, unlimitedBudget)
   const suite = asking(suiteOf(protocol), scenario)
-  const own = [...suite.invariants.map(({ watched }) => watched), ...protocol.measures]
+  const own = [...suite.invariants.map(({ watched }) => watched), ...protocol.metrics]
   // What only the general checks look at takes as long as the run itself.
-  const simulation = new Simulation(plan, { folds: checks.length > 0 ? suite.folds : own })
+  const simulation = new Simulation(plan, { reducers: checks.length > 0 ? suite.folds : own })
   simulation.runTo(plan.endsAt)
   const world = simulation.world()
   const facts = factsAtEnd(plan, suite, simulation)

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import type { Protocol } from '../../../core/engine/protocol.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import { play } from '../../../core/engine/testing/play.ts'
-import type { Played } from '../../../core/engine/testing/play.ts'
+import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
+import type { TestRun } from '../../../core/engine/testing/test-run.ts'
 import type { World } from '../../../core/engine/world.ts'
 import { encodeLink } from '../../../runtime/share-link/link.ts'
 import { TrialRunner, SECOND } from '../../../runtime/fault-search/trial-runner.ts'
@@ -37,7 +37,7 @@ export interface Survived {
   readonly world: World
   readonly measure: (id: string) => number
   /** Plays it once more, for questions about what happened on the way. */
-  readonly replay: () => Played
+  readonly replay: () => TestRun
 }
 
 interface Expected extends Storms {
@@ -89,7 +89,7 @@ const FAILURES_MAX = 3
 function weather({ protocol, weather: changeOf, checks = [], mayBeOpen, givenUp }: Storms, seed: number) {
   const scenario = storm(protocol, seed, changeOf)
   const { plan, simulation, world, facts, judges, verdicts } = judged(scenario, protocol, checks)
-  const replay = () => play(plan.scenario, protocol)
+  const replay = () => runTestScenario(plan.scenario, protocol)
   const failed = verdicts.filter(({ holds }) => holds === false)
   const notPromised = failed.length > 0 && givenUp ? givenUp(plan.scenario, replay) : []
   const broken = failed.filter(({ check }) => !notPromised.includes(check))
@@ -118,7 +118,7 @@ export function shrunk(failed: Scenario, protocol: Protocol, check: string, give
   const holds = (story: Scenario) =>
     bench.work < 10 * SECOND &&
     breaks(bench, story, check) === true &&
-    !givenUp?.(story, () => play(story, protocol)).includes(check)
+    !givenUp?.(story, () => runTestScenario(story, protocol)).includes(check)
   return shrink(failed, { protocol, home: { ...failed, network: {} }, holds })
 }
 

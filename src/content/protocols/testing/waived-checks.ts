@@ -1,12 +1,12 @@
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import type { Played } from '../../../core/engine/testing/play.ts'
+import type { TestRun } from '../../../core/engine/testing/test-run.ts'
 
 /**
  * What the settings of a run give up by themselves: ids of checks. Where that takes more than settings, `replay` tells whether it has
  * come to it. A protocol that has such settings exports it as `givenUp` from `testing/waived-checks.ts`; all others keep every promise whatever
  * is set.
  */
-export type GivenUp = (scenario: Scenario, replay: () => Played) => readonly string[]
+export type GivenUp = (scenario: Scenario, replay: () => TestRun) => readonly string[]
 
 /** In what order clients see things happen. */
 export const orderOfAnswers = [

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
-import type { Boot, Micros, NodeId, Op, Value } from '../../../core/engine/protocol.ts'
-import type { Predicate } from '../../../core/engine/predicate.ts'
+import type { BootInfo, Micros, NodeId, Op, Value } from '../../../core/engine/protocol.ts'
+import type { RowPredicate } from '../../../core/engine/row-predicate.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
@@ -138,7 +138,7 @@ export interface Txn {
   readonly committedAt: number | null
   /** Serializable ones only: what it has read (Ports & Grittner 2012, §5.2, SIREAD locks). */
   readonly reads: readonly string[]
-  readonly selects: readonly Predicate[]
+  readonly selects: readonly RowPredicate[]
   /** Those that missed what it wrote, and the first to commit of those whose writes it missed (§5.3). */
   readonly missedBy: readonly number[]
   readonly misses: readonly number[]
@@ -187,7 +187,7 @@ const NOTHING: Disk = { begun: 0, commits: 0, rows: {}, by: {} }
  * Whoever was under way when the power went has never been. Copies of what the last life was sent come by connections that ended with it,
  * and begin nothing in this one.
  */
-export function boot({ self, disk: left, before }: Boot<never>): Server {
+export function boot({ self, disk: left, previousContext: before }: BootInfo<never>): Server {
   const disk: Disk = { ...NOTHING, ...(left as Partial<Disk> | undefined) }
   return {
     self,
@@ -234,7 +234,7 @@ export interface Task extends Progress {
 }
 
 /** Databases still know how far the last life had counted. */
-export const bootSession = ({ self, members, before }: Boot<never>): Session => ({
+export const bootSession = ({ self, members, previousContext: before }: BootInfo<never>): Session => ({
   self,
   servers: members,
   task: null,

@@ -34,7 +34,7 @@ for (const [level, db, theirs, count] of pairs) {
     const stepOf = (ms: number) => Math.floor(ms / STEP_MS) - 1
     const stepsWith = (sign: RegExp) => sent.flatMap(({ note }, place) => (sign.test(note) ? [place] : []))
     const happened = (...notes: readonly string[]) =>
-      run.of('note').flatMap(({ note, at }) => (notes.includes(note) ? [stepOf(at / 1000)] : []))
+      run.events('note').flatMap(({ note, at }) => (notes.includes(note) ? [stepOf(at / 1000)] : []))
 
     expect(happened('waits')).toEqual(stepsWith(/BLOCKS/))
     expect(happened('waits').length > 0).toBe(each.blocks)

@@ -1,4 +1,4 @@
-import { millis } from '../../../core/engine/protocol.ts'
+import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Invariant, Metric, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import { amongServers, measuredAmongServers } from '../../../core/protocol-kit/define.ts'
 import { stepAt } from './rules/steps.ts'
@@ -12,14 +12,14 @@ const noDirtyWrites: Invariant<null, Server> = {
   title: 'Nobody overwrites what is not committed',
   start: () => null,
   step(h, _event, before, after) {
-    if (before.context.versions === after.context.versions) return { h }
+    if (before.context.versions === after.context.versions) return { state: h }
     for (const [key, row] of Object.entries(after.context.versions)) {
       const [one, two] = row.filter(({ at }) => at === null)
       if (!one || !two) continue
       const why = `T${two.txn} wrote ${key} although T${one.txn}, which had written it, had not committed.`
-      return { h, violation: { why, nodes: [after.id], entries: [key] } }
+      return { state: h, violation: { why, nodes: [after.id], entries: [key] } }
     }
-    return { h }
+    return { state: h }
   },
 }
 
@@ -33,11 +33,11 @@ const commitsStay: Invariant<Commits, Server> = {
   step(h, _event, _before, after) {
     const { commits } = after.context
     const known = h[after.id] ?? 0
-    if (commits === known) return { h }
+    if (commits === known) return { state: h }
     const next = { ...h, [after.id]: commits }
-    if (commits > known) return { h: next }
+    if (commits > known) return { state: next }
     const why = `${after.id} had committed ${known} transactions and then knew of ${commits}.`
-    return { h: next, violation: { why, nodes: [after.id] } }
+    return { state: next, violation: { why, nodes: [after.id] } }
   },
 }
 
@@ -107,7 +107,7 @@ const waitMs: Metric<Waits, Server> = {
       over: gone.reduce((sum, name) => sum + at - (h.since[name] ?? at), h.over),
     }
   },
-  value: ({ since, over }, at) => millis(Object.values(since).reduce((sum, from) => sum + at - from, over)),
+  value: ({ since, over }, at) => microsToMs(Object.values(since).reduce((sum, from) => sum + at - from, over)),
 }
 
 /** What the last transaction that only read has seen, summed; of a row that it read again, what it saw first. */

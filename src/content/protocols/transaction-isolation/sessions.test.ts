@@ -11,7 +11,7 @@ const playTxns = (change: Partial<Scenario>, ...txns: readonly Steps[]) =>
     ...change,
   })
 const values = (run: ReturnType<typeof playDatabase>) =>
-  run.at(run.timeline.plan.endsAt / 1000).operations.map(({ value }) => value)
+  run.worldAt(run.timeline.plan.endsAt / 1000).operations.map(({ value }) => value)
 
 describe('a transaction', () => {
   test('needs no begin and no commit to be written; a single read or write is one', () => {
@@ -214,6 +214,6 @@ describe('who gets no answer', () => {
 
   test('a disk that is full stops the database, and nothing is half done', () => {
     const run = playTxns({ script: [{ atMs: 103, do: 'diskFull', node: 'n1', on: true }] }, write)
-    expect([run.node('n1').now.up, run.rows(), run.outcomes()]).toEqual(['down', { 1: 10, 2: 20 }, ['unknown']])
+    expect([run.node('n1').state.up, run.rows(), run.outcomes()]).toEqual(['down', { 1: 10, 2: 20 }, ['unknown']])
   })
 })

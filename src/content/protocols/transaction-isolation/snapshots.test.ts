@@ -3,7 +3,7 @@ import { finish } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
 import type { Level } from './definitions.ts'
 import { Database, database } from './testing/database.ts'
-import { play } from '../../../core/engine/testing/play.ts'
+import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 
 /** Berenson et al. 1995, H2: r1[x=50] r2[x=50] w2[x=10] r2[y=50] w2[y=90] c2 r1[y=90] c1. */
 const h2 = (level: Level) =>
@@ -48,7 +48,7 @@ test.each(levels)(
   (level, seen, versions) => {
     const { seenTotal, total } = finish(h2(level), protocol).measures
     expect([seenTotal, total]).toEqual([seen, 100])
-    const { versions: rows } = new Database(play(h2(level), protocol).timeline).server(400)
+    const { versions: rows } = new Database(runTestScenario(h2(level), protocol).timeline).server(400)
     expect(Object.values(rows).flat()).toHaveLength(versions)
   },
 )

@@ -26,9 +26,9 @@ const run = playDatabase({
     },
   ],
 })
-const at = (ms: number) => run.node('n1', ms).now
-const rows = (ms: number) => run.lies('n1', 'rows', ms)
-const transactions = (ms: number) => run.lies('n1', 'transactions', ms)
+const at = (ms: number) => run.node('n1', ms).state
+const rows = (ms: number) => run.items('n1', 'rows', ms)
+const transactions = (ms: number) => run.items('n1', 'transactions', ms)
 
 test('a row shows what is committed, and what somebody has put there and not committed', () => {
   expect(rows(50)).toEqual(['1: 10, sure', '2: 20, sure'])
@@ -54,10 +54,10 @@ test('a session shows its transaction, and what it was told last', () => {
 
 test('its copies are the committed rows, by who wrote them', () => {
   expect(protocol.replica(at(250))).toEqual([
-    { key: '1', value: 10, fate: 'committed' },
-    { key: '2', value: 20, fate: 'committed' },
+    { key: '1', value: 10, state: 'committed' },
+    { key: '2', value: 20, state: 'committed' },
   ])
-  expect(protocol.replica(at(450))[0]).toEqual({ key: '1', value: 11, op: 'c1@100', fate: 'committed' })
+  expect(protocol.replica(at(450))[0]).toEqual({ key: '1', value: 11, op: 'c1@100', state: 'committed' })
 })
 
 test('a packet bears its statement, or what it was answered', () => {

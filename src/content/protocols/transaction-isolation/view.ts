@@ -1,5 +1,5 @@
-import type { Copy, Label, NodeState, Op, Value, View } from '../../../core/engine/protocol.ts'
-import { rowOf, type Visual, type Item } from '../../../core/engine/visuals.ts'
+import type { ReplicaEntry, MessageLabel, NodeState, Op, Value, View } from '../../../core/engine/protocol.ts'
+import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
 import { stepsOf } from './rules/steps.ts'
 import { committedOf, isOpen, valueText } from './definitions.ts'
 import type { Ended, Server, Session, Statement, TransactionMessage, Txn } from './definitions.ts'
@@ -18,50 +18,50 @@ export function view({ context }: NodeState<Server>): View {
 
 /** The rows by their names, each with what somebody has written there and not committed; the transactions by their numbers. */
 export const marks = ({ context: { versions, txns, ended } }: NodeState<Server>): readonly Visual[] => [
-  rowOf(
+  createRow(
     'rows',
     'Rows',
     Object.entries(versions)
       .toSorted(([a], [b]) => (a < b ? -1 : 1))
       .map(rowThing),
   ),
-  rowOf('transactions', 'Transactions', [...ended.map(endedThing), ...txns.filter(isOpen).map(openThing)]),
+  createRow('transactions', 'Transactions', [...ended.map(endedThing), ...txns.filter(isOpen).map(openThing)]),
 ]
 
 function rowThing([at, row]: readonly [string, Server['versions'][string]]): Item {
   const text = valueText(committedOf(row)?.value ?? null)
   const open = row.findLast((version) => version.at === null)
-  if (!open) return { at, text, state: 'sure', says: `${at} is ${text}.` }
+  if (!open) return { at, text, state: 'sure', description: `${at} is ${text}.` }
   const next = valueText(open.value)
   return {
     at,
     text: `${text}→${next}?`,
     state: 'open',
-    says: `${at} is ${text}; T${open.txn} has written ${next} and not committed.`,
+    description: `${at} is ${text}; T${open.txn} has written ${next} and not committed.`,
     op: open.op,
   }
 }
 
 function endedThing({ number, op, committed }: Ended): Item {
   const text = committed ? 'committed' : 'rolled back'
-  return { at: `T${number}`, text, state: committed ? 'sure' : 'out', says: `T${number}: ${text}.`, op }
+  return { at: `T${number}`, text, state: committed ? 'sure' : 'out', description: `T${number}: ${text}.`, op }
 }
 
 function openThing({ number, op, client, waiting, locked, doomed }: Txn): Item {
   const key = waiting?.todo[0]
   const text = key !== undefined ? `waits for ${key}` : doomed ? 'must not commit' : 'open'
   const locks = locked.length === 0 ? '' : ` It has locked ${locked.join(', ')}.`
-  return { at: `T${number}`, text, state: 'open', says: `T${number} of ${client}: ${text}.${locks}`, op }
+  return { at: `T${number}`, text, state: 'open', description: `T${number} of ${client}: ${text}.${locks}`, op }
 }
 
 /** The committed rows. */
-export function replica({ context }: NodeState<Server>): readonly Copy[] {
+export function replica({ context }: NodeState<Server>): readonly ReplicaEntry[] {
   const { rows, by } = context.disk
   return Object.entries(rows).map(([key, value]) => ({
     key,
     value,
     ...(by[key] !== undefined && by[key] !== '' && { op: by[key] }),
-    fate: 'committed',
+    state: 'committed',
   }))
 }
 
@@ -76,7 +76,7 @@ export function sessionView({ leaf, context: { task } }: NodeState<Session>): Vi
 
 // ---------------------------------------------------------------- messages
 
-export function label(sent: TransactionMessage): Label {
+export function label(sent: TransactionMessage): MessageLabel {
   switch (sent.type) {
     case 'statement':
       return sent.whole

@@ -17,8 +17,8 @@ describe('a transaction that is sent whole', () => {
       { do: 'write', key: '1', value: ['step', 0, '+', 5] },
       { do: 'write', key: '2', value: 0, if: { step: 0, min: 11 } },
     ])
-    expect(run.of('deliver').map(({ at }) => at / 1000)).toEqual([101, 102])
-    expect(run.at(102).operations.map(({ value }) => value)).toEqual([
+    expect(run.events('deliver').map(({ at }) => at / 1000)).toEqual([101, 102])
+    expect(run.worldAt(102).operations.map(({ value }) => value)).toEqual([
       [
         ['read', '1', 10],
         ['write', '1', 15],

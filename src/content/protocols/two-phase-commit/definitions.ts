@@ -1,4 +1,4 @@
-import type { Boot, Micros, NodeId } from '../../../core/engine/protocol.ts'
+import type { BootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
@@ -132,7 +132,7 @@ export function numbersInUse(begun: number): readonly number[] {
 /** What each account begins with. */
 const OPENING_BALANCE = 1000
 
-export function boot({ self, members, disk: left }: Boot<never>): Server {
+export function boot({ self, members, disk: left }: BootInfo<never>): Server {
   const isBank = members[0] !== self
   const disk = (left as Disk | undefined) ?? {
     begun: 0,

@@ -43,8 +43,8 @@ const storms: Storms = {
 survives('atomic: nothing half done, no money made or lost, and in the end nobody in doubt', {
   ...storms,
   and(run) {
-    const banks = run.world.nodes.filter(({ now }) => BANKS.includes(now.id))
-    const inDoubt = banks.filter(({ now }) => (now.context as Server).disk.promised !== null)
+    const banks = run.world.nodes.filter(({ state: now }) => BANKS.includes(now.id))
+    const inDoubt = banks.filter(({ state: now }) => (now.context as Server).disk.promised !== null)
     expect([run.measure('total'), inDoubt]).toEqual([4000, []])
   },
   often: { 'transfers committed': [10, (run) => run.measure('committed')] },

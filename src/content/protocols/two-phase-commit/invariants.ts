@@ -1,4 +1,4 @@
-import { millis } from '../../../core/engine/protocol.ts'
+import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Invariant, Metric, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { Server } from './definitions.ts'
 
@@ -71,15 +71,15 @@ const keeps = (
   start: () => [],
   step(h, _event, before, after) {
     const all = follow(h, before.context, after.context)
-    if (all === h) return { h }
+    if (all === h) return { state: h }
     for (const [index, sides] of all.entries()) {
       const { txn, lost, aborted } = sides
       const [by, against] = [done(sides), lost[0] ?? aborted[0]]
       if (sides === h[index] || by === undefined || against === undefined) continue
       const why = `${by} has ${did} T${txn}, and ${against} has ${lost.length > 0 ? 'lost its part' : 'aborted it'}.`
-      return { h: all, violation: { why, nodes: [by, against], entries: [`T${txn}`] } }
+      return { state: all, violation: { why, nodes: [by, against], entries: [`T${txn}`] } }
     }
-    return { h: all }
+    return { state: all }
   },
   whyOpen(h) {
     for (const { txn, answeredBy, banks, committed, aborted, lost } of h) {
@@ -138,7 +138,7 @@ const blockedMs: Metric<Doubts, Server> = {
     return { since: others, longest: Math.max(h.longest, at - (since ?? at)) }
   },
   value: ({ since, longest }, at) =>
-    millis(Object.values(since).reduce((most, from) => Math.max(most, at - from), longest)),
+    microsToMs(Object.values(since).reduce((most, from) => Math.max(most, at - from), longest)),
 }
 
 interface Ended {

@@ -67,7 +67,7 @@ describe('phase one, phase two', () => {
     })
     expect(run.notes('refusesLocked')).toEqual(['refusesLocked n3@212'])
     expect(run.outcomes()).toEqual(['ok', 'failed', 'ok'])
-    const [, , read] = run.at(20_000).operations
+    const [, , read] = run.worldAt(20_000).operations
     expect([read?.value, (read?.returnedAt ?? 0) / 1000 > 620]).toEqual([1100, true])
   })
 
@@ -75,7 +75,7 @@ describe('phase one, phase two', () => {
     const run = playBanks({
       workload: ['n1', 'n3'].map((to, i) => ({ atMs: 1 + 50 * i, client: 'c1', op: 'read', key: 'n2', to })),
     })
-    expect(run.at(20_000).operations.map(({ value }) => value)).toEqual([1000, 1000])
+    expect(run.worldAt(20_000).operations.map(({ value }) => value)).toEqual([1000, 1000])
   })
 
   test('transfers one after the other: the second begins when the first is decided', () => {
@@ -129,7 +129,7 @@ describe('Gray 1978 §5.8.3: whoever crashes', () => {
       script: [...crash(115, 'n1', 100), ...crash(1000, 'n1', 100)],
       workload: [100, 900, 1900].map((atMs) => ({ atMs, client: 'c1', op: 'transfer', value: 1, to: 'n1' })),
     })
-    const asked = run.of('note').flatMap(({ note, values }) => (note === 'asks' ? [values['txn']] : []))
+    const asked = run.events('note').flatMap(({ note, values }) => (note === 'asks' ? [values['txn']] : []))
     expect(asked).toEqual([1, 201, 202])
   })
 
@@ -173,7 +173,7 @@ describe('Gray 1978 §5.8.3: whoever crashes', () => {
 
   test('a bank whose disk is full stops, and has promised nothing', () => {
     const run = playBanks({ script: [{ atMs: 50, do: 'diskFull', node: 'n3', on: true }] })
-    expect(run.node('n3').now.up).toBe('down')
+    expect(run.node('n3').state.up).toBe('down')
     expect(run.balances()).toEqual([1000, 1000])
   })
 

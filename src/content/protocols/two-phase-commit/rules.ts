@@ -1,4 +1,4 @@
-import { millis } from '../../../core/engine/protocol.ts'
+import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
 import type { RequestMessage, ResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { banksOf, coordinatorOf, nextNumbers, twoPhaseCommit } from './definitions.ts'
@@ -230,7 +230,8 @@ function toldAgain({ commits }: Disk, { resendMs }: Config): readonly EngineEffe
 
 /** A bank that has voted yes and hears nothing. */
 
-const waitedMs = ({ disk }: Server, mono: Micros): number => Math.round(millis(mono - (disk.promised?.since ?? mono)))
+const waitedMs = ({ disk }: Server, mono: Micros): number =>
+  Math.round(microsToMs(mono - (disk.promised?.since ?? mono)))
 
 export function wonder(server: Server, { mono, config }: On<'doubtTimeout'>): Decision {
   const txn = server.disk.promised?.txn ?? 0

@@ -1,5 +1,5 @@
-import type { Label, NodeState, View } from '../../../core/engine/protocol.ts'
-import { rowOf, type Visual, type State, type Item } from '../../../core/engine/visuals.ts'
+import type { MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
+import { createRow, type Visual, type ItemState, type Item } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { isCoordinator } from './rules.ts'
 import { numbersInUse } from './definitions.ts'
@@ -28,7 +28,7 @@ export function view({ leaf, context: { voting, disk } }: NodeState<Server>): Vi
 
 /** Each transaction as far as it is known here; a bank’s balance, and until when it waits before it asks how one ended. */
 export const marks = ({ context: server }: NodeState<Server>): readonly Visual[] => [
-  rowOf(
+  createRow(
     'transactions',
     'Transactions',
     server.disk.begun > 0 || isCoordinator(server) ? decisions(server) : parts(server),
@@ -56,12 +56,12 @@ function parts({ disk: { outcomes, promised } }: Server): readonly Item[] {
   return [...ended, ...open].toSorted((a, b) => Number(a.at) - Number(b.at))
 }
 
-const part = (txn: number, change: number, state: State): Item =>
+const part = (txn: number, change: number, state: ItemState): Item =>
   thing(txn, signed(change), state, `Transaction ${txn}, ${signed(change)}`)
 
-function thing(at: number, text: string, state: State, what: string): Item {
+function thing(at: number, text: string, state: ItemState, what: string): Item {
   const end = state === 'sure' ? 'committed' : state === 'out' ? 'aborted' : 'not decided'
-  return { at, text, state, says: `${what}: ${end}.` }
+  return { at, text, state, description: `${what}: ${end}.` }
 }
 
 /** With the sign that people write. */
@@ -74,17 +74,17 @@ function accounts({ disk: { balance, promised } }: Server): readonly Visual[] {
     at: 'balance',
     text,
     state: promised ? 'doubt' : 'plain',
-    says: `${text}, ${whose}.`,
+    description: `${text}, ${whose}.`,
   }
   return [
-    rowOf('account', 'Accounts', [account]),
+    createRow('account', 'Accounts', [account]),
     ...(promised ? [{ is: 'dial', key: 'doubt', timer: 'doubt', text: 'waits' } as const] : []),
   ]
 }
 
 // ---------------------------------------------------------------- messages
 
-export function label(sent: CommitMessage | ClientMessage): Label | undefined {
+export function label(sent: CommitMessage | ClientMessage): MessageLabel | undefined {
   switch (sent.type) {
     case 'prepare':
       return { text: `T${sent.txn}: ${signed(sent.change)}?`, routine: false }

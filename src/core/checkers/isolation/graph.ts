@@ -1,6 +1,6 @@
 import { partitionPoint, groupBy } from '../../../lib/lists.ts'
 import type { Value } from '../../engine/protocol.ts'
-import type { Predicate } from '../../engine/predicate.ts'
+import type { RowPredicate } from '../../engine/row-predicate.ts'
 
 /** Adya's serialization graph: who must come before whom in any serial order, and why. */
 
@@ -30,7 +30,7 @@ export interface Link {
 export interface Fact {
   readonly key?: string
   /** Which rows were asked for, where it was not one alone; `seen` are those found. */
-  readonly predicate?: Predicate
+  readonly predicate?: RowPredicate
   /** rw, wr: what was read. */
   readonly seen?: Value
   /** ww: what was overwritten. */

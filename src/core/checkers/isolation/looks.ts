@@ -1,5 +1,5 @@
 import type { Value } from '../../engine/protocol.ts'
-import { matches } from '../../engine/predicate.ts'
+import { matchesRowPredicate } from '../../engine/row-predicate.ts'
 import { tokenOf } from './steps.ts'
 import type { Select, Txn } from './steps.ts'
 
@@ -67,7 +67,7 @@ export function looksAtRegisters(txn: Txn, isOnlyIts: (key: string, value: Value
     for (const [key, value] of found) see(place, key, value)
     const settled = new Set(found.map(([key]) => key))
     for (const [key, { value, wrote }] of known) {
-      if (settled.has(key) || !matches(predicate, value)) settled.add(key)
+      if (settled.has(key) || !matchesRowPredicate(predicate, value)) settled.add(key)
       else contradictions.push({ type: 'internal', txn, key, saw: found, select: step, expected: value, wrote })
     }
     selections.push({ ...step, txn, settled })

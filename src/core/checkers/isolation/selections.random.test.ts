@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import type { Outcome, Value } from '../../engine/protocol.ts'
 import { allowsLevel, checkIsolation } from './check.ts'
-import type { Predicate } from '../../engine/predicate.ts'
+import type { RowPredicate } from '../../engine/row-predicate.ts'
 import { hasSerialOrder } from './testing/brute-force.ts'
 import { ranOn } from './testing/tables.ts'
 import type { Plan } from './testing/tables.ts'
@@ -23,7 +23,7 @@ const plans = (does: readonly Does[]): fc.Arbitrary<readonly Plan[]> =>
     }),
     { minLength: 2, maxLength: 4 },
   )
-const predicates: readonly Predicate[] = [true, ['=', 1], ['=', 2], ['mod', 2, 0], ['>', 2], ['>', 4]]
+const predicates: readonly RowPredicate[] = [true, ['=', 1], ['=', 2], ['mod', 2, 0], ['>', 2], ['>', 4]]
 const anything = plans(['read', 'write', 'write', 'delete', ...predicates])
 const first = fc.constantFrom<ReadonlyMap<string, Value>[]>(new Map(), new Map([['x', 50]]), new Map([['y', 51]]))
 const runs = { numRuns: 1500 }

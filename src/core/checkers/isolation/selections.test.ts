@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest'
 import type { Value } from '../../engine/protocol.ts'
 import type { History } from '../history.ts'
 import { allowsLevel, checkIsolation } from './check.ts'
-import type { Predicate } from '../../engine/predicate.ts'
+import type { RowPredicate } from '../../engine/row-predicate.ts'
 import { historyOf } from './testing/notation.ts'
 import type { Told } from './testing/notation.ts'
 
 type Step = readonly Value[]
-const select = (predicate: Predicate, ...rows: readonly (readonly [string, Value])[]): Step => [
+const select = (predicate: RowPredicate, ...rows: readonly (readonly [string, Value])[]): Step => [
   'select',
   predicate,
   rows,

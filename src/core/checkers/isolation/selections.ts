@@ -6,8 +6,8 @@ import { kinds } from './graph.ts'
 import type { Drawing, Fact } from './graph.ts'
 import type { Lineage, Version } from './lineage.ts'
 import type { Selection } from './looks.ts'
-import { matches } from '../../engine/predicate.ts'
-import type { Predicate } from '../../engine/predicate.ts'
+import { matchesRowPredicate } from '../../engine/row-predicate.ts'
+import type { RowPredicate } from '../../engine/row-predicate.ts'
 import type { Txn } from './steps.ts'
 import type { Survey } from './survey.ts'
 import { selected, showValue } from './strings.ts'
@@ -59,11 +59,11 @@ interface Clue {
 }
 
 /** `reader`: who wrote the row later; its own version it cannot have seen. */
-function clueOf({ initial, roots, all }: Lineage, predicate: Predicate, reader: Txn | undefined): Clue {
+function clueOf({ initial, roots, all }: Lineage, predicate: RowPredicate, reader: Txn | undefined): Clue {
   const canBeSeen = ({ value, written }: Pick<Version, 'value' | 'written'>): boolean =>
-    !matches(predicate, value) && (reader === undefined || written?.txn !== reader)
+    !matchesRowPredicate(predicate, value) && (reader === undefined || written?.txn !== reader)
   const total = all.filter(canBeSeen).length
-  const wasFirst = initial !== undefined && matches(predicate, initial)
+  const wasFirst = initial !== undefined && matchesRowPredicate(predicate, initial)
   if (total === 0 && wasFirst) return { missed: [], source: undefined, isLost: true }
 
   const missed: Written[] = []

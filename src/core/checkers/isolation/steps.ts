@@ -1,7 +1,7 @@
 import type { Outcome, Value } from '../../engine/protocol.ts'
 import type { Call, History } from '../history.ts'
-import { matches, predicateOf } from '../../engine/predicate.ts'
-import type { Predicate } from '../../engine/predicate.ts'
+import { matchesRowPredicate, parseRowPredicate } from '../../engine/row-predicate.ts'
+import type { RowPredicate } from '../../engine/row-predicate.ts'
 
 /** A call of a history as a transaction: what it wrote, and what it is known to have read. */
 export interface Txn {
@@ -34,7 +34,7 @@ interface Write {
 /** A read of all rows at once: those that are so, and by that also those that are not. */
 export interface Select {
   readonly does: 'select'
-  readonly predicate: Predicate
+  readonly predicate: RowPredicate
   readonly found: readonly Row[]
 }
 /** A key and its value. */
@@ -96,12 +96,12 @@ function stepOf(id: string, place: number, step: Value, model: Model): Step {
 
 /** undefined: no predicate, or rows that it does not ask for, or one row twice. */
 function selectOf(asked: Value, answer: Value): Select | undefined {
-  const predicate = predicateOf(asked)
+  const predicate = parseRowPredicate(asked)
   if (predicate === undefined || (answer !== null && !Array.isArray(answer))) return undefined
   const rows = ((answer ?? []) as readonly Value[]).map((row): Row | undefined => {
     const [key, value, ...more] = Array.isArray(row) ? (row as readonly Value[]) : []
     if (key === undefined || value === undefined || more.length > 0) return undefined
-    return matches(predicate, value) ? [nameOf(key), value] : undefined
+    return matchesRowPredicate(predicate, value) ? [nameOf(key), value] : undefined
   })
   const found = rows.filter((row) => row !== undefined)
   const isOnceEach = new Set(found.map(([key]) => key)).size === rows.length

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import { allowsLevel, checkIsolation } from './check.ts'
-import type { Predicate } from '../../engine/predicate.ts'
+import type { RowPredicate } from '../../engine/row-predicate.ts'
 import { play, storeLevels } from './testing/stores.ts'
 import type { StoreLevel, Workload } from './testing/stores.ts'
 
@@ -13,7 +13,7 @@ const row = fc.record({ reads: fc.boolean(), key: fc.constantFrom('x', 'y', 'z')
 const selection = fc.record({
   reads: fc.constant(true),
   key: fc.constant(''),
-  predicate: fc.constantFrom<Predicate[]>(true, ['mod', 2, 0], ['mod', 3, 0], ['>', 5], ['=', 3]),
+  predicate: fc.constantFrom<RowPredicate[]>(true, ['mod', 2, 0], ['mod', 3, 0], ['>', 5], ['=', 3]),
 })
 const workload = (
   model: Workload['model'],

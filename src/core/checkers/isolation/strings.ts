@@ -4,8 +4,8 @@ import { clientText } from '../operation-strings.ts'
 import { listed as allListed } from '../strings.ts'
 import { kinds } from './graph.ts'
 import type { Link } from './graph.ts'
-import { rowsWords } from '../../engine/predicate.ts'
-import type { Predicate } from '../../engine/predicate.ts'
+import { describeRowPredicate } from '../../engine/row-predicate.ts'
+import type { RowPredicate } from '../../engine/row-predicate.ts'
 import type { Row, Txn } from './steps.ts'
 
 /** How the sentences name things. Ids stay as they are; whoever shows them may put names there. */
@@ -47,7 +47,7 @@ export function whyBefore(from: Txn, to: Txn, { kind, fact }: Pick<Link, 'kind' 
 }
 
 /** `selected rows with value 30 and found none`, `… and found x = 30 and y = 30`. */
-export function selected(predicate: Predicate, found: readonly Row[]): string {
+export function selected(predicate: RowPredicate, found: readonly Row[]): string {
   const rows = found.map(([key, value]) => `${key} = ${showValue(value)}`)
-  return `selected ${rowsWords(predicate)} and found ${rows.length === 0 ? 'none' : listed(rows)}`
+  return `selected ${describeRowPredicate(predicate)} and found ${rows.length === 0 ? 'none' : listed(rows)}`
 }

@@ -1,12 +1,12 @@
-import type { Copy, Reducer, StepInfo, Micros, NodeState } from '../../engine/protocol.ts'
+import type { ReplicaEntry, Reducer, StepInfo, Micros, NodeState } from '../../engine/protocol.ts'
 import { liveOnlyIn } from './replica.ts'
 import type { ReplicaChanges } from './replica.ts'
 
-type Arrival = Required<Pick<Copy, 'op' | 'key'>>
+type Arrival = Required<Pick<ReplicaEntry, 'op' | 'key'>>
 
 /** One step after which a node served its copies of some operations no longer, or those of others for the first time. */
 export interface Change {
-  readonly event: Pick<StepInfo, 'at' | 'node' | 'type' | 'from' | 'trace' | 'isRemoval'>
+  readonly event: Pick<StepInfo, 'at' | 'node' | 'type' | 'from' | 'traceId' | 'isRemoval'>
   readonly gone: readonly string[]
   readonly fresh: readonly Arrival[]
   readonly earlier: Change | undefined
@@ -23,11 +23,11 @@ export function discardsFold(changeOf: ReplicaChanges): Reducer<Discards> {
   return {
     id: 'checks/discards',
     start: () => ({ changedAt: 0, latest: undefined }),
-    step(h, { at, node, type, from, trace, isRemoval }, before, after) {
+    step(h, { at, node, type, from, traceId: trace, isRemoval }, before, after) {
       const change = changeOf(before, after) ?? NOTHING
       const gone = liveOnlyIn(change.gone, change.fresh)
       const arrived = new Set(liveOnlyIn(change.fresh, change.gone))
-      const fresh = change.fresh.flatMap(({ op = '', key, fate }) =>
+      const fresh = change.fresh.flatMap(({ op = '', key, state: fate }) =>
         fate !== 'undone' && arrived.has(op) ? [{ op, key }] : [],
       )
       if (gone.length + fresh.length > 0 || type === 'wipe') {
@@ -35,7 +35,7 @@ export function discardsFold(changeOf: ReplicaChanges): Reducer<Discards> {
           at,
           node,
           type,
-          trace,
+          traceId: trace,
           ...(from !== undefined && { from }),
           ...(isRemoval && { isRemoval }),
         }
@@ -71,7 +71,7 @@ export function changesIn({ latest }: Discards): readonly Change[] {
 export function partedWith({ latest }: Discards): ReadonlyMap<string, number | 'stopped'> {
   const found = new Map<string, number | 'stopped'>()
   for (let change = latest; change !== undefined; change = change.earlier) {
-    const why = STOPPED.has(change.event.type) ? 'stopped' : change.event.trace
+    const why = STOPPED.has(change.event.type) ? 'stopped' : change.event.traceId
     for (const op of change.gone) if (typeof found.get(op) !== 'number') found.set(op, why)
   }
   return found

@@ -1,4 +1,4 @@
-import type { Copy, Reducer, Micros, NodeId } from '../../engine/protocol.ts'
+import type { ReplicaEntry, Reducer, Micros, NodeId } from '../../engine/protocol.ts'
 import type { Pieces, ReplicaChange, ReplicaChanges } from './replica.ts'
 
 export interface Duplicates {
@@ -15,7 +15,7 @@ export function duplicatesFold(changeOf: ReplicaChanges, hasTransactions: boolea
   return {
     id: 'checks/duplicates',
     start: () => ({}),
-    step(h, { at, trace }, before, after) {
+    step(h, { at, traceId: trace }, before, after) {
       if (h.found !== undefined) return h
       const change = changeOf(before, after)
       const op = change && firstTwice(after.id, change)
@@ -26,9 +26,9 @@ export function duplicatesFold(changeOf: ReplicaChanges, hasTransactions: boolea
 
 /** Which effects each node holds committed: it goes on from what it knew of the node, or looks through all copies anew. */
 function watchCommitted(
-  effectOf: (copy: Copy) => string | undefined,
+  effectOf: (copy: ReplicaEntry) => string | undefined,
 ): (node: NodeId, change: ReplicaChange) => string | undefined {
-  const committedIn = (copies: readonly Copy[]): Set<string> =>
+  const committedIn = (copies: readonly ReplicaEntry[]): Set<string> =>
     new Set(
       copies
         .filter(isCommitted)
@@ -51,4 +51,4 @@ function watchCommitted(
   }
 }
 
-const isCommitted = ({ fate }: Copy): boolean => fate === 'committed'
+const isCommitted = ({ state: fate }: ReplicaEntry): boolean => fate === 'committed'

@@ -1,12 +1,12 @@
-import type { Copy, Reducer, Protocol } from '../../engine/protocol.ts'
+import type { ReplicaEntry, Reducer, Protocol } from '../../engine/protocol.ts'
 import type { ReplicaChanges } from './replica.ts'
 
 /** Which versions each key has had. */
 export interface Installed {
   /** What some node brought when the run began. */
-  readonly given: ReadonlyMap<string, Copy>
+  readonly given: ReadonlyMap<string, ReplicaEntry>
   /** What came later, in the order in which it was first committed anywhere. */
-  readonly versions: ReadonlyMap<string, readonly Copy[]>
+  readonly versions: ReadonlyMap<string, readonly ReplicaEntry[]>
 }
 
 /** Adya's version order, which a history of reads and writes only hints at, and a simulator sees. */
@@ -25,9 +25,9 @@ export function installedFold(protocol: Protocol, changeOf: ReplicaChanges): Red
   }
 }
 
-function withCopy(h: Installed, copy: Copy): Installed {
+function withCopy(h: Installed, copy: ReplicaEntry): Installed {
   const known = h.versions.get(copy.key) ?? []
-  const isSame = (other?: Copy): boolean => other?.op === copy.op && other?.value === copy.value
-  if (copy.fate !== 'committed' || isSame(h.given.get(copy.key)) || known.some(isSame)) return h
+  const isSame = (other?: ReplicaEntry): boolean => other?.op === copy.op && other?.value === copy.value
+  if (copy.state !== 'committed' || isSame(h.given.get(copy.key)) || known.some(isSame)) return h
   return { ...h, versions: new Map(h.versions).set(copy.key, [...known, copy]) }
 }

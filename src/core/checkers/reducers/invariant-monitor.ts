@@ -26,13 +26,13 @@ export function watch(invariant: Invariant<any>): Reducer<Watched> {
     step(watched, event, before, after, config) {
       const { violation: first, standing } = watched
       // Nothing more is to be learnt where the first cannot be over.
-      if (first !== undefined && !invariant.isOver) return watched
-      const { h, violation } = invariant.step(watched.h, event, before, after, config)
+      if (first !== undefined && !invariant.isResolved) return watched
+      const { state: h, violation } = invariant.step(watched.h, event, before, after, config)
       const isLeft = (found: Found): boolean =>
-        !found.nodes.includes(after.id) || !invariant.isOver?.(found, before, after, h)
+        !found.nodes.includes(after.id) || !invariant.isResolved?.(found, before, after, h)
       const left = standing.every(isLeft) ? standing : standing.filter(isLeft)
       if (violation !== undefined && !left.some(isOfSame(violation))) {
-        const { at, trace, from } = event
+        const { at, traceId: trace, from } = event
         const found = { ...violation, at, trace, byMessage: from !== undefined }
         return { h, violation: first ?? found, standing: [...left, found] }
       }

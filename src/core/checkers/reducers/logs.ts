@@ -1,5 +1,5 @@
-import { empty, push, type Chunks } from '../../engine/chunked-list.ts'
-import type { Copy, Reducer, Micros, NodeId, Protocol } from '../../engine/protocol.ts'
+import { emptyChunkedList, chunkedPush, type ChunkedList } from '../../engine/chunked-list.ts'
+import type { ReplicaEntry, Reducer, Micros, NodeId, Protocol } from '../../engine/protocol.ts'
 import { isSameList } from '../../../lib/lists.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import { liveOp } from './replica.ts'
@@ -13,26 +13,27 @@ export interface Held {
   readonly sure: readonly string[]
 }
 export interface Logs {
-  readonly changes: Chunks<Held>
+  readonly changes: ChunkedList<Held>
   readonly latest: Readonly<Record<NodeId, Held>>
 }
 
 /** What a server has set aside is in its log no more. */
-export const opsIn = (copies: readonly Copy[]): readonly string[] => copies.map(liveOp).filter((op) => op !== undefined)
+export const opsIn = (copies: readonly ReplicaEntry[]): readonly string[] =>
+  copies.map(liveOp).filter((op) => op !== undefined)
 
-const heldIn = memoizeWeak((copies: readonly Copy[]) => ({
+const heldIn = memoizeWeak((copies: readonly ReplicaEntry[]) => ({
   all: opsIn(copies),
-  sure: opsIn(copies.filter(({ fate }) => fate === 'committed')),
+  sure: opsIn(copies.filter(({ state: fate }) => fate === 'committed')),
 }))
 
 export const logsOf = memoizeWeak((protocol: Protocol): Reducer<Logs> => ({
   id: 'checks/logs',
-  start: () => ({ changes: empty(), latest: {} }),
-  step(logs, { at, trace, node }, before, after) {
+  start: () => ({ changes: emptyChunkedList(), latest: {} }),
+  step(logs, { at, traceId: trace, node }, before, after) {
     if (after.role === 'client' || before.context === after.context) return logs
     const held = { at, trace, node, ...heldIn(protocol.replica(after)) }
     const { all = [], sure = [] } = logs.latest[node] ?? {}
     if (isSameList(all, held.all) && isSameList(sure, held.sure)) return logs
-    return { changes: push(logs.changes, held), latest: { ...logs.latest, [node]: held } }
+    return { changes: chunkedPush(logs.changes, held), latest: { ...logs.latest, [node]: held } }
   },
 }))

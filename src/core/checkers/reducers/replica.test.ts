@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { Copy, CopyState, NodeState, Protocol } from '../../engine/protocol.ts'
+import type { ReplicaEntry, CopyState, NodeState, Protocol } from '../../engine/protocol.ts'
 import { liveOnlyIn, replicaChanges } from './replica.ts'
 import { copy, follower, leader, storyProtocol } from '../testing/story.ts'
 
@@ -25,15 +25,15 @@ const protocol: Protocol = {
 
 /** As a long log is told: in pieces, of which one that has not changed is the same object. */
 function piecewise(): Protocol {
-  const known = new Map<string, readonly Copy[]>()
-  const piece = (copies: readonly Copy[]): readonly Copy[] => {
+  const known = new Map<string, readonly ReplicaEntry[]>()
+  const piece = (copies: readonly ReplicaEntry[]): readonly ReplicaEntry[] => {
     const text = JSON.stringify(copies)
     known.set(text, known.get(text) ?? copies)
     return known.get(text) ?? copies
   }
   return {
     ...protocol,
-    replicaInPieces(node) {
+    replicaChunks(node) {
       const copies = protocol.replica(node)
       return [0, 2, 4].map((from) => piece(copies.slice(from, from === 4 ? undefined : from + 2)))
     },
@@ -43,7 +43,7 @@ function piecewise(): Protocol {
 const live = (node: NodeState): readonly string[] =>
   node.up === 'down'
     ? []
-    : protocol.replica(node).flatMap(({ op, fate }) => (op === undefined || fate === 'undone' ? [] : [op]))
+    : protocol.replica(node).flatMap(({ op, state: fate }) => (op === undefined || fate === 'undone' ? [] : [op]))
 
 const without = (ops: readonly string[], others: readonly string[]): readonly string[] =>
   ops.filter((op) => !others.includes(op)).toSorted()

@@ -1,20 +1,20 @@
-import type { Copy, NodeId, NodeState, Protocol } from '../../engine/protocol.ts'
+import type { ReplicaEntry, NodeId, NodeState, Protocol } from '../../engine/protocol.ts'
 
 /** What a node serves, in the pieces in which its protocol keeps it. */
-export type Pieces = readonly (readonly Copy[])[]
+export type Pieces = readonly (readonly ReplicaEntry[])[]
 
 /** What one step did to the copies of a node. A node that is down serves none. */
 export interface ReplicaChange {
   readonly before: Pieces
   readonly after: Pieces
   /** The parts in which these two differ. */
-  readonly gone: readonly Copy[]
-  readonly fresh: readonly Copy[]
+  readonly gone: readonly ReplicaEntry[]
+  readonly fresh: readonly ReplicaEntry[]
 }
 
 export type ReplicaChanges = (before: NodeState, after: NodeState) => ReplicaChange | undefined
 
-export const isLive = (node: NodeState, copy: Copy): boolean => node.up !== 'down' && copy.fate !== 'undone'
+export const isLive = (node: NodeState, copy: ReplicaEntry): boolean => node.up !== 'down' && copy.state !== 'undone'
 
 /**
  * Compares a node's copies before and after a step; undefined where they cannot have changed. Most steps touch no copy, and a
@@ -23,7 +23,7 @@ export const isLive = (node: NodeState, copy: Copy): boolean => node.up !== 'dow
 export function replicaChanges(protocol: Protocol): ReplicaChanges {
   const fields = new Set<PropertyKey>()
   const lastOf = new Map<NodeId, { readonly node: NodeState; readonly copies: Pieces }>()
-  const inPieces = (node: NodeState): Pieces => protocol.replicaInPieces?.(node) ?? [protocol.replica(node)]
+  const inPieces = (node: NodeState): Pieces => protocol.replicaChunks?.(node) ?? [protocol.replica(node)]
   let last: { readonly from: NodeState; readonly to: NodeState; readonly change: ReplicaChange } | undefined
 
   function isUntouched(from: NodeState, to: NodeState): boolean {
@@ -75,11 +75,14 @@ function difference(before: Pieces, after: Pieces): Pick<ReplicaChange, 'gone' |
 }
 
 /** Several times as quick as `flat`, and comes to the same for pieces. */
-const joined = (pieces: Pieces): readonly Copy[] =>
-  pieces.length === 1 ? (pieces[0] ?? []) : ([] as readonly Copy[]).concat(...pieces)
+const joined = (pieces: Pieces): readonly ReplicaEntry[] =>
+  pieces.length === 1 ? (pieces[0] ?? []) : ([] as readonly ReplicaEntry[]).concat(...pieces)
 
 /** Registers change in one place: what lies between equal ends differs. */
-function differenceOf(before: readonly Copy[], after: readonly Copy[]): Pick<ReplicaChange, 'gone' | 'fresh'> {
+function differenceOf(
+  before: readonly ReplicaEntry[],
+  after: readonly ReplicaEntry[],
+): Pick<ReplicaChange, 'gone' | 'fresh'> {
   const shorter = Math.min(before.length, after.length)
   let head = 0
   while (head < shorter && isSame(before[head], after[head])) head++
@@ -88,11 +91,11 @@ function differenceOf(before: readonly Copy[], after: readonly Copy[]): Pick<Rep
   return { gone: before.slice(head, before.length - tail), fresh: after.slice(head, after.length - tail) }
 }
 
-const isSame = (a: Copy | undefined, b: Copy | undefined): boolean =>
-  a === b || (a?.op === b?.op && a?.key === b?.key && a?.fate === b?.fate)
+const isSame = (a: ReplicaEntry | undefined, b: ReplicaEntry | undefined): boolean =>
+  a === b || (a?.op === b?.op && a?.key === b?.key && a?.state === b?.state)
 
 /** Ids of the operations of which live copies are among `copies`, but not among `others`. */
-export function liveOnlyIn(copies: readonly Copy[], others: readonly Copy[]): readonly string[] {
+export function liveOnlyIn(copies: readonly ReplicaEntry[], others: readonly ReplicaEntry[]): readonly string[] {
   const known = new Set(others.map(liveOp))
   return copies.flatMap((copy) => {
     const op = liveOp(copy)
@@ -100,4 +103,4 @@ export function liveOnlyIn(copies: readonly Copy[], others: readonly Copy[]): re
   })
 }
 
-export const liveOp = ({ op, fate }: Copy): string | undefined => (fate === 'undone' ? undefined : op)
+export const liveOp = ({ op, state: fate }: ReplicaEntry): string | undefined => (fate === 'undone' ? undefined : op)

@@ -28,7 +28,7 @@ export interface Clash {
 
 /** Watches who takes writes on its own authority. */
 export function writersFold(protocol: Protocol): Reducer<Writers> {
-  const writtenBy = (node: NodeState): string | boolean => node.up === 'up' && (protocol.takesWrites?.(node) ?? false)
+  const writtenBy = (node: NodeState): string | boolean => node.up === 'up' && (protocol.acceptsWrites?.(node) ?? false)
   const mayDiffer = (before: NodeState, after: NodeState): boolean =>
     before.up !== after.up || before.leaf !== after.leaf || before.context !== after.context
   return {
@@ -42,7 +42,7 @@ export function writersFold(protocol: Protocol): Reducer<Writers> {
       )
       return { now, hasBeen: now.size > 0 }
     },
-    step(h, { at, trace }, before, after) {
+    step(h, { at, traceId: trace }, before, after) {
       if (!mayDiffer(before, after)) return h
       const what = writtenBy(after)
       if ((h.now.get(after.id)?.what ?? false) === what) return h

@@ -1,4 +1,4 @@
-import { micros } from '../../engine/protocol.ts'
+import { msToMicros } from '../../engine/protocol.ts'
 import type { Value } from '../../engine/protocol.ts'
 import type { Call, History, Initial, ModelName } from '../history.ts'
 
@@ -74,7 +74,7 @@ function callOf(
     output: outcome === 'ok' ? asked.output : null,
     start,
     end: isKnown ? end : Infinity,
-    when: { unit: 'us', start: micros(start), ...(isKnown && { end: micros(end) }) },
+    when: { unit: 'us', start: msToMicros(start), ...(isKnown && { end: msToMicros(end) }) },
   }
 }
 

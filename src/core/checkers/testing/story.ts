@@ -1,18 +1,18 @@
 import type {
-  Copy,
-  Does,
+  ReplicaEntry,
+  OpSemantics,
   CopyState,
   Reducer,
   StepInfo,
   Micros,
   NodeState,
-  Operation,
+  OperationSpec,
   Outcome,
   Protocol,
   Value,
 } from '../../engine/protocol.ts'
-import { micros } from '../../engine/protocol.ts'
-import type { Leaf } from '../../engine/statechart.ts'
+import { msToMicros } from '../../engine/protocol.ts'
+import type { LeafState } from '../../engine/statechart.ts'
 import type { OperationRecord } from '../../engine/world.ts'
 import { verdictOf, type CheckInput } from '../checker.ts'
 import { judgesOf } from '../checker-set.ts'
@@ -24,10 +24,10 @@ import type { Verdict } from '../verdict.ts'
 /** A run told by hand: what the nodes hold, who leads, what the clients asked, without any simulation. Times in ms. */
 
 interface Context {
-  readonly disk: readonly Copy[]
+  readonly disk: readonly ReplicaEntry[]
 }
 
-const leafOf = (path: string): Leaf => ({
+const leafOf = (path: string): LeafState => ({
   index: ['follower', 'leader'].indexOf(path),
   id: path,
   value: path,
@@ -36,12 +36,12 @@ const leafOf = (path: string): Leaf => ({
 export const follower = leafOf('follower')
 export const leader = leafOf('leader')
 
-const operation = (op: string, does: Does): Operation => ({
+const operation = (op: string, does: OpSemantics): OperationSpec => ({
   op,
   label: op,
   by: 'client',
   takes: ['key', 'value'],
-  does,
+  semantics: does,
 })
 
 export const storyProtocol: Protocol = {
@@ -61,18 +61,18 @@ export const storyProtocol: Protocol = {
   ],
   tolerates: [],
   invariants: [],
-  measures: [],
-  words: {},
+  metrics: [],
+  noteTemplates: {},
   view: ({ leaf }) => ({ kind: leaf.path === 'leader' ? 'leader' : 'follower', label: leaf.path, cells: [] }),
   replica: ({ context }) => (context as Context).disk,
-  takesWrites: ({ leaf }) => leaf === leader,
+  acceptsWrites: ({ leaf }) => leaf === leader,
   label: () => ({ text: '', routine: true }),
 }
 
 interface Asked {
   readonly id: string
   readonly client?: string
-  readonly op?: Does
+  readonly op?: OpSemantics
   /** undefined: none. */
   readonly key?: string | undefined
   readonly value?: Value
@@ -115,13 +115,13 @@ export class Story {
     const after = { ...before, ...change }
     this.#nodes.set(node, after)
     const event: StepInfo = {
-      at: micros(atMs),
-      mono: micros(atMs),
-      wall: micros(atMs),
+      at: msToMicros(atMs),
+      mono: msToMicros(atMs),
+      wall: msToMicros(atMs),
       step: trace,
       node,
       type,
-      trace,
+      traceId: trace,
       ...(from !== undefined && { from }),
     }
     for (const fold of this.suite.folds) {
@@ -130,7 +130,7 @@ export class Story {
     return trace
   }
 
-  holds(atMs: number, node: string, copies: readonly Copy[], type = 'store', from?: string): number {
+  holds(atMs: number, node: string, copies: readonly ReplicaEntry[], type = 'store', from?: string): number {
     return this.happens(atMs, node, type, { context: { disk: copies } satisfies Context }, from)
   }
 
@@ -141,17 +141,17 @@ export class Story {
       op: { id, op, ...(key !== undefined && { key }), ...(value !== undefined && { value }) },
       client,
       process: 0,
-      calledAt: micros(from),
-      call: this.#trace++,
+      calledAt: msToMicros(from),
+      callId: this.#trace++,
       outcome: to === undefined ? 'open' : outcome,
-      ...(to !== undefined && { returnedAt: micros(to), ret: this.#trace++ }),
+      ...(to !== undefined && { returnedAt: msToMicros(to), returnId: this.#trace++ }),
       ...(answer !== undefined && { value: answer }),
-      ...(late !== undefined && { late: { at: micros(late), outcome: 'ok' } }),
+      ...(late !== undefined && { late: { at: msToMicros(late), outcome: 'ok' } }),
     })
   }
 
   /** The end of a run after which the node that is down comes back with these copies, once all is mended. */
-  endsBefore(endMs: number, node: string, copies: readonly Copy[]): CheckInput {
+  endsBefore(endMs: number, node: string, copies: readonly ReplicaEntry[]): CheckInput {
     const memories = new Map(this.#memories)
     return {
       ...this.facts(endMs),
@@ -165,13 +165,13 @@ export class Story {
   }
 
   facts(atMs: number, endMs = atMs, quietMs = 1000): CheckInput {
-    const at: Micros = micros(atMs)
+    const at: Micros = msToMicros(atMs)
     return {
       protocol: this.protocol,
       plan: { script: [], nodes: [] },
       at,
-      endsAt: micros(endMs),
-      quiet: micros(quietMs),
+      endsAt: msToMicros(endMs),
+      quiet: msToMicros(quietMs),
       dividedAt: this.dividedAt,
       nodes: [...this.#nodes.values()],
       underWay: [],
@@ -194,9 +194,9 @@ export class Story {
   }
 }
 
-export const copy = (op: string, fate: CopyState = 'committed', key = 'k'): Copy => ({
+export const copy = (op: string, fate: CopyState = 'committed', key = 'k'): ReplicaEntry => ({
   key,
   value: op,
   op,
-  fate,
+  state: fate,
 })

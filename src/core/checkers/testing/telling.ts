@@ -1,5 +1,5 @@
 import type { Value } from '../../engine/protocol.ts'
-import { micros } from '../../engine/protocol.ts'
+import { msToMicros } from '../../engine/protocol.ts'
 import type { Call, History, Initial, ModelName } from '../history.ts'
 
 /** A history told by hand. */
@@ -49,6 +49,6 @@ function callOf(id: string, told: Told, startMs: number, endMs: number): Call {
     id,
     start: startMs,
     end: isKnown ? endMs : Infinity,
-    when: { unit: 'us', start: micros(startMs), ...(isKnown && { end: micros(endMs) }) },
+    when: { unit: 'us', start: msToMicros(startMs), ...(isKnown && { end: msToMicros(endMs) }) },
   }
 }

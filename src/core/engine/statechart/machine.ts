@@ -1,63 +1,59 @@
 import { createMachine, enqueueActions } from 'xstate'
 import type { AnyStateMachine } from 'xstate'
 
-/** What is left for the caller to carry out. */
-export interface Effect {
+/** A side effect that a state machine requests and the caller executes. */
+export interface MachineEffect {
   readonly type: string
   readonly params?: unknown
 }
 
-/** What whoever decides is given for it. */
-export interface Deciding {
-  /** Makes the next context: the present one with one or two patches on it. */
-  patched(context: object, patch: object, more?: object): object
-  /** These effects are wanted next, in order. */
-  ask(effects: readonly Effect[]): void
+export interface ActionApi {
+  /** Returns a copy of `context` with one or two patches applied. */
+  patchContext(context: object, patch: object, extraPatch?: object): object
+  /** Appends effects to the output of the current step. */
+  emit(effects: readonly MachineEffect[]): void
 }
 
-interface Happening {
+interface MachineEvent {
   readonly type: string
 }
 
-/** Decides all at once: gives the next context, which is the present one if nothing changes, and asks for the effects. */
-export type Decide = (context: object, event: Happening, deciding: Deciding) => object
+/** A statechart action. Emits effects and returns the next context, or the same object if nothing changed. */
+export type ActionHandler = (context: object, event: MachineEvent, api: ActionApi) => object
 
-type Rules<Rule> = Readonly<Record<string, Rule>>
+type Named<T> = Readonly<Record<string, T>>
 
-/** A machine from its chart, and the rules that the chart names as actions and guards. */
-export function machineOf(
+/** Builds an XState machine from a chart and the implementations of its named actions and guards. */
+export function buildMachine(
   chart: object,
-  actions: Rules<Decide>,
-  guards: Rules<(context: object, event: Happening) => unknown> = {},
+  actions: Named<ActionHandler>,
+  guards: Named<(context: object, event: MachineEvent) => unknown> = {},
 ): AnyStateMachine {
   return createMachine({ context: {}, ...chart }, {
-    actions: mapped(actions, deciding),
-    guards: mapped(
+    actions: mapValues(actions, toXStateAction),
+    guards: mapValues(
       guards,
       (guard) =>
-        ({ context, event }: { context: object; event: Happening }) =>
+        ({ context, event }: { context: object; event: MachineEvent }) =>
           guard(context, event),
     ),
   } as never)
 }
 
-const mapped = <Rule, Made>(rules: Rules<Rule>, make: (rule: Rule) => Made) =>
-  Object.fromEntries(Object.entries(rules).map(([name, rule]) => [name, make(rule)]))
+const mapValues = <T, U>(record: Named<T>, transform: (value: T) => U) =>
+  Object.fromEntries(Object.entries(record).map(([name, value]) => [name, transform(value)]))
 
-/**
- * The action that does what `decide` comes to. XState has it enqueued piece by piece; the stepper, which finds `decide` on the action,
- * takes the whole, in half the time.
- */
-const deciding = (decide: Decide) =>
+/** Wraps a handler as an XState action. `Stepper` calls the attached `handler` directly, for speed. */
+const toXStateAction = (handler: ActionHandler) =>
   Object.assign(
     enqueueActions(({ context, event, enqueue }) => {
-      const effects: Effect[] = []
-      const next = decide(context, event, {
-        patched: (...parts) => Object.assign({}, ...parts),
-        ask: (more) => effects.push(...more),
+      const effects: MachineEffect[] = []
+      const next = handler(context, event, {
+        patchContext: (...parts) => Object.assign({}, ...parts),
+        emit: (emitted) => effects.push(...emitted),
       })
       if (next !== context) enqueue.assign(() => next)
       for (const effect of effects) enqueue(effect)
     }),
-    { decide },
+    { handler },
   )

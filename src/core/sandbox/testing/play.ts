@@ -1,6 +1,6 @@
 import type { Protocol } from '../../engine/protocol.ts'
-import { makePlan } from '../../engine/plan.ts'
-import { mistakesIn } from '../../engine/user-program.ts'
+import { createPlan } from '../../engine/plan.ts'
+import { getProgramCrashes } from '../../engine/user-program.ts'
 import type { Scenario } from '../../engine/scenario.ts'
 import { Simulation } from '../../engine/simulation.ts'
 import type { TraceEvent } from '../../engine/trace.ts'
@@ -12,7 +12,7 @@ export { scenarioOf }
 
 export async function play(text: string, more: Partial<Scenario> = {}) {
   const protocol: Protocol = await openProgram(text)
-  const plan = makePlan(scenarioOf(text, more), protocol, undefined, unlimitedBudget)
+  const plan = createPlan(scenarioOf(text, more), protocol, undefined, unlimitedBudget)
   const trace: TraceEvent[] = []
   const simulation = new Simulation(plan, { trace })
   simulation.runTo(plan.endsAt)
@@ -20,7 +20,7 @@ export async function play(text: string, more: Partial<Scenario> = {}) {
     protocol,
     simulation,
     trace,
-    mistakes: mistakesIn(trace).map(({ line, text: what }) => `${line}: ${what}`),
+    mistakes: getProgramCrashes(trace).map(({ line, text: what }) => `${line}: ${what}`),
     notes: trace.flatMap((each) => (each.kind === 'note' && each.note === 'said' ? [each.values['text']] : [])),
   }
 }

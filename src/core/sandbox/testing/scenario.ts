@@ -1,4 +1,4 @@
-import { programmed } from '../../engine/user-program.ts'
+import { toProgramFields } from '../../engine/user-program.ts'
 import type { Scenario } from '../../engine/scenario.ts'
 
 /** One server and a second, unless `more` says otherwise. */
@@ -15,5 +15,5 @@ export const scenarioOf = (text: string, more: Partial<Scenario> = {}): Scenario
   script: [],
   expect: [],
   ...more,
-  ...programmed(text),
+  ...toProgramFields(text),
 })

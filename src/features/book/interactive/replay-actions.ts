@@ -1,4 +1,4 @@
-import { micros } from '../../../core/engine/protocol.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 
 /** Does to a fresh player what was done to another, each act at its time, and puts it at the same moment. */
@@ -9,7 +9,7 @@ export function doAgain(done: Player, fresh: Player): void {
   for (const [i, script] of scripts.slice(1).entries()) {
     const lines = script.filter((line) => !scripts[i]?.includes(line))
     if (!lines[0]) continue
-    fresh.seek(micros(lines[0].atMs))
+    fresh.seek(msToMicros(lines[0].atMs))
     fresh.act(...lines)
   }
   fresh.seek(done.getState().at)

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { stopSchema } from '../../../core/engine/scenario.ts'
-import { count, fewOf, number, type Frozen } from '../../../core/engine/schema.ts'
+import { countSchema, shortListSchema, numberSchema, type DeepReadonly } from '../../../core/engine/schema.ts'
 import type { Lecturer } from '../../../runtime/classroom/lecturer.ts'
 import { parsed } from '../../../runtime/classroom/messages.ts'
 import { partSchema } from '../../../runtime/lecture/lecture.ts'
@@ -11,35 +11,36 @@ import type { Login } from '../connection.ts'
 /** What the lecturer's tab keeps for a reload: phones that sleep or have gone state nothing again. */
 
 const byPhone = <Value extends v.GenericSchema>(value: Value) =>
-  v.array(v.tuple([number, v.array(v.tuple([v.string(), value]))]))
+  v.array(v.tuple([numberSchema, v.array(v.tuple([v.string(), value]))]))
 
 const keptSchema = v.strictObject({
   isCountingHands: v.boolean(),
   asked: v.array(
     v.strictObject({
-      id: number,
+      id: numberSchema,
       /** The fingerprint of the lecture that it was asked in, and the place of the part. */
-      lecture: v.optional(number),
-      part: count,
+      lecture: v.optional(numberSchema),
+      part: countSchema,
       stop: stopSchema,
-      hands: fewOf(count),
+      hands: shortListSchema(countSchema),
       /** The hall has seen the answer: going back to the question does not open the vote again. */
       isClosed: v.boolean(),
     }),
   ),
-  exercises: v.array(v.strictObject({ id: number, part: partSchema })),
-  votes: byPhone(count),
-  handIns: byPhone(v.strictObject({ link: v.string(), receipt: number })),
+  exercises: v.array(v.strictObject({ id: numberSchema, part: partSchema })),
+  votes: byPhone(countSchema),
+  handIns: byPhone(v.strictObject({ link: v.string(), receipt: numberSchema })),
   /** Left out: no room is open. */
   room: v.optional(
-    v.strictObject({ secret: v.pipe(v.string(), v.regex(/^[\w-]{43}$/)), turn: number, isOwn: v.boolean() }),
+    v.strictObject({ secret: v.pipe(v.string(), v.regex(/^[\w-]{43}$/)), turn: numberSchema, isOwn: v.boolean() }),
   ),
 })
 
-export type Kept = Frozen<v.InferOutput<typeof keptSchema>>
+export type Kept = DeepReadonly<v.InferOutput<typeof keptSchema>>
 export type Asked = Kept['asked'][number]
 
-export const readKept = (text: string | null): Kept | undefined => parsed(keptSchema, text ?? '', inputLimits.workBytes)
+export const readKept = (text: string | null): Kept | undefined =>
+  parsed(keptSchema, text ?? '', inputLimits.workFileBytes)
 
 export const entriesOf = <Value>(all: ReadonlyMap<number, ReadonlyMap<string, Value>>) =>
   [...all].map(([id, phones]): [number, [string, Value][]] => [id, [...phones]])
@@ -59,7 +60,7 @@ const forGood = webStorageItem('localStorage', 'faultline.broker')
 
 /** Never that of another broker: a copy of the page on the same host may name one. */
 export function loginAt(broker: string): Login | undefined {
-  const kept = parsed(loginSchema, forTab.read() ?? forGood.read() ?? '', inputLimits.paragraph)
+  const kept = parsed(loginSchema, forTab.read() ?? forGood.read() ?? '', inputLimits.paragraphChars)
   return kept?.url === broker ? { username: kept.username, password: kept.password } : undefined
 }
 

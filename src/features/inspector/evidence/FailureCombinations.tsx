@@ -1,4 +1,4 @@
-import { micros } from '../../../core/engine/protocol.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
 import { listOf, nameOf } from '../../../view-model/scene/display-names.ts'
 import { isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
 import { countText } from '../../../view-model/narration/counterfactual/phrases.ts'
@@ -29,7 +29,7 @@ export function FailureCombinations() {
     strings[isFatal ? 'fatalWay' : 'harmlessWay']({ servers: listOf(dead.map((id) => nameOf(run.plan, id))) })
   const play = (way: FailureCombination) => {
     player.editScript(scriptWith(all, way))
-    player.seek(micros(lines[0]?.atMs ?? 0) - run.plan.pace * BEFORE_MS)
+    player.seek(msToMicros(lines[0]?.atMs ?? 0) - run.plan.pace * BEFORE_MS)
     player.play()
   }
   return (

@@ -1,4 +1,4 @@
-import { millis } from '../../../core/engine/protocol.ts'
+import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { InFlightMessage } from '../../../core/engine/world.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { dropLine } from '../../../ui/stage/input/intervention-builders.ts'
@@ -72,7 +72,7 @@ function OneFlight({ birth, when, pill }: Shown) {
 function flightsAt(player: Player) {
   const { at } = player.getState()
   const { plan } = player.run()
-  const { flights } = player.world()
+  const { inFlight: flights } = player.world()
   const kinds = new Map<string, Shown[]>()
   for (const flight of flights.slice(0, MOST)) {
     const pill = pillText(plan.protocol, flight.message, (id) => nameOf(plan, id))
@@ -85,12 +85,12 @@ function flightsAt(player: Player) {
 }
 
 function viewOf(flight: InFlightMessage, at: number, pill: string) {
-  return { birth: flight.birth, pill, when: whenText(flight, at) }
+  return { birth: flight.messageId, pill, when: whenText(flight, at) }
 }
 
 function whenText({ heldAt, isBlocked, arrivesAt }: InFlightMessage, at: number): string {
   if (isBlocked) return strings.blocked()
   if (heldAt !== undefined) return strings.held()
-  const left = Math.max(0, millis(arrivesAt - at))
+  const left = Math.max(0, microsToMs(arrivesAt - at))
   return strings.dueIn({ ms: left.toFixed(left < 10 ? 1 : 0) })
 }

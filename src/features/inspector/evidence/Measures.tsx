@@ -21,7 +21,7 @@ export function Measures() {
           {measures.map(([name, value]) => (
             <tr key={name} className="border-b border-line">
               <th scope="row" className="py-1.5 text-start font-normal">
-                {measureText(name, protocol.measures)}
+                {measureText(name, protocol.metrics)}
               </th>
               <td className="py-1.5 text-end font-mono">{numberText(value)}</td>
             </tr>

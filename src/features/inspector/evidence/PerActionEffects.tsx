@@ -1,5 +1,5 @@
 import { getUserEditsUpTo } from '../../../core/engine/user-edits.ts'
-import { micros } from '../../../core/engine/protocol.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
 import { sentencesOf } from '../../../view-model/narration/counterfactual/sentences.ts'
 import { openQuestions } from '../../../runtime/player/stops.ts'
 import { useEach } from '../../../ui/timeline/counterfactual/useCounterfactual.ts'
@@ -27,9 +27,9 @@ function Acts() {
   const moments = findings.flatMap((finding, place) => {
     const act = acts[place]
     if (!act) return []
-    const at = micros(act.line.atMs)
+    const at = msToMicros(act.intervention.atMs)
     const { now, without } = sentencesOf(finding, plan, moment.at >= plan.endsAt)
-    const did = didTextAt(act, run, moment, sent?.includes(act.line) === true)
+    const did = didTextAt(act, run, moment, sent?.includes(act.intervention) === true)
     return [
       {
         key: `${place} ${at}`,

@@ -7,7 +7,7 @@ import { useView } from '../../../ui/state/usePlayer.ts'
 import { outcomeOf, quoted } from '../../lesson/outcome.ts'
 import { Moments } from './Moments.tsx'
 import { strings } from './strings.ts'
-import { micros, type Micros } from '../../../core/engine/protocol.ts'
+import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import { beatsOf } from '../../../runtime/player/pace.ts'
 
@@ -72,9 +72,9 @@ const MOST = 7
  */
 function whatHappened(plan: Plan) {
   const beats = beatsOf(plan)
-  const acts = new Set<Micros>(plan.script.map(({ atMs }) => micros(atMs)))
+  const acts = new Set<Micros>(plan.script.map(({ atMs }) => msToMicros(atMs)))
   const question = (plan.scenario.stops ?? []).find(({ ask }) => ask !== undefined)?.when
-  const asked = typeof question === 'number' ? beats.findLast(({ at }) => at <= micros(question)) : undefined
+  const asked = typeof question === 'number' ? beats.findLast(({ at }) => at <= msToMicros(question)) : undefined
   const weight = (beat: (typeof beats)[number]): number =>
     beat.isBroken ? 3 : acts.has(beat.at) ? 2 : beat === asked ? 1 : 0
   const kept = new Set(beats.toSorted((a, b) => weight(b) - weight(a)).slice(0, MOST))

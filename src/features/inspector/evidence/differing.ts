@@ -1,5 +1,5 @@
 import type { Verdict } from '../../../core/checkers/verdict.ts'
-import { micros } from '../../../core/engine/protocol.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import { brokenText } from '../../../view-model/scene/display-names.ts'
 import { durationText } from '../../../view-model/scene/units.ts'
@@ -36,7 +36,7 @@ export function rowsOf({ broken, measured }: CounterfactualDiff, plan: Plan, isO
   })
   return [
     ...measured.map(({ measure, yours, story }) => ({
-      what: names[measure]?.() ?? measureName(measure, plan.protocol.measures),
+      what: names[measure]?.() ?? measureName(measure, plan.protocol.metrics),
       yours: amount(measure, yours),
       story: amount(measure, story),
     })),
@@ -53,5 +53,5 @@ export function rowsOf({ broken, measured }: CounterfactualDiff, plan: Plan, isO
 
 function amountText(measure: string, value: number, { protocol }: Plan): string {
   if (measure === 'leaderlessMs' && value === 0) return strings.never()
-  return measure.endsWith('Ms') ? durationText(micros(value), protocol) : numberText(value)
+  return measure.endsWith('Ms') ? durationText(msToMicros(value), protocol) : numberText(value)
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { loadScenario } from '../../../content/scenario-registry.ts'
 import { loadProtocol } from '../../../content/protocol-registry.ts'
-import { micros } from '../../../core/engine/protocol.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
 import { Run } from '../../../runtime/run.ts'
 import { groupsOf, rangeText } from './groups.ts'
 import { ledgerOf } from '../../../view-model/narration/ledger.ts'
@@ -9,8 +9,8 @@ import { ledgerOf } from '../../../view-model/narration/ledger.ts'
 async function groupsAt(id: string, ms: number): Promise<readonly string[]> {
   const scenario = await loadScenario(id)
   const run = Run.create(scenario, await loadProtocol(scenario.protocol))
-  run.timeline.advanceTo(micros(ms))
-  return groupsOf(ledgerOf(run, run.timeline.momentAt(micros(ms)))).map(
+  run.timeline.advanceTo(msToMicros(ms))
+  return groupsOf(ledgerOf(run, run.timeline.momentAt(msToMicros(ms)))).map(
     ({ who, what, rows, words, where }) => `${who} ${what} (${rows.length}): ${words}, ${where}`,
   )
 }

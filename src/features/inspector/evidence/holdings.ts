@@ -1,7 +1,7 @@
 import type { WriteFate } from '../../../core/checkers/write-status.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { hiddenAt } from '../../../runtime/player/spoilers.ts'
-import type { Collection, State } from '../../../core/engine/visuals.ts'
+import type { Collection, ItemState } from '../../../core/engine/visuals.ts'
 import { nameOf } from '../../../view-model/scene/display-names.ts'
 import { marksOf, placesOf } from '../../../view-model/scene/node-face.ts'
 import { requestText } from '../../../view-model/scene/requests.ts'
@@ -24,7 +24,7 @@ export interface Holder {
   readonly name: string
   readonly isDown: boolean
   /** One a span, as its log has it; undefined: it has nothing of it. */
-  readonly has: readonly (State | undefined)[]
+  readonly has: readonly (ItemState | undefined)[]
 }
 
 export interface Holdings {
@@ -42,11 +42,11 @@ interface Building extends Span {
 export function holdingsAt(player: Player): Holdings | undefined {
   const run = player.run()
   const { plan } = run
-  const servers = player.world().nodes.flatMap(({ now, client }) => (client ? [] : [now]))
+  const servers = player.world().nodes.flatMap(({ state: now, client }) => (client ? [] : [now]))
   const hidden = hiddenAt(player)
   const seen = servers.filter(({ id }) => !hidden.nodes.has(id))
   const keepsLog = servers.some((node) =>
-    placesOf(plan.protocol, node).some(({ key, things }) => key === 'log' && things.length > 0),
+    placesOf(plan.protocol, node).some(({ key, items: things }) => key === 'log' && things.length > 0),
   )
   if (!keepsLog) return undefined
   const fates = run.fatesAt(player.getState().moment)
@@ -61,7 +61,7 @@ export function holdingsAt(player: Player): Holdings | undefined {
     if (!of || of.on.length + of.aside.length === 0) continue
     // Who has it lies on the stage; that it is in danger may be what is asked.
     const fate = of.fate === 'atRisk' && isAsking(player) ? 'kept' : of.fate
-    const has = logs.map(({ node, states }): State | undefined => {
+    const has = logs.map(({ node, states }): ItemState | undefined => {
       if (!of.on.includes(node.id) && !of.aside.includes(node.id)) return undefined
       return states.get(op.id) ?? (of.on.includes(node.id) || node.up === 'down' ? 'plain' : 'out')
     })
@@ -87,11 +87,11 @@ export function holdingsAt(player: Player): Holdings | undefined {
 }
 
 /** As the stage draws it: what lies in several places counts in the first. */
-const statesIn = (places: readonly Collection[]): ReadonlyMap<string, State> =>
+const statesIn = (places: readonly Collection[]): ReadonlyMap<string, ItemState> =>
   new Map(
     places
       .toReversed()
-      .flatMap(({ things }) =>
+      .flatMap(({ items: things }) =>
         things.flatMap(({ op, state = 'plain' }) => (op === undefined ? [] : [[op, state] as const])),
       ),
   )

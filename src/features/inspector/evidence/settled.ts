@@ -1,4 +1,4 @@
-import { micros, type Micros } from '../../../core/engine/protocol.ts'
+import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { endOf } from './groups.ts'
 import { ledgerOf, type LedgerRow } from '../../../view-model/narration/ledger.ts'
@@ -18,7 +18,8 @@ const stood = new WeakMap<Player, Micros>()
 export function isFresh(calledAt: Micros, player: Player): boolean {
   const { status, at: now } = player.getState()
   if (status !== 'playing') stood.set(player, now)
-  const isNew = calledAt > (stood.get(player) ?? 0) && now - calledAt < micros(player.run().plan.pace * FRESH_SECONDS)
+  const isNew =
+    calledAt > (stood.get(player) ?? 0) && now - calledAt < msToMicros(player.run().plan.pace * FRESH_SECONDS)
   return status === 'playing' && isNew
 }
 

@@ -19,7 +19,7 @@ export function NodeDetails() {
   const select = useUi((ui) => ui.select)
   const selected = useUi(({ selection }) => (selection?.kind === 'node' ? selection.id : undefined))
   const { nodes, summary } = useView(() => ({
-    nodes: player.world().nodes.map(({ now }) => ({ id: now.id, name: nameOf(player.run().plan, now.id) })),
+    nodes: player.world().nodes.map(({ state: now }) => ({ id: now.id, name: nameOf(player.run().plan, now.id) })),
     summary: selected === undefined ? undefined : summaryOf(player, selected),
   }))
   return (

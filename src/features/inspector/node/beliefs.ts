@@ -18,21 +18,21 @@ export function beliefsOf(player: Player, id: NodeId): readonly Belief[] {
   const run = player.run()
   const { plan } = run
   const world = player.world()
-  const view = world.nodes.find(({ now }) => now.id === id)
-  if (!view || view.client || view.now.up === 'down') return []
-  const names = (nodes: readonly NodeView[]) => listOf(nodes.map(({ now }) => nameOf(plan, now.id)))
-  const servers = world.nodes.filter(({ now, client }) => !client && now.id !== id)
-  const leaders = servers.filter(({ now }) => now.up !== 'down' && faceOf(plan.protocol, now).kind === 'leader')
+  const view = world.nodes.find(({ state: now }) => now.id === id)
+  if (!view || view.client || view.state.up === 'down') return []
+  const names = (nodes: readonly NodeView[]) => listOf(nodes.map(({ state: now }) => nameOf(plan, now.id)))
+  const servers = world.nodes.filter(({ state: now, client }) => !client && now.id !== id)
+  const leaders = servers.filter(({ state: now }) => now.up !== 'down' && faceOf(plan.protocol, now).kind === 'leader')
   const beliefs: Belief[] = []
 
   // Whoever was appointed leads nobody whom others could lead too.
-  if (faceOf(plan.protocol, view.now).kind === 'leader' && plan.protocol.leaderTitle !== null) {
+  if (faceOf(plan.protocol, view.state).kind === 'leader' && plan.protocol.leaderTitle !== null) {
     const isWrong = leaders.length > 0
     const truth = isWrong ? strings.soDo({ count: leaders.length, who: names(leaders) }) : strings.itAlone()
     beliefs.push({ belief: strings.iLead(), truth, isWrong })
   }
 
-  const cutOff = servers.filter(({ now }) => isCut(id, now.id, world) || isCut(now.id, id, world))
+  const cutOff = servers.filter(({ state: now }) => isCut(id, now.id, world) || isCut(now.id, id, world))
   if (cutOff.length > 0) {
     beliefs.push({ belief: strings.wayTo({ who: names(cutOff) }), truth: strings.isCut(), isWrong: false })
   }

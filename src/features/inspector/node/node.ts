@@ -39,10 +39,10 @@ export function summaryOf(player: Player, id: string): NodeSummary | undefined {
   const { plan } = player.run()
   const { at } = player.getState()
   const world = player.world()
-  const view = world.nodes.find(({ now }) => now.id === id)
+  const view = world.nodes.find(({ state: now }) => now.id === id)
   if (!view) return undefined
   const isProgram = plan.protocol.source !== undefined && !view.client
-  const { now, clock, timers } = view
+  const { state: now, clock, timers } = view
   const face = faceOf(plan.protocol, now)
   const { epoch } = face
   const clockFacts = [
@@ -77,7 +77,7 @@ export function summaryOf(player: Player, id: string): NodeSummary | undefined {
 /** What lies on it, place by place: `Log: 1–51, confirmed; 52–61, told OK, gone`. */
 export function holdingsOf(player: Player, id: string): readonly string[] {
   const { plan } = player.run()
-  const now = player.world().nodes.find((node) => node.now.id === id)?.now
+  const now = player.world().nodes.find((node) => node.state.id === id)?.state
   if (!now) return []
   return placesOf(plan.protocol, now).flatMap((place) =>
     pilesOf([place], new Map(), (each) => nameOf(plan, each)).map(({ name, bundles }) =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { fromArray } from '../../../core/engine/chunked-list.ts'
+import { toChunkedList } from '../../../core/engine/chunked-list.ts'
 import { shortText } from './node.ts'
 
 test('a part of a state fits a row', () => {
@@ -12,8 +12,8 @@ test('a part of a state fits a row', () => {
     'none',
     'n1, n2',
   ])
-  expect(shortText(fromArray([1]))).toBe('1 entry')
-  expect(shortText(fromArray(Array.from({ length: 100 }, (_, i) => i)))).toBe('100 entries')
+  expect(shortText(toChunkedList([1]))).toBe('1 entry')
+  expect(shortText(toChunkedList(Array.from({ length: 100 }, (_, i) => i)))).toBe('100 entries')
   expect(shortText(Array.from({ length: 100 }, () => 'entry'))).toBe('100 entries')
   expect(shortText({ index: 2, term: 3 })).toBe('index 2, term 3')
   expect(shortText({ text: 'x'.repeat(200) })).toHaveLength(48)

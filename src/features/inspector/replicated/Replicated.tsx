@@ -7,7 +7,7 @@ import { useUi, type Selection } from '../../../ui/state/ui-store.ts'
 import type { Column, Matrix } from './matrix.ts'
 import { useGridWalk } from './useGridWalk.ts'
 import { strings } from './strings.ts'
-import { type Item, contentOf } from '../../../core/engine/visuals.ts'
+import { type Item, getItemContent } from '../../../core/engine/visuals.ts'
 import { named } from '../../../view-model/scene/node-face.ts'
 import { translate } from '../../../lib/i18n.ts'
 
@@ -242,7 +242,7 @@ function boxLook({ state = 'plain', op }: Item, dangers: GridRowProps['dangers']
 
 /** A cell in words, and what has become of the promise that its client was given. */
 export function cellText(
-  { says: whole, text, op }: Item,
+  { description: whole, text, op }: Item,
   dangers: Readonly<Record<string, Danger>>,
   nameIn: (id: string) => string,
 ): string {
@@ -260,5 +260,5 @@ const fitted = (text: string): string => (text.length > LONGEST ? `…${text.sli
 export function cellBrief({ version, ...cell }: Item, nameIn: (id: string) => string): string {
   const text = fitted(named(cell.text, nameIn))
   if (typeof cell.at === 'number' || version === undefined) return text
-  return contentOf({ ...cell, text, version: named(version, nameIn) })
+  return getItemContent({ ...cell, text, version: named(version, nameIn) })
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { contentOf } from '../../../core/engine/visuals.ts'
+import { getItemContent } from '../../../core/engine/visuals.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { at, openingRun } from '../../../view-model/narration/testing/opening.ts'
 import { cellText } from './Replicated.tsx'
@@ -18,7 +18,7 @@ const seen = (ms: number) => {
 }
 const placeOf = ({ places }: Replicated, title: string) => places.find((place) => place.title === title)
 const texts = (place: Matrix | undefined) =>
-  place?.rows.map(({ cells }) => cells.map((cell) => (cell ? contentOf(cell) : '')).join(' | '))
+  place?.rows.map(({ cells }) => cells.map((cell) => (cell ? getItemContent(cell) : '')).join(' | '))
 
 test('E3: what S1 alone has is at risk while its store differs, and lost once it is set aside', () => {
   const risky = seen(8000)

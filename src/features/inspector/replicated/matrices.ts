@@ -34,21 +34,20 @@ export function replicatedAt(player: Player): Replicated {
   const hidden = hiddenAt(player).nodes
   const states = player
     .world()
-    .nodes.filter(({ now, client }) => !client && !hidden.has(now.id))
-    .map(({ now }) => now)
+    .nodes.filter(({ state: now, client }) => !client && !hidden.has(now.id))
+    .map(({ state: now }) => now)
   const held = new Map<string, Collection>()
   for (const state of states)
     for (const place of placesOf(protocol, state))
-      if (place.things.length > 0 && !held.has(place.key)) held.set(place.key, place)
+      if (place.items.length > 0 && !held.has(place.key)) held.set(place.key, place)
   // Only rows are copies of each other.
   const holderOf =
     ({ key, as }: Collection) =>
     (state: NodeState) => ({
       id: state.id,
       isDown: state.up === 'down',
-      isOwn:
-        as !== 'row' || protocol.replicates === false || protocol.keepsCopies?.(state, undefined, states) === false,
-      things: placesOf(protocol, state).find((place) => place.key === key)?.things ?? [],
+      isOwn: as !== 'row' || protocol.replicates === false || protocol.isReplica?.(state, undefined, states) === false,
+      things: placesOf(protocol, state).find((place) => place.key === key)?.items ?? [],
     })
   return {
     nodes: states.map((state) => ({

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { State, Item } from '../../../core/engine/visuals.ts'
+import type { ItemState, Item } from '../../../core/engine/visuals.ts'
 import { matrixOf, type Matrix } from './matrix.ts'
 
 /** `2·1` is an entry; with a `?` behind it it is not committed, with an `x` it was set aside. */
@@ -12,7 +12,7 @@ function log(id: string, entries: readonly string[], isDown = false) {
   }))
   return { id, isDown, isOwn: false, things }
 }
-const stateOf = (entry: string): State => (entry.endsWith('x') ? 'out' : entry.endsWith('?') ? 'open' : 'sure')
+const stateOf = (entry: string): ItemState => (entry.endsWith('x') ? 'out' : entry.endsWith('?') ? 'open' : 'sure')
 
 /** What a node of some protocol holds: a store, a set, or what it has seen of each node. */
 function held(id: string, columns: Readonly<Record<string, string | number>>, isDown = false) {

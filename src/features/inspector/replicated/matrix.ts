@@ -1,4 +1,4 @@
-import { contentOf, type Item } from '../../../core/engine/visuals.ts'
+import { getItemContent, type Item } from '../../../core/engine/visuals.ts'
 import { byName } from '../../../ui/browser/natural-sort.ts'
 
 /** What all nodes hold, aligned: a row a node, in each column what is to be the same. Knows neither React nor the run. */
@@ -103,7 +103,7 @@ function align<At extends number | string>(
       return {
         isDown,
         isOwn,
-        content: thing && (isOwn || thing.state !== 'out') ? contentOf(thing) : undefined,
+        content: thing && (isOwn || thing.state !== 'out') ? getItemContent(thing) : undefined,
       }
     })
     return {

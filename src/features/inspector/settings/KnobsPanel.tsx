@@ -3,7 +3,7 @@ import { translate } from '../../../lib/i18n.ts'
 import { strings } from './strings.ts'
 import { usePlayer, usePlayerState, useView } from '../../../ui/state/usePlayer.ts'
 import { change } from './change.ts'
-import { isSame } from '../../../core/engine/user-edits.ts'
+import { isJsonEqual } from '../../../core/engine/user-edits.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import { knobName } from '../../../view-model/scene/intervention-labels.ts'
 import { setThroughout, turned, withoutRule, type Suspect } from '../../../runtime/fault-search/suspect.ts'
@@ -49,6 +49,6 @@ function suspectOf(
     return config.rules[name] === false ? { suspect: withoutRule(name), name: translate(rule.title) } : undefined
   const knob = protocol.knobs[name]
   const [value, before] = [config[name], story.knobs?.[name] ?? knob?.default]
-  if (!knob || isSame(value, before)) return undefined
+  if (!knob || isJsonEqual(value, before)) return undefined
   return { suspect: turned(name, value, before), name: knobName(knob) }
 }

@@ -107,7 +107,7 @@ export function LecturePage({ onStart }: LecturePageProps) {
   )
 }
 
-const LONGEST = inputLimits.line
+const LONGEST = inputLimits.lineChars
 
 /** What the lecture is called, and how long it takes. */
 function Head() {

@@ -24,7 +24,7 @@ interface UnfoldedProps {
   readonly onFold: () => void
 }
 
-const NOTE_LONGEST = inputLimits.paragraph
+const NOTE_LONGEST = inputLimits.paragraphChars
 
 /** All that can be changed of a part without its stage: what it says and asks, what belongs to the lecture, and a note. */
 export function PartDetails({ place, title, onFold }: UnfoldedProps) {

@@ -23,7 +23,7 @@ interface GoalFormProps {
   readonly onChange: (goal: Goal) => void
 }
 
-const LONGEST = inputLimits.line
+const LONGEST = inputLimits.lineChars
 const FAULTS = [0, 1, 2, 3, 4, 5]
 const select = 'h-11 min-w-0 max-w-full rounded-cell border-[1.5px] border-border bg-bg px-2 text-16 font-normal'
 
@@ -71,7 +71,7 @@ export function GoalForm({ goal, judges, onChange }: GoalFormProps) {
           <optgroup label={strings.measured()}>
             {Object.keys(judges.measures).map((id) => (
               <option key={id} value={`measure ${id}`}>
-                {measureText(id, judges.protocol.measures)}
+                {measureText(id, judges.protocol.metrics)}
               </option>
             ))}
           </optgroup>

@@ -47,7 +47,7 @@ export function sentenceOf(reached: GoalSpec, { verdicts, protocol }: Judges): s
   if (!wish) return ''
   if (isMeasured(wish))
     return measured[wish.kind]({
-      measure: measureText(wish.id, protocol.measures),
+      measure: measureText(wish.id, protocol.metrics),
       wanted: wish.amount,
     })
   const promise = translate(verdicts.find(({ check }) => check === wish.id)?.title ?? wish.id)

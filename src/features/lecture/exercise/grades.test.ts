@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { loadScenario } from '../../../content/scenario-registry.ts'
-import { makePlan } from '../../../core/engine/plan.ts'
+import { createPlan } from '../../../core/engine/plan.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { loadProtocol } from '../../../content/protocol-registry.ts'
 import { playDone } from '../../../runtime/exercise-grading/grade.ts'
@@ -9,7 +9,7 @@ import { marksOf, sortedByName } from './grades.ts'
 
 const scenario = await loadScenario('E3')
 const protocol = await loadProtocol(scenario.protocol)
-const given = makePlan(scenario, protocol)
+const given = createPlan(scenario, protocol)
 const { reached: goal = { expect: [] }, solution = [] } = scenario.lesson ?? {}
 
 function handedIn(name: string, changes: Partial<Scenario>): Row {

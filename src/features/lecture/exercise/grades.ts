@@ -1,4 +1,4 @@
-import { type Plan, makePlan } from '../../../core/engine/plan.ts'
+import { type Plan, createPlan } from '../../../core/engine/plan.ts'
 import type { Alike, Row } from '../../../runtime/exercise-grading/submissions.ts'
 import { byName } from '../../../ui/browser/natural-sort.ts'
 import { addressOf } from '../../share/site.ts'
@@ -91,7 +91,7 @@ export function accountOf({ judgement, times, beside }: Row, alike: Alike, given
 
 /** Act by act, and setting by setting. */
 export function doneText(done: Partial<Done>, given: Plan): string {
-  const plan = makePlan({ ...given.scenario, ...done }, given.protocol)
+  const plan = createPlan({ ...given.scenario, ...done }, given.protocol)
   const differences = settingDifferences(given, plan).map(({ what, a, b }) =>
     b === compared.absent() ? strings.without({ what, act: a }) : strings.didSo({ what, act: b }),
   )

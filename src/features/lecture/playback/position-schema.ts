@@ -1,7 +1,7 @@
 import * as v from 'valibot'
-import { wholeFrom } from '../../../core/engine/schema.ts'
+import { integerRangeSchema } from '../../../core/engine/schema.ts'
 
-const whole = wholeFrom(0, Number.MAX_SAFE_INTEGER)
+const whole = integerRangeSchema(0, Number.MAX_SAFE_INTEGER)
 const answer = v.union([whole, v.literal('skip')])
 
 /** The position in a lecture, as sent to other windows and as stored across a reload. */

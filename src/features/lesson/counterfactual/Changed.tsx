@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { getUserEditsUpTo, isAsToldButForOne } from '../../../core/engine/user-edits.ts'
-import { micros } from '../../../core/engine/protocol.ts'
+import { getUserEditsUpTo, hasExactlyOneEdit } from '../../../core/engine/user-edits.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { Stop } from '../../../core/engine/scenario.ts'
 import type { Moment } from '../../../core/engine/timeline.ts'
 import { reignsUpTo } from '../../../view-model/narration/counterfactual/observable-state.ts'
@@ -41,7 +41,7 @@ export function Changed() {
   const change = useChange()?.finding
   const found = useView(() => change && recounted(change, run, player.getState().moment))
   const isPast = useView(() => found !== undefined && !isSoUntilRead(found, player))
-  const leaders = useView(() => reignsUpTo(run, player.getState().moment).at(-1)?.who)
+  const leaders = useView(() => reignsUpTo(run, player.getState().moment).at(-1)?.leaders)
   const finding = isPast ? undefined : found
   const [question] = openQuestions(plan, player.session())
   // What is so all the same would answer what the story still asks.
@@ -51,21 +51,21 @@ export function Changed() {
   const came = useView(() => (expected ? cameSo(expected, player) : ''))
   const guessed = useOutcome()
   const work = useWorkspace()
-  const isSent = last !== undefined && work.sent?.includes(last.line) === true
+  const isSent = last !== undefined && work.sent?.includes(last.intervention) === true
   const isGoal = useGoal() !== undefined
   const isReached = useView(() => {
     const standing = isGoal && standingOf(work)
     return standing && standing.kind === 'attempt' && standing.state === 'reached'
   })
   const hasBroken = (moment: Moment) =>
-    standingAt(run, moment).broken.some(({ since = 0 }) => since > micros(last?.line.atMs ?? 0))
+    standingAt(run, moment).broken.some(({ since = 0 }) => since > msToMicros(last?.intervention.atMs ?? 0))
   const isNews = useView(() => hasBroken(state.moment))
   const said = bandOf({
     did: last ? didTextAt(last, run, state.moment, isSent) : '',
     finding,
     change: shown && sentencesOf(shown, plan, state.at >= plan.endsAt),
     caption,
-    isOnlyAct: isAsToldButForOne(plan, state.at),
+    isOnlyAct: hasExactlyOneEdit(plan, state.at),
     isNews,
     hasQuestion: question !== undefined,
     isGoal,
@@ -88,7 +88,7 @@ export function Changed() {
     <CaptionBox
       tone={band.tone}
       isNew={isBroken ? band.isNew : isFresh}
-      act={isBroken || !last ? undefined : last.isTakenAway ? 'undo' : icons[last.line.do]}
+      act={isBroken || !last ? undefined : last.isRemoved ? 'undo' : icons[last.intervention.do]}
       over={band.over}
       text={band.text}
       action={<WaysBack />}

@@ -22,7 +22,7 @@ export function StoryOrYours() {
   const name =
     acts.length === 0 && isFixed(run, work)
       ? strings.fix
-      : acts.length > 0 && acts.every(({ line }) => work.sent?.includes(line))
+      : acts.length > 0 && acts.every(({ intervention: line }) => work.sent?.includes(line))
         ? strings.sentRun
         : strings.yours
   return (

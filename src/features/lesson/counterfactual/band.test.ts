@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { loadScenario } from '../../../content/scenario-registry.ts'
-import { isAsToldButForOne } from '../../../core/engine/user-edits.ts'
+import { hasExactlyOneEdit } from '../../../core/engine/user-edits.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { applyVariant } from '../../../core/engine/parse-scenario.ts'
 import { loadProtocol } from '../../../content/protocol-registry.ts'
@@ -138,7 +138,7 @@ test.each<[string, string, number, readonly Intervention[], boolean]>([
     ...lost,
     finding: findingAt(run, moment),
     caption: captionAt(run, moment),
-    isOnlyAct: isAsToldButForOne(run.plan, moment.at),
+    isOnlyAct: hasExactlyOneEdit(run.plan, moment.at),
   })
   expect([tone, why.includes('in the story')]).toEqual(['broken', isSo])
 })

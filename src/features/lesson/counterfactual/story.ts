@@ -1,5 +1,5 @@
 import { getUserEdits, isAuthoredRun } from '../../../core/engine/user-edits.ts'
-import { micros } from '../../../core/engine/protocol.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { RunEntry } from '../../../runtime/player/run-list.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import type { Run } from '../../../runtime/run.ts'
@@ -58,7 +58,7 @@ export function backToStory(work: Workspace): void {
   const [first] = getUserEdits(player.run().plan)
   showStory(work)
   if (!first) return
-  player.seek(micros(first.line.atMs))
+  player.seek(msToMicros(first.intervention.atMs))
   // To play on from a question is to pass it by.
   if (player.getState().status !== 'asking') player.play()
 }

@@ -1,5 +1,5 @@
 import { drawStill } from '../../../ui/stage/render-static.ts'
-import { micros, type Micros } from '../../../core/engine/protocol.ts'
+import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
 import { Run } from '../../../runtime/run.ts'
 import { thumbnail, type Thumbnail } from './thumbnail.ts'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
@@ -11,7 +11,7 @@ import { protocolOf } from '../../../content/protocol-registry.ts'
  */
 export function thumbnailOf(run: Run): Promise<Thumbnail> {
   const at = questionAt(run)
-  const veil = run.plan.scenario.beats?.find(({ hides, atMs }) => hides && micros(atMs) <= at)
+  const veil = run.plan.scenario.beats?.find(({ hides, atMs }) => hides && msToMicros(atMs) <= at)
   return drawStill(run, at, { ...thumbnail, scale: 1 }, { hidden: new Set(veil?.hides) })
 }
 
@@ -19,7 +19,7 @@ export function thumbnailOf(run: Run): Promise<Thumbnail> {
 function questionAt({ plan, timeline }: Run): Micros {
   const { stops = [] } = plan.scenario
   const when = (stops.find(({ ask }) => ask !== undefined) ?? stops[stops.length >> 1])?.when
-  if (typeof when === 'number') return micros(when)
+  if (typeof when === 'number') return msToMicros(when)
   const told = timeline.trace.filter((event) => event.kind === 'note' && event.note === when?.note)
   return told[(when?.nth ?? 1) - 1]?.at ?? Math.round(plan.endsAt / 2)
 }

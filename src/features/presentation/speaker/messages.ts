@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { isRecord } from '../../../core/engine/errors.ts'
-import { wholeFrom } from '../../../core/engine/schema.ts'
+import { integerRangeSchema } from '../../../core/engine/schema.ts'
 import type { PlayerPosition } from '../../../runtime/player/sync.ts'
 import { positionSchema } from '../../lecture/playback/position-schema.ts'
 
@@ -18,7 +18,7 @@ const messageSchema = v.variant('type', [
   v.strictObject({
     ...head,
     type: v.literal('state'),
-    turn: wholeFrom(1, Number.MAX_SAFE_INTEGER),
+    turn: integerRangeSchema(1, Number.MAX_SAFE_INTEGER),
     by: name,
     /** The name of the runs that are open, and for those who have not got them the whole work, in the format in which it is saved. */
     piece: name,

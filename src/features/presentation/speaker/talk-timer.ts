@@ -1,6 +1,6 @@
 import { join } from '../state.ts'
 import * as v from 'valibot'
-import { wholeFrom } from '../../../core/engine/schema.ts'
+import { integerRangeSchema } from '../../../core/engine/schema.ts'
 import { fromJson, webStorageItem } from '../../../ui/browser/web-storage.ts'
 
 /** The talk of this browser, which outlives every window. */
@@ -28,7 +28,7 @@ export const targetMinutesMax = 600
 const talkSchema = v.strictObject({
   lecture: v.string(),
   beganAtMs: v.pipe(v.number(), v.finite()),
-  targetMinutes: wholeFrom(1, targetMinutesMax),
+  targetMinutes: integerRangeSchema(1, targetMinutesMax),
 })
 
 /** The talk that was kept as JSON, if it is that of this lecture; its length if it is another; else one of 45 minutes. */

@@ -53,7 +53,7 @@ export function Guarantees({ pair: [a, b] }: { pair: readonly [RunEntry, RunEntr
     )
     const what = (
       <>
-        {measureText(name, a.run.plan.protocol.measures)}
+        {measureText(name, a.run.plan.protocol.metrics)}
         {isPrice && <span className="block text-13 text-muted">{strings.priceOverall()}</span>}
       </>
     )

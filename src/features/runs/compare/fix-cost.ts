@@ -1,5 +1,5 @@
 import { isAuthoredRun, isSameRun } from '../../../core/engine/user-edits.ts'
-import { makePlan } from '../../../core/engine/plan.ts'
+import { createPlan } from '../../../core/engine/plan.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { measuresAt, priceOf } from '../../../runtime/verdicts.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
@@ -37,7 +37,7 @@ export function priceIn(broken: Run, fixed: Run, { origin }: Pick<Workspace, 'or
   const price = fix && priceOf(fix, protocol, before ?? {}, after ?? {})
   if (!fix?.price || !price) return undefined
   // Written for the scenario's own run and its fix.
-  const isOwn = isAuthoredRun(broken.plan) && isSameRun(broken.plan.authored, makePlan(origin, protocol).scenario)
+  const isOwn = isAuthoredRun(broken.plan) && isSameRun(broken.plan.authored, createPlan(origin, protocol).scenario)
   if ('words' in price) return isOwn ? { text: translate(price.words) } : undefined
   const { name, unit } = price
   if (price.broken === null || price.fixed === null) return undefined
@@ -55,7 +55,7 @@ export function priceIn(broken: Run, fixed: Run, { origin }: Pick<Workspace, 'or
   const text =
     name === 'ackLatencyMs'
       ? strings.slowerWrites(values)
-      : strings.costs({ measure: measureName(name, protocol.measures), ...values })
+      : strings.costs({ measure: measureName(name, protocol.metrics), ...values })
   return { text, measured, bars: [one, other] }
 }
 

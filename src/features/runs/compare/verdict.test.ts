@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { endangeredAt } from '../../../ui/state/at-risk-writes.ts'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
 import { readerOf } from '../../../core/checkers/operations.ts'
-import { millis } from '../../../core/engine/protocol.ts'
+import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { finish, type Finished } from '../../../runtime/verdicts.ts'
 import { openPreset } from '../../../ui/state/workspace.ts'
@@ -51,7 +51,7 @@ function numbersIn({ plan, measures, world: { operations } }: Finished): readonl
   const counts = new Map<string, number>()
   const count = (what: string) => counts.set(what, (counts.get(what) ?? 0) + 1)
   for (const { client, outcome } of operations) for (const what of ['all', client, outcome]) count(what)
-  const waits = operations.map(({ calledAt, returnedAt = calledAt }) => millis(returnedAt - calledAt))
+  const waits = operations.map(({ calledAt, returnedAt = calledAt }) => microsToMs(returnedAt - calledAt))
   const settings = Object.values(plan.config)
     .flat()
     .filter((value) => typeof value === 'number')

@@ -1,4 +1,4 @@
-import { micros, type NodeId } from '../../../core/engine/protocol.ts'
+import { msToMicros, type NodeId } from '../../../core/engine/protocol.ts'
 import type { World } from '../../../core/engine/world.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { isRing } from '../../../view-model/scene/layout/ring-threshold.ts'
@@ -17,13 +17,13 @@ import { Motion } from '../../../ui/stage/draw/motion.ts'
 import { Nodes } from '../../../ui/stage/draw/nodes.ts'
 import type { At } from '../edits/listed.ts'
 import { strings } from '../strings.ts'
-import { linkBetween, type Plan } from '../../../core/engine/plan.ts'
+import { getPlannedLink, type Plan } from '../../../core/engine/plan.ts'
 import { commas } from '../../../view-model/scene/display-names.ts'
 import type { LinkModel } from '../../../view-model/scene/links.ts'
 import { ownOf, type Own, usualDelay, type Delay } from '../edits/links.ts'
 
 /** Everybody has just begun. */
-const AWAKE = micros(1)
+const AWAKE = msToMicros(1)
 /** A workload may ask for more than anybody waits for: then they have not. */
 const AWAKE_STEPS = 1000
 
@@ -209,7 +209,9 @@ function linkLookOf(link: LinkModel, plan: Plan): LinkModel {
   const line = ways.some(({ lossPct }) => lossPct) ? 'lossy' : ways.some(({ delayMs }) => delayMs) ? 'slow' : 'plain'
   const ends = nodes.filter(({ id }) => id === a || id === b)
   const delay = words || delayText(usualDelay(scenario, ...ends))
-  const isDrawn = ends.some((from) => ends.some((to) => from !== to && linkBetween(plan, from, to).extraDelays?.length))
+  const isDrawn = ends.some((from) =>
+    ends.some((to) => from !== to && getPlannedLink(plan, from, to).extraDelays?.length),
+  )
   const what = isDrawn ? strings.withExtraDelay({ delay }) : delay
   return { ...link, line, words, title: strings.linkTitle({ link: link.name, what }) }
 }

@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
 import { loadProtocol, protocolIds } from '../../../content/protocol-registry.ts'
 import type { Protocol } from '../../../core/engine/protocol.ts'
-import { makePlan } from '../../../core/engine/plan.ts'
+import { createPlan } from '../../../core/engine/plan.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { idsIn } from '../../../view-model/scene/naming.ts'
 import { finish, refuseUnknownNames } from '../../../runtime/verdicts.ts'
@@ -46,7 +46,7 @@ describe.each(protocolIds)('a new scenario of %s', (id) => {
     const ids = listed(scenario).nodes.map((node) => node.id)
     for (const operation of operationsOf(scenario, protocol)) {
       const line = first && asOperation(scenario, first, operation)
-      const { names, takes } = operation
+      const { serverArgument: names, takes } = operation
       expect(line?.value !== undefined, operation.op).toBe(takes.includes('value'))
       const named = names?.in === 'value' ? idsIn(line?.value) : names ? (line?.key?.split('>') ?? []) : ids
       expect(named, operation.op).not.toEqual([])
@@ -136,11 +136,11 @@ test('after any sequence of edits the scenario can run, and nothing that was han
         const left = [...numbers]
         const pick = <T>(of: readonly T[]) => of[(left.shift() ?? 0) % Math.max(of.length, 1)]
         now = deepFrozen(edits[name]?.(now, protocol, pick) ?? now)
-        makePlan(now, protocol)
+        createPlan(now, protocol)
       }
       refuseUnknownNames(now, protocol)
       const other = protocols.find(({ id }) => id !== protocol.id) ?? protocol
-      makePlan(withProtocol(now, other), other)
+      createPlan(withProtocol(now, other), other)
     }),
     { numRuns: 300 },
   )

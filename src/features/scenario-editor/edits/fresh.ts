@@ -1,5 +1,5 @@
 import type { Protocol } from '../../../core/engine/protocol.ts'
-import { programmed } from '../../../core/engine/user-program.ts'
+import { toProgramFields } from '../../../core/engine/user-program.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { everybody, listed, jobsOf, type At } from './listed.ts'
 import { omit } from '../../../lib/omit.ts'
@@ -22,7 +22,7 @@ function roleAt(protocol: Protocol, place: number): { readonly role?: string } {
   return place === 0 || role === undefined ? {} : { role }
 }
 
-const naming = ({ id, source }: Protocol) => (source ? programmed(source.text) : { protocol: id })
+const naming = ({ id, source }: Protocol) => (source ? toProgramFields(source.text) : { protocol: id })
 
 /** A cluster of three servers, one of them in each role if there are several, and a client that asks for nothing yet. */
 export function freshScenario(protocol: Protocol, titles: Titles): Scenario {

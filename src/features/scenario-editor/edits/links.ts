@@ -1,8 +1,8 @@
 import type { LinkSpec, NetworkSpec, Scenario, NodeSpec } from '../../../core/engine/scenario.ts'
 import { isSame, listed } from './listed.ts'
 import { omit } from '../../../lib/omit.ts'
-import { millis } from '../../../core/engine/protocol.ts'
-import { linkParams } from '../../../core/engine/network.ts'
+import { microsToMs } from '../../../core/engine/protocol.ts'
+import { getLinkParams } from '../../../core/engine/network.ts'
 
 type Pair = NonNullable<NetworkSpec['topology']>[number]
 
@@ -93,8 +93,8 @@ interface Place extends Pick<NodeSpec, 'region'> {
 /** Of links that have none of their own; left out, it is a server's place in no region. */
 export function usualDelay({ network = {} }: Scenario, from: Place = {}, to: Place = {}): Delay {
   const nameless = ({ client = false, region }: Place) => ({ id: '', client, ...(region && { region }) })
-  const [min, max] = linkParams(network, nameless(from), nameless(to)).delay
-  return [millis(min), millis(max)]
+  const [min, max] = getLinkParams(network, nameless(from), nameless(to)).delay
+  return [microsToMs(min), microsToMs(max)]
 }
 
 /** What all links have that have nothing of their own. */

@@ -1,6 +1,6 @@
 import type { Protocol } from '../../../core/engine/protocol.ts'
-import { numbered, shownName } from '../../../core/engine/display-names.ts'
-import { rolesToName } from '../../../core/engine/references.ts'
+import { toNodeSpecs, getDisplayName } from '../../../core/engine/display-names.ts'
+import { getAssignableRoles } from '../../../core/engine/validate-references.ts'
 import type { NodeSpec, Scenario } from '../../../core/engine/scenario.ts'
 
 /** Shares of the stage's width and height. */
@@ -17,8 +17,8 @@ export const isSame = (a: string, b: string): boolean => a.toLowerCase() === b.t
 
 export const listed = (scenario: Scenario): Listed => ({
   ...scenario,
-  nodes: numbered('n', scenario.nodes),
-  clients: numbered('c', scenario.clients ?? 1),
+  nodes: toNodeSpecs('n', scenario.nodes),
+  clients: toNodeSpecs('c', scenario.clients ?? 1),
 })
 
 export const everybody = (scenario: Scenario): readonly NodeSpec[] => {
@@ -34,19 +34,22 @@ export const isClient = (scenario: Scenario, id: string): boolean =>
 
 /** Of servers; the first is that of servers which name none. */
 export const jobsOf = (protocol: Protocol): readonly string[] =>
-  rolesToName(protocol).filter((role) => role !== 'client')
+  getAssignableRoles(protocol).filter((role) => role !== 'client')
 
 /** The lowest number that is free, also for nodes that the script adds: `n4`, `c2`. Nobody else is called as it will be. */
 export function freeId(scenario: Scenario, letter: 'n' | 'c'): string {
   const { nodes, clients } = listed(scenario)
-  const names = [...nodes.map((spec) => shownName(spec, false)), ...clients.map((spec) => shownName(spec, true))]
+  const names = [
+    ...nodes.map((spec) => getDisplayName(spec, false)),
+    ...clients.map((spec) => getDisplayName(spec, true)),
+  ]
   const taken = [
     ...everybody(scenario).map(({ id }) => id),
     ...scenario.script.flatMap((line) => (line.do === 'add' ? line.node : [])),
   ]
   for (let number = 1; ; number++) {
     const id = `${letter}${number}`
-    const isTaken = taken.some((other) => isSame(other, id)) || names.includes(shownName({ id }, letter === 'c'))
+    const isTaken = taken.some((other) => isSame(other, id)) || names.includes(getDisplayName({ id }, letter === 'c'))
     if (!isTaken) return id
   }
 }

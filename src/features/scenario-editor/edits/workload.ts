@@ -1,4 +1,4 @@
-import type { Operation, Protocol, NodeId } from '../../../core/engine/protocol.ts'
+import type { OperationSpec, Protocol, NodeId } from '../../../core/engine/protocol.ts'
 import type { OpSpec, Scenario } from '../../../core/engine/scenario.ts'
 import { isPlain, newValue } from '../../../view-model/scene/requests.ts'
 import { listed, nodeOf } from './listed.ts'
@@ -15,20 +15,20 @@ export const timingOf = ({ every, poissonPerSecond }: OpSpec): Timing =>
   every !== undefined ? 'every' : poissonPerSecond !== undefined ? 'poisson' : 'once'
 
 /** Somebody who can ask for it: a client, or the server on which an operator does it. */
-function whoAsks(scenario: Scenario, { by }: Operation): Pick<OpSpec, 'client' | 'node'> | undefined {
+function whoAsks(scenario: Scenario, { by }: OperationSpec): Pick<OpSpec, 'client' | 'node'> | undefined {
   const { nodes, clients } = listed(scenario)
   const [node, client] = [nodes[0]?.id, clients[0]?.id]
   if (by === 'operator') return node === undefined ? undefined : { node }
   return client === undefined ? undefined : { client }
 }
 
-const opLine = (scenario: Scenario, operation: Operation): OpSpec | undefined => {
+const opLine = (scenario: Scenario, operation: OperationSpec): OpSpec | undefined => {
   const asks = whoAsks(scenario, operation)
   return asks && { ...asks, op: operation.op, ...(operation.takes.includes('key') && { key: KEY }) }
 }
 
 /** What this scenario can ask for: with no client there is nothing for clients. */
-export const operationsOf = (scenario: Scenario, protocol: Protocol): readonly Operation[] =>
+export const operationsOf = (scenario: Scenario, protocol: Protocol): readonly OperationSpec[] =>
   protocol.operations.filter((operation) => isPlain(operation) && whoAsks(scenario, operation) !== undefined)
 
 export function addOp(scenario: Scenario, protocol: Protocol): Scenario {
@@ -51,7 +51,7 @@ export const changeOp = (scenario: Scenario, place: number, change: (line: OpSpe
   )
 
 /** Another operation at the same times; which client asks stays, and about what, unless it was somebody. */
-export function asOperation(scenario: Scenario, line: OpSpec, operation: Operation): OpSpec {
+export function asOperation(scenario: Scenario, line: OpSpec, operation: OperationSpec): OpSpec {
   const { client, key } = line
   const times = omit(line, 'client', 'node', 'op', 'key', 'value', 'txn', 'to')
   const next = { ...times, op: operation.op, ...opLine(scenario, operation) }
@@ -82,14 +82,14 @@ export function asTiming({ every, poissonPerSecond, untilMs, ...line }: OpSpec, 
 const withLines = (scenario: Scenario, workload: readonly OpSpec[]): Scenario => ({ ...scenario, workload })
 
 /** Whom this request can name: the first server is asked unless another one is. */
-export function namedBy({ names }: Operation, line: OpSpec, scenario: Scenario): readonly NodeId[] {
+export function namedBy({ serverArgument: names }: OperationSpec, line: OpSpec, scenario: Scenario): readonly NodeId[] {
   const servers = listed(scenario).nodes.map(({ id }) => id)
   return names ? nameable(names, servers, line.node ?? line.to ?? servers[0]) : []
 }
 
 /** With all that it takes: whom it names, and what. Who asks again and again counts by themselves. */
-export function completed(scenario: Scenario, operation: Operation, line: OpSpec): OpSpec {
-  const { takes, names } = operation
+export function completed(scenario: Scenario, operation: OperationSpec, line: OpSpec): OpSpec {
+  const { takes, serverArgument: names } = operation
   const whom = namedBy(operation, line, scenario)
   if (names?.in === 'value') {
     const named = idsIn(line.value).filter((id) => whom.includes(id))

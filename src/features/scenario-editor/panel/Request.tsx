@@ -21,7 +21,7 @@ import {
 } from '../edits/workload.ts'
 import { strings } from '../strings.ts'
 import { Choice, TextField, NumberRow } from '../../../ui/components/form-fields.tsx'
-import type { Naming } from '../../../core/engine/protocol.ts'
+import type { ServerArgument } from '../../../core/engine/protocol.ts'
 import { CheckboxGroup } from '../../../ui/components/CheckboxGroup.tsx'
 
 interface RequestProps {
@@ -39,7 +39,7 @@ export function Request({ plan, line, place }: RequestProps) {
   const set = (next: OpSpec) => replace(operation ? completed(scenario, operation, next) : next)
   const isClients = operation?.by === 'client'
   // Where nobody ever takes over, the first server leads.
-  const isFirsts = operation?.onLeader && protocol.leaderTitle === null
+  const isFirsts = operation?.leaderOnly && protocol.leaderTitle === null
   const asking = nodes.filter(({ client }) => client === isClients).slice(0, isFirsts ? 1 : undefined)
   const asked = nodes.filter(
     ({ id, client }) =>
@@ -68,17 +68,17 @@ export function Request({ plan, line, place }: RequestProps) {
             if (next) replace(asOperation(scenario, line, next))
           }}
         />
-        {operation?.names && (
-          <Named names={operation.names} whom={namedBy(operation, line, scenario)} {...{ plan, line, set }} />
+        {operation?.serverArgument && (
+          <Named names={operation.serverArgument} whom={namedBy(operation, line, scenario)} {...{ plan, line, set }} />
         )}
-        {operation?.takes.includes('key') && (!operation.names || operation.names.in === 'value') && (
+        {operation?.takes.includes('key') && (!operation.serverArgument || operation.serverArgument.in === 'value') && (
           <TextField
             label={strings.key()}
             value={line.key ?? ''}
             onValue={(key) => set(key === '' ? omit(line, 'key') : { ...line, key })}
           />
         )}
-        {operation?.takes.includes('value') && operation.names?.in !== 'value' && (
+        {operation?.takes.includes('value') && operation.serverArgument?.in !== 'value' && (
           <TextField
             label={strings.value()}
             value={line.value === undefined ? '' : valueText(line.value)}
@@ -168,7 +168,7 @@ function sentence(line: OpSpec, plan: Plan): string {
 }
 
 function requestAt(line: OpSpec, plan: Plan): string {
-  const { label = line.op, names } = plan.protocol.operations.find(({ op }) => op === line.op) ?? {}
+  const { label = line.op, serverArgument: names } = plan.protocol.operations.find(({ op }) => op === line.op) ?? {}
   const who = nameOf(plan, line.client ?? line.node ?? '')
   const what =
     names && names.in !== 'pair'
@@ -187,7 +187,7 @@ function requestAt(line: OpSpec, plan: Plan): string {
 }
 
 interface NamedProps {
-  readonly names: Naming
+  readonly names: ServerArgument
   readonly whom: readonly string[]
   readonly plan: Plan
   readonly line: OpSpec

@@ -1,6 +1,6 @@
 import { parseTree } from 'jsonc-parser'
 import type { Protocol } from '../../../core/engine/protocol.ts'
-import { oneOf } from '../../../core/engine/errors.ts'
+import { formatChoices } from '../../../core/engine/errors.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { OpSpec, Scenario } from '../../../core/engine/scenario.ts'
 import { engineNotes } from '../../../core/engine/trace.ts'
@@ -8,7 +8,7 @@ import { isClient, isSame, listed } from '../edits/listed.ts'
 import { placeOf } from './syntax.ts'
 import { problemOf, type TextProblem } from './read.ts'
 import { strings } from './strings.ts'
-import { statesBelow } from '../../../core/engine/statechart/chart.ts'
+import { getDescendantStates } from '../../../core/engine/statechart/traversal.ts'
 
 interface Hint {
   readonly path: string
@@ -53,7 +53,7 @@ function ofLine(line: Intervention, path: string, scenario: Scenario, protocol: 
     const place = `${path}.type`
     const type = JSON.stringify(line.type)
     if (!types.includes(line.type))
-      return [{ path: place, message: strings.noSuchMessage({ place, type, types: oneOf(types) }) }]
+      return [{ path: place, message: strings.noSuchMessage({ place, type, types: formatChoices(types) }) }]
   }
   if (line.do === 'partition' && line.sides.filter(({ length }) => length > 0).length < 2) {
     const place = `${path}.sides`
@@ -66,14 +66,14 @@ function ofLine(line: Intervention, path: string, scenario: Scenario, protocol: 
   return []
 }
 
-function isNoNote(note: string, place: string, { words }: Protocol): readonly Hint[] {
+function isNoNote(note: string, place: string, { noteTemplates: words }: Protocol): readonly Hint[] {
   const notes = [...Object.keys(words), ...engineNotes]
   return notes.includes(note)
     ? []
     : [
         {
           path: place,
-          message: strings.noSuchNote({ place, note: JSON.stringify(note), notes: oneOf(notes) }),
+          message: strings.noSuchNote({ place, note: JSON.stringify(note), notes: formatChoices(notes) }),
         },
       ]
 }
@@ -92,7 +92,7 @@ function ofRequest(line: OpSpec, path: string, scenario: Scenario, protocol: Pro
 
 /** What clients write and read has a name, unless the service chooses it. */
 function isKeyless({ op, key }: Pick<OpSpec, 'op' | 'key'>, path: string, { operations }: Protocol): readonly Hint[] {
-  const { does, takes } = operations.find((each) => each.op === op) ?? {}
+  const { semantics: does, takes } = operations.find((each) => each.op === op) ?? {}
   const place = `${path}.key`
   return key === undefined && does !== undefined && takes?.includes('key')
     ? [{ path: place, message: strings.noKey({ place }) }]
@@ -104,7 +104,7 @@ function isLate(at: unknown, place: string, { endMs }: Scenario): readonly Hint[
 }
 
 function isToClient({ to, node }: Pick<OpSpec, 'to' | 'node'>, path: string, scenario: Scenario) {
-  const servers = oneOf(listed(scenario).nodes.map(({ id }) => id))
+  const servers = formatChoices(listed(scenario).nodes.map(({ id }) => id))
   return Object.entries({ to, node }).flatMap(([field, id]): readonly Hint[] => {
     if (id === undefined || !isClient(scenario, id)) return []
     const place = `${path}.${field}`
@@ -115,7 +115,7 @@ function isToClient({ to, node }: Pick<OpSpec, 'to' | 'node'>, path: string, sce
 /** All types of message that a protocol has: each is heard by somebody. */
 export function messagesOf({ roles, timers, source }: Protocol): readonly string[] {
   const others = new Set(['*', 'start', 'op', ...timers.map((timer) => `${timer}Timeout`)])
-  const states = Object.values(roles).flatMap(({ machine }) => [machine.root, ...statesBelow(machine.root)])
+  const states = Object.values(roles).flatMap(({ machine }) => [machine.root, ...getDescendantStates(machine.root)])
   const heard = new Set(states.flatMap(({ transitions }) => [...transitions.keys()]))
   // The chart of a program takes whatever comes; its handlers say what that is.
   for (const handler of Object.keys(source?.handlers ?? {})) {

@@ -1,9 +1,9 @@
 import type { Node } from 'jsonc-parser'
 import { protocolOf } from '../../../content/protocol-registry.ts'
-import { refuseUndrawable } from '../../../core/engine/xml-safe-text.ts'
+import { assertXmlSafeText } from '../../../core/engine/xml-safe-text.ts'
 import { ScenarioError } from '../../../core/engine/errors.ts'
-import { makePlan } from '../../../core/engine/plan.ts'
-import { applyVariant, readScenario } from '../../../core/engine/parse-scenario.ts'
+import { createPlan } from '../../../core/engine/plan.ts'
+import { applyVariant, parseScenario } from '../../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { refuseUnknownNames } from '../../../runtime/verdicts.ts'
 import { placeOf, readJson, type TextSyntaxError } from './syntax.ts'
@@ -44,17 +44,17 @@ export async function readText(
 
 /** Throws a `ScenarioError` for the first thing that is wrong. */
 async function scenarioOf(value: unknown, root: Node): Promise<Scenario> {
-  refuseUndrawable(value)
-  const scenario = readScenario(value)
+  assertXmlSafeText(value)
+  const scenario = parseScenario(value)
   const protocol = await protocolOf(scenario)
-  makePlan(scenario, protocol)
+  createPlan(scenario, protocol)
   refuseUnknownNames(scenario, protocol)
   const { lesson, variants = [] } = scenario
   if (lesson?.solution) {
     const script = lesson.solution
     within(
       (path) => (path.startsWith('script') ? `lesson.solution${path.slice(6)}` : 'lesson.solution'),
-      () => makePlan({ ...scenario, script }, protocol),
+      () => createPlan({ ...scenario, script }, protocol),
     )
   }
   for (const [i, { id }] of variants.entries()) {
@@ -62,7 +62,7 @@ async function scenarioOf(value: unknown, root: Node): Promise<Scenario> {
     within(
       // Where the patch itself is right, what it is put on does not suit it.
       (path) => (placeOf(root, `${patch}.${path}`).found === patch ? patch : `${patch}.${path}`),
-      () => makePlan(applyVariant(scenario, id), protocol),
+      () => createPlan(applyVariant(scenario, id), protocol),
     )
   }
   return scenario

@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 import { inputLimits, assertValueWithinLimits } from '../../../core/engine/input-limits.ts'
 import { isRecord, ScenarioError, formatValue } from '../../../core/engine/errors.ts'
-import { read } from '../../../core/engine/parse-scenario.ts'
+import { parseWithSchema } from '../../../core/engine/parse-scenario.ts'
 import type { Status } from '../../../runtime/player/player.ts'
 
 /**
@@ -43,7 +43,7 @@ export type Command = v.InferOutput<typeof commandSchema>
 
 /** As a file would hold it: a message may hold what no file can, itself within itself for one. */
 function plain(said: unknown): unknown {
-  assertValueWithinLimits(said, '', inputLimits.link)
+  assertValueWithinLimits(said, '', inputLimits.linkChars)
   try {
     return JSON.parse(JSON.stringify(said))
   } catch {
@@ -57,7 +57,7 @@ export function commandIn(said: unknown): Command | undefined {
   if (said['faultline'] !== VERSION) {
     throw new ScenarioError('faultline', formatValue(said['faultline']), `version ${VERSION}`)
   }
-  return read(commandSchema, plain(said), '', inputLimits.link)
+  return parseWithSchema(commandSchema, plain(said), '', inputLimits.linkChars)
 }
 
 /** From Faultline. */

@@ -4,7 +4,7 @@ import { translate } from '../../../lib/i18n.ts'
 import { isStopped } from '../../../ui/state/long-task.ts'
 import { openPreset, openShared, type Workspace } from '../../../ui/state/workspace.ts'
 import { commandIn, VERSION, type Command, type News } from './api.ts'
-import { millis, micros } from '../../../core/engine/protocol.ts'
+import { microsToMs, msToMicros } from '../../../core/engine/protocol.ts'
 import { nameOf } from '../../../view-model/scene/display-names.ts'
 import { isTold, narrate } from '../../../view-model/scene/narrate.ts'
 import type { Player, UntimedIntervention } from '../../../runtime/player/player.ts'
@@ -73,8 +73,8 @@ function introduce({ origin, player }: Workspace): News {
     scenario: origin.id,
     title: translate(plan.scenario.title),
     ...(variant !== undefined && { variant }),
-    atMs: millis(at),
-    endMs: millis(plan.endsAt),
+    atMs: microsToMs(at),
+    endMs: microsToMs(plan.endsAt),
     status,
     nodes: plan.nodes.map(({ id }) => ({ id, name: nameOf(plan, id) })),
   }
@@ -93,7 +93,7 @@ function tellOf(player: Player, tell: (news: News) => void, nowMs: () => number)
     const { at, status, moment } = player.getState()
     // Several changes of the player may leave both as they are.
     const place = `${at} ${status}`
-    if (place !== last) tell({ type: 'time', atMs: millis(at), status })
+    if (place !== last) tell({ type: 'time', atMs: microsToMs(at), status })
     last = place
 
     // Of another run, what happens at this very instant: an act does.
@@ -104,7 +104,7 @@ function tellOf(player: Player, tell: (news: News) => void, nowMs: () => number)
     for (const event of eventsBetween(player, before, count)) tell(event)
 
     const now = standingAt(run, moment).broken
-    for (const news of changes(broken, now, millis(at))) tell(news)
+    for (const news of changes(broken, now, microsToMs(at))) tell(news)
     broken = now
   }
   look()
@@ -124,7 +124,7 @@ function eventsBetween(player: Player, from: number, to: number): readonly News[
     .map((event) => ({
       type: 'event',
       kind: event.kind,
-      atMs: millis(event.at),
+      atMs: microsToMs(event.at),
       text: narrate(event, { plan, trace: timeline.trace }),
     }))
 }
@@ -149,7 +149,7 @@ export function obey(command: Exclude<Command, { type: 'open' }>, player: Player
     case 'pause':
       return player.pause()
     case 'seek':
-      return player.seek(micros(command.ms))
+      return player.seek(msToMicros(command.ms))
     case 'intervene': {
       const { line } = command
       // The player says when; a time of one's own would be overruled in silence.

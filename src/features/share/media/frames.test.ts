@@ -38,7 +38,7 @@ describe('a film at the run’s pace', () => {
 
 test('files are named after the scenario and the moment', () => {
   const inSeconds = { pace: 1000, protocol }
-  const inDays = { pace: 1000, protocol: { ...protocol, secondIs: 'day' as const } }
+  const inDays = { pace: 1000, protocol: { ...protocol, timeUnit: 'day' as const } }
   expect(fileName('A6', [59_013_000], inDays, 'png')).toBe('faultline-A6-day59.png')
   expect(fileName('E3', [5_104_000], inSeconds, 'svg')).toBe('faultline-E3-5.10s.svg')
   expect(fileName('F1', [4_300_000, 4_960_400], { ...inSeconds, pace: 50 }, 'webm')).toBe(

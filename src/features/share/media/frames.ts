@@ -31,7 +31,7 @@ export function fileName(
   ending: string,
 ): string {
   const seconds = times.map((at) =>
-    protocol.secondIs === 'day'
+    protocol.timeUnit === 'day'
       ? `day${Math.floor(at / 1_000_000)}`
       : `${(at / 1_000_000).toFixed(pace < 100 ? 3 : 2)}s`,
   )

@@ -12,7 +12,7 @@ export interface Remark {
 
 /** What JavaScript allows and a server cannot mean, found without playing the program: also in lines that no run has reached. */
 export function adviceOn(text: string): readonly Remark[] {
-  if (text.length > inputLimits.program) return []
+  if (text.length > inputLimits.programChars) return []
   const program = written(text)
   return [unheard, forgotten, missingFields, overwrittenTypes]
     .flatMap((find) => find(program))

@@ -1,7 +1,7 @@
 import { answered, textOf } from '../../../core/checkers/answers.ts'
 import { listIn, sumOf } from '../../../core/checkers/liveness.ts'
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { faultOf, othersThan } from '../../../core/engine/random-faults.ts'
+import { buildRandomFault, getOtherNodes } from '../../../core/engine/random-faults.ts'
 import type { OperationRecord } from '../../../core/engine/world.ts'
 import { KEYS } from '../clients.ts'
 import { read, slow, write, type TestCase, type TestContext } from './test-case.ts'
@@ -14,24 +14,24 @@ const BUSY_REQUESTS = 8
 /** Random requests, under two random faults. */
 export const busy: TestCase = ({ rung, director, servers, clients, draw }) => {
   const endMs = director.nextMs + BUSY_MS
-  const kinds = new Set(rung.faults.length > 0 ? [draw(), draw()].map((dice) => dice.one('kind', rung.faults)) : [])
+  const kinds = new Set(rung.faults.length > 0 ? [draw(), draw()].map((dice) => dice.pick('kind', rung.faults)) : [])
   for (const kind of kinds) {
     const dice = draw()
-    const node = dice.chance('leader', 0.5) ? servers.toAsk() : dice.one('node', servers.ids)
-    const other = dice.one('other', othersThan(node, { servers: servers.ids, clients: ['c1'] }))
+    const node = dice.chance('leader', 0.5) ? servers.toAsk() : dice.pick('node', servers.ids)
+    const other = dice.pick('other', getOtherNodes(node, { servers: servers.ids, clients: ['c1'] }))
     const atMs = director.nextMs + dice.integer('at', 40, BUSY_MS / 2)
     const laterMs = dice.integer('later', atMs + 20, endMs)
     const aim = {
       atMs,
-      laterMs,
-      heldMs: laterMs - atMs,
+      recoverAtMs: laterMs,
+      holdMs: laterMs - atMs,
       node,
-      cutOff: node,
+      isolated: node,
       from: node,
       to: other,
-      which: {},
+      selector: {},
     }
-    director.schedule(faultOf(kind, aim, { servers: servers.ids, clients: [], timers: [] }, dice))
+    director.schedule(buildRandomFault(kind, aim, { servers: servers.ids, clients: [], timers: [] }, dice))
   }
   for (let i = 0; i < BUSY_REQUESTS && rung.clients > 0 && director.nowMs < endMs; i++) {
     const dice = draw()
@@ -90,7 +90,7 @@ export const longCut: TestCase = ({ director, servers, clients, draw }) => {
   for (const to of [alone, other]) clients.hear(clients.ask(to, clients.change()))
   director.wait(CUT_MS)
   const lastStep = director.steps + LONGER_STEPS
-  director.until(() => director.steps > lastStep, draw().one('longer', LONGER_MS))
+  director.until(() => director.steps > lastStep, draw().pick('longer', LONGER_MS))
 }
 
 const OVERTAKEN_MS = 1200

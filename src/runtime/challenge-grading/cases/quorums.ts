@@ -33,7 +33,7 @@ export const halfWritten: TestCase = (troupe) => {
 
 /** Asks a server for a write, and cuts it off as soon as that is on its disk. */
 function halfWrite({ director, servers, clients }: TestContext, server: NodeId, request: Request): void {
-  const disk = () => JSON.stringify(director.world.nodes.find(({ now }) => now.id === server)?.disk)
+  const disk = () => JSON.stringify(director.world.nodes.find(({ state: now }) => now.id === server)?.disk)
   const value = new RegExp(`\\b${String(request.value)}\\b`, 'g')
   const copies = () => disk()?.match(value)?.length ?? 0
   const before = copies()

@@ -1,6 +1,6 @@
 import { opsIn } from '../../../core/checkers/reducers/logs.ts'
 import { confirmedIn } from '../../../core/checkers/logs.ts'
-import { micros, type NodeId, type Protocol } from '../../../core/engine/protocol.ts'
+import { msToMicros, type NodeId, type Protocol } from '../../../core/engine/protocol.ts'
 import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
 import { isSameList } from '../../../lib/lists.ts'
 import type { Challenge } from '../../../content/challenges/challenge.ts'
@@ -61,7 +61,7 @@ export function level(troupe: TestContext): void {
 
 /** Until every follower has heard its leader since then, or a usual heartbeat has had its time. */
 export function awaitHeartbeat({ director, servers }: TestContext, sinceMs: number): void {
-  const since = micros(sinceMs)
+  const since = msToMicros(sinceMs)
   const followers = servers.but(servers.toAsk())
   director.until(() => followers.every((id) => (servers.longestTimer(id)?.startedAt ?? 0) > since), BEAT_MS)
 }
@@ -78,7 +78,7 @@ export function levelByWrite(troupe: TestContext, key: string): void {
 export function catchUp({ director, protocol, rung }: TestContext): void {
   director.until(() => {
     const { nodes, operations } = director.world
-    const logs = nodes.filter(({ client }) => !client).map(({ now }) => opsIn(protocol.replica(now)))
+    const logs = nodes.filter(({ client }) => !client).map(({ state: now }) => opsIn(protocol.replica(now)))
     const [first = [], ...others] = confirmedIn(
       logs,
       operations.filter(({ outcome }) => outcome === 'ok'),

@@ -1,4 +1,4 @@
-import type { Mix } from '../../../core/engine/distribution.ts'
+import type { DelayMixture } from '../../../core/engine/distribution.ts'
 import type { Study, StudyPoint } from '../study.ts'
 
 const paper = {
@@ -16,7 +16,7 @@ const [MEAN_MS, DEVIATION_MS] = [50, 10]
 const side = (sign: 1 | -1) =>
   TAILS.map((pct, i): [number, number] => [sign < 0 ? pct : 100 - pct, MEAN_MS + (sign * DEVIATION_MS * (i + 1)) / 4])
 
-const normal: Mix = [{ is: 'measured', quantiles: [...side(-1).toReversed(), [50, MEAN_MS], ...side(1)] }]
+const normal: DelayMixture = [{ is: 'measured', quantiles: [...side(-1).toReversed(), [50, MEAN_MS], ...side(1)] }]
 
 const at = (threshold: number, value: number, tolerance: number): StudyPoint => ({
   label: String(threshold),

@@ -29,7 +29,7 @@ export function KnobRow({ knob, value, onChange, children }: KnobRowProps & { ch
           {knob.unit && translate(knob.unit)}
         </span>
       </div>
-      {knob.costs && <p className="mt-1 text-13 text-muted">{translate(knob.costs)}</p>}
+      {knob.cost && <p className="mt-1 text-13 text-muted">{translate(knob.cost)}</p>}
       {children}
     </div>
   )
@@ -163,7 +163,7 @@ export function ConfigWarnings({ plan: { protocol, nodes }, config, servers }: D
   const disks = new Map(nodes.flatMap(({ id, client, disk }) => (client ? [] : [[id, disk] as const])))
   return (
     <output className="block text-14">
-      {protocol.doubts?.(config, servers, disks).map((doubt) => (
+      {protocol.configWarnings?.(config, servers, disks).map((doubt) => (
         <p key={doubt} className="my-2 border-s-4 border-ink ps-3">
           {translate(doubt)}
         </p>

@@ -87,12 +87,12 @@ export class Arrangement {
   /** Whether anybody has another place. */
   private place({ nodes }: World, plan: Plan): boolean {
     if (!this.box) return false
-    const ids = nodes.map((view) => view.now.id).join()
+    const ids = nodes.map((view) => view.state.id).join()
     if (this.whole && ids === this.ids) return false
     const lay = this.layerOf(nodes.length)
     if (!lay) return false
     const planned = new Map(plan.nodes.map((node) => [node.id, node]))
-    const placeables = nodes.map(({ now: { id }, client }) => ({
+    const placeables = nodes.map(({ state: { id }, client }) => ({
       ...planned.get(id),
       id,
       client,

@@ -40,7 +40,7 @@ export function clashAt(run: Run, moment: Moment): Ends | undefined {
     const first = [...(evidence.nodes ?? []), ...(evidence.operations ?? []).map(clientOf)]
     clashes.push(again ? { at: again.at, who: again.nodes } : { at, who: first })
   }
-  const isThere = new Set(nodes.map(({ now }) => now.id))
+  const isThere = new Set(nodes.map(({ state: now }) => now.id))
   const ends = clashes
     .toSorted((a, b) => b.at - a.at)
     .map(({ who }) => [...new Set(who)].filter((id) => id !== undefined && isThere.has(id)))

@@ -21,7 +21,7 @@ export function touchesOn(
   const breaking = breakingOf(player, play)
   const strike = (target: Target | null): void => (target ? breaking.strike(target) : undefined)
   const isDown = (target: Target | null): boolean =>
-    target?.kind === 'node' && player.world().nodes.some(({ now }) => now.id === target.id && now.up === 'down')
+    target?.kind === 'node' && player.world().nodes.some(({ state: now }) => now.id === target.id && now.up === 'down')
   const grammar: GestureHandlers = {
     ...breaking,
     openMenu: strike,

@@ -23,10 +23,10 @@ function momentOf(run: Run, atMs: number): { readonly moment: Moment; readonly w
 }
 
 function targetsIn(world: World): readonly Target[] {
-  const ids = world.nodes.map(({ now }) => now.id)
+  const ids = world.nodes.map(({ state: now }) => now.id)
   return [
     ...ids.map((id): Target => ({ kind: 'node', id })),
-    ...world.flights.map(({ birth }): Target => ({ kind: 'message', birth })),
+    ...world.inFlight.map(({ messageId: birth }): Target => ({ kind: 'message', birth })),
     ...ids.slice(1).map((to): Target => ({ kind: 'link', from: ids[0] ?? '', to })),
   ]
 }
@@ -84,7 +84,7 @@ describe('what is offered follows the state', () => {
 
   test('every running timer can be fired, and only those', () => {
     const { world } = momentOf(run, 1000)
-    const timers = world.nodes.find(({ now }) => now.id === 'n1')?.timers.map(({ name }) => `timeout-${name}`)
+    const timers = world.nodes.find(({ state: now }) => now.id === 'n1')?.timers.map(({ name }) => `timeout-${name}`)
     expect(ids(actionsOf(run, 1000, n1)).filter((id) => id.startsWith('timeout'))).toEqual(timers)
   })
 
@@ -121,9 +121,9 @@ describe('what is offered follows the state', () => {
     const { world } = momentOf(run, 1000)
     const [from, to] = ['n1', 'n2']
     const birth = { from, to, type: 'ship', sentAt: 990_000, k: 0, copy: 0 }
-    const flights = [{ birth, message: { type: 'ship' }, arrivesAt: 1_010_000, send: 0 }]
+    const flights = [{ messageId: birth, message: { type: 'ship' }, arrivesAt: 1_010_000, sendId: 0 }]
     const offered = (more: Partial<World>) =>
-      ids(actionsFor({ kind: 'message', birth }, { ...world, flights, ...more }, run.plan))
+      ids(actionsFor({ kind: 'message', birth }, { ...world, inFlight: flights, ...more }, run.plan))
     expect(offered({})).toEqual(['drop', 'release', 'hold', 'duplicate'])
     expect(offered({ sides: [[from], [to]] })).toEqual(['drop'])
     expect(offered({ links: [{ from, to, cut: true, lossPct: 0, slowUs: 0, since: 0 }] })).toEqual(['drop'])

@@ -48,15 +48,17 @@ function named(run: Run, line: Intervention): Intervention {
   if (!('node' in line) || line.node !== '@leader') return line
   const { protocol } = run.plan
   const leaders = worldOf(run, line.atMs).world.nodes.filter(
-    ({ now, client }) => !client && now.up === 'up' && protocol.view(now).kind === 'leader',
+    ({ state: now, client }) => !client && now.up === 'up' && protocol.view(now).kind === 'leader',
   )
-  const latest = leaders.toSorted((a, b) => (protocol.view(b.now).epoch ?? 0) - (protocol.view(a.now).epoch ?? 0))[0]
-  return { ...line, node: latest?.now.id ?? line.node }
+  const latest = leaders.toSorted(
+    (a, b) => (protocol.view(b.state).epoch ?? 0) - (protocol.view(a.state).epoch ?? 0),
+  )[0]
+  return { ...line, node: latest?.state.id ?? line.node }
 }
 
 /** Sides have no order, and whoever is down is on none. */
 const sidesOf = ({ sides }: { readonly sides: readonly (readonly string[])[] }, world: World) => {
-  const isUp = (id: string) => world.nodes.some(({ now }) => now.id === id && now.up === 'up')
+  const isUp = (id: string) => world.nodes.some(({ state: now }) => now.id === id && now.up === 'up')
   return sides.map((side) => side.filter(isUp).toSorted().join()).toSorted()
 }
 
@@ -90,7 +92,7 @@ function birthOf(run: Run, line: Extract<Intervention, { do: 'drop' | 'hold' | '
 function actsFor(run: Run, line: Intervention): readonly Intervention[] {
   const { plan } = run
   const { world } = worldOf(run, line.atMs)
-  const ids = world.nodes.map(({ now }) => now.id)
+  const ids = world.nodes.map(({ state: now }) => now.id)
   switch (line.do) {
     // Settings and safety rules have a row each in the panel.
     case 'set':

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { Drawn } from '../../../core/engine/interventions.ts'
+import type { PartitionPath } from '../../../core/engine/interventions.ts'
 import { areParted } from '../../../view-model/scene/links.ts'
 import { link, node, world } from '../../../view-model/scene/testing/stage.ts'
 import { healing, partingLine, regionLine, separating, toggleLine } from './intervention-builders.ts'
@@ -25,7 +25,7 @@ test('a region is cut off from all others, and who was apart from each other sta
 })
 
 test('a stroke parts the servers where it was drawn; among those who are apart already there are more cracks than one line', () => {
-  const along: Drawn = [
+  const along: PartitionPath = [
     [50, 0],
     [40, 100],
   ]
@@ -95,7 +95,7 @@ test('with three sides, a gesture reconnects only the sides that it touches', ()
 })
 
 test('a new partition never reconnects two nodes', () => {
-  const ids = nodes.map(({ now }) => now.id)
+  const ids = nodes.map(({ state: now }) => now.id)
   // Side 3 stands for "on no side".
   const anySides = fc.array(fc.nat(3), { minLength: 4, maxLength: 4 })
   fc.assert(

@@ -1,5 +1,5 @@
-import { millis, type NodeId } from '../../../core/engine/protocol.ts'
-import type { Drawn } from '../../../core/engine/interventions.ts'
+import { microsToMs, type NodeId } from '../../../core/engine/protocol.ts'
+import type { PartitionPath } from '../../../core/engine/interventions.ts'
 import type { MessageId } from '../../../core/engine/trace.ts'
 import type { InFlightMessage, World } from '../../../core/engine/world.ts'
 import { areParted } from '../../../view-model/scene/links.ts'
@@ -13,7 +13,7 @@ export const refOf = ({ from, to, type, sentAt, k, copy }: MessageId) => ({
   from,
   to,
   type,
-  sentAtMs: millis(sentAt),
+  sentAtMs: microsToMs(sentAt),
   ...(k > 0 && { k }),
   ...(copy > 0 && { copy }),
 })
@@ -21,12 +21,12 @@ export const refOf = ({ from, to, type, sentAt, k, copy }: MessageId) => ({
 export const dropLine = (birth: MessageId): UntimedIntervention => ({ do: 'drop', ...refOf(birth) })
 
 /** What arrives in this very instant is there before any act. */
-export const catchableIn = ({ flights, at }: World): readonly InFlightMessage[] =>
+export const catchableIn = ({ inFlight: flights, at }: World): readonly InFlightMessage[] =>
   flights.filter(({ arrivesAt, heldAt }) => arrivesAt > at || heldAt !== undefined)
 
 /** Undefined once nothing can be done to the message any more. */
 export const flightOf = (birth: MessageId, world: World): InFlightMessage | undefined =>
-  catchableIn(world).find((each) => isSameBirth(each.birth, birth))
+  catchableIn(world).find((each) => isSameBirth(each.messageId, birth))
 
 export type Ends = readonly [NodeId, NodeId]
 type Sides = readonly NodeId[][]
@@ -73,7 +73,7 @@ function withSides(sides: Sides, { links }: World): UntimedIntervention {
  * that a node reaches only some sides, so a node that was on no side joins the largest side of its half.
  */
 export function separating(group: readonly NodeId[], world: World): UntimedIntervention {
-  const ids = world.nodes.map(({ now }) => now.id)
+  const ids = world.nodes.map(({ state: now }) => now.id)
   const placed = world.sides.flat()
   const split = (half: NodeId[]): Sides => {
     const parts = world.sides.map((side) => half.filter((id) => side.includes(id)))
@@ -99,7 +99,7 @@ export function regionLine(region: readonly NodeId[], world: World): UntimedInte
 }
 
 /** Partitions the nodes along a drawn line. With only two sides, the crack is shown where the line was drawn. */
-export function partingLine(before: readonly NodeId[], along: Drawn, world: World): UntimedIntervention {
+export function partingLine(before: readonly NodeId[], along: PartitionPath, world: World): UntimedIntervention {
   const line = separating(before, world)
   return line.do === 'partition' && line.sides.length === 2 ? { ...line, along } : line
 }

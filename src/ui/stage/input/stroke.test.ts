@@ -20,7 +20,7 @@ function draw(count: number, points: readonly Point[], faults: Partial<World> = 
     faults,
   )
   const plan = planOf(now)
-  const places = new Map(now.nodes.map(({ now: { id } }, i) => [id, polar(i / count, 400)]))
+  const places = new Map(now.nodes.map(({ state: { id } }, i) => [id, polar(i / count, 400)]))
   const links = linksOf(
     now,
     plan,

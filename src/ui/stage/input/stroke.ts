@@ -70,7 +70,7 @@ function linksUnder(stroke: FinishedStroke, { nodes, sides }: World, plan: Plan,
   const visible = new Map(stroke.links.map((link) => [link.key, link]))
   const links = nodes.flatMap((one, i) =>
     nodes.slice(i + 1).flatMap((other): Link[] => {
-      const ends = [one.now.id, other.now.id] as const
+      const ends = [one.state.id, other.state.id] as const
       const [a, b] = ends.map((id) => places.get(id))
       const shown = visible.get(pairKey(...ends))
       if (!a || !b || !(shown ?? (isLarge && areLinked(...ends, plan)))) return []

@@ -20,7 +20,7 @@ export function Faults() {
   const player = usePlayer()
   const { plan } = player.run()
   const nodes = useView(() =>
-    player.world().nodes.map(({ now, client }) => ({ id: now.id, name: nameOf(plan, now.id), client })),
+    player.world().nodes.map(({ state: now, client }) => ({ id: now.id, name: nameOf(plan, now.id), client })),
   )
   return (
     <Panel title={strings.faults()} onClose={() => openDrawer(null)}>

@@ -35,9 +35,9 @@ export function pictureAt(run: Run, moment: Moment, at: Micros): readonly Visual
   const { protocol } = plan
   const servers = timeline
     .worldAt(moment)
-    .nodes.flatMap(({ now, client }) => (client || now.role === 'newcomer' ? [] : [now]))
+    .nodes.flatMap(({ state: now, client }) => (client || now.role === 'newcomer' ? [] : [now]))
   // By its id: `define` has it meet servers only, which makes another object of it.
-  const kept = <H>(own: Reducer<H>): Reducer<H> => protocol.measures.find(({ id }) => id === own.id) ?? own
+  const kept = <H>(own: Reducer<H>): Reducer<H> => protocol.metrics.find(({ id }) => id === own.id) ?? own
   const draw = loaded.get(protocol.id)
   return (
     draw?.({
@@ -45,7 +45,7 @@ export function pictureAt(run: Run, moment: Moment, at: Micros): readonly Visual
       endsAt: plan.endsAt,
       servers,
       nameOf: (id) => nameOf(plan, id),
-      recall: (own) => timeline.foldAt(kept(own), moment),
+      getReducerState: (own) => timeline.reducerStateAt(kept(own), moment),
     }) ?? []
   )
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { loadPicture, pictureAt } from './registry.ts'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
 import { loadProtocol } from '../../../content/protocol-registry.ts'
-import { micros } from '../../../core/engine/protocol.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
 import { applyVariant } from '../../../core/engine/parse-scenario.ts'
 import { placesOf } from '../../../view-model/scene/node-face.ts'
 import { Run } from '../../../runtime/run.ts'
@@ -18,10 +18,10 @@ test.each(scenarioIds)('%s: the eye finds what it is to be on', async (id) => {
     if (beats.length === 0) continue
     const run = Run.create(scenario, protocol)
     for (const { atMs, say, eye } of beats) {
-      const at = micros(atMs)
+      const at = msToMicros(atMs)
       run.timeline.advanceTo(at)
       const moment = run.timeline.momentAt(at)
-      const nodes = run.timeline.worldAt(moment).nodes.map(({ now }) => now.id)
+      const nodes = run.timeline.worldAt(moment).nodes.map(({ state: now }) => now.id)
       const marks = pictureAt(run, moment, at).map(({ key }) => key)
       expect(nodes, say).toEqual(expect.arrayContaining([...(eye?.nodes ?? [])]))
       expect(marks, say).toEqual(expect.arrayContaining([...(eye?.marks ?? [])]))
@@ -39,8 +39,8 @@ test.each(scenarioIds)('%s: what a message carries comes to lie where it arrives
   })
   const arrives = ({ event, carries }: (typeof laden)[number]): boolean => {
     const { nodes } = timeline.worldAt(timeline.momentOfStep(event.step))
-    const receiver = nodes.find(({ now }) => now.id === event.node)
-    const things = receiver ? placesOf(plan.protocol, receiver.now).flatMap((place) => place.things) : []
+    const receiver = nodes.find(({ state: now }) => now.id === event.node)
+    const things = receiver ? placesOf(plan.protocol, receiver.state).flatMap((place) => place.items) : []
     return carries.every((op) => things.some((thing) => thing.op === op))
   }
   expect(laden.length === 0 || laden.some(arrives)).toBe(true)

@@ -32,30 +32,30 @@ describe('a tool', () => {
   })
 
   test('cuts the link on which a message is on its way, and drops the message', () => {
-    const flight = worldAt(3010).flights[0]
+    const flight = worldAt(3010).inFlight[0]
     if (!flight) throw new Error('There is no message under way.')
-    const { birth } = flight
+    const { messageId: birth } = flight
     const message: Target = { kind: 'message', birth }
     expect(meantBy('cut', message)).toEqual({ kind: 'link', from: birth.from, to: birth.to })
     expect(meantBy('drop', message)).toEqual(message)
   })
 
   test('drops what is on its way, not what has arrived: that may still be drawn', () => {
-    const { flights } = worldAt(3010)
+    const { inFlight: flights } = worldAt(3010)
     const [first] = flights
     if (!first) throw new Error('There is no message under way.')
-    const message: Target = { kind: 'message', birth: first.birth }
+    const message: Target = { kind: 'message', birth: first.messageId }
     const fitsAt = (ms: number) => fits('drop', message, worldAt(ms), run.plan)
     expect([3010, 5000].map(fitsAt)).toEqual([true, false])
   })
 
   test('does not offer what arrives in this very instant: the act would come too late', () => {
-    const [{ birth, arrivesAt }] = worldAt(3010).flights as [InFlightMessage]
+    const [{ messageId: birth, arrivesAt }] = worldAt(3010).inFlight as [InFlightMessage]
     worldAt(4000)
     const { step } = run.timeline.momentAt(arrivesAt - 1)
     const world = run.timeline.worldAt({ at: arrivesAt, step })
     const late = run.act({ at: arrivesAt, step }, { ...dropLine(birth), atMs: 0 })
-    expect(world.flights.map((flight) => flight.birth)).toContainEqual(birth)
+    expect(world.inFlight.map((flight) => flight.messageId)).toContainEqual(birth)
     expect(late.timeline.trace.findLast(({ kind }) => kind === 'script')).toMatchObject({ applied: false })
     expect(fits('drop', { kind: 'message', birth }, world, run.plan)).toBe(false)
   })
@@ -87,6 +87,6 @@ test('time stands where there is a message to drop, at any moment: what is sent 
   for (let ms = 3000; ms < 7000; ms += 50) {
     const player = createPlayer({ run, at: ms * 1000 })
     standStill(player)
-    expect(player.world().flights, `from ${ms} ms on`).not.toEqual([])
+    expect(player.world().inFlight, `from ${ms} ms on`).not.toEqual([])
   }
 })

@@ -30,9 +30,11 @@ export function fits(tool: Tool, target: Target, world: World, plan: Plan): bool
 export const meantBy = (tool: Tool, target: Target): Target =>
   tool === 'cut' && target.kind === 'message' ? { kind: 'link', from: target.birth.from, to: target.birth.to } : target
 
-const isClient = (node: NodeId, { nodes }: World): boolean => nodes.some(({ now, client }) => now.id === node && client)
+const isClient = (node: NodeId, { nodes }: World): boolean =>
+  nodes.some(({ state: now, client }) => now.id === node && client)
 
-const clientsGoBy = ({ config }: World, { protocol }: Plan): readonly string[] => protocol.clientsGoBy?.(config) ?? []
+const clientsGoBy = ({ config }: World, { protocol }: Plan): readonly string[] =>
+  protocol.clientClockFaults?.(config) ?? []
 
 /** What is asked first, of those acts that need to know more. */
 export function formOf(tool: Tool, target: Target, world: World, plan: Plan): string {
@@ -47,7 +49,7 @@ export function interventionForTool(tool: Tool, target: Target, world: World): U
   if (target.kind === 'region') return regionLine(target.nodes, world)
   if (tool === 'skew') return undefined
   const node = target.id
-  const isDown = world.nodes.some(({ now }) => now.id === node && now.up === 'down')
+  const isDown = world.nodes.some(({ state: now }) => now.id === node && now.up === 'down')
   return isDown ? { do: 'restart', node } : { do: 'crash', node }
 }
 
@@ -71,6 +73,6 @@ function nextFlight(timeline: Timeline, now: Micros): Micros | undefined {
     const halfWay = Math.min(endsAt, Math.floor((event.at + event.arrivesAt) / 2))
     timeline.advanceTo(halfWay)
     // What is sent into a cut is never under way.
-    if (timeline.worldAt(timeline.momentAt(halfWay)).flights.length > 0) return halfWay
+    if (timeline.worldAt(timeline.momentAt(halfWay)).inFlight.length > 0) return halfWay
   }
 }

@@ -1,8 +1,13 @@
 import { memo } from 'react'
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
-import { leaderlessUpTo, reignsOf, rolesUpTo, type Reign } from '../../../core/engine/roles.ts'
-import { losses } from '../../../core/engine/trace.ts'
+import {
+  getLeaderlessTime,
+  getLeadershipIntervals,
+  getRoleChanges,
+  type LeadershipInterval,
+} from '../../../core/engine/role-history.ts'
+import { lossReasons } from '../../../core/engine/trace.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { availabilityUpTo } from '../../../view-model/scene/charts/columns.ts'
 import { latencyOf, type TimeBins } from '../../../view-model/scene/charts/time-bins.ts'
@@ -37,7 +42,7 @@ export const ChartsTable = memo(function ChartsTable({ player, tally, hasLeaders
   const { timeline, plan } = player.run()
   const { at: now } = player.getState()
   const frontier = frontierOf(player)
-  const reigns = reignsOf(rolesUpTo(timeline, frontier))
+  const reigns = getLeadershipIntervals(getRoleChanges(timeline, frontier))
   const readings = readingsAt(tally, reigns, now, frontier.at)
   const summaries = summariesOf(tally, plan, reigns, frontier.at)
   return (
@@ -70,7 +75,7 @@ export const ChartsTable = memo(function ChartsTable({ player, tally, hasLeaders
 function summariesOf(
   tally: TimeBins,
   plan: Plan,
-  reigns: readonly Reign[],
+  reigns: readonly LeadershipInterval[],
   knownAt: Micros,
 ): Readonly<Record<ChartId, string>> {
   const { total } = tally
@@ -78,7 +83,7 @@ function summariesOf(
   const time = (at: Micros) => timeText(at, plan)
   const median = latencies[(latencies.length - 1) >> 1]
   const availability = availabilityUpTo(tally, knownAt)
-  const gaps = reigns.filter(({ who }) => who.length === 0)
+  const gaps = reigns.filter(({ leaders: who }) => who.length === 0)
   const stretches = gaps.map(({ from, to }) =>
     to === Infinity
       ? strings.leaderlessSince({ from: time(from) })
@@ -95,12 +100,12 @@ function summariesOf(
       stretches.length === 0
         ? strings.alwaysLed()
         : strings.leaderlessTotal({
-            total: durationText(leaderlessUpTo(reigns, knownAt)),
+            total: durationText(getLeaderlessTime(reigns, knownAt)),
             stretches: listOf(stretches.slice(-MOST_TOLD)),
           }),
     messages: commas([
       strings.ofThem({ what: strings.keyDelivered(), number: total.delivered }),
-      ...losses.map((why) => strings.ofThem({ what: endingWord(why), number: total[why] })),
+      ...lossReasons.map((why) => strings.ofThem({ what: endingWord(why), number: total[why] })),
     ]),
   }
 }

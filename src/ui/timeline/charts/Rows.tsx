@@ -1,6 +1,6 @@
 import { memo } from 'react'
 import type { Micros } from '../../../core/engine/protocol.ts'
-import type { Reign, Term } from '../../../core/engine/roles.ts'
+import type { LeadershipInterval, TermInterval } from '../../../core/engine/role-history.ts'
 import type { Column, Spread } from '../../../view-model/scene/charts/columns.ts'
 import { latencyOf, type Ended } from '../../../view-model/scene/charts/time-bins.ts'
 import { durationText } from '../../../view-model/scene/units.ts'
@@ -100,8 +100,8 @@ export const LatencyRow = memo(function LatencyRow({ answers, spreads, plot, yOf
 })
 
 interface LeaderRowProps {
-  readonly reigns: readonly Reign[]
-  readonly terms: readonly Term[]
+  readonly reigns: readonly LeadershipInterval[]
+  readonly terms: readonly TermInterval[]
   readonly plot: Plot
   readonly knownAt: Micros
   /** From here on, at the latest, it is in view: who has led since before is named here. */
@@ -121,8 +121,8 @@ export const LeaderRow = memo(function LeaderRow(props: LeaderRowProps) {
   const middle = y + high / 2
   const wordsAt = (from: Micros) => Math.max(x(from), again) + AROUND_PX
   const fits = (words: string, from: Micros, to: Micros) => x(to) - wordsAt(from) > textWidth(words, px) + AROUND_PX
-  const led = reigns.filter(({ who }) => who.length > 0)
-  const gaps = reigns.filter(({ who }) => who.length === 0)
+  const led = reigns.filter(({ leaders: who }) => who.length > 0)
+  const gaps = reigns.filter(({ leaders: who }) => who.length === 0)
   return (
     <>
       {led.map(({ from, to }) => (

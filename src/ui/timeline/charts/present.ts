@@ -1,6 +1,6 @@
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
-import { leaderlessUpTo, type Reign } from '../../../core/engine/roles.ts'
+import { getLeaderlessTime, type LeadershipInterval } from '../../../core/engine/role-history.ts'
 import { availabilityUpTo, presentColumn } from '../../../view-model/scene/charts/columns.ts'
 import { countUpTo, latencyOf, type TimeBins } from '../../../view-model/scene/charts/time-bins.ts'
 import { durationText } from '../../../view-model/scene/units.ts'
@@ -26,7 +26,7 @@ export interface Reading {
 
 export function readingsAt(
   tally: TimeBins,
-  reigns: readonly Reign[],
+  reigns: readonly LeadershipInterval[],
   now: Micros,
   knownAt: Micros,
 ): Readonly<Record<ChartId, Reading>> {
@@ -37,7 +37,7 @@ export function readingsAt(
     answered: { value: rateText(column?.ok ?? 0) },
     latency: { value: answer ? durationText(latencyOf(answer)) : strings.none() },
     available: available === null ? { value: strings.none() } : { value: percentText(available), isSum: true },
-    leaderless: { value: durationText(leaderlessUpTo(reigns, now)), isSum: true },
+    leaderless: { value: durationText(getLeaderlessTime(reigns, now)), isSum: true },
     messages: {
       value: rateText(column?.delivered ?? 0),
       ...(column && column.gone > 0 && { gone: strings.gone({ number: countText(column.gone) }) }),

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import type { Micros } from '../../../core/engine/protocol.ts'
-import { reignsOf, rolesUpTo, termsOf } from '../../../core/engine/roles.ts'
+import { getLeadershipIntervals, getRoleChanges, getTermIntervals } from '../../../core/engine/role-history.ts'
 import { bandsOf } from '../../../view-model/scene/fault-intervals.ts'
 import { answersBetween, columnsOf, spreadsOf } from '../../../view-model/scene/charts/columns.ts'
 import { tallyOf } from '../../../view-model/scene/charts/time-bins.ts'
@@ -31,8 +31,8 @@ export function useSeries(width: Micros, from: Micros, to: Micros) {
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- only events, and bins that are over, make others
   }, [tally, seen, whole, from, to])
   const led = useMemo(() => {
-    const roles = rolesUpTo(timeline, known)
-    return { reigns: reignsOf(roles), terms: termsOf(roles) }
+    const roles = getRoleChanges(timeline, known)
+    return { reigns: getLeadershipIntervals(roles), terms: getTermIntervals(roles) }
   }, [timeline, known])
   const faults = useMemo(() => bandsOf(run, known), [run, known])
 

@@ -1,4 +1,4 @@
-import { micros, type Micros } from '../../../core/engine/protocol.ts'
+import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
 import type { Stop } from '../../../core/engine/scenario.ts'
 import { twinsAt } from '../../../view-model/narration/counterfactual/run-pair.ts'
 import { placed } from '../../../runtime/player/stops.ts'
@@ -26,7 +26,7 @@ export function withoutAt(run: Run, at: Micros, open: readonly Stop[]): Without 
   const twins = twinsAt(run, at)
   if (!twins) return undefined
   const { timeline } = twins.without
-  const since = micros(twins.act.line.atMs)
+  const since = msToMicros(twins.act.intervention.atMs)
   timeline.advanceTo(at)
   const question = placed(open, timeline)[0]?.moment
   const to = Math.min(at, question?.at ?? Infinity)
@@ -46,7 +46,7 @@ export function withoutAt(run: Run, at: Micros, open: readonly Stop[]): Without 
     to,
     lanes: lanes.map((lane) => later(lane, since)),
     breaks: there.breaks.filter(isShown),
-    isMoved: twins.act.was !== undefined,
+    isMoved: twins.act.replaced !== undefined,
     isAsked: to < at,
   }
 }

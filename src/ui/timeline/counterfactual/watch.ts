@@ -1,4 +1,4 @@
-import { micros, type Micros } from '../../../core/engine/protocol.ts'
+import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
 import { getUserEditsUpTo } from '../../../core/engine/user-edits.ts'
 import type { Moment } from '../../../core/engine/timeline.ts'
 import type { Finding } from '../../../view-model/narration/counterfactual/claims.ts'
@@ -46,7 +46,7 @@ export function isStillSo({ run, moment }: Pick<Found, 'run' | 'moment'>, at: Mi
   if (getUserEditsUpTo(run.plan, at).length > getUserEditsUpTo(run.plan, moment.at).length) return false
   return (
     moment.at <= at &&
-    (isOver ? moment.at >= endsAt : at - moment.at <= micros(pace * OLD_SECONDS * Math.max(speed, 1)))
+    (isOver ? moment.at >= endsAt : at - moment.at <= msToMicros(pace * OLD_SECONDS * Math.max(speed, 1)))
   )
 }
 

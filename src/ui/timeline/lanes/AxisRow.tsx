@@ -1,5 +1,5 @@
 import { useMemo, useRef } from 'react'
-import { micros } from '../../../core/engine/protocol.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import type { Loop } from '../../../runtime/player/session.ts'
 import { stopsOf } from '../../../runtime/player/stops.ts'
@@ -42,7 +42,7 @@ export function AxisRow({ plan, loop, x, width, apart, y }: BelowProps) {
       {stopsOf(plan).map(
         ({ when, say }) =>
           typeof when === 'number' && (
-            <span key={say} className="lanes-stop" style={{ left: x(micros(when)), top: y + 2 }} />
+            <span key={say} className="lanes-stop" style={{ left: x(msToMicros(when)), top: y + 2 }} />
           ),
       )}
       {loop && <span className="lanes-loop" style={{ left: x(loop.from), width: x(loop.to) - x(loop.from), top: y }} />}

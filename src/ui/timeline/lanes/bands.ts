@@ -1,6 +1,6 @@
 import { groupBy } from '../../../lib/lists.ts'
 import type { Micros, NodeId, Protocol } from '../../../core/engine/protocol.ts'
-import { stretchesOf, type RoleChange } from '../../../core/engine/roles.ts'
+import { toIntervals, type RoleChange } from '../../../core/engine/role-history.ts'
 
 /** A stretch of a server's lane: who leads, who stands for election, and who does neither. */
 export interface Band {
@@ -24,7 +24,7 @@ export function bandsOf(
   return new Map(
     [...groupBy(changes, ({ node }) => node)].map(([node, own]) => [
       node,
-      stretchesOf(
+      toIntervals(
         own.map((change) => ({ from: change.at, role: roleOf(change) })),
         (a, b) => a.role === b.role,
       ),

@@ -1,7 +1,7 @@
-import { getUserEdits, linesOf } from '../../../core/engine/user-edits.ts'
+import { getUserEdits, getEditInterventions } from '../../../core/engine/user-edits.ts'
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { Intervention, InterventionKind } from '../../../core/engine/interventions.ts'
-import { rolesUpTo } from '../../../core/engine/roles.ts'
+import { getRoleChanges } from '../../../core/engine/role-history.ts'
 import type { Moment, Timeline } from '../../../core/engine/timeline.ts'
 import type { Run } from '../../../runtime/run.ts'
 import {
@@ -56,7 +56,7 @@ const quiet: ReadonlySet<InterventionKind> = new Set([
 ])
 
 function deedsIn({ plan, trace }: Timeline, count: number): readonly Deed[] {
-  const own = new Set(getUserEdits(plan).flatMap(linesOf))
+  const own = new Set(getUserEdits(plan).flatMap(getEditInterventions))
   const lasting = lastingIn({ plan, trace }, count)
   return faultEvents(trace, count).flatMap((event): readonly Deed[] => {
     if (event.kind !== 'script' || !event.applied) return []
@@ -73,13 +73,13 @@ function deedsIn({ plan, trace }: Timeline, count: number): readonly Deed[] {
 export function lanesOf(run: Run, moment: Moment, isVeiled: boolean, hidden?: Hidden): RunInLanes {
   const { timeline, plan } = run
   const count = timeline.traceCount(moment)
-  const bands = bandsOf(rolesUpTo(timeline, moment), plan.protocol)
+  const bands = bandsOf(getRoleChanges(timeline, moment), plan.protocol)
   const world = timeline.worldAt(moment)
   const fates = run.fatesAt(moment)
   const broken = isVeiled ? [] : standingAt(run, moment).broken
   const calls = callsOf(plan, world, { fates, broken, isVeiled })
   const lanes = world.nodes
-    .map(({ now: { id }, client }): Lane => {
+    .map(({ state: { id }, client }): Lane => {
       const known = bands.get(id) ?? []
       const shown = hidden?.nodes.has(id) ? bandsUntil(hidden.since, known) : known
       const own = client ? { bands: [], calls: calls.get(id) ?? [] } : { bands: shown, calls: [] }

@@ -1,7 +1,7 @@
 import type { WriteFates } from '../../../core/checkers/write-status.ts'
 import { readerOf, showsState } from '../../../core/checkers/operations.ts'
 import type { Evidence, Verdict } from '../../../core/checkers/verdict.ts'
-import type { Does, Micros } from '../../../core/engine/protocol.ts'
+import type { OpSemantics, Micros } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import { wasAwaited, type OperationRecord, type World } from '../../../core/engine/world.ts'
 import { hopOf } from '../../../view-model/scene/median-delay.ts'
@@ -53,7 +53,7 @@ export function callsOf(plan: Plan, { at, operations }: World, known: Known): Re
   return new Map([...calls].map(([client, own]) => [client, own.toSorted((a, b) => a.to - b.to)]))
 }
 
-const toldBy = (answer: Pick<OperationRecord, 'outcome' | 'value'>, does: Does | undefined): 'ok' | 'none' =>
+const toldBy = (answer: Pick<OperationRecord, 'outcome' | 'value'>, does: OpSemantics | undefined): 'ok' | 'none' =>
   answer.outcome === 'ok' && !isRefused(answer, does) ? 'ok' : 'none'
 
 /**
@@ -62,6 +62,6 @@ const toldBy = (answer: Pick<OperationRecord, 'outcome' | 'value'>, does: Does |
  */
 function untrueIn({ operations = [], trace }: Evidence, answers: readonly OperationRecord[]): readonly string[] {
   const named = answers.filter(({ op }) => operations.includes(op.id))
-  const culprit = named.filter(({ ret }) => ret === trace)
+  const culprit = named.filter(({ returnId: ret }) => ret === trace)
   return (culprit.length > 0 ? culprit : named).map(({ op }) => op.id)
 }

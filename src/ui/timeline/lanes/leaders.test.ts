@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { micros } from '../../../core/engine/protocol.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
 import { loadProtocol, protocolIds } from '../../../content/protocol-registry.ts'
 import { storm } from '../../../content/protocols/testing/random-faults.ts'
 import { DiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
@@ -18,11 +18,11 @@ test('stage, lanes, diagram and sentences name the same leaders at every moment,
       const { timeline, plan } = run
       // Looked at as each fault happens: a moment by chance seldom finds a leader that is paused.
       for (const { atMs } of plan.script) {
-        const at = micros(atMs)
+        const at = msToMicros(atMs)
         timeline.advanceTo(at)
         const moment = timeline.momentAt(at)
         const servers = timeline.worldAt(moment).nodes.filter(({ client }) => !client)
-        const leaders = servers.flatMap(({ now }) =>
+        const leaders = servers.flatMap(({ state: now }) =>
           now.up === 'up' && protocol.view(now).kind === 'leader' ? [now.id] : [],
         )
         const { lanes } = lanesOf(run, moment, true)
@@ -30,10 +30,10 @@ test('stage, lanes, diagram and sentences name the same leaders at every moment,
         const chronicle = new DiagramModel(timeline)
         while (!chronicle.advance(moment));
         const spans = spansOf(chronicle.changes)
-        const looks = servers.flatMap(({ now: { id } }) => ({ id, ...lookAt(spans.get(id), at) }))
+        const looks = servers.flatMap(({ state: { id } }) => ({ id, ...lookAt(spans.get(id), at) }))
         expect(looks.flatMap(({ id, up, kind }) => (up === 'up' && kind === 'leader' ? [id] : []))).toEqual(leaders)
         // Of those who were appointed nobody says that they lead.
-        const said = protocol.leaderTitle === null ? leaders : (reignsUpTo(run, moment).at(-1)?.who ?? [])
+        const said = protocol.leaderTitle === null ? leaders : (reignsUpTo(run, moment).at(-1)?.leaders ?? [])
         expect(said).toEqual(leaders)
       }
     }),

@@ -1,4 +1,4 @@
-import { isOwnCrash, type TraceEvent } from '../../../core/engine/trace.ts'
+import { isSelfCrash, type TraceEvent } from '../../../core/engine/trace.ts'
 import { requestText } from '../../../view-model/scene/requests.ts'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
 import { yOf } from '../../../view-model/scene/spacetime/coordinates.ts'
@@ -42,7 +42,7 @@ function paintMark(pen: Pen, picture: Picture, event: TraceEvent, at: Point, lab
     case 'timer':
       return pen.sign(circle, at, 2.5 * unit, bg, { color: muted, widthPx: 1 })
     case 'note':
-      if (isOwnCrash(event)) return pen.sign(cross, at, 5.5 * unit, undefined, { color: ink, widthPx: 3 })
+      if (isSelfCrash(event)) return pen.sign(cross, at, 5.5 * unit, undefined, { color: ink, widthPx: 3 })
       return pen.sign(diamond, at, 4.5 * unit, event.tier === 'surprising' ? ink : bg, outline(ink))
     case 'call':
       return pen.sign(square, at, 4 * unit, client)

@@ -1,5 +1,5 @@
 import type { Player } from '../../../runtime/player/player.ts'
-import { rolesUpTo, termsOf } from '../../../core/engine/roles.ts'
+import { getRoleChanges, getTermIntervals } from '../../../core/engine/role-history.ts'
 import type { Moment, Timeline } from '../../../core/engine/timeline.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { useUi } from '../../state/ui-store.ts'
@@ -36,7 +36,7 @@ export function runUntil(player: Player, goal: Goal): void {
 /** The next moment at which somebody leads a higher epoch than anybody so far. Undefined: nobody will. Plays the run to its end. */
 export function untilLed(timeline: Timeline, now: Moment): Moment | undefined {
   timeline.advanceTo(timeline.plan.endsAt)
-  const highest = Math.max(-1, ...termsOf(rolesUpTo(timeline, now)).map(({ epoch }) => epoch))
-  const next = termsOf(rolesUpTo(timeline, timeline.frontier)).find(({ epoch }) => epoch > highest)
+  const highest = Math.max(-1, ...getTermIntervals(getRoleChanges(timeline, now)).map(({ epoch }) => epoch))
+  const next = getTermIntervals(getRoleChanges(timeline, timeline.frontier)).find(({ epoch }) => epoch > highest)
   return next && timeline.momentAt(next.from)
 }

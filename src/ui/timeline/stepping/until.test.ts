@@ -84,7 +84,7 @@ describe('until somebody leads', () => {
     const next = untilLed(run.timeline, at(run, 1000))
     const faces = run.timeline
       .worldAt(next!)
-      .nodes.map(({ now }) => run.plan.protocol.view(now))
+      .nodes.map(({ state: now }) => run.plan.protocol.view(now))
       .filter(({ kind }) => kind === 'leader')
     expect(faces.map(({ epoch }) => epoch)).toContain(2)
     expect(untilLed(run.timeline, next!)).toBeUndefined()
@@ -97,7 +97,7 @@ describe('until somebody leads', () => {
       const first = untilLed(timeline, { at: 0, step: 0 })
       if (!first) continue
       const leads = (moment: Moment) =>
-        timeline.worldAt(moment).nodes.some(({ now }) => plan.protocol.view(now).kind === 'leader')
+        timeline.worldAt(moment).nodes.some(({ state: now }) => plan.protocol.view(now).kind === 'leader')
       expect(leads(first)).toBe(true)
       expect(leads(timeline.momentAt(first.at - 1))).toBe(false)
     }

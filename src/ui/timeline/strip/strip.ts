@@ -1,6 +1,6 @@
-import { micros, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
+import { msToMicros, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
-import { rolesUpTo } from '../../../core/engine/roles.ts'
+import { getRoleChanges } from '../../../core/engine/role-history.ts'
 import type { Moment } from '../../../core/engine/timeline.ts'
 import type { StripSpec } from '../../../view-model/essay/figure.ts'
 import { lanesIn, numberAt } from '../../../view-model/essay/figure-scenario.ts'
@@ -59,15 +59,15 @@ export function stripOf(run: Run, spec: StripSpec): Strip {
   const calls = callsOf(plan, world, { fates: new Map(), broken: [], isVeiled: true })
   const versus = versusOf(plan, spec)
   const ends = [...shown.flatMap(({ id }) => calls.get(id) ?? []), ...versus.flatMap(({ bars }) => bars)]
-  const from = micros(spec.fromMs ?? 0)
+  const from = msToMicros(spec.fromMs ?? 0)
   const last = ends.reduce((latest, { to }) => Math.max(latest, Math.min(to, plan.endsAt)), from)
-  const to = spec.toMs === undefined ? Math.round(last + (last - from) * AFTER) : micros(spec.toMs)
+  const to = spec.toMs === undefined ? Math.round(last + (last - from) * AFTER) : msToMicros(spec.toMs)
   const extent: Extent = [from, to > from ? to : Math.max(plan.endsAt, from + 1)]
   const servers = new Set(shown.flatMap(({ id, client }) => (client ? [] : id)))
   const played: Extent = [from, Math.min(extent[1], plan.endsAt)]
   const jobs = spec.queues ? undefined : jobsOf(timeline, servers, played)
   const queues = spec.queues ? queuesOf(timeline, servers, played) : undefined
-  const spans = spansOf(rolesUpTo(timeline, end))
+  const spans = spansOf(getRoleChanges(timeline, end))
   const lanes = shown.map(({ id, name, client }): StripLane => {
     const bars = client
       ? waitsOf(calls.get(id) ?? [], refused, plan, spec)
@@ -85,7 +85,7 @@ export function stripOf(run: Run, spec: StripSpec): Strip {
 function versusOf({ scenario }: Plan, spec: StripSpec): readonly StripLane[] {
   if (!spec.versus) return []
   const { name, fromMs, of, times } = spec.versus
-  const [from, lasts] = [micros(fromMs), micros(numberAt(scenario, of) * times)]
+  const [from, lasts] = [msToMicros(fromMs), msToMicros(numberAt(scenario, of) * times)]
   const bar: Bar = { from, to: from + lasts, is: 'versus', text: lengthText(lasts, spec), isTold: true }
   return [{ node: undefined, name, isClient: false, bars: [bar], dots: [] }]
 }

@@ -1,4 +1,4 @@
-import { millis, type Micros } from '../../../core/engine/protocol.ts'
+import { microsToMs, type Micros } from '../../../core/engine/protocol.ts'
 import type { StripSpec } from '../../../view-model/essay/figure.ts'
 import { numberText } from '../../../view-model/narration/measures.ts'
 import { strings } from './strings.ts'
@@ -12,12 +12,12 @@ interface Unit {
 export function unitFor(us: Micros, { units = [] }: StripSpec): Unit {
   const smallest = units[0] ?? { ms: 1, name: strings.ms() }
   if (units.length === 0 && us >= 1_000_000) return { ms: 1000, name: strings.s() }
-  return units.findLast(({ ms }) => millis(us) >= 2 * ms) ?? smallest
+  return units.findLast(({ ms }) => microsToMs(us) >= 2 * ms) ?? smallest
 }
 
 /** `400 ms`, `2.05 s`; or in what the figure's time stands for: `4,021 min`. */
 export function lengthText(us: Micros, spec: StripSpec, { ms, name }: Unit = unitFor(us, spec)): string {
-  const number = millis(us) / ms
+  const number = microsToMs(us) / ms
   return strings.inUnits({
     number: numberText(number < 100 ? Number(number.toPrecision(3)) : Math.round(number)),
     unit: name,

@@ -31,7 +31,7 @@ export function jobsOf(
     // A protocol has the same places at every moment.
     if (queues.every(({ queue }) => !queue)) break
     for (const { now, queue } of queues) {
-      const [head] = now.up === 'up' ? (queue?.things ?? []) : []
+      const [head] = now.up === 'up' ? (queue?.items ?? []) : []
       const thing = head?.state === 'open' ? head : undefined
       if (thing && open.has(now.id) && thing.op === open.get(now.id)?.thing.op) continue
       close(now.id, at)
@@ -59,7 +59,7 @@ export function queuesOf(
   const all = new Map<NodeId, Waiting[]>([...servers].map((id) => [id, []]))
   for (const at of evenly(from, to, QUEUE_LOOKS)) {
     for (const { now, queue } of queuesAt(timeline, servers, at))
-      all.get(now.id)?.push({ at, count: queue?.things.length ?? 0 })
+      all.get(now.id)?.push({ at, count: queue?.items.length ?? 0 })
   }
   return all
 }
@@ -67,8 +67,8 @@ export function queuesOf(
 const queuesAt = (timeline: Timeline, servers: ReadonlySet<NodeId>, at: Micros) =>
   timeline
     .worldAt(timeline.momentAt(at))
-    .nodes.filter(({ now }) => servers.has(now.id))
-    .map(({ now }) => ({
+    .nodes.filter(({ state: now }) => servers.has(now.id))
+    .map(({ state: now }) => ({
       now,
       queue: placesOf(timeline.plan.protocol, now).find(({ as }) => as === 'queue'),
     }))

@@ -38,8 +38,8 @@ interface Piece extends Partial<ReadFigure> {
 export function readEssay(markdown: string): ReadEssay {
   const [first, second, ...pieces] = piecesOf(markdown)
   const withFigures = pieces.filter(({ figure }) => figure)
-  const tooMany = withFigures[inputLimits.figures]
-  if (tooMany) throw new EssayError(tooMany.line, `an essay has at most ${inputLimits.figures} figures.`)
+  const tooMany = withFigures[inputLimits.essayFigures]
+  if (tooMany) throw new EssayError(tooMany.line, `an essay has at most ${inputLimits.essayFigures} figures.`)
   const links: Found[] = []
   const placeOf = (piece: Piece): Place => ({
     line: piece.line,
@@ -92,9 +92,9 @@ const STRESSES_MOST = 300
 
 /** The time that Markdown takes grows faster than the length of a paragraph, and its depth fills the stack. */
 function refuseTooMuch(text: string): void {
-  if (text.length > inputLimits.essay) {
-    const line = 1 + breaksIn(text.slice(0, inputLimits.essay))
-    throw new EssayError(line, `an essay has at most ${inputLimits.essay} characters. Begin another one here.`)
+  if (text.length > inputLimits.essayChars) {
+    const line = 1 + breaksIn(text.slice(0, inputLimits.essayChars))
+    throw new EssayError(line, `an essay has at most ${inputLimits.essayChars} characters. Begin another one here.`)
   }
   let [length, stresses] = [0, 0]
   for (const [i, line] of text.split('\n').entries()) {
@@ -103,10 +103,10 @@ function refuseTooMuch(text: string): void {
     if (stresses > STRESSES_MOST) {
       throw new EssayError(i + 1, `there are more than ${STRESSES_MOST} of * and _ without an empty line. Add one.`)
     }
-    if (length > inputLimits.paragraph) {
+    if (length > inputLimits.paragraphChars) {
       throw new EssayError(
         i + 1,
-        `there are more than ${inputLimits.paragraph} characters without an empty line. Add one.`,
+        `there are more than ${inputLimits.paragraphChars} characters without an empty line. Add one.`,
       )
     }
     if (/^(?:\s*(?:>|[-*+]\s|\d+[.)]\s)){9}/.test(line)) {

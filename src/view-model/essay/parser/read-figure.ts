@@ -1,6 +1,6 @@
 import { isNode, LineCounter, parseDocument, type Document } from 'yaml'
 import { ScenarioError } from '../../../core/engine/errors.ts'
-import { read, readIntervention } from '../../../core/engine/parse-scenario.ts'
+import { parseWithSchema, parseIntervention } from '../../../core/engine/parse-scenario.ts'
 import type { UntimedIntervention } from '../../../runtime/player/player.ts'
 import { EssayError, inFigure } from '../error.ts'
 import type { Figure } from '../figure.ts'
@@ -26,8 +26,8 @@ export function readFigure(name: string, yaml: string, line: number): ReadFigure
     throw new EssayError(lineAt(fault.pos[0]), `the figure “${name}” is not written in YAML. ${fault.message}.`)
   }
   try {
-    read(nameSchema, name, 'its name')
-    const { acts, ...figure } = read(figureSchema, valueOf(document), '')
+    parseWithSchema(nameSchema, name, 'its name')
+    const { acts, ...figure } = parseWithSchema(figureSchema, valueOf(document), '')
     const lines = Object.entries(acts).map(([act, all]) => [act, linesOf(all, `acts.${act}`)] as const)
     const twice = Object.keys(figure.numbers).find((each) => each in figure.choices)
     if (twice) throw new ScenarioError(`choices.${twice}`, 'the name of a number', 'a name of its own')
@@ -58,7 +58,7 @@ function valueOf(document: Document): unknown {
 function linesOf(lines: readonly Readonly<Record<string, unknown>>[], path: string): readonly UntimedIntervention[] {
   return lines.map((each, i) => {
     if ('atMs' in each) throw new ScenarioError(`${path}[${i}].atMs`, 'a time', 'none: the reader chooses it')
-    const { atMs: _, ...act } = readIntervention({ ...each, atMs: 0 }, `${path}[${i}]`)
+    const { atMs: _, ...act } = parseIntervention({ ...each, atMs: 0 }, `${path}[${i}]`)
     return act
   })
 }

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import type { MarkedToken, Token } from 'marked'
-import { oneOf } from '../../../core/engine/errors.ts'
+import { formatChoices } from '../../../core/engine/errors.ts'
 import { EssayError } from '../error.ts'
 import type { Handle, Inline, Link, Words } from '../essay.ts'
 import type { Figure } from '../figure.ts'
@@ -92,7 +92,7 @@ function handleFor(href: string, words: Words, { line, figures }: Place): Handle
   const nearest = (what: string, namesOf: (figure: Figure) => readonly string[], wanted = name): string => {
     const figure = figures.find((each) => namesOf(each).includes(wanted))
     if (figure) return figure.name
-    const known = figures[0] ? ` The nearest has ${oneOf(namesOf(figures[0]))}.` : ''
+    const known = figures[0] ? ` The nearest has ${formatChoices(namesOf(figures[0]))}.` : ''
     throw new EssayError(line, `no figure has the ${what} “${wanted}”.${known}`)
   }
   if (kind === 'set' && option) {

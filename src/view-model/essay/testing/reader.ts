@@ -1,4 +1,4 @@
-import { micros } from '../../../core/engine/protocol.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { OperationRecord } from '../../../core/engine/world.ts'
 import type { UntimedIntervention } from '../../../runtime/player/player.ts'
 import { Run } from '../../../runtime/run.ts'
@@ -26,7 +26,7 @@ export class Reader {
   }
 
   waits(ms: number): Reader {
-    return new Reader(this.seen, Math.min(this.seen.moment.at + micros(ms), this.seen.run.plan.endsAt))
+    return new Reader(this.seen, Math.min(this.seen.moment.at + msToMicros(ms), this.seen.run.plan.endsAt))
   }
 
   /** One of the figure's acts by its name, or a touch of one's own. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { micros } from '../../../core/engine/protocol.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { makePlan, type Plan } from '../../../core/engine/plan.ts'
+import { createPlan, type Plan } from '../../../core/engine/plan.ts'
 import { applyVariant } from '../../../core/engine/parse-scenario.ts'
 import { Timeline } from '../../../core/engine/timeline.ts'
 import { protocol } from '../../../content/protocols/primary-backup/protocol.ts'
@@ -12,10 +12,10 @@ import { settingDifferences } from './setting.ts'
 
 const opening = applyVariant(scenario, 'opening')
 const openingWith = (...more: readonly Intervention[]): Plan =>
-  makePlan({ ...opening, script: [...opening.script, ...more] }, protocol)
-const broken = makePlan(opening, protocol)
+  createPlan({ ...opening, script: [...opening.script, ...more] }, protocol)
+const broken = createPlan(opening, protocol)
 /** The opening under the fix: the primary waits for a majority. */
-const fixed = makePlan({ ...opening, knobs: { ...opening.knobs, ack: 'majority' } }, protocol)
+const fixed = createPlan({ ...opening, knobs: { ...opening.knobs, ack: 'majority' } }, protocol)
 
 function play(plan: Plan): Timeline {
   const timeline = new Timeline(plan, [])
@@ -24,7 +24,7 @@ function play(plan: Plan): Timeline {
 }
 const sideAt = (plan: Plan, ms: number): Side => {
   const timeline = play(plan)
-  return { run: { plan, timeline }, moment: timeline.momentAt(micros(ms)) }
+  return { run: { plan, timeline }, moment: timeline.momentAt(msToMicros(ms)) }
 }
 const seen = ({ plan, trace }: Timeline, count = trace.length): Seen => ({
   plan,
@@ -44,7 +44,7 @@ describe('what two runs were given', () => {
     const fork = openingWith({ atMs: 2000, do: 'crash', node: 'n2' })
     expect(settingDifferences(broken, fork)).toEqual([{ what: 'At 2.00 s', a: '–', b: 'Crash S2' }])
     const rule = protocol.rules[0]!
-    const without = makePlan({ ...opening, rulesOff: [rule.id] }, protocol)
+    const without = createPlan({ ...opening, rulesOff: [rule.id] }, protocol)
     expect(settingDifferences(without, broken)).toEqual([{ what: `Rule: ${rule.title}`, a: 'off', b: 'on' }])
   })
 
@@ -126,7 +126,7 @@ describe('where their states differ', () => {
     expect(differencesOf(sideAt(broken, 3000), sideAt(skewed, 3000))).toEqual([
       { node: 'n3', name: 'S3', differences: [{ what: 'Clock', a: 'exact', b: '+5 s' }] },
     ])
-    const silent = makePlan({ ...opening, workload: [] }, protocol)
+    const silent = createPlan({ ...opening, workload: [] }, protocol)
     const [first] = differencesOf(sideAt(broken, 2000), sideAt(silent, 2000))
     expect(first).toMatchObject({ name: 'S1' })
     expect(first?.differences).toContainEqual({ what: 'Store: x', a: '1, confirmed', b: '–' })

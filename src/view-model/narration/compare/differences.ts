@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { contentOf } from '../../../core/engine/visuals.ts'
+import { getItemContent } from '../../../core/engine/visuals.ts'
 import type { Moment } from '../../../core/engine/timeline.ts'
 import type { NodeView } from '../../../core/engine/world.ts'
 import type { Run } from '../../../runtime/run.ts'
@@ -33,9 +33,9 @@ export interface Side {
 /** Where the nodes of two runs are not in the same state, node by node in the order of the scenario. */
 export function differencesOf(a: Side, b: Side): readonly NodeDifferences[] {
   const [here, there] = [a, b].map(({ run, moment }) => run.timeline.worldAt(moment).nodes)
-  const ids = new Set([...(here ?? []), ...(there ?? [])].map(({ now }) => now.id))
+  const ids = new Set([...(here ?? []), ...(there ?? [])].map(({ state: now }) => now.id))
   return [...ids].flatMap((node) => {
-    const isHere = here?.some(({ now }) => now.id === node)
+    const isHere = here?.some(({ state: now }) => now.id === node)
     const differences = between(aspectsOf(a, node), aspectsOf(b, node))
     const name = nameOf((isHere ? a : b).run.plan, node)
     return differences.length === 0 ? [] : [{ node, name, differences }]
@@ -52,13 +52,13 @@ function between(a: Aspects, b: Aspects): readonly Difference[] {
 }
 
 function aspectsOf({ run: { plan, timeline }, moment }: Side, node: NodeId): Aspects {
-  const view = timeline.worldAt(moment).nodes.find(({ now }) => now.id === node)
+  const view = timeline.worldAt(moment).nodes.find(({ state: now }) => now.id === node)
   if (!view) return new Map([[strings.state(), strings.notThere()]])
-  const face = faceOf(plan.protocol, view.now)
-  const held = placesOf(plan.protocol, view.now).flatMap(({ name, things }) =>
+  const face = faceOf(plan.protocol, view.state)
+  const held = placesOf(plan.protocol, view.state).flatMap(({ name, items: things }) =>
     things.map((thing, i): [string, string] => [
       strings.thing({ place: translate(name), column: nameOf(plan, String(thing.at ?? i + 1)) }),
-      inState[thing.state ?? 'plain']({ text: contentOf(thing) }),
+      inState[thing.state ?? 'plain']({ text: getItemContent(thing) }),
     ]),
   )
   return new Map([
@@ -68,7 +68,7 @@ function aspectsOf({ run: { plan, timeline }, moment }: Side, node: NodeId): Asp
   ])
 }
 
-function stateText({ now }: NodeView, label: string): string {
+function stateText({ state: now }: NodeView, label: string): string {
   const up = upText(now.up)
   if (now.up === 'down') return up
   return up === '' ? translate(label) : strings.stateAnd({ up, label: translate(label) })

@@ -1,5 +1,5 @@
-import { beyond, isSame } from '../../../core/engine/user-edits.ts'
-import { micros } from '../../../core/engine/protocol.ts'
+import { subtractScript, isJsonEqual } from '../../../core/engine/user-edits.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import type { RunEntry } from '../../../runtime/player/run-list.ts'
 import { translate } from '../../../lib/i18n.ts'
@@ -41,8 +41,8 @@ const rules = (a: Plan, b: Plan): readonly Difference[] =>
 /** Lines that stand in one script only. */
 function lines(a: Plan, b: Plan): readonly Difference[] {
   const only = (mine: Plan, other: Plan) =>
-    beyond(mine.script, other.script).map((line) => {
-      const what = strings.script({ time: timeText(micros(line.atMs), mine) })
+    subtractScript(mine.script, other.script).map((line) => {
+      const what = strings.script({ time: timeText(msToMicros(line.atMs), mine) })
       const [act, none] = [describeIntervention(line, mine), strings.absent()]
       return {
         atMs: line.atMs,
@@ -73,11 +73,11 @@ function partedBy(entry: RunEntry, parent: RunEntry): string {
 }
 
 function firstLine({ run: { plan } }: RunEntry, { run: { plan: before } }: RunEntry): string | undefined {
-  const added = earliestOf(beyond(plan.script, before.script))
-  const gone = earliestOf(beyond(before.script, plan.script))
+  const added = earliestOf(subtractScript(plan.script, before.script))
+  const gone = earliestOf(subtractScript(before.script, plan.script))
   if (added.length === 0)
     return gone.length === 0 ? undefined : strings.without({ act: describeInterventions(gone, before) })
-  const moved = added.filter((line) => gone.some((old) => isSame({ ...old, atMs: line.atMs }, line)))
+  const moved = added.filter((line) => gone.some((old) => isJsonEqual({ ...old, atMs: line.atMs }, line)))
   const act = describeInterventions(added, plan)
   return moved.length === added.length ? strings.moved({ act }) : act
 }

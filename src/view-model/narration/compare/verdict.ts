@@ -151,7 +151,7 @@ function measureIn({ account }: Judged, other: Judged): Told | undefined {
   const value = here?.[name ?? ''] ?? null
   if (name === undefined || value === null || typeof there?.[name] !== 'number') return undefined
   const isMs = name.endsWith('Ms')
-  const measure = measureName(name, account.run.plan.protocol.measures)
+  const measure = measureName(name, account.run.plan.protocol.metrics)
   return { text: strings[isMs ? 'measuredMs' : 'measured']({ measure, value: numberText(value) }) }
 }
 

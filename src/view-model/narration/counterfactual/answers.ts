@@ -1,5 +1,5 @@
 import type { UserEdit } from '../../../core/engine/user-edits.ts'
-import { micros, type NodeId } from '../../../core/engine/protocol.ts'
+import { msToMicros, type NodeId } from '../../../core/engine/protocol.ts'
 import type { OperationRecord } from '../../../core/engine/world.ts'
 import type { ObservableState } from './observable-state.ts'
 import type { Answer, Claim, Finding } from './claims.ts'
@@ -58,7 +58,7 @@ export const servedOf: Topic = (run, without) =>
 export function requestOf(
   run: ObservableState,
   without: ObservableState,
-  { line, isTakenAway }: UserEdit,
+  { intervention: line, isRemoved: isTakenAway }: UserEdit,
 ): Finding | undefined {
   if (line.do !== 'op' || line.client === undefined || isTakenAway) return undefined
   const others = new Set(without.world.operations.map(({ op }) => op.id))
@@ -76,7 +76,7 @@ export const delayOf: Topic = (run, without) => {
     return answerIn(here).outcome === 'ok' ? at - other : 0
   }
   const { pace } = run.run.plan
-  const id = firstPair(run, without, (here, there) => Math.abs(laterBy(here, there)) >= micros(pace))
+  const id = firstPair(run, without, (here, there) => Math.abs(laterBy(here, there)) >= msToMicros(pace))
   const [here, there] = [run, without].map(({ world }) => world.operations.find(({ op }) => op.id === id))
   return here && there
     ? aboutBoth([{ is: 'takes', client: here.client, op: here.op, laterBy: laterBy(here, there) }])

@@ -24,7 +24,9 @@ const toldAtEnd = (run: Run) => {
 test('what the story does later is brought forward, and that is one act', async () => {
   const story = await storyOf('E3')
   const run = story.edit(story.plan.script.map((line) => (line.do === 'heal' ? { ...line, atMs: 5150 } : line)))
-  expect(getUserEdits(run.plan).map(({ line, isTakenAway }) => [line.do, isTakenAway])).toEqual([['heal', false]])
+  expect(
+    getUserEdits(run.plan).map(({ intervention: line, isRemoved: isTakenAway }) => [line.do, isTakenAway]),
+  ).toEqual([['heal', false]])
   expect(toldAtEnd(run)).toEqual({
     now: 'So none of Ana’s writes is lost.',
     without: 'With that at 8.05 s: S2 also became primary, and ten of Ana’s writes are lost.',
@@ -40,7 +42,7 @@ test('what comes of a cut is not told of the one that it replaced', async () => 
   ]
   const line: Intervention = { atMs: 150, do: 'partition', sides }
   const run = story.edit([line, ...rest])
-  expect(getUserEdits(run.plan)).toEqual([{ line, isTakenAway: false, was }])
+  expect(getUserEdits(run.plan)).toEqual([{ intervention: line, isRemoved: false, replaced: was }])
   expect(toldAtEnd(run)).toEqual({
     now: 'So Ana’s write gets no OK in time.',
     without: 'With that as in the story: it gets its OK, but it is lost.',

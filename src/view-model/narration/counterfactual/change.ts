@@ -1,5 +1,5 @@
-import { isSameLater, type UserEdit } from '../../../core/engine/user-edits.ts'
-import { micros } from '../../../core/engine/protocol.ts'
+import { isLaterCopy, type UserEdit } from '../../../core/engine/user-edits.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { Moment } from '../../../core/engine/timeline.ts'
 import type { World } from '../../../core/engine/world.ts'
 import type { Run } from '../../../runtime/run.ts'
@@ -29,7 +29,7 @@ export function findingOf(twins: RunPair, { at }: Moment): Finding {
   const [here, there] = [run, without].map((each) => {
     // Of both the whole instant: what happens in it has no order that people could see.
     each.timeline.advanceTo(at)
-    return accountOf(each, each.timeline.momentAt(at), micros(act.line.atMs))
+    return accountOf(each, each.timeline.momentAt(at), msToMicros(act.intervention.atMs))
   }) as [ObservableState, ObservableState]
   const undone = undoneOf(here, act)
   const finding = undone ? nothing(undone) : (differenceOf(here, there, act) ?? calmOf(here, there, twins))
@@ -37,7 +37,9 @@ export function findingOf(twins: RunPair, { at }: Moment): Finding {
   return {
     ...finding,
     ...(isOpen && { isOpen }),
-    ...(act.was && { was: isSameLater(act.was, act.line) ? micros(act.was.atMs) : 'otherwise' }),
+    ...(act.replaced && {
+      was: isLaterCopy(act.replaced, act.intervention) ? msToMicros(act.replaced.atMs) : 'otherwise',
+    }),
   }
 }
 
@@ -127,7 +129,7 @@ const nothing = (...now: readonly Claim[]): Finding => ({ speaks: 'nothing', now
 function calmOf(run: ObservableState, without: ObservableState, { act, anybody, others }: RunPair): Finding {
   const { at } = run.moment
   const isUnmoved = !anybody(at) && upsIn(run.world) === upsIn(without.world)
-  const isUnnoticed = 'node' in act.line && !others(at)
+  const isUnnoticed = 'node' in act.intervention && !others(at)
   const isOver = at >= run.run.plan.endsAt
   const parted = promiseOf(run, without)
   if (parted) return parted
@@ -143,6 +145,6 @@ function calmOf(run: ObservableState, without: ObservableState, { act, anybody, 
 /** Which nodes are there, and which of them are up, down or paused. */
 const upsIn = ({ nodes }: World): string =>
   nodes
-    .map(({ now }) => `${now.id} ${now.up}`)
+    .map(({ state: now }) => `${now.id} ${now.up}`)
     .toSorted()
     .join()

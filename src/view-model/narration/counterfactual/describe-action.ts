@@ -1,5 +1,5 @@
-import { isLifecycleLine, linesOf, type UserEdit } from '../../../core/engine/user-edits.ts'
-import { micros, type Micros } from '../../../core/engine/protocol.ts'
+import { isLifecycleIntervention, getEditInterventions, type UserEdit } from '../../../core/engine/user-edits.ts'
+import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import type { Moment, Timeline } from '../../../core/engine/timeline.ts'
@@ -13,17 +13,19 @@ import { lastingIn, splitsIn, togetherAt } from '../../scene/fault-intervals.ts'
 /** What somebody did, and until when it was so, as far as that is over. `isSent`: it came with the run, and whoever reads it did nothing. */
 export function didTextAt(act: UserEdit, run: Run, moment: Moment, isSent = false): string {
   const did = isSent
-    ? strings.sent({ act: describeInterventions(linesOf(act), run.plan) })
+    ? strings.sent({ act: describeInterventions(getEditInterventions(act), run.plan) })
     : didText(act, run.plan, moment.at)
   const end = endedAt(run, act, moment)
   return end === undefined ? did : strings.thatLasted({ did, time: timeText(end, run.plan) })
 }
 
 /** What somebody did, as it is told to them. */
-export function didText(act: UserEdit, plan: Plan, at: Micros = micros(act.line.atMs)): string {
-  const { line, isTakenAway } = act
-  if (isTakenAway) return strings.tookBack({ act: describeInterventions(linesOf(act), plan) })
-  const nodes = linesOf(act).flatMap((each) => (isLifecycleLine(each) ? calledOf(plan, each.node) : []))
+export function didText(act: UserEdit, plan: Plan, at: Micros = msToMicros(act.intervention.atMs)): string {
+  const { intervention: line, isRemoved: isTakenAway } = act
+  if (isTakenAway) return strings.tookBack({ act: describeInterventions(getEditInterventions(act), plan) })
+  const nodes = getEditInterventions(act).flatMap((each) =>
+    isLifecycleIntervention(each) ? calledOf(plan, each.node) : [],
+  )
   const who = { node: listOf([...new Set(nodes)]) }
   switch (line.do) {
     case 'crash':
@@ -39,8 +41,8 @@ export function didText(act: UserEdit, plan: Plan, at: Micros = micros(act.line.
     case 'skew': {
       const node = calledOf(plan, line.node)
       const next = plan.script.find((each) => isSkewOf(each, line.node) && each.atMs > line.atMs)
-      return next && at < micros(next.atMs)
-        ? strings.skewedUntil({ node, time: timeText(micros(next.atMs), plan) })
+      return next && at < msToMicros(next.atMs)
+        ? strings.skewedUntil({ node, time: timeText(msToMicros(next.atMs), plan) })
         : strings.skewed({ node })
     }
     case 'partition':
@@ -71,7 +73,7 @@ export function didText(act: UserEdit, plan: Plan, at: Micros = micros(act.line.
 
 /** Between whom, where one of them stands at the end of every link. */
 function linksText(act: UserEdit, plan: Plan, between: 'cut' | 'healedLink', many: 'cutMany' | 'healedMany'): string {
-  const ends = linesOf(act).flatMap((line) =>
+  const ends = getEditInterventions(act).flatMap((line) =>
     'from' in line && line.from !== undefined && line.to !== undefined ? [[line.from, line.to]] : [],
   )
   const keys = ends.map((link) => link.toSorted().join())
@@ -88,18 +90,22 @@ const isSkewOf = (line: Intervention, node: string): boolean => line.do === 'ske
 function endedAt({ plan, timeline }: Run, act: UserEdit, moment: Moment): Micros | undefined {
   const states = timeline.worldAt(moment).script
   const isDone = (line: Intervention) => states[plan.script.indexOf(line)]?.state === 'applied'
-  if (act.isTakenAway || !isDone(act.line)) return undefined
-  const isCut = act.line.do === 'partition' || (act.line.do === 'cut' && act.line.type === undefined)
+  if (act.isRemoved || !isDone(act.intervention)) return undefined
+  const isCut =
+    act.intervention.do === 'partition' || (act.intervention.do === 'cut' && act.intervention.type === undefined)
   if (isCut) return healedAt(timeline, act, moment)
   const end = plan.script.find(
-    (line) => line.atMs > act.line.atMs && isDone(line) && linesOf(act).every((each) => isEndOf(each, line)),
+    (line) =>
+      line.atMs > act.intervention.atMs &&
+      isDone(line) &&
+      getEditInterventions(act).every((each) => isEndOf(each, line)),
   )
-  return end && micros(end.atMs)
+  return end && msToMicros(end.atMs)
 }
 
 function healedAt(timeline: Timeline, act: UserEdit, moment: Moment): Micros | undefined {
   const splits = splitsIn(lastingIn(timeline, timeline.traceCount(moment)))
-  const own = splits.filter(({ line }) => line && linesOf(act).includes(line))
+  const own = splits.filter(({ line }) => line && getEditInterventions(act).includes(line))
   const at = own.length === 0 ? Infinity : togetherAt(own, splits)
   return at <= moment.at ? at : undefined
 }

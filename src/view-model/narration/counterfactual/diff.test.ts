@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { loadScenario } from '../../../content/scenario-registry.ts'
 import { loadProtocol } from '../../../content/protocol-registry.ts'
-import { micros } from '../../../core/engine/protocol.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
 import { applyVariant } from '../../../core/engine/parse-scenario.ts'
 import { Run } from '../../../runtime/run.ts'
 import { apartAt } from './diff.ts'
@@ -18,7 +18,7 @@ test.each([
   const broken = apartAt(run, run.timeline.momentAt(run.plan.endsAt))?.broken ?? []
   expect(broken).not.toEqual([])
   const since = broken.map(({ yours, story }) => (yours.holds === false ? yours : story).at)
-  expect(since.filter((at = 0) => at < micros(atMs))).toEqual([])
+  expect(since.filter((at = 0) => at < msToMicros(atMs))).toEqual([])
 })
 
 test('what only a dead disk has is out of reach, until the end tells that it is as lost as without the act', async () => {
@@ -27,7 +27,7 @@ test('what only a dead disk has is out of reach, until the end tells that it is 
   const run = Run.create(scenario, await loadProtocol(scenario.protocol)).edit(script)
   run.timeline.advanceTo(run.plan.endsAt)
   const countsAt = (ms: number) =>
-    apartAt(run, run.timeline.momentAt(micros(ms)))?.measured.filter(({ measure }) =>
+    apartAt(run, run.timeline.momentAt(msToMicros(ms)))?.measured.filter(({ measure }) =>
       ['ackedLost', 'outOfReach'].includes(measure),
     )
   expect(countsAt(7900)).toEqual([{ measure: 'outOfReach', yours: 1, story: 0 }])
@@ -43,8 +43,8 @@ test('in the middle of an instant, too, both runs are compared after all of it',
   const script = [{ atMs: 1000, do: 'skew', node: 'S1', offsetMs: 5000 } as const, ...(scenario.script ?? [])]
   const run = Run.create(scenario, await loadProtocol(scenario.protocol)).edit(script)
   run.timeline.advanceTo(run.plan.endsAt)
-  const { step } = run.timeline.momentAt(micros(2004) - 1)
-  const whole = run.timeline.momentAt(micros(2004))
+  const { step } = run.timeline.momentAt(msToMicros(2004) - 1)
+  const whole = run.timeline.momentAt(msToMicros(2004))
   expect(whole.step).toBeGreaterThan(step + 1)
   expect(apartAt(run, { ...whole, step: step + 1 })?.measured).toEqual([])
 })

@@ -1,7 +1,7 @@
-import { linesOf, type UserEdit } from '../../../core/engine/user-edits.ts'
+import { getEditInterventions, type UserEdit } from '../../../core/engine/user-edits.ts'
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { getTraits, type Intervention } from '../../../core/engine/interventions.ts'
-import type { TraceEvent, TraceOf } from '../../../core/engine/trace.ts'
+import { getInterventionTraits, type Intervention } from '../../../core/engine/interventions.ts'
+import type { TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
 import type { World } from '../../../core/engine/world.ts'
 import type { Run } from '../../../runtime/run.ts'
 import type { ObservableState } from './observable-state.ts'
@@ -9,14 +9,18 @@ import type { Claim, Idle } from './claims.ts'
 
 /** The act never came to anything: it did not apply, waits for its message, set a clock that nobody reads, or found all as it is. */
 export function undoneOf({ world, run }: ObservableState, act: UserEdit): Claim | undefined {
-  if (act.isTakenAway) return undefined
-  const states = linesOf(act).map((line) => world.script[run.plan.script.indexOf(line)])
+  if (act.isRemoved) return undefined
+  const states = getEditInterventions(act).map((line) => world.script[run.plan.script.indexOf(line)])
   const [state] = states
   if (state?.state === 'unfit' && states.every((each) => each?.state === 'unfit'))
     return { is: 'unfit', reason: state.reason }
   if (state?.state === 'armed') return { is: 'unfit' }
-  if (getTraits(act.line.do).sets && linesOf(act).every((line) => wasSoBefore(run, line))) return { is: 'already' }
-  return act.line.do === 'skew' && !asksForTheTime(run) ? { is: 'noClock' } : undefined
+  if (
+    getInterventionTraits(act.intervention.do).setsState &&
+    getEditInterventions(act).every((line) => wasSoBefore(run, line))
+  )
+    return { is: 'already' }
+  return act.intervention.do === 'skew' && !asksForTheTime(run) ? { is: 'noClock' } : undefined
 }
 
 /** Of one instant, too, only what came before it counts. */
@@ -32,11 +36,13 @@ function wasSoBefore({ timeline, plan }: Run, line: Intervention): boolean {
 /** All that an act can set. */
 const settingsIn = ({ nodes, links, sides, config }: World): string =>
   JSON.stringify([
-    nodes.map(({ now, clock, timers: _timers, disk: _disk, waiting: _waiting, inbox: _inbox, ...set }) => ({
-      ...set,
-      up: now.up,
-      clock: [clock.offset, clock.driftPpm],
-    })),
+    nodes.map(
+      ({ state: now, clock, timers: _timers, disk: _disk, deferredCount: _waiting, inbox: _inbox, ...set }) => ({
+        ...set,
+        up: now.up,
+        clock: [clock.offset, clock.driftPpm],
+      }),
+    ),
     links.map((link) => ({ ...link, since: 0 })),
     sides,
     config,
@@ -52,23 +58,23 @@ const missing = {
 
 /** Why nobody has lived through anything else since an act that was carried out; undefined where that is not plain to see. */
 export function idleReason(here: ObservableState, without: ObservableState, act: UserEdit): Idle | undefined {
-  const { line, isTakenAway } = act
+  const { intervention: line, isRemoved: isTakenAway } = act
   if (isTakenAway) return undefined
-  const { to, lasts } = getTraits(line.do)
+  const { target: to, lasting: lasts } = getInterventionTraits(line.do)
   if ('node' in line && line.node !== undefined) {
     // These reasons are about a single node.
-    if (act.also) return undefined
+    if (act.grouped) return undefined
     const { node } = line
-    const isDown = here.world.nodes.some(({ now }) => now.id === node && now.up === 'down')
+    const isDown = here.world.nodes.some(({ state: now }) => now.id === node && now.up === 'down')
     // Who was killed is down: that is no reason.
     if (isDown && line.do !== 'crash') return { is: 'stillDown', node }
-    const awaited = lasts && 'awaits' in lasts ? lasts.awaits : null
+    const awaited = lasts && 'takesEffectOn' in lasts ? lasts.takesEffectOn : null
     const isSuch = (event: TraceEvent) =>
       'node' in event && event.node === node && isLived(event) && (awaited === 'anything' || event.kind === awaited)
     return awaited && !since(here).some(isSuch) ? { is: missing[awaited], node } : undefined
   }
   if (to !== 'link') return undefined
-  const links = linesOf(act).flatMap((each) =>
+  const links = getEditInterventions(act).flatMap((each) =>
     'from' in each && each.from !== undefined && each.to !== undefined ? [[each.from, each.to] as const] : [],
   )
   const isThere = ({ birth }: { readonly birth: { readonly from: NodeId; readonly to: NodeId } }) =>
@@ -87,11 +93,11 @@ const since = ({ run: { timeline }, moment, since: at }: ObservableState): reado
   timeline.trace.slice(timeline.traceCount(timeline.momentAt(at - 1)), timeline.traceCount(moment))
 
 /** What the act took is followed by the next message of its kind. */
-export function heardAgain(account: ObservableState, { line }: UserEdit): Claim | undefined {
+export function heardAgain(account: ObservableState, { intervention: line }: UserEdit): Claim | undefined {
   if (line.do !== 'drop') return undefined
   const { trace, plan } = account.run.timeline
   const lived = since(account)
-  const lost = lived.find((event): event is TraceOf<'gone'> => {
+  const lost = lived.find((event): event is TraceEventOf<'gone'> => {
     const cause = event.kind === 'gone' ? trace[event.cause] : undefined
     return cause?.kind === 'script' && plan.script[cause.line] === line
   })
@@ -113,7 +119,7 @@ export function heardAgain(account: ObservableState, { line }: UserEdit): Claim 
 
 /** Something is asked in this run that makes a rule read the time of day; or people read it in logs. */
 function asksForTheTime({ plan }: Run): boolean {
-  const { readsTimeOfDay = [] } = plan.protocol
+  const { wallClockOps: readsTimeOfDay = [] } = plan.protocol
   const asked = [...plan.workload, ...plan.script.filter((line) => line.do === 'op')]
   return plan.scenario.logs !== undefined || asked.some(({ op }) => readsTimeOfDay.includes(op))
 }

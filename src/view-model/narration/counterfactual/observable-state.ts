@@ -1,7 +1,7 @@
 import type { WriteFates } from '../../../core/checkers/write-status.ts'
 import type { Micros } from '../../../core/engine/protocol.ts'
-import { reignsOf, rolesUpTo, type Reign } from '../../../core/engine/roles.ts'
-import type { Stakes } from '../../../core/engine/impact.ts'
+import { getLeadershipIntervals, getRoleChanges, type LeadershipInterval } from '../../../core/engine/role-history.ts'
+import type { ImpactMetric } from '../../../core/engine/impact-metric.ts'
 import type { Moment } from '../../../core/engine/timeline.ts'
 import type { OperationRecord, World } from '../../../core/engine/world.ts'
 import type { Run } from '../../../runtime/run.ts'
@@ -21,7 +21,7 @@ export interface ObservableState {
   readonly lost: readonly OperationRecord[]
   /** Acknowledged, and out of reach. */
   readonly away: readonly OperationRecord[]
-  readonly reigns: readonly Reign[]
+  readonly reigns: readonly LeadershipInterval[]
 }
 
 export const accountOf = (run: Run, moment: Moment, since: Micros = 0): ObservableState => ({
@@ -48,19 +48,19 @@ export function stakeAt(run: Run, moment: Moment): number | null {
 }
 
 /** So much of what is counted is harm. */
-export function harmIn(count: number, { atMost, atLeast }: Stakes): number {
+export function harmIn(count: number, { atMost, atLeast }: ImpactMetric): number {
   if (atLeast !== undefined) return Math.max(0, atLeast - count)
   return Math.max(0, count - (atMost ?? 0))
 }
 
 /** Of a server that was removed nobody can tell how much of what is counted it had. */
 const isDiminished = ({ plan }: Run, { nodes }: World): boolean =>
-  plan.nodes.some(({ id, client }) => !client && !nodes.some(({ now }) => now.id === id))
+  plan.nodes.some(({ id, client }) => !client && !nodes.some(({ state: now }) => now.id === id))
 
 /** A server that was added may bring more of what should be there, and hide what is missing. */
 const isAugmented = ({ plan }: Run, { nodes }: World): boolean =>
   plan.scenario.stakes?.of !== undefined &&
-  nodes.some(({ now, client }) => !client && !plan.nodes.some(({ id }) => id === now.id))
+  nodes.some(({ state: now, client }) => !client && !plan.nodes.some(({ id }) => id === now.id))
 
 /** The writes that were answered OK, and of which this has become: every part of the page that counts them asks here. */
 export function recordsThatAre(fate: WriteStatus, run: Run, moment: Moment): readonly OperationRecord[] {
@@ -69,5 +69,5 @@ export function recordsThatAre(fate: WriteStatus, run: Run, moment: Moment): rea
 }
 
 /** Who led when, up to a moment; empty where nobody can take over from anybody. */
-export const reignsUpTo = ({ timeline, plan }: Run, moment: Moment): readonly Reign[] =>
-  plan.protocol.leaderTitle === null ? [] : reignsOf(rolesUpTo(timeline, moment))
+export const reignsUpTo = ({ timeline, plan }: Run, moment: Moment): readonly LeadershipInterval[] =>
+  plan.protocol.leaderTitle === null ? [] : getLeadershipIntervals(getRoleChanges(timeline, moment))

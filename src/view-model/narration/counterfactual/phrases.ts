@@ -1,5 +1,5 @@
 import { readerOf } from '../../../core/checkers/operations.ts'
-import type { Does, NodeId, Op, Value } from '../../../core/engine/protocol.ts'
+import type { OpSemantics, NodeId, Op, Value } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import { listOf, calledOf } from '../../scene/display-names.ts'
 import { quoted, valueText } from '../../scene/requests.ts'
@@ -67,7 +67,7 @@ export const isNothing = (value: Value | undefined): boolean =>
   value === undefined || value === null || (Array.isArray(value) && value.length === 0)
 
 /** The answer says no more than that it is done. */
-export const isOnlyDone = (value: Value | undefined, does: Does | undefined): boolean =>
+export const isOnlyDone = (value: Value | undefined, does: OpSemantics | undefined): boolean =>
   value === undefined || does === 'txn' || (does !== undefined && isNothing(value))
 
 const isNumber = (key: string): boolean => /^\d+$/.test(key)

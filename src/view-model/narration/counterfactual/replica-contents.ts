@@ -12,8 +12,8 @@ function firstIn<T>(
   find: (now: NodeState, twin: NodeState, protocol: Protocol) => T | undefined,
 ): T | undefined {
   const { protocol } = run.plan
-  for (const { now, client } of world.nodes) {
-    const twin = nodeIn(without, now.id)?.now
+  for (const { state: now, client } of world.nodes) {
+    const twin = nodeIn(without, now.id)?.state
     // Of who is down people ask what it has, only where nobody else could have it.
     const isComparable = twin && (now.up === twin.up || protocol.replicates === false)
     const found = !client && isComparable ? find(now, twin, protocol) : undefined
@@ -23,7 +23,7 @@ function firstIn<T>(
 }
 
 const nodeIn = ({ world }: ObservableState, id: string): NodeView | undefined =>
-  world.nodes.find(({ now }) => now.id === id)
+  world.nodes.find(({ state: now }) => now.id === id)
 
 /** More than that nobody reads; and of several numbers under one key, which were added or came one after the other, nobody sees what they are. */
 const FEW = 3
@@ -46,7 +46,7 @@ export const holdingOf = topic(
 )
 
 export function heldIn(account: ObservableState, { node, key }: { node: string; key?: string }): Claim | undefined {
-  const now = nodeIn(account, node)?.now
+  const now = nodeIn(account, node)?.state
   const has = now && servedBy(account.run.plan.protocol, now)
   if (!has) return undefined
   if (key === undefined) return { is: 'has', node, count: [...has.values()].flat().length }
@@ -56,7 +56,7 @@ export function heldIn(account: ObservableState, { node, key }: { node: string; 
 /** By key: `x[3]` is the third entry of a log, and wrote x; '' for the places of one list. */
 function servedBy(protocol: Protocol, node: NodeState): ReadonlyMap<string, readonly Value[]> {
   const found = new Map<string, readonly Value[]>()
-  for (const { key, value, fate } of protocol.replica(node)) {
+  for (const { key, value, state: fate } of protocol.replica(node)) {
     const name = key.replace(/\[\d+\]$/, '')
     if (fate !== 'undone') found.set(name, [...(found.get(name) ?? []), value])
   }
@@ -73,7 +73,7 @@ export const showingOf = topic(
       return now.up === 'up' && twin.up === 'up' && labels[0] !== labels[1] && !labels.some(isRole) ? now.id : undefined
     }),
   (account, node): Claim | undefined => {
-    const now = nodeIn(account, node)?.now
+    const now = nodeIn(account, node)?.state
     return now && { is: 'shows', node, label: faceOf(account.run.plan.protocol, now).label }
   },
 )

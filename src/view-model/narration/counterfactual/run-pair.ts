@@ -1,5 +1,5 @@
-import { getUserEditsUpTo, linesOf, type UserEdit } from '../../../core/engine/user-edits.ts'
-import { micros, type Micros } from '../../../core/engine/protocol.ts'
+import { getUserEditsUpTo, getEditInterventions, type UserEdit } from '../../../core/engine/user-edits.ts'
+import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { partingOf, type Divergence } from './divergence.ts'
@@ -33,14 +33,14 @@ export function twinsBy(run: Run, act: UserEdit): RunPair {
 
 function twinsOf(run: Run, act: UserEdit): RunPair {
   const { script } = run.plan
-  const { line, isTakenAway, was } = act
-  const lines = linesOf(act)
+  const { intervention: line, isRemoved: isTakenAway, replaced: was } = act
+  const lines = getEditInterventions(act)
   const rest = isTakenAway ? [...script, ...lines] : script.filter((each) => !lines.includes(each))
   const without = run.edit(was ? [...rest, was] : rest)
   // Whom a request names hears of it like everybody else.
   const named = (each: Intervention) => (each.do === 'op' ? [each.node, each.client] : Object.values(each))
   const touched = new Set(lines.flatMap((each) => named(each).flatMap(namesIn)))
-  const parting = (but: ReadonlySet<string>) => partingOf(run.timeline, without.timeline, micros(line.atMs), but)
+  const parting = (but: ReadonlySet<string>) => partingOf(run.timeline, without.timeline, msToMicros(line.atMs), but)
   return { run, without, act, anybody: parting(new Set()), others: parting(touched) }
 }
 

@@ -75,7 +75,7 @@ export function promiseIn({ run, moment }: ObservableState, promise: string): Cl
 /** What must always hold in this protocol, and was broken by now. */
 export const brokenIn = ({ run, moment }: ObservableState): readonly string[] =>
   run.suite.invariants.flatMap(({ id, watched }) =>
-    run.timeline.foldAt(watched, moment).violation === undefined ? [] : [id],
+    run.timeline.reducerStateAt(watched, moment).violation === undefined ? [] : [id],
   )
 
 /** That is broken in one of the two runs only. */

@@ -11,10 +11,10 @@ type Writes = Extract<Claim, { is: 'writes' }>
 /** All writes of which this has become; of one client's, if `whose` is given. */
 export function writesThatAre(fate: WriteStatus, { run, moment, world }: ObservableState, whose?: NodeId): Writes {
   const records = recordsThatAre(fate, run, moment).filter(({ client }) => client === (whose ?? client))
-  const down = world.nodes.filter(({ now, client }) => !client && now.up === 'down')
-  const disks = down.map(({ now }) => ({
+  const down = world.nodes.filter(({ state: now, client }) => !client && now.up === 'down')
+  const disks = down.map(({ state: now }) => ({
     id: now.id,
-    ops: run.plan.protocol.replica(now).flatMap((copy) => (copy.fate === 'undone' ? [] : [copy.op])),
+    ops: run.plan.protocol.replica(now).flatMap((copy) => (copy.state === 'undone' ? [] : [copy.op])),
   }))
   // Only if that is why, of each of them.
   const isOnDisk = records.every(({ op }) => disks.some(({ ops }) => ops.includes(op.id)))

@@ -1,7 +1,7 @@
 import { effortOf } from '../../../core/checkers/learner-changes.ts'
-import { isSame } from '../../../core/engine/user-edits.ts'
-import { micros, millis, type Protocol } from '../../../core/engine/protocol.ts'
-import { makePlan, type Plan } from '../../../core/engine/plan.ts'
+import { isJsonEqual } from '../../../core/engine/user-edits.ts'
+import { msToMicros, microsToMs, type Protocol } from '../../../core/engine/protocol.ts'
+import { createPlan, type Plan } from '../../../core/engine/plan.ts'
 import type { Scenario, Variant } from '../../../core/engine/scenario.ts'
 import { withSetting, type Setting } from '../../../core/engine/setting.ts'
 import { listOf, timeText } from '../../scene/display-names.ts'
@@ -22,7 +22,7 @@ import { translate } from '../../../lib/i18n.ts'
 import { knobDifferences } from '../compare/setting.ts'
 import { numberText } from '../measures.ts'
 import { strings } from './strings.ts'
-import { type Budget } from '../../../core/engine/budget.ts'
+import { type RunBudget } from '../../../core/engine/budget.ts'
 
 /** What a search has found, in words. */
 export interface Account {
@@ -45,20 +45,20 @@ interface Step {
 /** At 1× the promise breaks within so many seconds. */
 const WATCHED_SECONDS = 25
 
-export function accountOf(found: Found, quest: SearchRequest, protocol: Protocol, budget?: Budget): Account {
+export function accountOf(found: Found, quest: SearchRequest, protocol: Protocol, budget?: RunBudget): Account {
   const { check } = found
   const { plan, verdicts } = finish(found.scenario, protocol, found.scenario.seed, budget)
   const { title = check, why = '', at = plan.endsAt } = verdicts.find((each) => each.check === check) ?? {}
   const promise = translate(title)
   const { suspect } = quest
-  const pace = Math.ceil(millis(at) / WATCHED_SECONDS)
+  const pace = Math.ceil(microsToMs(at) / WATCHED_SECONDS)
   return {
     headline: headlineOf(plan.scenario, promise),
     steps: stepsOf(plan),
     why: translate(forPeople(why, plan)),
     remarks: [
       ...blameOf(plan, quest),
-      ...elsewhere(found, plan, makePlan(homeOf(quest, protocol), protocol)),
+      ...elsewhere(found, plan, createPlan(homeOf(quest, protocol), protocol)),
       ...(hasChance(plan.scenario) ? [strings.byChance()] : []),
       seedsText(found),
       strings.shortest(),
@@ -104,7 +104,7 @@ function stepsOf(plan: Plan): readonly Step[] {
   })
   return [...asked, ...plan.script.map((line) => ({ atMs: line.atMs, what: describeIntervention(line, plan) }))]
     .toSorted((a, b) => a.atMs - b.atMs)
-    .map(({ atMs, what }, place) => ({ place, time: timeText(micros(atMs), plan), what }))
+    .map(({ atMs, what }, place) => ({ place, time: timeText(msToMicros(atMs), plan), what }))
 }
 
 const ruleText = ({ rules }: Protocol, id: string): string =>
@@ -136,7 +136,7 @@ function blameOf({ scenario, protocol }: Plan, { suspect }: SearchRequest): read
 
 /** Nothing where all that it needed of another setting is as in the learner's. */
 function elsewhere({ origin }: Found, plan: Plan, home: Plan): readonly string[] {
-  const differs = (part: (each: Plan) => unknown) => !isSame(part(plan), part(home))
+  const differs = (part: (each: Plan) => unknown) => !isJsonEqual(part(plan), part(home))
   const nodesOf =
     (areClients: boolean) =>
     ({ nodes }: Plan) =>

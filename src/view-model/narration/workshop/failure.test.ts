@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { programmed } from '../../../core/engine/user-program.ts'
+import { toProgramFields } from '../../../core/engine/user-program.ts'
 import { challenges } from '../../../content/challenges/registry.ts'
 import type { Challenge, StoryId } from '../../../content/challenges/challenge.ts'
 import { protocolOf } from '../../../content/protocol-registry.ts'
@@ -10,7 +10,7 @@ import { failureOf, shortestFailure } from './failure.ts'
 const rungOf = (id: string) => challenges.find((rung) => rung.id === id) as Challenge
 
 async function storyOf(id: string, text: string, story: StoryId): Promise<readonly string[]> {
-  const [rung, protocol] = [rungOf(id), await protocolOf(programmed(text))]
+  const [rung, protocol] = [rungOf(id), await protocolOf(toProgramFields(text))]
   const failure = shortestFailure(rung, protocol, tryStories(rung, protocol, 2, [story, rung.ending]))
   expect(failure).toBeDefined()
   return failure?.steps.map(({ what }) => translate(what)) ?? []
@@ -40,7 +40,7 @@ test('it names none where the promise breaks in any order', async () => {
 })
 
 test('nor where another order would only put the failure off', async () => {
-  const protocol = await protocolOf(programmed(counter('0')))
+  const protocol = await protocolOf(toProgramFields(counter('0')))
   const trial = tryStories(rungOf('visitors'), protocol, 2, ['oldNews'])
   const later = () => trial.broken && { ...trial.broken, at: Infinity }
   expect(failureOf(protocol, trial, later)?.steps.map(({ kind }) => kind)).not.toContain('overtaken')

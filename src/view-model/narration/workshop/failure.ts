@@ -1,10 +1,10 @@
 import { quoted } from '../../../core/checkers/answers.ts'
 import { isFault } from '../../../core/checkers/learner-changes.ts'
 import type { Verdict } from '../../../core/checkers/verdict.ts'
-import { micros, type Micros, type Protocol } from '../../../core/engine/protocol.ts'
-import { ifItFits } from '../../../core/engine/errors.ts'
-import { NO_MISTAKES } from '../../../core/engine/user-program.ts'
-import { rolesUpTo } from '../../../core/engine/roles.ts'
+import { msToMicros, type Micros, type Protocol } from '../../../core/engine/protocol.ts'
+import { ignoreScenarioError } from '../../../core/engine/errors.ts'
+import { NO_ERRORS_INVARIANT_ID } from '../../../core/engine/user-program.ts'
+import { getRoleChanges } from '../../../core/engine/role-history.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import type { OperationRecord } from '../../../core/engine/world.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
@@ -53,7 +53,7 @@ export function shortestFailure(rung: Challenge, protocol: Protocol, trial: Tria
   const retried: Retrial = (changed) => {
     const other = { ...scenario, network: { ...scenario.network, ...changed } }
     // A run that cannot be played to its end shows no difference.
-    return (ifItFits(() => judgeScenario(rung, protocol, other)) ?? shortest).broken
+    return (ignoreScenarioError(() => judgeScenario(rung, protocol, other)) ?? shortest).broken
   }
   return failureOf(protocol, shortest, retried)
 }
@@ -72,7 +72,7 @@ export function failureOf(
   const end = momentAt(timeline, plan.endsAt)
   const { operations } = timeline.worldAt(end)
   const why = translate(forPeople(broken.why, plan))
-  const leaders = rolesUpTo(timeline, end)
+  const leaders = getRoleChanges(timeline, end)
     .filter(({ kind, up }) => kind === 'leader' && up === 'up')
     .filter(({ node, epoch }, i, all) => all.findIndex((each) => each.node === node && each.epoch === epoch) === i)
     .map(({ at, node, epoch }): Untimed => {
@@ -109,7 +109,7 @@ const faultsIn = (plan: Plan): readonly Untimed[] =>
   plan.script
     .filter((line) => line.do !== 'op')
     .map((line) => ({
-      at: micros(line.atMs),
+      at: msToMicros(line.atMs),
       what: describeIntervention(line, plan),
       kind: isFault(line) || line.do === 'remove' ? 'fault' : 'mending',
     }))
@@ -149,7 +149,7 @@ function headlineOf({ check, title, evidence }: Verdict, operations: readonly Op
     value: quoted(first?.op.value),
   }
   const headlines: Readonly<Record<string, (values: typeof about) => string>> = {
-    [NO_MISTAKES]: strings.mistake,
+    [NO_ERRORS_INVARIANT_ID]: strings.mistake,
     'serves-requests': strings.unserved,
     'answers-say-what-was-asked': strings.notListening,
     'answers-differ': strings.sameTicket,

@@ -1,4 +1,4 @@
-import { makePlan } from '../../../core/engine/plan.ts'
+import { createPlan } from '../../../core/engine/plan.ts'
 import type { Protocol } from '../../../core/engine/protocol.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { groupBy } from '../../../lib/lists.ts'
@@ -14,7 +14,7 @@ export function describeUndecided(trials: readonly (Trial | undefined)[], protoc
   const index = trials.findIndex((trial) => trial?.holds === null)
   const trial = trials[index]
   if (!trial) return []
-  const plan = makePlan(trial.scenario, protocol)
+  const plan = createPlan(trial.scenario, protocol)
   const undecided = trial.verdicts.filter(({ holds }) => holds === null)
   return [...groupBy(undecided, ({ why }) => why)].map(([why, verdicts]) =>
     strings.undecided({

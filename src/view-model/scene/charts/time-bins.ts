@@ -2,7 +2,7 @@ import { partitionPoint } from '../../../lib/lists.ts'
 import type { Micros, NodeId, Op, Outcome } from '../../../core/engine/protocol.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import type { Moment, Timeline } from '../../../core/engine/timeline.ts'
-import { losses, type Loss, type TraceEvent } from '../../../core/engine/trace.ts'
+import { lossReasons, type LossReason, type TraceEvent } from '../../../core/engine/trace.ts'
 import { wasAwaited } from '../../../core/engine/world.ts'
 
 export interface Call {
@@ -18,7 +18,7 @@ export interface Ended extends Call {
 }
 
 /** How many calls ended, by how, and how many messages, by what became of them. */
-export type Counts = Readonly<Record<Outcome | 'delivered' | Loss, number>>
+export type Counts = Readonly<Record<Outcome | 'delivered' | LossReason, number>>
 
 interface Bin extends Record<keyof Counts, number> {
   /** Calls that have ended since, and were open from the bin's beginning to its end. */
@@ -38,7 +38,7 @@ const nothing: Bin = {
 }
 
 export const endedIn = ({ ok, failed, unknown }: Counts): number => ok + failed + unknown
-export const goneIn = (counts: Counts): number => losses.reduce((sum, why) => sum + counts[why], 0)
+export const goneIn = (counts: Counts): number => lossReasons.reduce((sum, why) => sum + counts[why], 0)
 
 /**
  * What a run's clients were answered and what became of its messages, in bins of virtual time. It learns as the run is played: each

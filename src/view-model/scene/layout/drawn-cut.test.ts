@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { Drawn } from '../../../core/engine/interventions.ts'
+import type { PartitionPath } from '../../../core/engine/interventions.ts'
 import { cluster } from '../testing/stage.ts'
 import { drawnOf, sidesOf } from './drawn-cut.ts'
 import { crossing } from './crack.ts'
@@ -59,11 +59,11 @@ test('the crack follows the line to a larger window, and gives way to a server o
 test('where it would part others, as on a phone, the crack runs between those whom it parts', () => {
   const sides = [['n1'], ['n2', 'n3', 'c1', 'c2']]
   const { places } = layoutOf(nodes, sides, phone)
-  const beyond: Drawn = [
+  const beyond: PartitionPath = [
     [0, 100],
     [1, 100],
   ]
   expect(sidesOf(beyond, places, phone)[1]).toEqual([])
-  const split = (along?: Drawn) => parted(layoutOf(nodes, sides, phone), nodes, sides, along).faults
+  const split = (along?: PartitionPath) => parted(layoutOf(nodes, sides, phone), nodes, sides, along).faults
   expect(split(beyond)).toEqual(split())
 })

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { Drawn } from '../../../core/engine/interventions.ts'
+import type { PartitionPath } from '../../../core/engine/interventions.ts'
 import { depthOf, toothAt } from './crack.ts'
 import { RIM } from './node-extents.ts'
 import type { Point } from './geometry.ts'
@@ -20,11 +20,11 @@ interface Track {
 const POINTS = 7
 
 /** What is kept of a stroke, given in the stage's pixels. */
-export function drawnOf(stroke: readonly Point[], box: Box): Drawn {
+export function drawnOf(stroke: readonly Point[], box: Box): PartitionPath {
   const { isUpright, across } = trackOf(stroke, box)
   const length = isUpright ? box.height : box.width
   const breadth = isUpright ? box.width : box.height
-  return Array.from({ length: POINTS }, (_, i): Drawn[number] => {
+  return Array.from({ length: POINTS }, (_, i): PartitionPath[number] => {
     const way = (length * i) / (POINTS - 1)
     const shares = [hundredths(across(way) / breadth), hundredths(way / length)] as const
     return isUpright ? [shares[0], shares[1]] : [shares[1], shares[0]]
@@ -33,7 +33,7 @@ export function drawnOf(stroke: readonly Point[], box: Box): Drawn {
 
 const hundredths = (share: number): number => Math.round(Math.min(1, Math.max(0, share)) * 100)
 
-const pointsOf = (along: Drawn, { width, height }: Box): readonly Point[] =>
+const pointsOf = (along: PartitionPath, { width, height }: Box): readonly Point[] =>
   along.map(([x, y]) => ({ x: (x / 100) * width, y: (y / 100) * height }))
 
 function trackOf(points: readonly Point[], { width, height }: Box): Track {
@@ -55,7 +55,7 @@ function trackOf(points: readonly Point[], { width, height }: Box): Track {
 
 /** Who stands on which side of it: on the left or above, and on the other. */
 export function sidesOf(
-  along: Drawn,
+  along: PartitionPath,
   places: Iterable<readonly [NodeId, Point]>,
   box: Box,
 ): readonly [readonly NodeId[], readonly NodeId[]] {
@@ -67,7 +67,7 @@ export function sidesOf(
 
 /** The crack as it was drawn; undefined where it does not part these sides, as on a stage on which nodes stand elsewhere. */
 export function drawnSplit(
-  along: Drawn,
+  along: PartitionPath,
   nodes: readonly Standing[],
   sides: readonly (readonly NodeId[])[],
   box: Box,

@@ -7,8 +7,8 @@ const MOST = 1.5
 
 /** The same picture, centred, and as large as the stage allows. Scenarios were not written for any one stage, unless they say `isExact`. */
 export function filled(given: readonly Placeable[], box: Box, isExact = false): readonly Placeable[] {
-  const isTurned = isUpright(box) && given.every(({ upright }) => upright)
-  const nodes = given.map((node) => (isTurned && node.upright ? { ...node, at: node.upright } : node))
+  const isTurned = isUpright(box) && given.every(({ portraitAt: upright }) => upright)
+  const nodes = given.map((node) => (isTurned && node.portraitAt ? { ...node, at: node.portraitAt } : node))
   const shares = nodes.flatMap(({ at }) => (at ? [at] : []))
   if (isExact || shares.length < nodes.length || nodes.length < 2) return nodes
   const servers = nodes.filter(({ client }) => !client).length

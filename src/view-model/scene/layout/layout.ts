@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { Drawn } from '../../../core/engine/interventions.ts'
+import type { PartitionPath } from '../../../core/engine/interventions.ts'
 import { drawnSplit } from './drawn-cut.ts'
 import type { CrackPath } from './crack.ts'
 import { nameOf } from './node-extents.ts'
@@ -55,7 +55,7 @@ export function parted(
   layout: Layout,
   nodes: readonly Placeable[],
   sides: readonly (readonly NodeId[])[],
-  along?: Drawn,
+  along?: PartitionPath,
 ): Layout {
   const { places, box, sizes } = layout
   const stand = standing(nodes, places)

@@ -11,7 +11,7 @@ export interface Placeable {
   /** Where the scenario wants it, as shares of width and height. */
   readonly at?: readonly [number, number]
   /** The same on an upright stage. */
-  readonly upright?: readonly [number, number]
+  readonly portraitAt?: readonly [number, number]
 }
 
 /** A part of the stage from top to bottom, in which nodes look for their places. */

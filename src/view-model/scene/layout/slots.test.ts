@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
 import { loadProtocol } from '../../../content/protocol-registry.ts'
-import { makePlan } from '../../../core/engine/plan.ts'
+import { createPlan } from '../../../core/engine/plan.ts'
 import { cluster } from '../testing/stage.ts'
 import { filled } from './fit-to-stage.ts'
 import { layoutOf } from './layout.ts'
@@ -46,7 +46,7 @@ test('a server right below another has room all the same', () => {
 
 test('on every stage there is room for what Ana was told before her writes were lost', async () => {
   const scenario = await loadScenario('E3')
-  const { nodes, script } = makePlan(scenario, await loadProtocol(scenario.protocol))
+  const { nodes, script } = createPlan(scenario, await loadProtocol(scenario.protocol))
   const apart = script.find((line) => line.do === 'partition')?.sides ?? []
   const without = Object.entries(stages).flatMap(([name, box]) =>
     layoutOf(filled(nodes, box), apart, box).rooms.get('c1')?.receipt ? [] : [name],
@@ -57,7 +57,7 @@ test('on every stage there is room for what Ana was told before her writes were 
 describe.each(scenarioIds)('%s', (id) => {
   test('on every stage nothing lies on anything else, and the picture fills it', async () => {
     const scenario = await loadScenario(id)
-    const { nodes, script } = makePlan(scenario, await loadProtocol(scenario.protocol))
+    const { nodes, script } = createPlan(scenario, await loadProtocol(scenario.protocol))
     const apart = script.find((line) => line.do === 'partition')?.sides ?? []
     for (const [name, box] of Object.entries(stages)) {
       const placed = filled(nodes, box)

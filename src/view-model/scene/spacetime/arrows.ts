@@ -3,7 +3,7 @@ import type { Message, Micros } from '../../../core/engine/protocol.ts'
 import type { InterventionOf } from '../../../core/engine/interventions.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import { isSameBirth } from '../packets.ts'
-import type { MessageId, Loss, TraceEvent, TraceOf } from '../../../core/engine/trace.ts'
+import type { MessageId, LossReason, TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
 
 /** A message from its sending to its end. */
 export interface Arrow {
@@ -23,7 +23,7 @@ interface ArrowEnd {
   /** The trace id. */
   readonly id: number
   readonly at: Micros
-  readonly how: 'arrived' | Loss
+  readonly how: 'arrived' | LossReason
   /** How far along its link, 0 to 1. */
   readonly progress: number
 }
@@ -138,7 +138,7 @@ export class Arrows {
   }
 
   /** A selector's line has the sending as its cause; one that was clicked names the birth. */
-  private hold(event: TraceOf<'script'>): void {
+  private hold(event: TraceEventOf<'script'>): void {
     const line = this.plan.script[event.line]
     if (!event.applied || line?.do !== 'hold') return
     const arrow = this.sentBy(event.cause) ?? this.all.findLast(({ birth }) => isNamed(line, birth))

@@ -1,5 +1,12 @@
-import { newClock, wallAt, whenMono, withDrift, withOffset, type Clock } from '../../../core/engine/clock.ts'
-import { micros, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
+import {
+  createClock,
+  readWallClock,
+  monotonicToTrueTime,
+  withDrift,
+  withOffset,
+  type Clock,
+} from '../../../core/engine/clock.ts'
+import { msToMicros, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
 
@@ -17,7 +24,7 @@ export class Clocks {
   constructor(plan: Plan) {
     this.plan = plan
     for (const { id, offset, driftPpm } of plan.nodes) {
-      this.rates.set(id, [{ at: 0, clock: newClock(offset, driftPpm) }])
+      this.rates.set(id, [{ at: 0, clock: createClock(offset, driftPpm) }])
     }
   }
 
@@ -27,18 +34,18 @@ export class Clocks {
     const [node] = event.kind === 'script' ? event.nodes : []
     if (!line || node === undefined) return
     const rates = this.rates.get(node) ?? []
-    const { clock } = rates.at(-1) ?? { clock: newClock(0, 0) }
+    const { clock } = rates.at(-1) ?? { clock: createClock(0, 0) }
     const { at } = event
-    if (line.do === 'skew') rates.push({ at, clock: withOffset(clock, at, micros(line.offsetMs)) })
+    if (line.do === 'skew') rates.push({ at, clock: withOffset(clock, at, msToMicros(line.offsetMs)) })
     if (line.do === 'drift') rates.push({ at, clock: withDrift(clock, at, line.driftPpm) })
-    if (line.do === 'add') rates.push({ at, clock: newClock(0, 0) })
+    if (line.do === 'add') rates.push({ at, clock: createClock(0, 0) })
     this.rates.set(node, rates)
   }
 
   /** What it shows beyond the observer's time. */
   offsetAt(node: NodeId, at: Micros): Micros {
     const rate = this.rates.get(node)?.findLast((each) => each.at <= at)
-    return rate ? wallAt(rate.clock, at) - at : 0
+    return rate ? readWallClock(rate.clock, at) - at : 0
   }
 
   /**
@@ -63,8 +70,8 @@ interface Tick {
 
 function ticksOf(clock: Clock, from: Micros, to: Micros, every: Micros): readonly Tick[] {
   const ticks: Tick[] = []
-  for (let wall = Math.ceil(wallAt(clock, from) / every) * every; ; wall += every) {
-    const at = whenMono(clock, wall - clock.offset)
+  for (let wall = Math.ceil(readWallClock(clock, from) / every) * every; ; wall += every) {
+    const at = monotonicToTrueTime(clock, wall - clock.offset)
     if (at >= to) return ticks
     if (at >= from) ticks.push({ at, wall })
   }

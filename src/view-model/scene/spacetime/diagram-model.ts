@@ -1,7 +1,7 @@
 import { partitionPoint } from '../../../lib/lists.ts'
 import type { NodeId, Micros } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
-import { rolesUpTo, type RoleChange } from '../../../core/engine/roles.ts'
+import { getRoleChanges, type RoleChange } from '../../../core/engine/role-history.ts'
 import type { Moment, Timeline } from '../../../core/engine/timeline.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
 import { Arrows } from './arrows.ts'
@@ -81,7 +81,7 @@ export class DiagramModel {
     const { timeline } = this
     const known = timeline.momentOfStep(Math.min(moment.step, this.steps + STEPS_AT_ONCE))
     this.steps = known.step
-    const roles = rolesUpTo(timeline, known)
+    const roles = getRoleChanges(timeline, known)
     if (roles.length > this.roles.length) this.roles = roles
     const count = timeline.traceCount(known)
     for (let id = this.order.size; id < count; id++) {

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { getTraits, type Intervention } from '../../../core/engine/interventions.ts'
+import { getInterventionTraits, type Intervention } from '../../../core/engine/interventions.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
 
 /**
@@ -10,7 +10,7 @@ export function placeOf(event: TraceEvent, script: readonly Intervention[]): Nod
   if (event.kind === 'gone') return undefined
   if (event.kind !== 'script') return event.node
   const line = script[event.line]
-  return line && event.applied && getTraits(line.do).to === 'node' ? event.nodes[0] : undefined
+  return line && event.applied && getInterventionTraits(line.do).target === 'node' ? event.nodes[0] : undefined
 }
 
 /** What of a node's events has a mark of its own on its lane; that a state changed or a disk was written, its colour or its cause says. */

@@ -1,7 +1,7 @@
 import type { Micros, NodeId, NodeState, View } from '../../../core/engine/protocol.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
-import { leadersAfter, stretchesOf, type RoleChange } from '../../../core/engine/roles.ts'
-import { latestOf } from '../../../core/engine/latest-leader.ts'
+import { iterateLeaders, toIntervals, type RoleChange } from '../../../core/engine/role-history.ts'
+import { getHighestEpochLeader } from '../../../core/engine/latest-leader.ts'
 
 /** What a node is, as its lane shows it. */
 export interface LaneLook {
@@ -23,8 +23,8 @@ export interface Span {
 /** The lanes of a run, oldest first. */
 export const spansOf = memoizeWeak((changes: readonly RoleChange[]): ReadonlyMap<NodeId, readonly Span[]> => {
   const turns = new Map<NodeId, Omit<Span, 'to'>[]>()
-  for (const [change, leaders] of leadersAfter(changes)) {
-    const highest = latestOf(leaders.values())?.epoch ?? 0
+  for (const [change, leaders] of iterateLeaders(changes)) {
+    const highest = getHighestEpochLeader(leaders.values())?.epoch ?? 0
     // A new leader makes another one stale.
     for (const { node, kind, up, label, epoch = highest } of new Set([change, ...leaders.values()])) {
       const stale = leaders.has(node) && epoch < highest
@@ -33,7 +33,7 @@ export const spansOf = memoizeWeak((changes: readonly RoleChange[]): ReadonlyMap
       own.push({ from: change.at, look: { kind, up, label, stale } })
     }
   }
-  return new Map([...turns].map(([node, own]) => [node, stretchesOf(own, isAlike)]))
+  return new Map([...turns].map(([node, own]) => [node, toIntervals(own, isAlike)]))
 })
 
 const isAlike = ({ look: a }: Pick<Span, 'look'>, { look: b }: Pick<Span, 'look'>): boolean =>

@@ -1,7 +1,7 @@
 import type { Role } from '../../../core/engine/protocol.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
-import { initialsBelow, statesBelow } from '../../../core/engine/statechart/chart.ts'
-import type { Edge, State } from '../../../core/engine/statechart/chart.ts'
+import { getInitialStates, getDescendantStates } from '../../../core/engine/statechart/traversal.ts'
+import type { TransitionDef, StateNodeDef } from '../../../core/engine/statechart/traversal.ts'
 import { timerText } from '../display-names.ts'
 import { strings } from './texts.ts'
 
@@ -37,7 +37,7 @@ export interface Way {
 }
 
 export interface ChartTransition extends Way {
-  readonly edge: Edge
+  readonly edge: TransitionDef
 }
 
 /** As much of a chart as its picture needs. Whatever leads from one thing to another can be drawn so. */
@@ -46,8 +46,8 @@ export interface Drawable extends Pick<Chart, 'states' | 'initials'> {
 }
 
 export const chartOf = memoizeWeak(({ root }: Role['machine']): Chart => {
-  const all = statesBelow(root)
-  const idOf = (state: State | undefined) => (!state || state === root ? null : state.id)
+  const all = getDescendantStates(root)
+  const idOf = (state: StateNodeDef | undefined) => (!state || state === root ? null : state.id)
   const transitions = [root, ...all].flatMap((state) =>
     groupsOf(state).flatMap(([event, edges]) =>
       edges.map((edge, place) => ({
@@ -69,16 +69,16 @@ export const chartOf = memoizeWeak(({ root }: Role['machine']): Chart => {
     })),
     transitions: transitions.map((transition, id) => ({ id, ...transition })),
     initials: [root, ...all].flatMap((state) => {
-      const [target] = initialsBelow(state)
+      const [target] = getInitialStates(state)
       return target ? [{ parent: idOf(state), target: target.id }] : []
     }),
   }
 })
 
-const nameOf = (state: State): string => timerText(state.path.at(-1) ?? state.id)
+const nameOf = (state: StateNodeDef): string => timerText(state.path.at(-1) ?? state.id)
 
 /** A state's own transitions by event; null for those that wait for none. */
-const groupsOf = (state: State): readonly (readonly [string | null, readonly Edge[]])[] => [
+const groupsOf = (state: StateNodeDef): readonly (readonly [string | null, readonly TransitionDef[]])[] => [
   ...(state.always ? [[null, state.always] as const] : []),
   ...state.transitions,
 ]
@@ -99,5 +99,5 @@ export function conditionText({ event, guard, otherwise }: ChartTransition): str
 }
 
 /** Is this transition of the chart the one the definition means? Edges are shared by all who read one machine. */
-export const transitionOf = (chart: Chart, edge: Edge): ChartTransition | undefined =>
+export const transitionOf = (chart: Chart, edge: TransitionDef): ChartTransition | undefined =>
   chart.transitions.find((transition) => transition.edge === edge)

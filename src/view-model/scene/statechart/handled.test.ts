@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
 import { loadProtocol } from '../../../content/protocol-registry.ts'
-import { journey } from '../../../core/engine/statechart/chart.ts'
-import type { TraceOf } from '../../../core/engine/trace.ts'
+import { getTransitionPath } from '../../../core/engine/statechart/traversal.ts'
+import type { TraceEventOf } from '../../../core/engine/trace.ts'
 import { Run } from '../../../runtime/run.ts'
 import { chartOf, conditionText, transitionOf } from './chart.ts'
 import { presentOf } from './handled.ts'
@@ -12,8 +12,8 @@ async function played(id: string, untilMs: number) {
   const run = Run.create(scenario, await loadProtocol(scenario.protocol))
   run.timeline.advanceTo(untilMs * 1000)
   const at = (ms: number, node: string) => {
-    const role = run.timeline.worldAt(run.timeline.momentAt(ms * 1000)).nodes.find(({ now }) => now.id === node)
-    const machine = run.plan.protocol.roles[role?.now.role ?? '']?.machine
+    const role = run.timeline.worldAt(run.timeline.momentAt(ms * 1000)).nodes.find(({ state: now }) => now.id === node)
+    const machine = run.plan.protocol.roles[role?.state.role ?? '']?.machine
     if (!machine) throw new Error(`no ${node}`)
     const { last, change } = presentOf(run.timeline, run.timeline.momentAt(ms * 1000), node, machine)
     const chart = chartOf(machine)
@@ -59,7 +59,7 @@ test.each(scenarioIds)('%s: whatever state a node came to, the transitions that 
   const { run } = await played(id, 8000)
   const { timeline, plan } = run
   // Each way from one state to another once.
-  const ways = new Map<string, TraceOf<'state'>>()
+  const ways = new Map<string, TraceEventOf<'state'>>()
   for (const event of timeline.trace) {
     if (event.kind !== 'state') continue
     const cause = timeline.trace[event.cause]
@@ -69,10 +69,10 @@ test.each(scenarioIds)('%s: whatever state a node came to, the transitions that 
   expect(ways.size).toBeGreaterThan(0)
   for (const event of ways.values()) {
     const moment = timeline.momentOfStep(event.step)
-    const now = timeline.worldAt(moment).nodes.find((view) => view.now.id === event.node)?.now
+    const now = timeline.worldAt(moment).nodes.find((view) => view.state.id === event.node)?.state
     const machine = plan.protocol.roles[now?.role ?? '']?.machine
     if (!now || !machine) throw new Error('a node has gone')
     const last = presentOf(timeline, moment, event.node, machine).change?.edges.at(-1)
-    expect(last && journey(last.source, last).to.id, `${event.node} at ${event.at}`).toBe(now.leaf.id)
+    expect(last && getTransitionPath(last.source, last).to.id, `${event.node} at ${event.at}`).toBe(now.leaf.id)
   }
 })

@@ -1,9 +1,14 @@
 import type { Role, NodeId } from '../../../core/engine/protocol.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
-import { compile, type Leaf } from '../../../core/engine/statechart.ts'
-import { edgesAt, journey, type Edge, type State } from '../../../core/engine/statechart/chart.ts'
+import { compileStatechart, type LeafState } from '../../../core/engine/statechart.ts'
+import {
+  getCandidateTransitions,
+  getTransitionPath,
+  type TransitionDef,
+  type StateNodeDef,
+} from '../../../core/engine/statechart/traversal.ts'
 import type { Timeline, Moment } from '../../../core/engine/timeline.ts'
-import type { EngineNote, TraceEvent, TraceOf } from '../../../core/engine/trace.ts'
+import type { EngineNote, TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
 
 interface Present {
   /** The last event of the present life. */
@@ -33,7 +38,7 @@ export function presentOf(timeline: Timeline, moment: Moment, node: NodeId, mach
   return { last, change: undefined }
 }
 
-type Happening = TraceOf<'start' | 'deliver' | 'timer' | 'call'>
+type Happening = TraceEventOf<'start' | 'deliver' | 'timer' | 'call'>
 
 /** A guard by its name, and whether it held. */
 interface Asked {
@@ -47,7 +52,7 @@ export interface Handled {
   /** As the machine knows it. */
   readonly type: string
   /** The transitions that it took, in order; none: nothing in its state waits for this. */
-  readonly edges: readonly Edge[]
+  readonly edges: readonly TransitionDef[]
   /** The guards that were asked, in order; empty where that cannot be told afterwards. */
   readonly asked: readonly Asked[]
 }
@@ -56,36 +61,36 @@ const isHappening = (event: TraceEvent): event is Happening =>
   event.kind === 'start' || event.kind === 'deliver' || event.kind === 'timer' || event.kind === 'call'
 
 /** A transition that leaves a state, if only to enter it again. */
-export const isMove = ({ source, target, reenter }: Edge): boolean =>
+export const isMove = ({ source, target, reenter }: TransitionDef): boolean =>
   target !== undefined && (reenter || target[0] !== source || source.type === 'compound')
 
 const undone: ReadonlySet<string> = new Set<EngineNote>(['outOfDisk', 'notStored'])
 
 /** The engine's stepper for a machine, and the transitions that it has tried, in order. */
 const watched = memoizeWeak((machine: Role['machine']) => {
-  const tried: { readonly edge: Edge; readonly isTaken: boolean }[] = []
-  return { tried, stepper: compile(machine, (edge, isTaken) => tried.push({ edge, isTaken })) }
+  const tried: { readonly edge: TransitionDef; readonly isTaken: boolean }[] = []
+  return { tried, stepper: compileStatechart(machine, (edge, isTaken) => tried.push({ edge, isTaken })) }
 })
 
 /** Asks the machine again, as it was right before the event, and compares with what came of it. */
 const handledOf = memoizeWeak((event: Happening, timeline: Timeline, machine: Role['machine']): Handled => {
   const atStep = (step: number) => {
     const { nodes, config } = timeline.worldAt(timeline.momentOfStep(step))
-    return { config, view: nodes.find(({ now }) => now.id === event.node) }
+    return { config, view: nodes.find(({ state: now }) => now.id === event.node) }
   }
   const { config, view: before } = atStep(event.step - 1)
   const { view: after } = atStep(event.step)
   const type = typeOf(event)
   if (!after || isUndone(timeline, event)) return { event, type, edges: [], asked: [] }
-  const { leaf } = after.now
+  const { leaf } = after.state
   const { stepper, tried } = watched(machine)
-  const began = event.kind === 'start' ? stepper.initial : (before ?? after).now.leaf
+  const began = event.kind === 'start' ? stepper.initial : (before ?? after).state.leaf
   const from = machine.getStateNodeById(began.id)
   const guessed: Handled = { event, type, edges: leadingTo(from, type, leaf), asked: [] }
   // What a node knew as it started nobody has kept.
   if (!before || event.kind === 'start') return guessed
 
-  const { context } = before.now
+  const { context } = before.state
   const { wall, mono } = after.clock
   // No guard asks for a draw; if one ever does, the comparison finds out.
   const given = { ...fieldsOf(event), type, wall, mono, config, random: () => 0 }
@@ -130,9 +135,9 @@ function fieldsOf(event: Happening): object {
 }
 
 /** The first transition for such an event that ends in this leaf, if need be by others that wait for no event. */
-function leadingTo(from: State, type: string, leaf: Leaf): readonly Edge[] {
-  const ways = edgesAt(from, type).flatMap((edge) => {
-    const { to } = journey(from, edge)
+function leadingTo(from: StateNodeDef, type: string, leaf: LeafState): readonly TransitionDef[] {
+  const ways = getCandidateTransitions(from, type).flatMap((edge) => {
+    const { to } = getTransitionPath(from, edge)
     const onward = eventless(to, leaf)
     return to.id === leaf.id || onward.length > 0 ? [[edge, ...onward]] : []
   })
@@ -140,13 +145,13 @@ function leadingTo(from: State, type: string, leaf: Leaf): readonly Edge[] {
 }
 
 /** The shortest way to a leaf by transitions that wait for no event. */
-function eventless(from: State, leaf: Leaf): readonly Edge[] {
-  const ways: { readonly at: State; readonly way: readonly Edge[] }[] = [{ at: from, way: [] }]
+function eventless(from: StateNodeDef, leaf: LeafState): readonly TransitionDef[] {
+  const ways: { readonly at: StateNodeDef; readonly way: readonly TransitionDef[] }[] = [{ at: from, way: [] }]
   const seen = new Set([from.id])
   for (const { at, way } of ways) {
     if (at.id === leaf.id) return way
-    for (const edge of edgesAt(at, undefined)) {
-      const { to } = journey(at, edge)
+    for (const edge of getCandidateTransitions(at, undefined)) {
+      const { to } = getTransitionPath(at, edge)
       if (seen.has(to.id)) continue
       seen.add(to.id)
       ways.push({ at: to, way: [...way, edge] })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { loadProtocol, protocolIds } from '../../../content/protocol-registry.ts'
-import { deep } from '../../../core/engine/testing/deep.ts'
+import { nestedMachine } from '../../../core/engine/testing/nested-machine.ts'
 import { linesOf, wordOf, wrap } from './arrows.ts'
 import { chartOf } from './chart.ts'
 import type { Box } from './geometry.ts'
@@ -10,7 +10,7 @@ const protocols = await Promise.all(protocolIds.map(loadProtocol))
 const inCatalog = protocols.flatMap(({ id, roles }) =>
   Object.entries(roles).map(([role, { machine }]) => [`${id}: ${role}`, machine] as const),
 )
-const machines = [...inCatalog, ['one inside the other', deep] as const]
+const machines = [...inCatalog, ['one inside the other', nestedMachine] as const]
 
 const overlap = (a: Box, b: Box): boolean =>
   Math.abs(a.x - b.x) * 2 < a.width + b.width && Math.abs(a.y - b.y) * 2 < a.height + b.height

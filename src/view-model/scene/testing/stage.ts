@@ -1,7 +1,7 @@
-import type { View, Message, Micros, NodeState, Label, Protocol } from '../../../core/engine/protocol.ts'
-import { allOff } from '../../../core/engine/interventions.ts'
+import type { View, Message, Micros, NodeState, MessageLabel, Protocol } from '../../../core/engine/protocol.ts'
+import { NO_TOGGLE_FAULTS } from '../../../core/engine/interventions.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
-import type { MessageId, Loss } from '../../../core/engine/trace.ts'
+import type { MessageId, LossReason } from '../../../core/engine/trace.ts'
 import type { InFlightMessage, LinkView, NodeView, World } from '../../../core/engine/world.ts'
 import type { Ending } from '../undelivered.ts'
 import type { Placeable } from '../layout/regions.ts'
@@ -13,7 +13,7 @@ const ms = (value: number): Micros => value * 1000
 export const protocol = {
   id: 'hand-made',
   view: (state: NodeState) => (state.context as { face: View }).face,
-  label: (message: Message) => message as Message & Label,
+  label: (message: Message) => message as Message & MessageLabel,
 } as unknown as Protocol
 
 export const leader = (epoch: number): Partial<View> => ({
@@ -30,7 +30,7 @@ export function node(id: string, face: Partial<View> = {}, view: Partial<NodeVie
     ...face,
   }
   return {
-    now: {
+    state: {
       id,
       role: 'server',
       up: 'up',
@@ -41,9 +41,9 @@ export function node(id: string, face: Partial<View> = {}, view: Partial<NodeVie
     clock: { wall: 0, mono: 0, offset: 0, driftPpm: 0 },
     timers: [],
     slowUs: 0,
-    ...allOff,
+    ...NO_TOGGLE_FAULTS,
     disk: undefined,
-    waiting: 0,
+    deferredCount: 0,
     inbox: [],
     ...view,
   }
@@ -52,7 +52,7 @@ export function node(id: string, face: Partial<View> = {}, view: Partial<NodeVie
 /** The same node with another life. */
 export const being = (view: NodeView, up: NodeState['up']): NodeView => ({
   ...view,
-  now: { ...view.now, up },
+  state: { ...view.state, up },
 })
 
 const birth = (from: string, to: string, sentAtMs: number, type = 'append'): MessageId => ({
@@ -67,13 +67,19 @@ const birth = (from: string, to: string, sentAtMs: number, type = 'append'): Mes
 const pill = (text: string, routine = false) => ({ type: 'append', text, routine })
 
 export const flight = (from: string, to: string, sentAtMs: number, arrivesAtMs: number): InFlightMessage => ({
-  birth: birth(from, to, sentAtMs),
+  messageId: birth(from, to, sentAtMs),
   message: pill('Append'),
   arrivesAt: ms(arrivesAtMs),
-  send: 0,
+  sendId: 0,
 })
 
-export const ending = (from: string, to: string, atMs: number, why: Loss, more: Partial<Ending> = {}): Ending => ({
+export const ending = (
+  from: string,
+  to: string,
+  atMs: number,
+  why: LossReason,
+  more: Partial<Ending> = {},
+): Ending => ({
   id: 0,
   at: ms(atMs),
   step: 1,
@@ -102,7 +108,7 @@ export const world = (nodes: readonly NodeView[], more: Partial<World> = {}): Wo
   at: 0,
   step: 0,
   nodes,
-  flights: [],
+  inFlight: [],
   links: [],
   sides: [],
   operations: [],
@@ -115,7 +121,7 @@ export const world = (nodes: readonly NodeView[], more: Partial<World> = {}): Wo
 
 /** n1 is S1, c1 is Ana. A pace of 1000: a virtual second takes a second. */
 export function planOf({ nodes }: World, topology?: readonly (readonly [string, string])[]): Plan {
-  const named = nodes.map(({ now: { id }, client }) => ({
+  const named = nodes.map(({ state: { id }, client }) => ({
     id,
     client,
     name: id.replace('n', 'S').replace('c1', 'Ana').replace('c2', 'Ben'),

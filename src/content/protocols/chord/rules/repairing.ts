@@ -1,4 +1,4 @@
-import { micros } from '../../../../core/engine/protocol.ts'
+import { msToMicros } from '../../../../core/engine/protocol.ts'
 import { BITS, fingerPoint, isBetween } from '../circle.ts'
 import { countOf } from '../knowing.ts'
 import { chord } from '../definitions.ts'
@@ -18,7 +18,7 @@ export function stabilise(peer: Peer, event: On<'stabiliseTimeout'>): Decision {
   const { mono, config } = event
   const { predecessor, successors } = peer
   const again = startTimer('stabilise', config.stabiliseMs)
-  const isGone = predecessor !== null && mono - predecessor.heardAt > 3 * micros(config.stabiliseMs)
+  const isGone = predecessor !== null && mono - predecessor.heardAt > 3 * msToMicros(config.stabiliseMs)
   const next = successorOf(peer) ?? successors[0]
   const { patch, effects = [] } = next === undefined ? {} : ask(peer, next, event, null)
   return { patch: { ...patch, ...(isGone && { predecessor: null }) }, effects: [again, ...effects] }

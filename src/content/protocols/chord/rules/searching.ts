@@ -1,4 +1,4 @@
-import { micros, millis } from '../../../../core/engine/protocol.ts'
+import { msToMicros, microsToMs } from '../../../../core/engine/protocol.ts'
 import type { NodeId } from '../../../../core/engine/protocol.ts'
 import { BITS, isBetween, isUpTo, pointOf, pointOfKey } from '../circle.ts'
 import { underRules } from '../knowing.ts'
@@ -82,7 +82,7 @@ const giveUp = ({ asker, of, point, way }: Search): Decision =>
 
 export function ask(peer: Peer, to: NodeId, event: Event, search: Search | null, isLast = false): Decision {
   const { nth, asked } = peer
-  const until = event.mono + micros(event.config.answerMs)
+  const until = event.mono + msToMicros(event.config.answerMs)
   const message = search
     ? ({ type: 'find', nth, search: { ...search, way: [...search.way, to] }, isLast } as const)
     : ({ type: 'check', nth } as const)
@@ -110,7 +110,7 @@ export function missAnswers(peer: Peer, event: On<'answerTimeout'>): Decision {
   const late = peer.asked.filter(({ until }) => until <= mono)
   const asked = peer.asked.filter(({ until }) => until > mono)
   const lost = [...new Set(late.map(({ to }) => to))].filter((id) => isHeard(peer, id))
-  const waitedMs = Math.round(millis(micros(config.answerMs)))
+  const waitedMs = Math.round(microsToMs(msToMicros(config.answerMs)))
   const [first] = asked
   const begun: Turn = {
     peer: { ...peer, asked, silent: [...peer.silent, ...lost.map((id) => ({ id, since: mono }))] },

@@ -1,6 +1,6 @@
 import type { Value } from '../../../../core/engine/protocol.ts'
 import type { OpSpec, Scenario } from '../../../../core/engine/scenario.ts'
-import { Played, play } from '../../../../core/engine/testing/play.ts'
+import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
 import { cluster } from '../../testing/cluster.ts'
 import { split } from '../../testing/script.ts'
 import { protocol } from '../protocol.ts'
@@ -24,9 +24,9 @@ export const ask = (atMs: number, who: 1 | 2 | 3, op: string, value?: Value, mor
 /** No two of them hear each other, but each client hears its own. */
 export const apart = (atMs: number): Scenario['script'][number] => split(atMs, 'n1 c1', 'n2 c2', 'n3 c3')
 
-class Replicas extends Played {
+class Replicas extends TestRun {
   replica(id: string, ms?: number): Replica {
-    return this.node(id, ms).now.context as Replica
+    return this.node(id, ms).state.context as Replica
   }
 
   /** What each replica shows under `x`. */
@@ -34,10 +34,10 @@ class Replicas extends Played {
     return ['n1', 'n2', 'n3'].map((id) => shownOf(this.replica(id, ms).disk.state)[0]?.[1])
   }
 
-  override answers(): readonly unknown[] {
+  override responses(): readonly unknown[] {
     return this.operations().map(({ outcome, value }) => value ?? outcome)
   }
 }
 
 export const playReplicas = (change?: Partial<Scenario>): Replicas =>
-  new Replicas(play(replicas(change), protocol).timeline)
+  new Replicas(runTestScenario(replicas(change), protocol).timeline)

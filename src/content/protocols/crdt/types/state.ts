@@ -1,4 +1,4 @@
-import type { Copy, Micros, Value } from '../../../../core/engine/protocol.ts'
+import type { ReplicaEntry, Micros, Value } from '../../../../core/engine/protocol.ts'
 import { countOf, entriesOf, joinCounters, stepsOf } from './counter.ts'
 import type { Counter, TallyJoin } from './counter.ts'
 import { joinRecords } from './join.ts'
@@ -63,10 +63,10 @@ export const tombstonesOf = (state: State): number =>
  * Which operations' effects it holds. An add that was removed is among them, by its tombstone: it is not missing, it has been dealt
  * with.
  */
-export function effectsOf({ counters, sets, registers, siblings }: State): readonly Copy[] {
-  const copies: Copy[] = []
+export function effectsOf({ counters, sets, registers, siblings }: State): readonly ReplicaEntry[] {
+  const copies: ReplicaEntry[] = []
   const hold = (key: string, value: Value, op: string): void => {
-    copies.push({ key, value, op, fate: 'committed' })
+    copies.push({ key, value, op, state: 'committed' })
   }
   for (const [key, counter] of Object.entries(counters)) {
     for (const { op, by } of stepsOf(counter)) hold(key, by, op)

@@ -1,5 +1,5 @@
 import type { OpSpec, Scenario } from '../../../../core/engine/scenario.ts'
-import type { Played } from '../../../../core/engine/testing/play.ts'
+import type { TestRun } from '../../../../core/engine/testing/test-run.ts'
 
 /** A monitor n1, workers from n2 on: two tasks, so that n4 is the spare. */
 export const shop: Partial<Scenario> = {
@@ -15,9 +15,9 @@ export const ask = (atMs: number, key: string, more: Partial<OpSpec> = {}): OpSp
 })
 
 /** The tasks that a worker believes are its own. */
-export const tasksOf = (run: Played, id: string, ms?: number): readonly number[] =>
-  run.lies(id, 'tasks', ms).map((text) => Number(text.replace('task ', '')))
+export const tasksOf = (run: TestRun, id: string, ms?: number): readonly number[] =>
+  run.items(id, 'tasks', ms).map((text) => Number(text.replace('task ', '')))
 
 /** How many pieces of all its tasks a worker has done. */
-export const piecesOf = (run: Played, id: string, ms?: number): number =>
-  run.lies(id, 'work', ms).reduce((sum, done) => sum + Number(done.replace(/^.*: /, '')), 0)
+export const piecesOf = (run: TestRun, id: string, ms?: number): number =>
+  run.items(id, 'work', ms).reduce((sum, done) => sum + Number(done.replace(/^.*: /, '')), 0)

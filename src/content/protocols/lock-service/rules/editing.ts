@@ -1,4 +1,4 @@
-import { micros, millis } from '../../../../core/engine/protocol.ts'
+import { msToMicros, microsToMs } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros, Outcome, Value } from '../../../../core/engine/protocol.ts'
 import { lockService, lockServiceOf, send, storageOf } from '../definitions.ts'
 import type { Client, ClientDecision, Event, On, Task, Tenure } from '../definitions.ts'
@@ -75,7 +75,7 @@ export function hold({ servers, task }: Client, event: On<'granted'>): ClientDec
   if (!task) return {}
   const shown = config.rules['reads-carry-token']
   return {
-    patch: { task: { ...task, token, until: askedAt + micros(config.leaseMs) } },
+    patch: { task: { ...task, token, until: askedAt + msToMicros(config.leaseMs) } },
     effects: [
       stopTimer('ask'),
       send(storageOf(servers, key), { type: 'fetch', id, key, token, shown }),
@@ -113,7 +113,7 @@ export function prepare({ task }: Client, { mono, config }: On<'workTimeout'>): 
   return { effects: [wait, note('checked', { key: task.key, leftMs: msOf(task.until - mono) })] }
 }
 
-const msOf = (us: Micros): number => Math.round(millis(us))
+const msOf = (us: Micros): number => Math.round(microsToMs(us))
 
 // ---------------------------------------------------------------- writing
 

@@ -1,4 +1,4 @@
-import { micros } from '../../../../core/engine/protocol.ts'
+import { msToMicros } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros, NodeId } from '../../../../core/engine/protocol.ts'
 import { lockService, send } from '../definitions.ts'
 import type { Decision, Event, Holder, Lock, Locks, On, Server, Waiter } from '../definitions.ts'
@@ -29,7 +29,7 @@ export function acquire(server: Server, event: On<'acquire'>): Decision {
     return keep(server, { ...server.disk.locks, [key]: waiting }, [...effects, wait], event)
   }
   const token = server.disk.token + 1
-  const until = mono + micros(config.leaseMs + config.lockDelayMs)
+  const until = mono + msToMicros(config.leaseMs + config.lockDelayMs)
   const next: Holder = { client, id, token, askedAt: message.askedAt, until }
   return keep(
     server,
@@ -84,7 +84,7 @@ function open(key: string, lock: Lock, { mono, config }: Event): Turn {
   )
   const hasTurn = config.wake === 'next' && lock.line.length > 0
   const line = config.wake === 'all' ? [] : lock.line
-  const turnUntil = hasTurn ? mono + micros(config.askAgainMs) : null
+  const turnUntil = hasTurn ? mono + msToMicros(config.askAgainMs) : null
   return { lock: { holder: null, line, turnUntil }, effects: told }
 }
 

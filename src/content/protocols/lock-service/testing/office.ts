@@ -1,6 +1,6 @@
 import type { OpSpec, Scenario } from '../../../../core/engine/scenario.ts'
-import { play } from '../../../../core/engine/testing/play.ts'
-import type { Played } from '../../../../core/engine/testing/play.ts'
+import { runTestScenario } from '../../../../core/engine/testing/test-run.ts'
+import type { TestRun } from '../../../../core/engine/testing/test-run.ts'
 import { cluster } from '../../testing/cluster.ts'
 import { protocol } from '../protocol.ts'
 
@@ -18,7 +18,7 @@ export const office = (change: Partial<Scenario> = {}): Scenario =>
     change,
   )
 
-export const playOffice = (change?: Partial<Scenario>): Played => play(office(change), protocol)
+export const playOffice = (change?: Partial<Scenario>): TestRun => runTestScenario(office(change), protocol)
 
 export const edit = (atMs: number, who: number, value: string, more: Partial<OpSpec> = {}): OpSpec => ({
   atMs,
@@ -30,5 +30,5 @@ export const edit = (atMs: number, who: number, value: string, more: Partial<OpS
 })
 
 /** `a·1 b·2`: what stands in the files, and with which token it was written. */
-export const fileOf = (run: Played, ms?: number): string =>
-  run.lies('n2', 'files', ms).join(' ').replaceAll(', token ', '·')
+export const fileOf = (run: TestRun, ms?: number): string =>
+  run.items('n2', 'files', ms).join(' ').replaceAll(', token ', '·')

@@ -1,4 +1,4 @@
-import { millis } from '../../../../core/engine/protocol.ts'
+import { microsToMs } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect } from '../../../../core/engine/protocol.ts'
 import { channel, sealOf } from '../definitions.ts'
 import type { Client, ClientDecision, Config, On, Pending } from '../definitions.ts'
@@ -55,14 +55,14 @@ export function askAgain(client: Client, { mono, config }: On<'answerTimeout'>):
   if (!pending) return {}
   const again = { ...pending, askedAt: mono, retriesLeft: pending.retriesLeft - 1 }
   const { patch, effects } = request(client, again, config)
-  const waitedMs = Math.round(millis(mono - pending.askedAt))
+  const waitedMs = Math.round(microsToMs(mono - pending.askedAt))
   return { patch, effects: [...effects, note('askedAgain', { to: pending.to, waitedMs })] }
 }
 
 export function giveUp(client: Client, { mono }: On<'answerTimeout'>): ClientDecision {
   const { pending } = client.disk
   if (!pending) return {}
-  const waitedMs = Math.round(millis(mono - pending.askedAt))
+  const waitedMs = Math.round(microsToMs(mono - pending.askedAt))
   return end(client, reply(pending.id, 'unknown'), note('gaveUp', { to: pending.to, waitedMs }))
 }
 

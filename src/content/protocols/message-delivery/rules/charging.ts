@@ -1,5 +1,5 @@
-import { push, slice } from '../../../../core/engine/chunked-list.ts'
-import { micros } from '../../../../core/engine/protocol.ts'
+import { chunkedPush, chunkedSlice } from '../../../../core/engine/chunked-list.ts'
+import { msToMicros } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros } from '../../../../core/engine/protocol.ts'
 import { channel, sealOf } from '../definitions.ts'
 import type { Begun, Charge, Config, Decision, Event, KeptKey, On, Server, ServerDisk } from '../definitions.ts'
@@ -11,7 +11,7 @@ const { note, send, startTimer, startTimerUntil } = channel
 /** It takes money from an account: what must not be done twice for one request. */
 
 const alive = (keys: readonly KeptKey[], { mono, config }: Event): readonly KeptKey[] =>
-  keys.filter(({ since }) => mono - since < micros(config.keepKeyMs))
+  keys.filter(({ since }) => mono - since < msToMicros(config.keepKeyMs))
 
 export const isForged = (_server: Server, { message, config }: On<'charge'>): boolean =>
   config.signed && message.seal !== sealOf(message)
@@ -52,7 +52,7 @@ function take({ disk, keys, live }: Server, asked: Asked, event: Event): Require
   const isCounting = config.recountEveryMs > 0
   const charged: ServerDisk = {
     ...disk,
-    effects: push(disk.effects, { id, from, does: 'charge', key: account, value: amount }),
+    effects: chunkedPush(disk.effects, { id, from, does: 'charge', key: account, value: amount }),
     charged: { ...disk.charged, [account]: taken },
     keys: config.rules['key-with-charge'] || isKeyFirst(config) ? known : disk.keys,
   }
@@ -81,7 +81,7 @@ const tellExpired = (keys: readonly KeptKey[], event: Event): readonly EngineEff
 
 /** Two steps, and time for a crash in between: then the key vouches for a charge that was never made. */
 
-const CHARGE_AFTER = micros(500)
+const CHARGE_AFTER = msToMicros(500)
 
 const isKeyFirst = ({ rules, keyComes }: Config): boolean => !rules['key-with-charge'] && keyComes === 'before'
 
@@ -133,7 +133,7 @@ export const awaitRecount = (_server: Server, { config }: On<'start'>): Decision
 })
 
 export function recount({ disk, live }: Server, { config }: On<'recountTimeout'>): Decision {
-  const charges = slice(disk.effects).filter(({ does }) => does === 'charge').length
+  const charges = chunkedSlice(disk.effects).filter(({ does }) => does === 'charge').length
   return {
     patch: { live: charges },
     effects: [

@@ -1,5 +1,5 @@
-import { push } from '../../../../core/engine/chunked-list.ts'
-import { micros, millis } from '../../../../core/engine/protocol.ts'
+import { chunkedPush } from '../../../../core/engine/chunked-list.ts'
+import { msToMicros, microsToMs } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros } from '../../../../core/engine/protocol.ts'
 import { channel, listed, text } from '../definitions.ts'
 import type {
@@ -35,7 +35,7 @@ export function sendMessage(client: Client, { op, mono, config }: On<'op'>): Cli
     patch: {
       disk: {
         ...disk,
-        sent: push(disk.sent, message),
+        sent: chunkedPush(disk.sent, message),
         numbers: { ...disk.numbers, [to]: n },
         unacked,
       },
@@ -55,7 +55,7 @@ const transmit = ({ id, to, n, value }: Outgoing, config: Config): EngineEffect 
 
 /** The timer runs for the message that has waited longest (RFC 6298, §5). */
 export const awaitAck = ([oldest]: readonly Unacked[], mono: Micros, { resendMs }: Config): EngineEffect =>
-  oldest ? startTimerUntil('resend', oldest.sentAt + micros(resendMs), mono) : stopTimer('resend')
+  oldest ? startTimerUntil('resend', oldest.sentAt + msToMicros(resendMs), mono) : stopTimer('resend')
 
 export function confirm({ disk }: Client, { from, message, mono, config }: On<'ack'>): ClientDecision {
   const known = disk.unacked.find(({ id }) => id === message.id)
@@ -76,7 +76,7 @@ export function resend({ disk, transmissions }: Client, { mono, config }: On<'re
   const [oldest, ...others] = disk.unacked
   if (!oldest || !config.acks) return {}
   const unacked = [...others, { ...oldest, sentAt: mono }]
-  const waitedMs = Math.round(millis(mono - oldest.sentAt))
+  const waitedMs = Math.round(microsToMs(mono - oldest.sentAt))
   return {
     patch: { disk: { ...disk, unacked }, transmissions: transmissions + 1 },
     effects: [
@@ -140,7 +140,7 @@ const effectOf = ({ from, message: { id, value, n } }: On<'data'>): Effect => ({
 
 const append = (disk: ServerDisk, effects: readonly Effect[]): ServerDisk => ({
   ...disk,
-  effects: effects.reduce((list, effect) => push(list, effect), disk.effects),
+  effects: effects.reduce((list, effect) => chunkedPush(list, effect), disk.effects),
 })
 
 /** It is acknowledged once it is stored, shown or not: whoever acknowledges a message has become answerable for it. */

@@ -1,8 +1,8 @@
-import { slice } from '../../../../core/engine/chunked-list.ts'
+import { chunkedSlice } from '../../../../core/engine/chunked-list.ts'
 import type { Value } from '../../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../../core/engine/interventions.ts'
 import type { OpSpec, Scenario } from '../../../../core/engine/scenario.ts'
-import { Played, play } from '../../../../core/engine/testing/play.ts'
+import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
 import { cluster } from '../../testing/cluster.ts'
 import { protocol } from '../protocol.ts'
 import type { Server } from '../definitions.ts'
@@ -11,7 +11,7 @@ import type { Server } from '../definitions.ts'
 export const pair = (change: Partial<Scenario> = {}): Scenario =>
   cluster(protocol, { nodes: 1, network: { clientDelayMs: [10, 10] } }, change)
 
-export const playPair = (change?: Partial<Scenario>): Pair => new Pair(play(pair(change), protocol).timeline)
+export const playPair = (change?: Partial<Scenario>): Pair => new Pair(runTestScenario(pair(change), protocol).timeline)
 
 export const send = (atMs: number, value: Value, more: Partial<OpSpec> = {}): OpSpec => ({
   atMs,
@@ -38,14 +38,14 @@ export const lose = (nth: number, back = false): Intervention => ({
 })
 
 /** A played run, asked about what this protocol is about. */
-export class Pair extends Played {
+export class Pair extends TestRun {
   server(ms?: number): Server {
-    return this.node('n1', ms).now.context as Server
+    return this.node('n1', ms).state.context as Server
   }
 
   /** What has been shown or charged, in that order. */
   effects(ms?: number): readonly Value[] {
-    return slice(this.server(ms).disk.effects).map(({ value }) => value)
+    return chunkedSlice(this.server(ms).disk.effects).map(({ value }) => value)
   }
 
   /** `ok@20 900`: how each operation ended, how many ms after it was called, and with what; `+` before an answer that came later. */

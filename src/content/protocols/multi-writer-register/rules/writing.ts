@@ -1,4 +1,4 @@
-import { micros } from '../../../../core/engine/protocol.ts'
+import { msToMicros } from '../../../../core/engine/protocol.ts'
 import type { EventContext, NodeId } from '../../../../core/engine/protocol.ts'
 import { nothing, union, vectorOf } from '../causality.ts'
 import { counterStamp, later, risingStamp, stampText } from '../stamps.ts'
@@ -101,7 +101,7 @@ export function answer(server: Server, event: On<'ask'>): Decision {
 
 /** How far a stamp is in the future of this server's clock; of a counter there is no telling. */
 const aheadOf = ({ kind, time }: Stamp, { wall }: On<'ask'>): number =>
-  kind === 'clock' ? (micros(time) - wall) / 1000 : 0
+  kind === 'clock' ? (msToMicros(time) - wall) / 1000 : 0
 
 function number(server: Server, { from, message }: On<'ask'>): Decision {
   const numbers = server.disk.numbers + 1

@@ -1,5 +1,5 @@
 import type { OpSpec, Scenario } from '../../../../core/engine/scenario.ts'
-import { Played, play } from '../../../../core/engine/testing/play.ts'
+import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
 import * as shared from '../../testing/cluster.ts'
 import { protocol } from '../protocol.ts'
 import type { Server } from '../definitions.ts'
@@ -9,7 +9,8 @@ import { orderText, valueText } from '../versions.ts'
 export const cluster = (change: Partial<Scenario>): Scenario =>
   shared.cluster(protocol, { nodes: 2, clients: 2 }, change)
 
-export const playCluster = (change: Partial<Scenario>): Cluster => new Cluster(play(cluster(change), protocol).timeline)
+export const playCluster = (change: Partial<Scenario>): Cluster =>
+  new Cluster(runTestScenario(cluster(change), protocol).timeline)
 
 /** Ana (c1) writes to n1, Ben (c2) to n2, unless told otherwise. */
 export const write = (atMs: number, to: string, value: string, more: Partial<OpSpec> = {}): OpSpec =>
@@ -19,9 +20,9 @@ export const read = (atMs: number, to: string, more: Partial<OpSpec> = {}): OpSp
   shared.read(atMs, { client: to === 'n1' ? 'c1' : 'c2', to, ...more })
 
 /** A played run, asked about what this protocol is about. */
-class Cluster extends Played {
+class Cluster extends TestRun {
   server(id: string, ms?: number): Server {
-    return this.node(id, ms).now.context as Server
+    return this.node(id, ms).state.context as Server
   }
 
   /** `red 12 ms`: what a server holds of a key. */

@@ -1,6 +1,6 @@
 import type { NodeState } from '../../../../core/engine/protocol.ts'
 import type { Scenario } from '../../../../core/engine/scenario.ts'
-import { Played, play } from '../../../../core/engine/testing/play.ts'
+import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
 import { cluster } from '../../testing/cluster.ts'
 import { protocol } from '../protocol.ts'
 import { rowsIn, tableOf } from '../table.ts'
@@ -11,19 +11,20 @@ import { isServing } from '../view.ts'
 export const stores = (change: Partial<Scenario> = {}): Scenario =>
   cluster(protocol, { nodes: 2, knobs: { partitions: 1 } }, change)
 
-export const playStores = (change?: Partial<Scenario>): Stores => new Stores(play(stores(change), protocol).timeline)
+export const playStores = (change?: Partial<Scenario>): Stores =>
+  new Stores(runTestScenario(stores(change), protocol).timeline)
 
-export class Stores extends Played {
+export class Stores extends TestRun {
   host(id: string, ms?: number): Host {
-    return this.node(id, ms).now.context as Host
+    return this.node(id, ms).state.context as Host
   }
 
   /** `serving 2`, `stopped`: what each machine does, and of how many hosts its cluster is. */
   states(ms = this.timeline.plan.endsAt / 1000): readonly string[] {
-    return this.at(ms)
+    return this.worldAt(ms)
       .nodes.filter(({ client }) => !client)
       .map((node) => {
-        const now = node.now as NodeState<Host>
+        const now = node.state as NodeState<Host>
         const { hosts } = now.context.cluster
         if (now.up !== 'up') return now.up
         return isServing(now) ? `serving ${hosts.length}` : now.leaf.path

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../../../core/engine/scenario.ts'
-import type { Played } from '../../../../core/engine/testing/play.ts'
+import type { TestRun } from '../../../../core/engine/testing/test-run.ts'
 import { isAsked } from '../../testing/waived-checks.ts'
 import type { GivenUp } from '../../testing/waived-checks.ts'
 
@@ -16,7 +16,7 @@ export const givenUp: GivenUp = (scenario, replay) => [
     : []),
 ]
 
-const hasBegunAgain = (run: Played): boolean => run.notes('startsFromDisks').length > 0
+const hasBegunAgain = (run: TestRun): boolean => run.notes('startsFromDisks').length > 0
 
 /** The log was written too late, a disk lied, or one was lost: no database could know what was in it. */
 function mayForget({ knobs, script }: Scenario): boolean {

@@ -1,5 +1,5 @@
-import { push } from '../../../../core/engine/chunked-list.ts'
-import { micros } from '../../../../core/engine/protocol.ts'
+import { chunkedPush } from '../../../../core/engine/chunked-list.ts'
+import { msToMicros } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect, NodeId } from '../../../../core/engine/protocol.ts'
 import { majorityOf } from '../../../../core/protocol-kit/quorum.ts'
 import { endOf, isSameEnd, isUpToDate, replay } from '../log.ts'
@@ -124,7 +124,7 @@ const isRival = ({ self, members, votes, disk }: Server, { from, message }: Aske
   votes.length > 0 && isSameEnd(message, disk.log) && members.indexOf(self) < members.indexOf(from)
 
 const primaryHeard = ({ leader, heardAt }: Server, { mono, config }: Event): NodeId | null =>
-  leader !== null && mono - heardAt < micros(config.detectMs) ? leader : null
+  leader !== null && mono - heardAt < msToMicros(config.detectMs) ? leader : null
 
 const vote = ({ from, message }: Asked, epoch: number, granted: boolean): EngineEffect =>
   send(from, { type: 'vote', epoch, granted, asked: message.epoch, dryRun: message.dryRun })
@@ -187,7 +187,7 @@ function nextOwnEpoch({ self, members, disk }: Server): number {
 
 function open(server: Server, epoch: number, event: Event, reason: EngineEffect): Decision {
   const { disk, self } = server
-  const log = push(disk.log, { epoch, write: null })
+  const log = chunkedPush(disk.log, { epoch, write: null })
   return lead(server, { ...disk, epoch, votedFor: self, primary: true, log }, event, reason)
 }
 

@@ -1,4 +1,4 @@
-import { millis } from '../../../../core/engine/protocol.ts'
+import { microsToMs } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect, NodeId } from '../../../../core/engine/protocol.ts'
 import { commonLength, epochAt, merge } from '../log.ts'
 import type { Entry } from '../log.ts'
@@ -28,7 +28,7 @@ export function missPrimary(server: Server, event: On<'detectTimeout'>): Decisio
   return { patch: { leader: null }, effects: [...missed, awaitPrimary(event.config)] }
 }
 
-export const silentMs = ({ heardAt }: Server, { mono }: Event): number => Math.round(millis(mono - heardAt))
+export const silentMs = ({ heardAt }: Server, { mono }: Event): number => Math.round(microsToMs(mono - heardAt))
 
 // ---------------------------------------------------------------- later epochs, and those that are over
 

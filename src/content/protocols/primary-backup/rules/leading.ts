@@ -1,5 +1,5 @@
-import { slice } from '../../../../core/engine/chunked-list.ts'
-import { micros, millis } from '../../../../core/engine/protocol.ts'
+import { chunkedSlice } from '../../../../core/engine/chunked-list.ts'
+import { msToMicros, microsToMs } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros, NodeId } from '../../../../core/engine/protocol.ts'
 import { reachedByMajority } from '../../../../core/protocol-kit/quorum.ts'
 import { commonLength, epochAt } from '../log.ts'
@@ -61,7 +61,7 @@ const isBehind = ({ disk, office }: Primary, id: NodeId): boolean => (office.pee
 /** Ships to one backup what it has not been sent, if there is anything. */
 function shipTo({ disk, office, safe }: Primary, id: NodeId): Shipped {
   const peer = office.peers[id]
-  const entries = slice(disk.log, peer?.sent ?? 0, (peer?.sent ?? 0) + MOST_ENTRIES)
+  const entries = chunkedSlice(disk.log, peer?.sent ?? 0, (peer?.sent ?? 0) + MOST_ENTRIES)
   if (!peer || entries.length === 0) return { office, effects: [] }
   const { epoch, log } = disk
   const lastEpoch = epochAt(log, peer.sent)
@@ -148,7 +148,7 @@ function watch(
 ): readonly EngineEffect[] {
   if (ack !== 'semi-sync' || before?.length === oldest?.length) return []
   if (!oldest) return [stopTimer('semiSync')]
-  return [startTimerUntil('semiSync', oldest.since + micros(semiSyncTimeoutMs), mono)]
+  return [startTimerUntil('semiSync', oldest.since + msToMicros(semiSyncTimeoutMs), mono)]
 }
 
 /** MySQL's way: semi-synchronous until nobody confirms in time, then asynchronous, until a standby has caught up. */
@@ -156,7 +156,7 @@ export function stopWaiting(server: Server, event: On<'semiSyncTimeout'>): Decis
   if (!holdsOffice(server) || event.config.ack !== 'semi-sync') return {}
   const { office } = server
   const { primary, effects } = settle(server, { ...server, office: { ...office, fellBack: true } }, event)
-  const waitedMs = Math.round(millis(event.mono - (office.waiting[0]?.since ?? event.mono)))
+  const waitedMs = Math.round(microsToMs(event.mono - (office.waiting[0]?.since ?? event.mono)))
   return { patch: changed(primary), effects: [note('fellBack', { waitedMs }, 'surprising'), ...effects] }
 }
 
@@ -202,7 +202,7 @@ function afterAck({ disk }: Primary, peer: Peer, ack: ShipAck): Peer {
 function followedSince(before: Office, after: Office, mono: Micros, config: Config): readonly EngineEffect[] {
   const heard = majorityHeardAt(after, mono)
   if (config.failover !== 'automatic' || heard === majorityHeardAt(before, mono)) return []
-  return [startTimerUntil('stepDown', heard + micros(config.stepDownMs), mono)]
+  return [startTimerUntil('stepDown', heard + msToMicros(config.stepDownMs), mono)]
 }
 
 const majorityHeardAt = ({ peers }: Office, mono: Micros): Micros =>
@@ -210,7 +210,7 @@ const majorityHeardAt = ({ peers }: Office, mono: Micros): Micros =>
 
 /** Cut off from a majority, it must expect that the majority has another primary. Open writes stay unanswered: who knows? */
 export function stepDown({ disk, office }: Server, { mono, config }: On<'stepDownTimeout'>): Decision {
-  const silentMs = office ? Math.round(millis(mono - majorityHeardAt(office, mono))) : 0
+  const silentMs = office ? Math.round(microsToMs(mono - majorityHeardAt(office, mono))) : 0
   return {
     patch: { disk: { ...disk, primary: false }, leader: null },
     effects: [awaitPrimary(config), note('steppedDown', { silentMs, epoch: disk.epoch })],

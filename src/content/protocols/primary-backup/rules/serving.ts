@@ -1,4 +1,4 @@
-import { at, push } from '../../../../core/engine/chunked-list.ts'
+import { chunkedAt, chunkedPush } from '../../../../core/engine/chunked-list.ts'
 import type { EngineEffect, NodeId } from '../../../../core/engine/protocol.ts'
 import type { ResponseMessage } from '../../../../core/protocol-kit/client-messages.ts'
 import { apply, highestId } from '../log.ts'
@@ -73,7 +73,7 @@ function append(primary: Primary, { from: client, message, mono: since, config }
   const row = message.op === 'insert' ? rowFor(client, office, config.firstId) : undefined
   const key = row?.key ?? message.key ?? DEFAULT_KEY
   const entry = { id, session, serial, key, value }
-  const log = push(disk.log, { epoch: disk.epoch, write: entry })
+  const log = chunkedPush(disk.log, { epoch: disk.epoch, write: entry })
   const { length } = log
   return {
     primary: {
@@ -108,7 +108,7 @@ function writtenBefore(primary: Primary, event: Request, length: number): Decisi
   const { from: client, message, mono: since, config } = event
   const { office, disk } = primary
   const { id } = message
-  const key = message.op === 'insert' ? at(disk.log, length - 1)?.write?.key : undefined
+  const key = message.op === 'insert' ? chunkedAt(disk.log, length - 1)?.write?.key : undefined
   const row = key === undefined ? {} : { key }
   const recognised = note('recognised', { client })
   if (length <= answerable(primary, config)) return { effects: [answer({ id, client, ...row }), recognised] }

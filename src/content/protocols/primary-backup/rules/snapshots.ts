@@ -1,4 +1,4 @@
-import { millis } from '../../../../core/engine/protocol.ts'
+import { microsToMs } from '../../../../core/engine/protocol.ts'
 import { replay } from '../log.ts'
 import { primaryBackup } from '../definitions.ts'
 import type { Decision, Event, On, Server } from '../definitions.ts'
@@ -37,7 +37,7 @@ export function unpack(server: Server, { from, message, mono, config }: On<'requ
     patch: { office: { ...server.office, recovery: { id, client: from, key } } },
     effects: [
       startTimer('unpack', config.unpackMs),
-      note('unpacks', { key, agoMs: Math.round(millis(mono - snapshot.takenAt)) }),
+      note('unpacks', { key, agoMs: Math.round(microsToMs(mono - snapshot.takenAt)) }),
     ],
   }
 }

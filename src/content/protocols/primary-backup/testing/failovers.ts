@@ -5,7 +5,7 @@ import type { Weather } from '../../testing/random-faults.ts'
 const FAULTS_UNTIL_MS = 3000
 
 /** Two writers; leaders that crash, and operators who promote at random; in the end all are started again. */
-export function failovers({ one, integer }: KeyedRng): Weather {
+export function failovers({ pick: one, integer }: KeyedRng): Weather {
   const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'].slice(0, one('size', [2, 3, 3, 3, 4, 5]))
   const leaderless = Array.from({ length: 3 }, (_, i): readonly Intervention[] => {
     const atMs = integer(`leader ${i}`, 0, FAULTS_UNTIL_MS)

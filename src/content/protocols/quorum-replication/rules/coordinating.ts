@@ -1,4 +1,4 @@
-import { millis } from '../../../../core/engine/protocol.ts'
+import { microsToMs } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect, NodeId, Value } from '../../../../core/engine/protocol.ts'
 import { DEFAULT_KEY, quorum } from '../definitions.ts'
 import type { Asked, Ending, Node, On, OpName, Put, Task } from '../definitions.ts'
@@ -283,7 +283,7 @@ function expireOne(turn: Turn, task: Task): Turn {
 
 /** Somebody may have made the timer fire early. */
 const waitedMs = ({ event }: Turn, { deadline }: Task, timeoutMs: number): number =>
-  Math.round(timeoutMs + millis(event.mono - deadline))
+  Math.round(timeoutMs + microsToMs(event.mono - deadline))
 
 function giveUp(turn: Turn, task: Task): Turn {
   const values = { op: task.op, waitedMs: waitedMs(turn, task, turn.event.config.clientTimeoutMs) }

@@ -1,4 +1,4 @@
-import { micros } from '../../../../core/engine/protocol.ts'
+import { msToMicros } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros } from '../../../../core/engine/protocol.ts'
 import { quorum } from '../definitions.ts'
 import type { Decision, Event, Node, Task } from '../definitions.ts'
@@ -43,7 +43,7 @@ export const againOf = ({ phase, againAt = Infinity }: Task): Micros => (phase =
 
 export const firstAgain = (tasks: Node['tasks']): Micros => Math.min(...Object.values(tasks).map(againOf))
 
-export const deadlineIn = ({ event }: Turn, ms: number): Micros => event.mono + micros(ms)
+export const deadlineIn = ({ event }: Turn, ms: number): Micros => event.mono + msToMicros(ms)
 
 export const does = (turn: Turn, ...effects: readonly EngineEffect[]): Turn => ({
   ...turn,

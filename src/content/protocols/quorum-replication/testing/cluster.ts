@@ -1,20 +1,20 @@
-import { Played, play } from '../../../../core/engine/testing/play.ts'
+import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
 import type { Scenario } from '../../../../core/engine/scenario.ts'
 import { cluster } from '../../testing/cluster.ts'
 import { protocol } from '../protocol.ts'
 
 export const playCluster = (change: Partial<Scenario>): Cluster =>
-  new Cluster(play(cluster(protocol, { endMs: 3000 }, change), protocol).timeline)
+  new Cluster(runTestScenario(cluster(protocol, { endMs: 3000 }, change), protocol).timeline)
 
 /** A played run, asked about what this protocol is about. */
-class Cluster extends Played {
+class Cluster extends TestRun {
   /** `1 · v2`: what each server holds under x; undefined: nothing. */
   copies(ms?: number): readonly (string | undefined)[] {
-    const { nodes } = this.at(ms ?? this.timeline.plan.endsAt / 1000)
+    const { nodes } = this.worldAt(ms ?? this.timeline.plan.endsAt / 1000)
     return nodes
       .filter(({ client }) => !client)
-      .map(({ now }) =>
-        this.lies(now.id, 'store', ms)
+      .map(({ state: now }) =>
+        this.items(now.id, 'store', ms)
           .find((each) => each.startsWith('x: '))
           ?.slice(3),
       )

@@ -1,4 +1,4 @@
-import { push } from '../../../../core/engine/chunked-list.ts'
+import { chunkedPush } from '../../../../core/engine/chunked-list.ts'
 import type { EngineEffect, Micros } from '../../../../core/engine/protocol.ts'
 import type { RequestMessage } from '../../../../core/protocol-kit/client-messages.ts'
 import { ballotsCast } from '../../../../core/protocol-kit/quorum.ts'
@@ -27,7 +27,7 @@ const ALWAYS: Micros = Number.MAX_SAFE_INTEGER
  */
 export function becomeLeader(server: Server, { mono, config }: Event): Decision {
   const { self, members, place, currentTerm: term, ballots } = server
-  const log = config.rules['noop-on-election'] ? push(server.log, { term, command: null }) : server.log
+  const log = config.rules['noop-on-election'] ? chunkedPush(server.log, { term, command: null }) : server.log
   const noneYet = members.map(() => 0)
   const matchIndex = withOwn(server, noneYet, log.length)
   const { commitIndex, store, effects } = advanceCommitIndex(server, log, matchIndex, config)
@@ -137,7 +137,7 @@ function answerAgain({ store }: Server, { message, from, config }: On<'request'>
 function appendCommand(server: Server, { message, from, mono, config }: On<'request'>): Decision {
   const { currentTerm: term } = server
   const command = commandOf(message, from)
-  const log = push(server.log, { term, command })
+  const log = chunkedPush(server.log, { term, command })
   const index = log.length
   const matchIndex = withOwn(server, server.matchIndex, index)
   const { commitIndex, store, effects } = advanceCommitIndex(server, log, matchIndex, config)

@@ -1,4 +1,4 @@
-import { push } from '../../../../core/engine/chunked-list.ts'
+import { chunkedPush } from '../../../../core/engine/chunked-list.ts'
 import type { NodeId } from '../../../../core/engine/protocol.ts'
 import { membersIn, termAt } from '../log.ts'
 import { raft } from '../definitions.ts'
@@ -56,7 +56,7 @@ const mayChange = ({ log, commitIndex, currentTerm }: Server): boolean =>
 /** The new configuration counts as soon as it is in the leader's log, also for its own entry. */
 function change(server: Server, members: readonly NodeId[], { mono, config }: Event): Required<Decision> {
   const { currentTerm: term } = server
-  const log = push(server.log, { term, command: null, members })
+  const log = chunkedPush(server.log, { term, command: null, members })
   const carry = (values: readonly number[], ofNew: number) =>
     members.map((id) => values[server.members.indexOf(id)] ?? ofNew)
   const now = {

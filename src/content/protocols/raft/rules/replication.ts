@@ -1,4 +1,4 @@
-import { push, slice } from '../../../../core/engine/chunked-list.ts'
+import { chunkedPush, chunkedSlice } from '../../../../core/engine/chunked-list.ts'
 import type { EngineEffect, Micros, NodeId } from '../../../../core/engine/protocol.ts'
 import { conflictOf, termAt, upTo } from '../log.ts'
 import type { Entry, Log } from '../log.ts'
@@ -36,7 +36,7 @@ export const answerAppendEntries = havingAdoptedTerm((server, event: On<'appendE
   // follow it (§5.3).
   const kept = conflict === 0 ? log : upTo(log, conflict - 1)
   // 4. Append any new entries not already in the log.
-  const grown = entries.slice(Math.max(0, kept.length - prevLogIndex)).reduce(push, kept)
+  const grown = entries.slice(Math.max(0, kept.length - prevLogIndex)).reduce(chunkedPush, kept)
   // 5. If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry).
   const { commitIndex, store, effects } = applyUpTo(
     withoutErased(server, kept, config),
@@ -145,7 +145,7 @@ function entriesFrom({ currentTerm, log, commitIndex }: Server, next: number, mo
     term: currentTerm,
     prevLogIndex: next - 1,
     prevLogTerm: termAt(log, next - 1),
-    entries: next > log.length ? NONE : slice(log, next - 1, next - 1 + BATCH),
+    entries: next > log.length ? NONE : chunkedSlice(log, next - 1, next - 1 + BATCH),
     leaderCommit: commitIndex,
     sentAt: mono,
   }

@@ -1,4 +1,4 @@
-import { micros, millis } from '../../../../core/engine/protocol.ts'
+import { msToMicros, microsToMs } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros, NodeId } from '../../../../core/engine/protocol.ts'
 import { reachedByMajority } from '../../../../core/protocol-kit/quorum.ts'
 import { entryAt, isListedIn, membersIn } from '../log.ts'
@@ -88,16 +88,16 @@ export function ignoresCandidates(server: Server, event: Event): boolean {
 
 /** Within the shortest election timeout, in which nobody can rightly have another leader (§6). */
 export const hearsLeader = (server: Server, event: Event): boolean =>
-  silence(server, event) < micros(event.config.electionTimeoutMs[0])
+  silence(server, event) < msToMicros(event.config.electionTimeoutMs[0])
 
 /** Thesis §6.2: a leader that is cut off from a majority steps down. */
 export const lostTouchWithMajority = (server: Server, event: Event): boolean =>
-  event.config.checkQuorum && silence(server, event) > micros(event.config.electionTimeoutMs[1])
+  event.config.checkQuorum && silence(server, event) > msToMicros(event.config.electionTimeoutMs[1])
 
 /** As it is told: at most since the server has been up, and has not led itself. */
 export function silenceMs(server: Server, event: Event): number {
   const { startedAt, ledUntil } = server
-  return Math.round(millis(Math.min(silence(server, event), event.mono - Math.max(startedAt, ledUntil))))
+  return Math.round(microsToMs(Math.min(silence(server, event), event.mono - Math.max(startedAt, ledUntil))))
 }
 
 /** How long ago a leader was heard; a leader asks itself since when a majority follows it. Infinity: never. */

@@ -1,4 +1,4 @@
-import { placesIn } from '../../../../core/engine/testing/lies.ts'
+import { getNodeCollections } from '../../../../core/engine/testing/collection-items.ts'
 import type { Intervention } from '../../../../core/engine/interventions.ts'
 import type { OpSpec, Scenario } from '../../../../core/engine/scenario.ts'
 import type { World } from '../../../../core/engine/world.ts'
@@ -32,9 +32,9 @@ export const serversOf = (world: World) =>
   Object.fromEntries(
     world.nodes
       .filter(({ client }) => !client)
-      .map(({ now }) => {
+      .map(({ state: now }) => {
         const { label, epoch } = protocol.view(now)
-        const log = placesIn(protocol, now)[0]?.things ?? []
+        const log = getNodeCollections(protocol, now)[0]?.items ?? []
         return [
           now.id,
           {

@@ -1,13 +1,13 @@
-import { fromArray, slice } from '../../../../core/engine/chunked-list.ts'
+import { toChunkedList, chunkedSlice } from '../../../../core/engine/chunked-list.ts'
 import type { EngineEffect, Message, NodeId, Op, Role } from '../../../../core/engine/protocol.ts'
-import { compile } from '../../../../core/engine/statechart.ts'
+import { compileStatechart } from '../../../../core/engine/statechart.ts'
 import type { MachineState } from '../../../../core/engine/statechart.ts'
 import { protocol } from '../protocol.ts'
 import { boot } from '../definitions.ts'
 import type { Config, Rpc, Server as State, raft } from '../definitions.ts'
 
 const { machine } = protocol.roles['server'] as Role
-export const stepper = compile<State>(machine)
+export const stepper = compileStatechart<State>(machine)
 
 type Sent = Parameters<typeof raft.send>[1]
 
@@ -21,7 +21,7 @@ export function configOf({ off = [], ...changed }: Partial<Config> & { off?: str
 }
 
 /** A log of no-ops with these terms. */
-export const logOf = (terms: readonly number[]) => fromArray(terms.map((term) => ({ term, command: null })))
+export const logOf = (terms: readonly number[]) => toChunkedList(terms.map((term) => ({ term, command: null })))
 
 interface Begin {
   readonly size?: number
@@ -59,7 +59,7 @@ export class Server {
 
   /** The terms of its log. */
   get terms(): number[] {
-    return slice(this.context.log).map(({ term }) => term)
+    return chunkedSlice(this.context.log).map(({ term }) => term)
   }
 
   give(event: { readonly type: string; readonly from?: NodeId; readonly message?: Message; readonly op?: Op }): this {

@@ -1,6 +1,6 @@
-import { micros, millis } from '../../../../core/engine/protocol.ts'
+import { msToMicros, microsToMs } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros, NodeId, Value } from '../../../../core/engine/protocol.ts'
-import { pick, uniform } from '../../../../core/engine/random.ts'
+import { pickRandom, drawUniform } from '../../../../core/engine/random.ts'
 import { isUnasked, services } from '../definitions.ts'
 import type { Config, Decision, Event, On, Open, Part, Question, Request, Service } from '../definitions.ts'
 import { learnAddress } from './finding.ts'
@@ -23,7 +23,7 @@ export const questionsOf = (
     return {
       id: isOnly ? id : `${id}/${name}`,
       equals,
-      size: isOnly ? size : uniform(size, name),
+      size: isOnly ? size : drawUniform(size, name),
       asked: null,
       until: 0,
       silent: [],
@@ -44,7 +44,7 @@ export function askOthers(
     return { patch, effects: [...told, awaitAnswers(open, mono)] }
   }
   const server = { ...before, ...patch }
-  const until = mono + micros(config.callTimeoutMs)
+  const until = mono + msToMicros(config.callTimeoutMs)
   const busy = askedIn(open)
   const calls: EngineEffect[] = []
   const turnNow = () => server.turns + calls.length
@@ -116,7 +116,9 @@ function leastOfDrawn(
   busy: readonly NodeId[],
   choices: number,
 ): NodeId | undefined {
-  const drawn = Array.from({ length: choices }, (_, i) => pick(question.size, `choice ${triesOf(question)}/${i}`, free))
+  const drawn = Array.from({ length: choices }, (_, i) =>
+    pickRandom(question.size, `choice ${triesOf(question)}/${i}`, free),
+  )
   const counts = drawn.map((id) => countOf(busy, id))
   return drawn[counts.indexOf(Math.min(...counts))]
 }
@@ -196,9 +198,9 @@ function recall(server: Service, question: Question, event: Event): Required<Dec
   const found = questionBy(server, question.id)
   const old = found && server.heard[nameOf(found)]
   const ago = event.mono - (old?.at ?? -Infinity)
-  if (!old || ago > micros(event.config.answersForMs)) return undefined
+  if (!old || ago > msToMicros(event.config.answersForMs)) return undefined
   const { patch, effects } = settle(server, {}, found, old.value, event)
-  const told = note('recalls', { peer: question.asked ?? '', agoMs: Math.round(millis(ago)) })
+  const told = note('recalls', { peer: question.asked ?? '', agoMs: Math.round(microsToMs(ago)) })
   return { patch, effects: [...effects, told] }
 }
 

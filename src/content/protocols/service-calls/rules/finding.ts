@@ -1,4 +1,4 @@
-import { micros } from '../../../../core/engine/protocol.ts'
+import { msToMicros } from '../../../../core/engine/protocol.ts'
 import type { Micros, Value } from '../../../../core/engine/protocol.ts'
 import { services } from '../definitions.ts'
 import type { Address, Decision, Event, On, Open, Service } from '../definitions.ts'
@@ -15,7 +15,7 @@ export function learnAddress(
 ): Required<Decision> {
   const isAddress = disk.part.directory !== null && round === 0
   if (!isAddress || config.ttlMs === 0 || typeof node !== 'string') return { patch: {}, effects: [] }
-  const until = mono + micros(config.ttlMs)
+  const until = mono + msToMicros(config.ttlMs)
   return believe([...addresses.filter((each) => each.key !== key), { key, node, until }], mono)
 }
 

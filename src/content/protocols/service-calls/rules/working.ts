@@ -1,5 +1,5 @@
-import { push, slice } from '../../../../core/engine/chunked-list.ts'
-import { exponential } from '../../../../core/engine/random.ts'
+import { chunkedPush, chunkedSlice } from '../../../../core/engine/chunked-list.ts'
+import { drawExponential } from '../../../../core/engine/random.ts'
 import { inLine, NOTHING, services } from '../definitions.ts'
 import type { Config, Decision, Event, On, Part, Request, Service } from '../definitions.ts'
 import { askOthers, questionsOf } from './asking.ts'
@@ -57,7 +57,7 @@ const SHARE_WHILE_MOVING = 0.8
 
 function workMs({ disk, moving }: Service, size: number): number {
   const { workMs: mean, varies } = disk.part
-  const own = varies ? mean * exponential(size, 'work') : mean
+  const own = varies ? mean * drawExponential(size, 'work') : mean
   return moving === null ? own : own / SHARE_WHILE_MOVING
 }
 
@@ -108,11 +108,11 @@ function doIt({ disk }: Service, request: Request, event: Event): Required<Decis
   if (op !== 'pay') return sayYes(request, disk.kept[account] ?? (op === 'look' ? NOTHING : null), event)
   const amount = typeof value === 'number' ? value : DEFAULT_AMOUNT
   const { patch, effects } = sayYes(request, amount, event)
-  if (event.config.rules['know-repeats'] && slice(disk.payments).some((each) => each.id === id)) {
+  if (event.config.rules['know-repeats'] && chunkedSlice(disk.payments).some((each) => each.id === id)) {
     return { patch, effects: [...effects, note('paidBefore', {})] }
   }
   return {
-    patch: { ...patch, disk: { ...disk, payments: push(disk.payments, { id, account, amount }) } },
+    patch: { ...patch, disk: { ...disk, payments: chunkedPush(disk.payments, { id, account, amount }) } },
     effects: [...effects, note('paid', { amount, account })],
   }
 }

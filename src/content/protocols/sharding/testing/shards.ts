@@ -1,6 +1,6 @@
 import type { Intervention } from '../../../../core/engine/interventions.ts'
 import type { Scenario } from '../../../../core/engine/scenario.ts'
-import { Played, play } from '../../../../core/engine/testing/play.ts'
+import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
 import { cluster } from '../../testing/cluster.ts'
 import { protocol } from '../protocol.ts'
 import { countOf } from '../rows.ts'
@@ -18,11 +18,12 @@ export const order = (atMs: number, op: 'join' | 'leave' | 'remap', key?: string
   ...(key !== undefined && { key }),
 })
 
-export const playShards = (change?: Partial<Scenario>): Shards => new Shards(play(shards(change), protocol).timeline)
+export const playShards = (change?: Partial<Scenario>): Shards =>
+  new Shards(runTestScenario(shards(change), protocol).timeline)
 
-class Shards extends Played {
+class Shards extends TestRun {
   server(id: string, ms?: number): Server {
-    return this.node(id, ms).now.context as Server
+    return this.node(id, ms).state.context as Server
   }
 
   /** How many keys n2, n3, … have. */
@@ -30,7 +31,7 @@ class Shards extends Played {
     return ['n2', 'n3', 'n4', 'n5'].map((id) => countOf(this.server(id, ms).disk.rows))
   }
 
-  override answers(): readonly unknown[] {
+  override responses(): readonly unknown[] {
     return this.operations().map(({ outcome, value }) => value ?? outcome)
   }
 }

@@ -1,6 +1,6 @@
 import type { Value } from '../../../../core/engine/protocol.ts'
-import { matches } from '../../../../core/engine/predicate.ts'
-import type { Predicate } from '../../../../core/engine/predicate.ts'
+import { matchesRowPredicate } from '../../../../core/engine/row-predicate.ts'
+import type { RowPredicate } from '../../../../core/engine/row-predicate.ts'
 import { changed, isInSnapshot, others, rowOf, seenBy } from '../store.ts'
 import type { Store } from '../store.ts'
 import { isOpen, transactions } from '../definitions.ts'
@@ -24,13 +24,13 @@ export function hasRead(store: Store, txn: Txn, key: string): void {
 }
 
 /** All rows have been looked at, and those that are so were found. */
-export function hasSelected(store: Store, txn: Txn, predicate: Predicate): void {
+export function hasSelected(store: Store, txn: Txn, predicate: RowPredicate): void {
   if (!isTracked(txn)) return
   const reader = changed(store, txn, { selects: [...txn.selects, predicate] })
   for (const key of store.rows.keys()) {
     const seen = seenBy(store, reader, key)
     for (const { txn: writer, value } of unseen(store, reader, key)) {
-      if (matches(predicate, seen) || matches(predicate, value)) missed(store, reader, writer)
+      if (matchesRowPredicate(predicate, seen) || matchesRowPredicate(predicate, value)) missed(store, reader, writer)
     }
   }
 }
@@ -41,7 +41,9 @@ export function hasWritten(store: Store, writer: Txn, key: string, value: Value)
   for (const reader of others(store, writer)) {
     if (!isTracked(reader) || !ranTogether(reader, writer)) continue
     const seen = seenBy(store, reader, key)
-    const isSelected = reader.selects.some((each) => matches(each, seen) || matches(each, value))
+    const isSelected = reader.selects.some(
+      (each) => matchesRowPredicate(each, seen) || matchesRowPredicate(each, value),
+    )
     if (isSelected || reader.reads.includes(key)) missed(store, reader, writer.number)
   }
 }

@@ -1,4 +1,4 @@
-import { micros, millis } from '../../../../core/engine/protocol.ts'
+import { msToMicros, microsToMs } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros } from '../../../../core/engine/protocol.ts'
 import { changed, closed, commitRows, holdersOf, opened, openOnes, undoRows, vacuum } from '../store.ts'
 import type { Store } from '../store.ts'
@@ -155,7 +155,7 @@ function attempt(store: Store, txn: Txn, statement: Statement): void {
   else if (now.doomed) abort(store, now, 'pivot')
   else {
     if (txn.waiting) {
-      const waitedMs = Math.round(millis(store.mono - txn.waiting.since))
+      const waitedMs = Math.round(microsToMs(store.mono - txn.waiting.since))
       store.effects.push(note('goesOn', { txn: txn.number, client: txn.client, waitedMs }))
     }
     store.effects.push(...storyOf(txn, ran.told))
@@ -287,7 +287,7 @@ function end(store: Store, { number, op }: Txn, committed: boolean): void {
 export function rollBackIdle(server: Server, event: On<'idleTimeout'>): Decision {
   const store = opened(server, event)
   const { mono, config } = event
-  const idleAt = ({ waiting, heardAt }: Txn): Micros => (waiting ? mono : heardAt) + micros(config.idleMs)
+  const idleAt = ({ waiting, heardAt }: Txn): Micros => (waiting ? mono : heardAt) + msToMicros(config.idleMs)
   for (const { number } of openOnes(store)) {
     const txn = store.txns.get(number)
     if (txn && idleAt(txn) <= mono) abort(store, txn, 'idle')

@@ -1,4 +1,4 @@
-import { micros, millis } from '../../../../core/engine/protocol.ts'
+import { msToMicros, microsToMs } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros, Op, Outcome } from '../../../../core/engine/protocol.ts'
 import { transactions } from '../definitions.ts'
 import type { Config, Event, On, Session, SessionDecision, StatementMessage, Task, Told } from '../definitions.ts'
@@ -71,7 +71,7 @@ function heard(task: Task, { message }: On<'result'>): { readonly task: Task; re
 }
 
 /** When the next step is due, on the session's own clock. */
-const dueAt = (task: Task): Micros => micros(stepAt(task).atMs ?? 0)
+const dueAt = (task: Task): Micros => msToMicros(stepAt(task).atMs ?? 0)
 
 export const mustWait = (session: Session, event: On<'result'>): boolean =>
   isAwaited(session, event) && session.task !== null && dueAt(heard(session.task, event).task) > event.mono
@@ -146,7 +146,7 @@ export const acceptAbort = ({ task }: Session): SessionDecision => (task ? ended
 export function giveUp({ task }: Session, { mono }: On<'requestTimeout'>): SessionDecision {
   if (!task) return {}
   const isInDoubt = stepAt(task).do === 'commit'
-  const waitedMs = Math.round(millis(mono - task.askedAt))
+  const waitedMs = Math.round(microsToMs(mono - task.askedAt))
   const told = note(isInDoubt ? 'givesUpCommit' : 'givesUp', { server: task.database, waitedMs })
   const farewell = send(task.database, { ...statementOf(task), do: 'abort' })
   return isInDoubt ? ended(task, 'unknown', told) : ended(withAsked(task), 'failed', farewell, told)

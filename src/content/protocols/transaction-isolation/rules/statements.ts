@@ -1,6 +1,6 @@
 import type { Value } from '../../../../core/engine/protocol.ts'
-import { matches, predicateOf } from '../../../../core/engine/predicate.ts'
-import type { Predicate } from '../../../../core/engine/predicate.ts'
+import { matchesRowPredicate, parseRowPredicate } from '../../../../core/engine/row-predicate.ts'
+import type { RowPredicate } from '../../../../core/engine/row-predicate.ts'
 import { changed, changedSince, holdersOf, isOnSnapshot, keysOf, lastIn, put, seenBy } from '../store.ts'
 import type { Store } from '../store.ts'
 import type { Change, Reason, Statement, Told, Txn } from '../definitions.ts'
@@ -26,7 +26,7 @@ export function run(store: Store, txn: Txn, statement: Statement): Ran {
   const task = taskOf(statement)
   if (task) return work(store, begun(store, txn), task)
   if (statement.do === 'read' && key !== undefined) return read(store, begun(store, txn), key)
-  const predicate = statement.do === 'select' ? predicateOf(value ?? true) : undefined
+  const predicate = statement.do === 'select' ? parseRowPredicate(value ?? true) : undefined
   return predicate === undefined ? MALFORMED : select(store, begun(store, txn), predicate)
 }
 
@@ -40,21 +40,21 @@ function read(store: Store, txn: Txn, key: string): Ran {
   return { is: 'done', told: [['read', key, value]], count: typeof value === 'number' ? value : 0 }
 }
 
-function select(store: Store, txn: Txn, predicate: Predicate): Ran {
+function select(store: Store, txn: Txn, predicate: RowPredicate): Ran {
   const found = matching(store, txn, predicate).map((key): Value => [key, seenBy(store, txn, key)])
   hasSelected(store, txn, predicate)
   return { is: 'done', told: [['select', predicate, found]], count: found.length }
 }
 
-const matching = (store: Store, txn: Txn, predicate: Predicate): readonly string[] =>
-  keysOf(store).filter((key) => matches(predicate, seenBy(store, txn, key)))
+const matching = (store: Store, txn: Txn, predicate: RowPredicate): readonly string[] =>
+  keysOf(store).filter((key) => matchesRowPredicate(predicate, seenBy(store, txn, key)))
 
 // ---------------------------------------------------------------- under locks
 
 /** What a statement that needs locks does: to one row, or to all that are so. */
 interface Task {
   readonly key?: string
-  readonly predicate?: Predicate
+  readonly predicate?: RowPredicate
   /** What to put in the place of what is there; undefined: nothing, it only locks and reads. */
   readonly to?: (from: Value) => Value
   /** It looks at what is there before it decides what to put there. */
@@ -67,7 +67,7 @@ function taskOf(statement: Statement): Task | undefined {
   if (statement.do !== 'write') return undefined
   if (key !== undefined) return { key, to: changeOf(value), looks: isSum(value) }
   const [asked = null, to = null] = Array.isArray(value) ? (value as readonly Value[]) : []
-  const predicate = predicateOf(asked)
+  const predicate = parseRowPredicate(asked)
   return predicate && { predicate, to: changeOf(to), looks: true }
 }
 
@@ -87,7 +87,7 @@ function work(store: Store, txn: Txn, task: Task): Ran {
     if (isTooLate(store, worker, key)) return { is: 'refused', reason: 'changed', key }
     worker = changed(store, worker, { locked: [...new Set([...worker.locked, key])] })
     const from = isOnSnapshot(worker.level) ? seenBy(store, worker, key) : lastIn(store, worker, key)
-    if (task.predicate !== undefined && !matches(task.predicate, from)) continue
+    if (task.predicate !== undefined && !matchesRowPredicate(task.predicate, from)) continue
     done.push({ key, from, to: task.to ? task.to(from) : from })
   }
   return settle(store, worker, task, done)

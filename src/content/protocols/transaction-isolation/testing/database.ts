@@ -1,6 +1,6 @@
 import type { Op, Value } from '../../../../core/engine/protocol.ts'
 import type { Scenario } from '../../../../core/engine/scenario.ts'
-import { Played, play } from '../../../../core/engine/testing/play.ts'
+import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
 import { cluster } from '../../testing/cluster.ts'
 import { protocol } from '../protocol.ts'
 import type { ResultMessage, Server, Told } from '../definitions.ts'
@@ -21,11 +21,11 @@ export const database = (change: Partial<Scenario> = {}): Scenario =>
   )
 
 export const playDatabase = (change?: Partial<Scenario>): Database =>
-  new Database(play(database(change), protocol).timeline)
+  new Database(runTestScenario(database(change), protocol).timeline)
 
-export class Database extends Played {
+export class Database extends TestRun {
   server(ms?: number): Server {
-    return this.node('n1', ms).now.context as Server
+    return this.node('n1', ms).state.context as Server
   }
 
   /** What is committed. */
@@ -35,7 +35,7 @@ export class Database extends Played {
 
   /** `waits T2@301`, in the order in which it happened. */
   override notes(...names: readonly string[]): readonly string[] {
-    return this.of('note')
+    return this.events('note')
       .filter(({ note }) => names.includes(note))
       .map(({ note, values, at }) => `${note} T${values['txn']}@${at / 1000}`)
   }
@@ -46,7 +46,7 @@ export class Database extends Played {
 
   /** What a statement was answered, by its run and its number; undefined: nothing. */
   told(run: string, n: number): readonly Told[] | undefined {
-    return this.of('deliver')
+    return this.events('deliver')
       .map(({ message }) => message as ResultMessage)
       .find((message) => message.type === 'result' && message.run === run && message.n === n)?.told
   }

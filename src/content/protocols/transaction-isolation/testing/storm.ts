@@ -1,4 +1,4 @@
-import { pick, uniform } from '../../../../core/engine/random.ts'
+import { pickRandom, drawUniform } from '../../../../core/engine/random.ts'
 import type { KeyedRng } from '../../../../core/engine/keyed-rng.ts'
 import type { Weather } from '../../testing/random-faults.ts'
 import type { Level } from '../definitions.ts'
@@ -28,12 +28,12 @@ export const sessions = ({ seed }: KeyedRng, level: Level): Weather => ({
 /** One to four steps, drawn for this transaction; its values are its own. */
 function stepsOf(seed: number, nth: number): Steps {
   const random = seed / 4_294_967_296
-  const length = 1 + Math.floor(uniform(random, `${nth}/length`) * 4)
+  const length = 1 + Math.floor(drawUniform(random, `${nth}/length`) * 4)
   const steps = Array.from({ length }, (_, i): Steps[number] => {
     const label = `${nth}/${i}`
-    const key = pick(random, `${label}/key`, ['x', 'y', 'z'])
+    const key = pickRandom(random, `${label}/key`, ['x', 'y', 'z'])
     const value = 10 * nth + i + 1
-    switch (pick(random, label, ['read', 'write', 'write', 'select', 'lock', 'delete'])) {
+    switch (pickRandom(random, label, ['read', 'write', 'write', 'select', 'lock', 'delete'])) {
       case 'read':
         return { do: 'read', key }
       case 'lock':
@@ -46,6 +46,6 @@ function stepsOf(seed: number, nth: number): Steps {
         return { do: 'write', key, value }
     }
   })
-  const isUndone = uniform(random, `${nth}/undone`) < 0.1
+  const isUndone = drawUniform(random, `${nth}/undone`) < 0.1
   return isUndone ? [...steps, { do: 'abort' }] : steps
 }

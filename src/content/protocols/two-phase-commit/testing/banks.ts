@@ -1,5 +1,5 @@
 import type { Scenario } from '../../../../core/engine/scenario.ts'
-import { Played, play } from '../../../../core/engine/testing/play.ts'
+import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
 import { cluster } from '../../testing/cluster.ts'
 import { protocol } from '../protocol.ts'
 import type { Server } from '../definitions.ts'
@@ -16,11 +16,12 @@ export const banks = (change: Partial<Scenario> = {}): Scenario =>
     change,
   )
 
-export const playBanks = (change?: Partial<Scenario>): Banks => new Banks(play(banks(change), protocol).timeline)
+export const playBanks = (change?: Partial<Scenario>): Banks =>
+  new Banks(runTestScenario(banks(change), protocol).timeline)
 
-class Banks extends Played {
+class Banks extends TestRun {
   server(id: string, ms?: number): Server {
-    return this.node(id, ms).now.context as Server
+    return this.node(id, ms).state.context as Server
   }
 
   /** What n2 and n3 have. */
@@ -30,7 +31,7 @@ class Banks extends Played {
 
   /** `inDoubt T1`, `free` */
   state(id: string, ms?: number): string {
-    const { leaf } = this.node(id, ms).now
+    const { leaf } = this.node(id, ms).state
     const { promised } = this.server(id, ms).disk
     return leaf.path.replace('bank.', '') + (promised ? ` T${promised.txn}` : '')
   }

@@ -1,12 +1,12 @@
 import type { Value } from '../../../engine/protocol.ts'
 import type { Call, History } from '../../history.ts'
-import { matches } from '../../../engine/predicate.ts'
-import type { Predicate } from '../../../engine/predicate.ts'
+import { matchesRowPredicate } from '../../../engine/row-predicate.ts'
+import type { RowPredicate } from '../../../engine/row-predicate.ts'
 import type { Row } from '../steps.ts'
 
 /** Tries every serial order of a handful of transactions. */
 
-type Steps = readonly (readonly [string, string, Value] | readonly ['select', Predicate, readonly Row[]])[]
+type Steps = readonly (readonly [string, string, Value] | readonly ['select', RowPredicate, readonly Row[]])[]
 
 export interface Demands {
   /** May `first` stand before `second`? */
@@ -72,8 +72,8 @@ export function hasSerialOrder({ model, calls, initial }: History, demands: Dema
 const isSelect = (step: Steps[number]): step is Extract<Steps[number], readonly ['select', ...unknown[]]> =>
   step[0] === 'select'
 
-const rowsOf = (now: ReadonlyMap<string, Value>, predicate: Predicate): readonly Row[] =>
-  [...now].filter(([, value]) => matches(predicate, value))
+const rowsOf = (now: ReadonlyMap<string, Value>, predicate: RowPredicate): readonly Row[] =>
+  [...now].filter(([, value]) => matchesRowPredicate(predicate, value))
 
 const inOrder = (rows: readonly Row[]): string =>
   rows

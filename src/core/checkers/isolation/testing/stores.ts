@@ -1,7 +1,7 @@
 import type { Value } from '../../../engine/protocol.ts'
 import type { Call, History } from '../../history.ts'
-import { matches } from '../../../engine/predicate.ts'
-import type { Predicate } from '../../../engine/predicate.ts'
+import { matchesRowPredicate } from '../../../engine/row-predicate.ts'
+import type { RowPredicate } from '../../../engine/row-predicate.ts'
 import type { Row } from '../steps.ts'
 
 /** Small stores that keep a level of isolation, and no higher one. */
@@ -21,10 +21,10 @@ interface Request {
   readonly reads: boolean
   readonly key: string
   /** Reads all rows that are so instead of one key. */
-  readonly predicate?: Predicate
+  readonly predicate?: RowPredicate
 }
 
-type Step = readonly [string, string, Value] | readonly ['select', Predicate, readonly Row[]]
+type Step = readonly [string, string, Value] | readonly ['select', RowPredicate, readonly Row[]]
 type State = ReadonlyMap<string, readonly Value[]>
 
 /** A transaction under way. */
@@ -98,7 +98,7 @@ export function play({ model, clients, turns }: Workload, level: StoreLevel): Hi
       const { predicate } = step
       const keys = new Set([...committed.keys(), ...txn.done.filter(isWrite).map(([, key]) => key)])
       const rows = [...keys].map((key): Row => [key, answer(txn, key)])
-      const found = rows.filter(([, value]) => matches(predicate, value))
+      const found = rows.filter(([, value]) => matchesRowPredicate(predicate, value))
       open.set(txn.client, { ...txn, done: [...txn.done, ['select', predicate, found]] })
     } else if (step.reads) {
       open.set(txn.client, { ...txn, done: [...txn.done, ['read', step.key, answer(txn, step.key)]] })

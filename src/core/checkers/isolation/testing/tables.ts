@@ -1,7 +1,7 @@
 import type { Outcome, Value } from '../../../engine/protocol.ts'
 import type { History } from '../../history.ts'
-import { matches } from '../../../engine/predicate.ts'
-import type { Predicate } from '../../../engine/predicate.ts'
+import { matchesRowPredicate } from '../../../engine/row-predicate.ts'
+import type { RowPredicate } from '../../../engine/row-predicate.ts'
 import { historyOf } from './notation.ts'
 
 /** Random histories of a few transactions that read, write and select rows, each reading from states more or less old. */
@@ -9,7 +9,7 @@ import { historyOf } from './notation.ts'
 export interface Plan {
   readonly outcome: Outcome
   readonly steps: readonly {
-    readonly does: 'read' | 'write' | 'delete' | Predicate
+    readonly does: 'read' | 'write' | 'delete' | RowPredicate
     readonly key: string
     /** From how many transactions ago it reads. */
     readonly lag: number
@@ -36,7 +36,7 @@ export function ranOn(given: ReadonlyMap<string, Value>, plans: readonly Plan[])
         own.set(key, value)
         return ['write', key, value]
       }
-      return ['select', does, [...seen].filter(([, value]) => matches(does, value))]
+      return ['select', does, [...seen].filter(([, value]) => matchesRowPredicate(does, value))]
     })
     if (outcome !== 'failed') {
       states.push(new Map([...(states.at(-1) ?? given), ...own]))

@@ -1,4 +1,4 @@
-import type { Does, Value } from '../../../engine/protocol.ts'
+import type { OpSemantics, Value } from '../../../engine/protocol.ts'
 import type { Call, History, Initial, ModelName } from '../../history.ts'
 
 export interface Expected {
@@ -17,7 +17,7 @@ interface Line {
 
 interface Operation {
   readonly p: number
-  readonly f: Does
+  readonly f: OpSemantics
   readonly k: string
   readonly call: number
   readonly ret?: number

@@ -1,4 +1,4 @@
-import type { Mix } from '../../../../core/engine/distribution.ts'
+import type { DelayMixture } from '../../../../core/engine/distribution.ts'
 import type { Scenario } from '../../../../core/engine/scenario.ts'
 import type { Series } from '../../study.ts'
 
@@ -15,16 +15,18 @@ export const readIn =
   'The paper’s source, writeup/ernst.tex in the history of github.com/pbailis/pbs-vldb-historical-paper-material.'
 
 /** λ is per ms. */
-export const exponential = (lambda: number, weight = 1): Mix => [{ is: 'exponential', meanMs: 1 / lambda, weight }]
+export const exponential = (lambda: number, weight = 1): DelayMixture => [
+  { is: 'exponential', meanMs: 1 / lambda, weight },
+]
 
 /** Table 3: so many per cent Pareto, and an exponential tail. */
-const fit = (pct: number, minMs: number, alpha: number, lambda: number): Mix => [
+const fit = (pct: number, minMs: number, alpha: number, lambda: number): DelayMixture => [
   { is: 'pareto', minMs, alpha, weight: pct },
   ...exponential(lambda, 100 - pct),
 ]
 
 /** The WARS model, §4.1: W is a write's way to a replica; its acknowledgement, a read and its response take A = R = S. */
-export const wars = (write: Mix, others: Mix) => ({
+export const wars = (write: DelayMixture, others: DelayMixture) => ({
   extraDelays: [{ type: 'put', mix: write }, { mix: others }],
 })
 

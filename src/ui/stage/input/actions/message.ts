@@ -5,7 +5,7 @@ import type { Action, FieldSpec } from './action.ts'
 import { strings } from './strings.ts'
 
 export function messageActions(flight: InFlightMessage, world: World): readonly Action[] {
-  const ref = refOf(flight.birth)
+  const ref = refOf(flight.messageId)
   const drop: Action = {
     id: 'drop',
     label: strings.drop(),
@@ -13,7 +13,7 @@ export function messageActions(flight: InFlightMessage, world: World): readonly 
     line: { do: 'drop', ...ref },
   }
   // It ends at the cut: nothing else can be done to it.
-  if (isCut(flight.birth.from, flight.birth.to, world)) return [drop]
+  if (isCut(flight.messageId.from, flight.messageId.to, world)) return [drop]
   const release: Action = { id: 'release', label: strings.deliver(), line: { do: 'release', ...ref } }
   const hold: Action = {
     id: 'hold',

@@ -1,5 +1,5 @@
-import { millis, type NodeId } from '../../../../core/engine/protocol.ts'
-import { switchKinds } from '../../../../core/engine/interventions.ts'
+import { microsToMs, type NodeId } from '../../../../core/engine/protocol.ts'
+import { toggleFaultKinds } from '../../../../core/engine/interventions.ts'
 import type { Plan } from '../../../../core/engine/plan.ts'
 import type { NodeView, World } from '../../../../core/engine/world.ts'
 import { separating } from '../intervention-builders.ts'
@@ -10,7 +10,7 @@ import { clientRequests, operatorActs, requestsTo } from './request.ts'
 import { strings } from './strings.ts'
 
 export function nodeActions(node: NodeId, world: World, plan: Plan): readonly Action[] {
-  const view = world.nodes.find((each) => each.now.id === node)
+  const view = world.nodes.find((each) => each.state.id === node)
   if (!view) return []
   if (view.client) return clientActions(node, view, world, plan)
   return [
@@ -18,7 +18,7 @@ export function nodeActions(node: NodeId, world: World, plan: Plan): readonly Ac
     ...timerActions(node, view),
     ...networkActions(node, world),
     ...requestsTo(node, world, plan),
-    ...(view.now.up === 'up' ? operatorActs(view, world, plan) : []),
+    ...(view.state.up === 'up' ? operatorActs(view, world, plan) : []),
     ...clockActions(node, view),
     ...switchActions(node, view),
   ]
@@ -26,7 +26,7 @@ export function nodeActions(node: NodeId, world: World, plan: Plan): readonly Ac
 
 /** People are neither killed nor cut off, but what runs for them can stand still, and go by a wrong clock. */
 function clientActions(node: NodeId, view: NodeView, world: World, plan: Plan): readonly Action[] {
-  const clocks: readonly string[] = plan.protocol.clientsGoBy?.(world.config) ?? []
+  const clocks: readonly string[] = plan.protocol.clientClockFaults?.(world.config) ?? []
   return [
     ...clientRequests(node, world, plan),
     ...lifeActions(node, view).filter(({ id }) => id === 'pause' || id === 'resume' || id === 'restart'),
@@ -34,7 +34,7 @@ function clientActions(node: NodeId, view: NodeView, world: World, plan: Plan): 
   ]
 }
 
-function lifeActions(node: NodeId, { now }: NodeView): readonly Action[] {
+function lifeActions(node: NodeId, { state: now }: NodeView): readonly Action[] {
   const crash: Action = {
     id: 'crash',
     label: strings.crash(),
@@ -79,7 +79,7 @@ function lifeActions(node: NodeId, { now }: NodeView): readonly Action[] {
   }
 }
 
-const timerActions = (node: NodeId, { now, timers }: NodeView): readonly Action[] =>
+const timerActions = (node: NodeId, { state: now, timers }: NodeView): readonly Action[] =>
   now.up !== 'up'
     ? []
     : timers.map(({ name }) => ({
@@ -89,8 +89,8 @@ const timerActions = (node: NodeId, { now, timers }: NodeView): readonly Action[
       }))
 
 function networkActions(node: NodeId, world: World): readonly Action[] {
-  const others = world.nodes.filter((each) => each.now.id !== node)
-  const servers = others.filter((each) => !each.client).map((each) => each.now.id)
+  const others = world.nodes.filter((each) => each.state.id !== node)
+  const servers = others.filter((each) => !each.client).map((each) => each.state.id)
   const cutOff: Action = {
     id: 'cutOff',
     label: strings.cutOff(),
@@ -127,7 +127,7 @@ const clockActions = (node: NodeId, { slowUs, clock }: NodeView): readonly Actio
         label: strings.morePerEvent(),
         unit: strings.ms(),
         kind: 'number',
-        value: slowUs > 0 ? millis(slowUs) : 50,
+        value: slowUs > 0 ? microsToMs(slowUs) : 50,
         min: 0,
       },
     ],
@@ -142,7 +142,7 @@ const clockActions = (node: NodeId, { slowUs, clock }: NodeView): readonly Actio
         label: strings.aheadBy(),
         unit: strings.ms(),
         kind: 'number',
-        value: clock.offset === 0 ? 5000 : Math.round(millis(clock.offset)),
+        value: clock.offset === 0 ? 5000 : Math.round(microsToMs(clock.offset)),
       },
     ],
   },
@@ -166,7 +166,7 @@ const clockActions = (node: NodeId, { slowUs, clock }: NodeView): readonly Actio
 ]
 
 const switchActions = (node: NodeId, view: NodeView): readonly Action[] =>
-  switchKinds.map((kind) => {
+  toggleFaultKinds.map((kind) => {
     const words = switches[kind]
     const isOn = view[kind]
     return {

@@ -1,4 +1,4 @@
-import type { Naming, NodeId, Operation } from '../../../../core/engine/protocol.ts'
+import type { ServerArgument, NodeId, OperationSpec } from '../../../../core/engine/protocol.ts'
 import type { Plan } from '../../../../core/engine/plan.ts'
 import type { NodeView, World } from '../../../../core/engine/world.ts'
 import type { UntimedIntervention } from '../../../../runtime/player/player.ts'
@@ -11,7 +11,7 @@ import { strings } from './strings.ts'
 
 /** What clients can ask of this server. */
 export function requestsTo(server: NodeId, world: World, plan: Plan): readonly Action[] {
-  const clients = idsOf(world, (view) => view.client && canAsk(view.now.id, server, plan, world.config))
+  const clients = idsOf(world, (view) => view.client && canAsk(view.state.id, server, plan, world.config))
   const [first] = clients
   if (first === undefined) return []
   const who = clients.length > 1 ? [choiceOf('client', strings.client(), clients, plan)] : []
@@ -23,7 +23,7 @@ export function requestsTo(server: NodeId, world: World, plan: Plan): readonly A
 
 /** What this client can ask, and of whom, where that makes a difference. */
 export function clientRequests(client: NodeId, world: World, plan: Plan): readonly Action[] {
-  const servers = idsOf(world, (view) => !view.client && canAsk(client, view.now.id, plan, world.config))
+  const servers = idsOf(world, (view) => !view.client && canAsk(client, view.state.id, plan, world.config))
   const only = servers.length === 1 ? servers[0] : undefined
   return operationsBy('client', plan).map((operation) => {
     const line: UntimedIntervention = {
@@ -35,27 +35,27 @@ export function clientRequests(client: NodeId, world: World, plan: Plan): readon
     const fields = fieldsOf(operation, world, plan, only)
     if (servers.length < 2) return actOf(operation, line, fields)
     // Who names somebody else has to know who is asked.
-    const anybody = operation.names?.but === 'asked' ? undefined : strings.whomItKnows()
+    const anybody = operation.serverArgument?.except === 'asked' ? undefined : strings.whomItKnows()
     return actOf(operation, line, [...fields, choiceOf('to', strings.to(), servers, plan, anybody)])
   })
 }
 
 /** What this server would do, as far as there is anybody to do it with. */
-export const operatorActs = ({ now }: NodeView, world: World, plan: Plan): readonly Action[] =>
+export const operatorActs = ({ state: now }: NodeView, world: World, plan: Plan): readonly Action[] =>
   operationsBy('operator', plan)
-    .filter((operation) => !operation.onLeader || plan.protocol.view(now).kind === 'leader')
+    .filter((operation) => !operation.leaderOnly || plan.protocol.view(now).kind === 'leader')
     .map((operation) =>
       actOf(operation, { do: 'op', node: now.id, op: operation.op }, fieldsOf(operation, world, plan, now.id)),
     )
     .filter(({ form = [] }) => form.every((field) => field.kind !== 'choice' || field.choices.length > 0))
 
 const idsOf = (world: World, chosen: (view: NodeView) => boolean): readonly NodeId[] =>
-  world.nodes.filter(chosen).map((view) => view.now.id)
+  world.nodes.filter(chosen).map((view) => view.state.id)
 
-const operationsBy = (by: Operation['by'], plan: Plan): readonly Operation[] =>
+const operationsBy = (by: OperationSpec['by'], plan: Plan): readonly OperationSpec[] =>
   plan.protocol.operations.filter((operation) => operation.by === by && isPlain(operation))
 
-const actOf = ({ op, label }: Operation, line: UntimedIntervention, form: readonly FieldSpec[]): Action => {
+const actOf = ({ op, label }: OperationSpec, line: UntimedIntervention, form: readonly FieldSpec[]): Action => {
   const id = `op-${op}`
   const act = translate(label)
   return form.length > 0 ? { id, label: strings.asksMore({ act }), line, form } : { id, label: act, line }
@@ -76,15 +76,15 @@ interface Asked {
 const keysIn = (asks: readonly Pick<Asked, 'key'>[]): readonly string[] => asks.flatMap(({ key }) => key ?? [])
 
 /** What is appended to a list is not seen beside what is written in its place, nor the other way round. */
-function keysOfOthers({ does }: Operation, asks: readonly Asked[], plan: Plan): ReadonlySet<string> {
-  const doesOf = (op: string) => plan.protocol.operations.find((each) => each.op === op)?.does
+function keysOfOthers({ semantics: does }: OperationSpec, asks: readonly Asked[], plan: Plan): ReadonlySet<string> {
+  const doesOf = (op: string) => plan.protocol.operations.find((each) => each.op === op)?.semantics
   const others = does === 'append' ? ['write', 'cas'] : does === 'write' || does === 'cas' ? ['append'] : []
   return new Set(keysIn(asks.filter(({ op }) => others.includes(doesOf(op) ?? ''))))
 }
 
 /** Key and value, with the key in use and a value that nobody has written yet; for a compare-and-set also the one written last. */
-function fieldsOf(operation: Operation, world: World, plan: Plan, asked?: NodeId): readonly FieldSpec[] {
-  const { takes, names } = operation
+function fieldsOf(operation: OperationSpec, world: World, plan: Plan, asked?: NodeId): readonly FieldSpec[] {
+  const { takes, serverArgument: names } = operation
   const asks = world.operations.map(({ op }) => op)
   const named = names && namesField(names, world, plan, asked)
   const isOther = keysOfOthers(operation, [...asks, ...plan.workload], plan)
@@ -109,17 +109,17 @@ function fieldsOf(operation: Operation, world: World, plan: Plan, asked?: NodeId
 }
 
 /** Servers by their names; without `asked`, people say in the same form who that is. */
-function namesField(names: Naming, world: World, plan: Plan, asked?: NodeId): FieldSpec {
+function namesField(names: ServerArgument, world: World, plan: Plan, asked?: NodeId): FieldSpec {
   const servers = idsOf(world, (view) => !view.client)
   const label = translate(names.label)
   const choices = nameable(names, servers, asked).map((value) => ({ value, label: namedText(value, plan) }))
-  const view = world.nodes.find((each) => each.now.id === asked)
-  const now = view && names.now?.(view.now)
+  const view = world.nodes.find((each) => each.state.id === asked)
+  const now = view && names.candidates?.(view.state)
   const known = choices.filter(({ value }) => now?.includes(value) ?? true)
   if (names.in === 'value') {
     return { name: 'value', label, kind: 'several', value: known.map(({ value }) => value), choices }
   }
-  const unlike = names.but === 'asked' && asked === undefined
+  const unlike = names.except === 'asked' && asked === undefined
   const value = known[unlike ? 1 : 0]?.value ?? ''
   return { name: 'key', label, kind: 'choice', value, choices: known, ...(unlike && { unlike: 'to' }) }
 }

@@ -1,4 +1,4 @@
-import { linesOf } from '../../../../core/engine/user-edits.ts'
+import { getEditInterventions } from '../../../../core/engine/user-edits.ts'
 import type { Micros } from '../../../../core/engine/protocol.ts'
 import type { Claim, Idle } from '../claims.ts'
 import { isSame } from '../topics.ts'
@@ -13,9 +13,9 @@ export interface Case {
   readonly act: Done
 }
 
-export const sinceOf = ({ line }: Done): Micros => Math.round(line.atMs * 1000)
+export const sinceOf = ({ intervention: line }: Done): Micros => Math.round(line.atMs * 1000)
 
-export const lineOf = (run: Witness, { line }: Done) => run.plan.script.find((each) => isSame(each, line))
+export const lineOf = (run: Witness, { intervention: line }: Done) => run.plan.script.find((each) => isSame(each, line))
 
 /** That all was as the act would have made it: nothing comes of it, ever. */
 export function alreadyTruth({ run, other, act }: Case): unknown {
@@ -25,7 +25,7 @@ export function alreadyTruth({ run, other, act }: Case): unknown {
 }
 
 /** Whoever heals a whole network, or sets a clock to what it shows, changes nothing. */
-export function wasSoBefore(run: Witness, { line, isTakenAway }: Done): boolean {
+export function wasSoBefore(run: Witness, { intervention: line, isTakenAway }: Done): boolean {
   if (isTakenAway) return false
   const { script, nodes } = run.plan
   const before = script.slice(
@@ -61,7 +61,7 @@ export function idleTruth(idle: Idle, { run, other, at, act }: Case): boolean {
     case 'notCrashed':
       return isWithout('start')
     case 'quiet': {
-      const ends = linesOf(act).flatMap((line) => ('from' in line ? [[line.from, line.to]] : []))
+      const ends = getEditInterventions(act).flatMap((line) => ('from' in line ? [[line.from, line.to]] : []))
       const between = (each: Witness, kind: string) =>
         lived(each).filter(
           (event) =>

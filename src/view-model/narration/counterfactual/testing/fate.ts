@@ -34,7 +34,7 @@ function isOnDisks({ writes, on = [] }: Writes, run: Witness, at: Micros): boole
     .filter((node) =>
       run.plan.protocol
         .replica(node)
-        .some(({ op, fate }) => fate !== 'undone' && writes.some((write) => write.op.id === op)),
+        .some(({ op, state: fate }) => fate !== 'undone' && writes.some((write) => write.op.id === op)),
     )
   return (
     disks

@@ -44,7 +44,7 @@ const lies: { readonly [Is in Claim['is']]: Extract<Claim, { is: Is }> } = {
 }
 
 const judged = (now: readonly Claim[], without: readonly Claim[] = [], at = 11_000_000) =>
-  objectionsTo({ speaks: 'harm', now, without }, run, story, at, { line, isTakenAway: false })
+  objectionsTo({ speaks: 'harm', now, without }, run, story, at, { intervention: line, isTakenAway: false })
 
 test.each(Object.values(lies).map((claim) => [JSON.stringify(claim), claim] as const))(
   'finds out that %s is not so',

@@ -71,7 +71,7 @@ function heldBy(run: Witness, id: string, at: Micros): readonly (readonly [strin
   const node = run.nodesAt(at).get(id)
   const copies = node ? run.plan.protocol.replica(node) : []
   return copies
-    .filter(({ fate }) => fate !== 'undone')
+    .filter(({ state: fate }) => fate !== 'undone')
     .map(({ key, value }) => [key.split('[')[0] ?? '', value] as const)
 }
 
@@ -170,7 +170,7 @@ function truthOf(claim: Claim, test: Case): unknown {
         each.serversAt(at).map((node) => each.plan.protocol.replica(node)),
         each.callsAt(at),
       ])
-      return (act.line.do === 'skew' && isSame(seen[0], seen[1])) || moved()
+      return (act.intervention.do === 'skew' && isSame(seen[0], seen[1])) || moved()
     }
     case 'unchanged': {
       const ups = [here, there].map((nodes) => [...nodes.values()].map(({ id, up }) => `${id} ${up}`).toSorted())
@@ -178,7 +178,7 @@ function truthOf(claim: Claim, test: Case): unknown {
       return (moved().length === 0 && isSame(ups[0], ups[1]) && isIdle) || { moved: moved(), ups }
     }
     case 'unnoticed': {
-      const touched = new Set<unknown>(Object.values(act.line).flat(2))
+      const touched = new Set<unknown>(Object.values(act.intervention).flat(2))
       return moved().every((id) => touched.has(id)) || moved()
     }
     case 'unharmed': {

@@ -12,7 +12,7 @@ export const promisesOf = ({ invariants }: Protocol): readonly Reducer<Promised>
     start: (nodes, config) => ({ at: undefined, h: invariant.start(nodes, config) }),
     step(known, event, before, after, config) {
       if (known.at !== undefined) return known
-      const { h, violation } = invariant.step(known.h, event, before, after, config)
+      const { state: h, violation } = invariant.step(known.h, event, before, after, config)
       return { at: violation && event.at, h }
     },
   }))

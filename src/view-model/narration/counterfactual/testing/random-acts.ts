@@ -1,6 +1,6 @@
-import { micros, millis, type Operation } from '../../../../core/engine/protocol.ts'
+import { msToMicros, microsToMs, type OperationSpec } from '../../../../core/engine/protocol.ts'
 import type { Intervention, InterventionKind } from '../../../../core/engine/interventions.ts'
-import { between, pick, uniform } from '../../../../core/engine/random.ts'
+import { scaleToInteger, pickRandom, drawUniform } from '../../../../core/engine/random.ts'
 import type { Moment } from '../../../../core/engine/timeline.ts'
 import type { World } from '../../../../core/engine/world.ts'
 import type { Run } from '../../../../runtime/run.ts'
@@ -15,9 +15,9 @@ export interface Dice {
 export function diceOf(seed: number): Dice {
   const random = ((seed * 2_654_435_761) % 4_294_967_296) / 4_294_967_296
   return {
-    one: (name, items) => pick(random, name, items),
-    integer: (name, min, max) => between(uniform(random, name), min, max),
-    chance: (name) => uniform(random, name),
+    one: (name, items) => pickRandom(random, name, items),
+    integer: (name, min, max) => scaleToInteger(drawUniform(random, name), min, max),
+    chance: (name) => drawUniform(random, name),
   }
 }
 
@@ -42,9 +42,9 @@ const node =
   (act: (node: string, sight: Sight) => Intervention, isFit: (up: string) => boolean = () => true): Aim =>
   (sight) => {
     const { world, dice } = sight
-    const fit = world.nodes.filter(({ now }) => isFit(now.up)).map(({ now }) => now.id)
+    const fit = world.nodes.filter(({ state: now }) => isFit(now.up)).map(({ state: now }) => now.id)
     // Now and then somebody does what cannot be done.
-    const nodes = fit.length === 0 || dice.chance('misses') < 0.05 ? world.nodes.map(({ now }) => now.id) : fit
+    const nodes = fit.length === 0 || dice.chance('misses') < 0.05 ? world.nodes.map(({ state: now }) => now.id) : fit
     const one = anyOf(dice, 'node', nodes)
     return one === undefined ? undefined : act(one, sight)
   }
@@ -81,14 +81,14 @@ const message =
   (act: (aimed: Aimed, sight: Sight) => Intervention, isHeld?: true): Aim =>
   (sight) => {
     const { world, dice } = sight
-    const flights = world.flights.filter(({ heldAt }) => !isHeld || heldAt !== undefined)
+    const flights = world.inFlight.filter(({ heldAt }) => !isHeld || heldAt !== undefined)
     const flight = anyOf(dice, 'flight', flights)
     if (!flight) return undefined
-    const { from, to, type, sentAt, k, copy } = flight.birth
+    const { from, to, type, sentAt, k, copy } = flight.messageId
     return act(
       dice.chance('next') < 0.2 && !isHeld
         ? { from, to, nth: dice.integer('nth', 1, 2) }
-        : { from, to, type, sentAtMs: millis(sentAt), k, copy },
+        : { from, to, type, sentAtMs: microsToMs(sentAt), k, copy },
       sight,
     )
   }
@@ -130,7 +130,7 @@ const aims = {
     driftPpm: dice.one('drift', [-100_000, -1000, 1000, 100_000]),
   })),
   timeout: ({ atMs, world, dice }) => {
-    const running = world.nodes.flatMap(({ now, timers }) =>
+    const running = world.nodes.flatMap(({ state: now, timers }) =>
       now.up === 'up' ? timers.map(({ name }) => ({ node: now.id, timer: name })) : [],
     )
     const timer = anyOf(dice, 'timer', running)
@@ -140,7 +140,7 @@ const aims = {
     atMs,
     do: 'diskFull',
     node: id,
-    on: !world.nodes.some(({ now, diskFull }) => now.id === id && diskFull),
+    on: !world.nodes.some(({ state: now, diskFull }) => now.id === id && diskFull),
   })),
   noFsync: node((id, { atMs }) => ({ atMs, do: 'noFsync', node: id, on: true })),
   partition: ({ atMs, servers, clients, dice }) => {
@@ -206,13 +206,13 @@ const rareAims: Readonly<Record<Exclude<InterventionKind, keyof typeof aims>, Ai
     kbps: dice.one('kbps', [0.1, 1, 8, 64]),
   })),
   tamper: ({ atMs, world, dice }) => {
-    const flight = anyOf(dice, 'flight', world.flights)
+    const flight = anyOf(dice, 'flight', world.inFlight)
     const part = anyOf(dice, 'part', Object.entries(flight?.message ?? {}).filter(isPlainPart))
     if (!flight || !part) return undefined
-    const { from, to, type, sentAt, k, copy } = flight.birth
+    const { from, to, type, sentAt, k, copy } = flight.messageId
     const [name, value] = part
     const patch = { [name]: falsified(value, world, dice) }
-    return { atMs, do: 'tamper', from, to, type, sentAtMs: millis(sentAt), k, copy, patch }
+    return { atMs, do: 'tamper', from, to, type, sentAtMs: microsToMs(sentAt), k, copy, patch }
   },
 }
 
@@ -223,12 +223,12 @@ const isPlainPart = ([name, value]: [string, unknown]): boolean =>
 function falsified(value: unknown, world: World, dice: Dice): unknown {
   if (typeof value === 'number') return value + dice.one('by', [-1, 1, 10])
   if (typeof value === 'boolean') return !value
-  const ids = world.nodes.map(({ now }) => now.id)
+  const ids = world.nodes.map(({ state: now }) => now.id)
   return ids.includes(String(value)) ? dice.one('instead', ids) : 'tampered'
 }
 
 /** What the story's own people ask for, once more, or something like it. */
-function asked({ atMs, run, dice, servers, clients }: Sight, by: Operation['by']): Intervention | undefined {
+function asked({ atMs, run, dice, servers, clients }: Sight, by: OperationSpec['by']): Intervention | undefined {
   const { protocol, workload, script } = run.plan
   const operation = anyOf(
     dice,
@@ -236,10 +236,10 @@ function asked({ atMs, run, dice, servers, clients }: Sight, by: Operation['by']
     protocol.operations.filter((each) => each.by === by),
   )
   if (!operation || (by === 'client' && clients.length === 0)) return undefined
-  const { op, takes, does } = operation
+  const { op, takes, semantics: does } = operation
   const known = [...workload, ...script.filter((line) => line.do === 'op')].filter((each) => each.op === op)
   const like = anyOf(dice, 'like', known)
-  if (!like && takes.length > 0 && (by === 'operator' || operation.does === 'txn')) return undefined
+  if (!like && takes.length > 0 && (by === 'operator' || operation.semantics === 'txn')) return undefined
   const who = by === 'operator' ? { node: dice.one('server', servers) } : { client: dice.one('client', clients) }
   return {
     atMs,
@@ -260,12 +260,12 @@ export function randomAct(run: Run, at: number, dice: Dice): Intervention {
   const moment = run.timeline.momentAt(at)
   const world = run.timeline.worldAt(moment)
   const namesOf = (isClient: boolean) =>
-    world.nodes.filter(({ client }) => client === isClient).map(({ now }) => now.id)
+    world.nodes.filter(({ client }) => client === isClient).map(({ state: now }) => now.id)
   const sight = {
     run,
     moment,
     world,
-    atMs: millis(micros(millis(at))),
+    atMs: microsToMs(msToMicros(microsToMs(at))),
     servers: namesOf(false),
     clients: namesOf(true),
     dice,

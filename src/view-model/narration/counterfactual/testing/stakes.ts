@@ -1,5 +1,5 @@
 import type { Micros, NodeState, Value } from '../../../../core/engine/protocol.ts'
-import type { TraceOf } from '../../../../core/engine/trace.ts'
+import type { TraceEventOf } from '../../../../core/engine/trace.ts'
 import { Run } from '../../../../runtime/run.ts'
 import { measureAt } from '../../../../runtime/verdicts.ts'
 import type { Witness } from './witness.ts'
@@ -73,7 +73,8 @@ const counts: Readonly<Record<string, Count>> = {
       if (event.kind === 'call') toldBefore.set(event.op.id, told.length)
       if (event.kind !== 'return' || event.late || event.outcome !== 'ok') continue
       const answer = run.trace.findLast(
-        (each): each is TraceOf<'deliver'> => each.id < event.id && each.kind === 'deliver' && each.node === event.node,
+        (each): each is TraceEventOf<'deliver'> =>
+          each.id < event.id && each.kind === 'deliver' && each.node === event.node,
       )
       const { file } = { ...answer?.message } as { file?: readonly ({ readonly id: string } | null)[] }
       if (file) {
@@ -101,8 +102,8 @@ const counts: Readonly<Record<string, Count>> = {
     let count = 0
     for (const { at: then, state } of run.states) {
       if (then > at || state.role === 'client') continue
-      const row = run.plan.protocol.marks?.(state).find((mark) => mark.is === 'place')
-      const dead = (row?.things ?? []).flatMap((thing) => (thing.state === 'out' ? [thing.text] : []))
+      const row = run.plan.protocol.visuals?.(state).find((mark) => mark.is === 'place')
+      const dead = (row?.items ?? []).flatMap((thing) => (thing.state === 'out' ? [thing.text] : []))
       const before = listed.get(state.id) ?? []
       count += dead.filter((id) => !before.includes(id) && run.nodesAt(then).get(id)?.up !== 'down').length
       listed.set(state.id, dead)
@@ -129,7 +130,7 @@ const counts: Readonly<Record<string, Count>> = {
       if (asked?.op !== 'recover' || outcome !== 'ok') return false
       const giver = run.nodesAt(event.at).get(event.node)
       const copies = giver ? run.plan.protocol.replica(giver) : []
-      const present = copies.findLast(({ key, fate }) => fate !== 'undone' && key.startsWith(`${asked.key}[`))
+      const present = copies.findLast(({ key, state: fate }) => fate !== 'undone' && key.startsWith(`${asked.key}[`))
       return present?.value !== value
     }).length,
 

@@ -26,7 +26,7 @@ export const storiesOf = (scenario: Scenario, protocol: Protocol): readonly Stor
 
 /** What a learner did: a line more, or one of the story's less. */
 export interface Done {
-  readonly line: Intervention
+  readonly intervention: Intervention
   readonly isTakenAway: boolean
 }
 
@@ -70,7 +70,7 @@ export function breakStory(story: Story, seed: number): Broken {
     const at = dice.integer(`at ${i}`, from, Math.max(from, endsAt - 1))
     const [line] = run.plan.script
     if (line && i === 0 && dice.chance('takes away') < 0.1) {
-      acts.push({ line, isTakenAway: true })
+      acts.push({ intervention: line, isTakenAway: true })
       run = run.edit(run.plan.script.filter((each) => each !== line))
       from = Math.round(line.atMs * 1000) + 1
       continue
@@ -78,11 +78,11 @@ export function breakStory(story: Story, seed: number): Broken {
     const before = run.plan.script
     run = run.act(run.timeline.momentAt(at), randomAct(run, at, diceOf(seed + 1e6 * (i + 1))))
     const act = run.plan.script.find((each) => !before.includes(each))
-    if (act) acts.push({ line: act, isTakenAway: false })
+    if (act) acts.push({ intervention: act, isTakenAway: false })
     from = at + 1
   }
   run.timeline.advanceTo(endsAt)
-  const looks = acts.flatMap(({ line }, i) => {
+  const looks = acts.flatMap(({ intervention: line }, i) => {
     const at = Math.round(line.atMs * 1000)
     const soon = Math.min(endsAt, at + dice.integer(`soon ${i}`, 1, Math.ceil(pace * 2000)))
     return [at, soon, dice.integer(`later ${i}`, at, endsAt)]

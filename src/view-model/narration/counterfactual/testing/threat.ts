@@ -15,7 +15,7 @@ export function isThreatenedIn(recovered: RecoveredRun, { id, key }: Op): boolea
   const { endsAt, protocol } = recovered.plan
   const held = recovered.heldAt(endsAt).get(id)
   if (held === 'gone' || held === 'replaced') return held === 'gone' && !recovered.isUnderWay(id, endsAt)
-  const servers = recovered.keepersAt(endsAt).filter((node) => protocol.keepsCopies?.(node, key))
+  const servers = recovered.keepersAt(endsAt).filter((node) => protocol.isReplica?.(node, key))
   const clusters = new Set(servers.flatMap((node) => protocol.clusterOf?.(node) ?? []))
   const hasIt = (cluster: string) =>
     servers.some((node) => protocol.clusterOf?.(node) === cluster && recovered.servedBy(node).has(id))

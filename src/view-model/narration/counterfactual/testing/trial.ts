@@ -1,4 +1,4 @@
-import { getUserEdits, linesOf } from '../../../../core/engine/user-edits.ts'
+import { getUserEdits, getEditInterventions } from '../../../../core/engine/user-edits.ts'
 import type { Micros } from '../../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../../core/engine/interventions.ts'
 import { describeIntervention } from '../../../scene/intervention-labels.ts'
@@ -30,14 +30,14 @@ export function tryStory({ run, acts, looks }: Broken): readonly Look[] {
   const others = new Map<Done, Witness>()
   return looks.flatMap((at): readonly Look[] =>
     acts.flatMap((act) => {
-      const { line, isTakenAway } = act
+      const { intervention: line, isTakenAway } = act
       if (Math.round(line.atMs * 1000) > at) return []
-      const found = getUserEdits(plan).find((each) => linesOf(each).some((one) => isSame(one, line)))
+      const found = getUserEdits(plan).find((each) => getEditInterventions(each).some((one) => isSame(one, line)))
       // Two acts of one stroke, and one that takes the other back, or replaces it, are told together.
       if (!found) return []
       const script = [
         ...plan.script.filter((each) => each !== line),
-        ...(isTakenAway ? [line] : found.was ? [found.was] : []),
+        ...(isTakenAway ? [line] : found.replaced ? [found.replaced] : []),
       ].toSorted((a, b) => a.atMs - b.atMs)
       const there = others.get(act) ?? new Witness(plan.scenario, plan.protocol, script)
       others.set(act, there)
@@ -48,7 +48,7 @@ export function tryStory({ run, acts, looks }: Broken): readonly Look[] {
       const isIdle = here.trace.some(
         (event) => event.kind === 'script' && !event.applied && event.at <= at && plan.script[event.line] === line,
       )
-      const isLast = act === acts.findLast((each) => Math.round(each.line.atMs * 1000) <= at)
+      const isLast = act === acts.findLast((each) => Math.round(each.intervention.atMs * 1000) <= at)
       return [
         {
           at,
@@ -101,7 +101,7 @@ function disagreements(
 /** `S2 is killed at 5.06 s` as the page names it. */
 export const actsText = ({ run: { plan }, acts }: Broken): string =>
   acts
-    .map(({ line, isTakenAway }) => {
+    .map(({ intervention: line, isTakenAway }) => {
       const what = `${timeText(line.atMs * 1000, plan)} ${describeIntervention(line, plan)}`
       return isTakenAway ? `without: ${what}` : what
     })

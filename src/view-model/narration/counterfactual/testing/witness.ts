@@ -10,11 +10,11 @@ import type {
   View,
 } from '../../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../../core/engine/interventions.ts'
-import { nextEnd } from '../../../../core/engine/extend-run.ts'
-import { makePlan, withScript, type Plan } from '../../../../core/engine/plan.ts'
+import { getExtendedEnd } from '../../../../core/engine/extend-run.ts'
+import { createPlan, withScript, type Plan } from '../../../../core/engine/plan.ts'
 import type { Scenario } from '../../../../core/engine/scenario.ts'
 import { Simulation } from '../../../../core/engine/simulation.ts'
-import type { TraceEvent, TraceOf } from '../../../../core/engine/trace.ts'
+import type { TraceEvent, TraceEventOf } from '../../../../core/engine/trace.ts'
 import { isThreatenedIn } from './threat.ts'
 import { promisesOf, type Promised } from './promised.ts'
 
@@ -71,18 +71,18 @@ export class Witness {
 
   /** `script`: left out, it is the scenario's own. It may name nodes that only the scenario's own adds. */
   constructor(scenario: Scenario, protocol: Protocol, script?: readonly Intervention[], endsAt?: Micros) {
-    const plan = makePlan(scenario, protocol)
+    const plan = createPlan(scenario, protocol)
     this.plan = script ? withScript(plan, script, endsAt) : plan
     const trace: TraceEvent[] = []
     const promises = promisesOf(protocol)
-    const simulation = new Simulation(this.plan, { folds: [everyState, ...promises], trace })
+    const simulation = new Simulation(this.plan, { reducers: [everyState, ...promises], trace })
     simulation.runTo(this.plan.endsAt)
     this.trace = trace
     this.fates = new Map(
-      protocol.invariants.map(({ id }, i) => [id, simulation.memoryOf(promises[i] as Reducer<Promised>)]),
+      protocol.invariants.map(({ id }, i) => [id, simulation.getReducerState(promises[i] as Reducer<Promised>)]),
     )
     const states: Seen[] = []
-    for (let seen = simulation.memoryOf(everyState); seen; seen = seen.earlier) states.push(seen)
+    for (let seen = simulation.getReducerState(everyState); seen; seen = seen.earlier) states.push(seen)
     this.states = states.toReversed()
     this.instants = [...new Set(this.states.map(({ at }) => at))]
     this.reigns = this.findReigns()
@@ -144,7 +144,7 @@ export class Witness {
   /** Those that keep what clients write. */
   keepersAt(at: Micros): readonly NodeState[] {
     const servers = this.serversAt(at)
-    return servers.filter((node) => this.plan.protocol.keepsCopies?.(node, undefined, servers) !== false)
+    return servers.filter((node) => this.plan.protocol.isReplica?.(node, undefined, servers) !== false)
   }
 
   leadersAt(at: Micros): readonly NodeId[] {
@@ -173,9 +173,10 @@ export class Witness {
   })
 
   /** What a client was told that had given up. */
-  lateAnswerTo(op: string, at: Micros): TraceOf<'return'> | undefined {
+  lateAnswerTo(op: string, at: Micros): TraceEventOf<'return'> | undefined {
     return this.trace.find(
-      (event): event is TraceOf<'return'> => event.kind === 'return' && event.late && event.op === op && event.at <= at,
+      (event): event is TraceEventOf<'return'> =>
+        event.kind === 'return' && event.late && event.op === op && event.at <= at,
     )
   }
 
@@ -205,7 +206,7 @@ export class Witness {
   }
 
   doesOf({ op }: Op): string | undefined {
-    return this.plan.protocol.operations.find((each) => each.op === op)?.does
+    return this.plan.protocol.operations.find((each) => each.op === op)?.semantics
   }
 
   private isInRegister({ op }: Call): boolean {
@@ -240,7 +241,7 @@ export class Witness {
   readonly mended = once<void, Witness>(() => {
     const { scenario, protocol, script, endsAt, pace } = this.plan
     const heal = { atMs: (endsAt + 1) / 1000, do: 'heal', all: true } as const
-    const later = [1, 2, 3, 4].reduce((end) => nextEnd({ endsAt: end, pace }), endsAt)
+    const later = [1, 2, 3, 4].reduce((end) => getExtendedEnd({ endsAt: end, pace }), endsAt)
     return new Witness(scenario, protocol, [...script.filter(({ atMs }) => atMs < heal.atMs), heal], later)
   })
 
@@ -248,7 +249,7 @@ export class Witness {
     const { protocol } = this.plan
     const calls = this.callsAt(at)
     const copies = this.keepersAt(at).flatMap((node) =>
-      protocol.replica(node).map((copy) => ({ ...copy, isLive: node.up !== 'down' && copy.fate !== 'undone' })),
+      protocol.replica(node).map((copy) => ({ ...copy, isLive: node.up !== 'down' && copy.state !== 'undone' })),
     )
     const found = new Map<string, Held>()
     const byOp = grouped(copies, ({ op }) => op)
@@ -257,7 +258,7 @@ export class Witness {
       const isWrite = does !== undefined && does !== 'read' && does !== 'txn'
       if (!isWrite || call.outcome !== 'ok' || (does === 'cas' && call.value === false)) continue
       const own = byOp.get(call.op.id) ?? []
-      const isOnDisk = own.some(({ fate }) => fate !== 'undone')
+      const isOnDisk = own.some(({ state: fate }) => fate !== 'undone')
       const isReplaced = this.isInRegister(call) && this.isReplaced(call, at)
       found.set(
         call.op.id,
@@ -276,7 +277,7 @@ export class Witness {
     const isHeld = this.holdersOf(call.op.id, at).length > 0
     return this.keepersAt(isHeld ? at : Math.max(gone, call.returnedAt ?? 0))
       .flatMap((node) => protocol.replica(node))
-      .some(({ key, op, fate }) => {
+      .some(({ key, op, state: fate }) => {
         if (key !== call.op.key || fate === 'undone' || op === call.op.id) return false
         const other = calls.find((each) => each.op.id === op)
         if (!other || !this.isInRegister(other)) return false
@@ -290,7 +291,7 @@ export class Witness {
       new Set(
         node.up === 'down'
           ? []
-          : this.plan.protocol.replica(node).flatMap(({ op, fate }) => (fate === 'undone' ? [] : [op])),
+          : this.plan.protocol.replica(node).flatMap(({ op, state: fate }) => (fate === 'undone' ? [] : [op])),
       ),
   )
 
@@ -325,8 +326,8 @@ export class Witness {
       protocol.replicates === false
         ? 1
         : Math.max(
-            servers.filter((node) => protocol.keepsCopies?.(node, key, servers) !== false).length,
-            ...servers.map((node) => protocol.copiesOf?.(node, key ?? '') ?? 0),
+            servers.filter((node) => protocol.isReplica?.(node, key, servers) !== false).length,
+            ...servers.map((node) => protocol.replicationFactor?.(node, key ?? '') ?? 0),
           )
     return this.callsAt(at).flatMap((call) => {
       const { op } = call

@@ -1,5 +1,5 @@
 import type { Outcome } from '../../../../core/engine/protocol.ts'
-import type { Loss, TraceEvent } from '../../../../core/engine/trace.ts'
+import type { LossReason, TraceEvent } from '../../../../core/engine/trace.ts'
 import { TimeBins } from '../time-bins.ts'
 
 // Small runs told by hand, in ms.
@@ -32,7 +32,7 @@ export const delivers = (atMs: number): Told => ({
   message,
   send: 0,
 })
-export const loses = (atMs: number, why: Loss): Told => ({
+export const loses = (atMs: number, why: LossReason): Told => ({
   at: atMs,
   kind: 'gone',
   node: 'n2',

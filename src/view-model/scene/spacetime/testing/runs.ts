@@ -1,13 +1,13 @@
 import type { Protocol } from '../../../../core/engine/protocol.ts'
-import { makePlan } from '../../../../core/engine/plan.ts'
-import { rolesOf } from '../../../../core/engine/roles.ts'
+import { createPlan } from '../../../../core/engine/plan.ts'
+import { getRoleReducer } from '../../../../core/engine/role-history.ts'
 import type { Scenario } from '../../../../core/engine/scenario.ts'
 import { Timeline } from '../../../../core/engine/timeline.ts'
 import { DiagramModel } from '../diagram-model.ts'
 
 /** A run that has been played to its end. */
 export function played(scenario: Scenario, protocol: Protocol): Timeline {
-  const timeline = new Timeline(makePlan(scenario, protocol), [rolesOf(protocol)])
+  const timeline = new Timeline(createPlan(scenario, protocol), [getRoleReducer(protocol)])
   timeline.advanceTo(timeline.plan.endsAt)
   return timeline
 }

@@ -14,25 +14,25 @@ import type { OperationRecord } from './world.ts'
  */
 export type ServerData = 'writes' | 'oneLog' | 'wholeLog' | 'commits' | 'allCommits' | 'roles' | 'terms'
 
-/** A run up to the time `at`. */
-export interface RunSoFar {
+/** The nodes and client history of a run at time `at`. */
+export interface RunState {
   readonly at: Micros
   readonly nodes: readonly NodeState[]
   readonly operations: readonly OperationRecord[]
 }
 
 /** Tracks whether a user's program keeps its data in a form that the checkers can read. */
-export interface Readability<H = unknown> extends Reducer<H> {
-  /** The program passes the name of a commit count to `holds()`. */
+export interface ReadabilityReducer<State = unknown> extends Reducer<State> {
+  /** True if the program passes the name of a commit count to `holds()`. */
   readonly hasCommitCount: boolean
   /** Returns what a checker needs and what was found instead, or undefined if `data` is readable. */
-  whyUnreadable(h: H, data: ServerData, run: RunSoFar): string | undefined
+  whyUnreadable(state: State, data: ServerData, run: RunState): string | undefined
 }
 
 export interface ProgramProtocol extends Protocol {
-  readonly readability: Readability
+  readonly readability: ReadabilityReducer
 }
 
-/** Undefined for a built-in protocol, whose data is always readable. */
-export const getReadability = (protocol: Protocol): Readability | undefined =>
+/** Returns a program's readability reducer, or undefined for a built-in protocol (always readable). */
+export const getReadabilityReducer = (protocol: Protocol): ReadabilityReducer | undefined =>
   (protocol as Partial<ProgramProtocol>).readability

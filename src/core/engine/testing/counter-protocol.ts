@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import type {
-  Boot,
+  BootInfo,
   Config,
   EngineEffect,
   Message,
@@ -12,12 +12,12 @@ import type {
   TimerEvent,
 } from '../protocol.ts'
 import type { Scenario } from '../scenario.ts'
-import { machineOf } from '../statechart/machine.ts'
-import type { Decide } from '../statechart/machine.ts'
+import { buildMachine } from '../statechart/machine.ts'
+import type { ActionHandler } from '../statechart/machine.ts'
 
 /**
- * A small protocol for the engine's own tests: the first member takes increments, counts them on its disk, and tells the others, which
- * copy the highest count they hear. A beat keeps things moving. It is no lesson; it touches every effect of the engine once.
+ * A minimal protocol for engine tests that uses every engine effect. The first server persists a counter, increments it
+ * on request and broadcasts it periodically. The others keep the highest value that they receive.
  */
 
 interface Add extends Message {
@@ -35,9 +35,17 @@ interface Count extends Message {
 }
 
 type Knobs = { readonly beatMs: readonly [number, number]; readonly loud: boolean }
-type C = Config<Knobs>
-type ServerEvent = StartEvent<C> | TimerEvent<'beat', C> | MessageEventOf<Add | Count, C> | OpEvent<C>
-type ClientEvent = StartEvent<C> | OpEvent<C> | TimerEvent<'patience', C> | MessageEventOf<Added, C>
+type CounterConfig = Config<Knobs>
+type ServerEvent =
+  | StartEvent<CounterConfig>
+  | TimerEvent<'beat', CounterConfig>
+  | MessageEventOf<Add | Count, CounterConfig>
+  | OpEvent<CounterConfig>
+type ClientEvent =
+  | StartEvent<CounterConfig>
+  | OpEvent<CounterConfig>
+  | TimerEvent<'patience', CounterConfig>
+  | MessageEventOf<Added, CounterConfig>
 
 interface ServerContext {
   readonly self: string
@@ -47,31 +55,31 @@ interface ServerContext {
 interface ClientContext {
   readonly self: string
   readonly server: string
-  readonly open: string
+  readonly openOpId: string
 }
 
-type Answer = { readonly patch?: object; readonly effects?: readonly EngineEffect[] }
+type Decision = { readonly patch?: object; readonly effects?: readonly EngineEffect[] }
 
-const beat = (config: C): EngineEffect => ({
+const startBeat = (config: CounterConfig): EngineEffect => ({
   type: 'startTimer',
   params: { name: 'beat', range: [config.beatMs[0] * 1000, config.beatMs[1] * 1000] },
 })
 
-const counted = (count: number): Count => ({ type: 'count', count })
+const countMessage = (count: number): Count => ({ type: 'count', count })
 
-function tell(context: ServerContext, count: number): readonly EngineEffect[] {
+function broadcastCount(context: ServerContext, count: number): readonly EngineEffect[] {
   return context.others.map((to) => ({
     type: 'send',
-    params: { to, message: counted(count) },
+    params: { to, message: countMessage(count) },
   }))
 }
 
-const serverRules = (context: ServerContext, event: ServerEvent): Answer => {
+const serverRules = (context: ServerContext, event: ServerEvent): Decision => {
   switch (event.type) {
     case 'start':
-      return { effects: [beat(event.config)] }
+      return { effects: [startBeat(event.config)] }
     case 'beatTimeout':
-      return { effects: [...tell(context, context.disk.count), beat(event.config)] }
+      return { effects: [...broadcastCount(context, context.disk.count), startBeat(event.config)] }
     case 'op':
       return {
         effects: [
@@ -92,21 +100,21 @@ const serverRules = (context: ServerContext, event: ServerEvent): Answer => {
         effects: [
           { type: 'persist', params: { disk } },
           { type: 'send', params: { to: event.from, message: added } },
-          ...tell(context, disk.count),
+          ...broadcastCount(context, disk.count),
         ],
       }
     }
   }
 }
 
-const clientRules = (context: ClientContext, event: ClientEvent): Answer => {
+const clientRules = (context: ClientContext, event: ClientEvent): Decision => {
   switch (event.type) {
     case 'start':
       return {}
     case 'op': {
       const message: Add = { type: 'add', id: event.op.id }
       return {
-        patch: { open: event.op.id },
+        patch: { openOpId: event.op.id },
         effects: [
           { type: 'send', params: { to: event.op.to ?? context.server, message } },
           { type: 'startTimer', params: { name: 'patience', range: [100_000, 100_000] } },
@@ -121,26 +129,26 @@ const clientRules = (context: ClientContext, event: ClientEvent): Answer => {
         ],
       }
     case 'patienceTimeout':
-      return { effects: [{ type: 'reply', params: { id: context.open, outcome: 'unknown' } }] }
+      return { effects: [{ type: 'reply', params: { id: context.openOpId, outcome: 'unknown' } }] }
   }
 }
 
-type Rules = (context: never, event: never) => Answer
+type Rules = (context: never, event: never) => Decision
 
-const run =
-  (rules: Rules): Decide =>
-  (context, event, step) => {
+const toAction =
+  (rules: Rules): ActionHandler =>
+  (context, event, api) => {
     const { patch, effects = [] } = rules(context as never, event as never)
-    step.ask(effects)
-    return patch ? step.patched(context, patch) : context
+    api.emit(effects)
+    return patch ? api.patchContext(context, patch) : context
   }
 
-const server = machineOf(
+const server = buildMachine(
   { id: 'server', initial: 'counting', on: { '*': { actions: 'act' } }, states: { counting: {} } },
-  { act: run(serverRules) },
+  { act: toAction(serverRules) },
 )
 
-const client = machineOf(
+const client = buildMachine(
   {
     id: 'client',
     initial: 'idle',
@@ -155,19 +163,19 @@ const client = machineOf(
       },
     },
   },
-  { act: run(clientRules) },
+  { act: toAction(clientRules) },
 )
 
-const countOf = (node: NodeState): number => (node.context as Partial<ServerContext>).disk?.count ?? 0
+const getCount = (node: NodeState): number => (node.context as Partial<ServerContext>).disk?.count ?? 0
 
-export const counter: Protocol = {
+export const counterProtocol: Protocol = {
   id: 'counter',
   version: 2,
   title: 'A counter with copies',
   roles: {
     server: {
       machine: server,
-      start: ({ self, members, disk }: Boot<C>): ServerContext => ({
+      start: ({ self, members, disk }: BootInfo<CounterConfig>): ServerContext => ({
         self,
         others: members[0] === self ? members.slice(1) : [],
         disk: (disk as ServerContext['disk'] | undefined) ?? { count: 0 },
@@ -176,7 +184,11 @@ export const counter: Protocol = {
     },
     client: {
       machine: client,
-      start: ({ self, members }: Boot<C>): ClientContext => ({ self, server: members[0] ?? '', open: '' }),
+      start: ({ self, members }: BootInfo<CounterConfig>): ClientContext => ({
+        self,
+        server: members[0] ?? '',
+        openOpId: '',
+      }),
     },
   },
   knobs: {
@@ -186,7 +198,7 @@ export const counter: Protocol = {
   rules: [{ id: 'count-on-disk', title: 'Count on disk', why: 'none', source: 'none' }],
   timers: ['beat', 'patience'],
   operations: [
-    { op: 'add', label: 'Add one', by: 'client', takes: [], does: 'add' },
+    { op: 'add', label: 'Add one', by: 'client', takes: [], semantics: 'add' },
     { op: 'order', label: 'An order', by: 'operator', takes: [] },
   ],
   tolerates: ['crash', 'restart', 'pause', 'drop'],
@@ -195,30 +207,30 @@ export const counter: Protocol = {
       id: 'never-falls',
       title: 'A count never falls',
       start: () => 0,
-      step: (h: number, _event, before, after) => {
-        if (countOf(after) >= countOf(before)) return { h }
+      step: (state: number, _event, before, after) => {
+        if (getCount(after) >= getCount(before)) return { state }
         return {
-          h,
+          state,
           violation: {
-            why: `${after.id} fell from ${countOf(before)} to ${countOf(after)}`,
+            why: `${after.id} fell from ${getCount(before)} to ${getCount(after)}`,
             nodes: [after.id],
           },
         }
       },
     },
   ],
-  measures: [],
+  metrics: [],
   view: (node) => ({
     kind: node.role === 'client' ? 'client' : (node.context as ServerContext).others.length > 0 ? 'leader' : 'follower',
     label: node.leaf.path,
   }),
-  replica: (node) => [{ key: 'count', value: countOf(node), fate: 'stored' }],
+  replica: (node) => [{ key: 'count', value: getCount(node), state: 'stored' }],
   label: (message) => ({ text: message.type, routine: message.type === 'count' }),
-  words: { ordered: 'An operator ordered {what}.' },
+  noteTemplates: { ordered: 'An operator ordered {what}.' },
 }
 
-/** Three servers, one client, an increment every 100 ms. */
-export const counting = (change: Partial<Scenario> = {}): Scenario => ({
+/** Returns a scenario with three servers and one client that increments the counter every 100 ms. */
+export const counterScenario = (overrides: Partial<Scenario> = {}): Scenario => ({
   v: 1,
   id: 'T1',
   title: 'Counting',
@@ -232,5 +244,5 @@ export const counting = (change: Partial<Scenario> = {}): Scenario => ({
   workload: [{ every: 100, atMs: 5, client: 'c1', op: 'add' }],
   script: [],
   expect: [],
-  ...change,
+  ...overrides,
 })

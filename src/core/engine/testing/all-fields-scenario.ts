@@ -1,9 +1,9 @@
 import type { Scenario } from '../scenario.ts'
-import { counting } from './counter.ts'
+import { counterScenario } from './counter-protocol.ts'
 
-/** A scenario that uses every field of the format, and every kind of line. */
-export const full = (change: Partial<Scenario> = {}): Scenario => ({
-  ...counting(),
+/** Returns a scenario that exercises the fields of the format and every kind of intervention. */
+export const allFieldsScenario = (overrides: Partial<Scenario> = {}): Scenario => ({
+  ...counterScenario(),
   id: 'full',
   sources: [{ title: 'A paper', author: 'Somebody', year: 1978, url: 'https://example.org/paper' }],
   card: { minutes: 5, needs: ['E1'], terms: ['quorum'], topics: ['raft'] },
@@ -118,5 +118,5 @@ export const full = (change: Partial<Scenario> = {}): Scenario => ({
     { id: 'fixed', title: 'Fixed', patch: { rulesOff: [] }, expect: [], price: { measure: 'ackLatencyMs' } },
     { id: 'other', title: 'Other', patch: { nodes: 5 }, expect: [], price: { words: 'Nobody can say.' } },
   ],
-  ...change,
+  ...overrides,
 })

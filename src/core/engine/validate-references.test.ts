@@ -1,12 +1,12 @@
 import * as v from 'valibot'
 import { expect, test } from 'vitest'
 import type { Protocol } from './protocol.ts'
-import { makePlan, withScript } from './plan.ts'
-import { counter, counting } from './testing/counter.ts'
+import { createPlan, withScript } from './plan.ts'
+import { counterProtocol, counterScenario } from './testing/counter-protocol.ts'
 
-test('whoever is named as they are shown is meant, wherever a scenario names nodes', () => {
-  const plan = makePlan(
-    counting({
+test('resolves display names to ids in the network, workload, script and captions', () => {
+  const plan = createPlan(
+    counterScenario({
       nodes: [{ id: 'old', name: 'Old shop' }, { id: 'new', name: 'New shop' }, { id: 'n3' }],
       network: {
         links: [{ from: 'New shop', to: 's3', delayMs: [7, 7] }],
@@ -22,7 +22,7 @@ test('whoever is named as they are shown is meant, wherever a scenario names nod
       ],
       beats: [{ atMs: 5, say: 'Look!', hides: ['S3'], eye: { nodes: ['New shop'] } }],
     }),
-    counter,
+    counterProtocol,
   )
   expect(plan.workload).toMatchObject([{ client: 'c1', to: 'new' }])
   expect(plan.script).toMatchObject([{ from: 'new', to: 'old' }, { sides: [['old'], ['n3', 'c1']] }])
@@ -36,14 +36,14 @@ test('whoever is named as they are shown is meant, wherever a scenario names nod
     },
     beats: [{ hides: ['n3'], eye: { nodes: ['new'] } }],
   })
-  const acted = withScript(plan, [{ atMs: 3, do: 'crash', node: 'New shop' }])
-  expect(acted.script).toMatchObject([{ node: 'new' }])
+  const edited = withScript(plan, [{ atMs: 3, do: 'crash', node: 'New shop' }])
+  expect(edited.script).toMatchObject([{ node: 'new' }])
 })
 
-test('an id is meant before a name, and a name that several nodes have is nobody’s', () => {
+test('prefers an id to a display name, and rejects an ambiguous name', () => {
   const crash = (node: string, name = 'n3') =>
-    makePlan(
-      counting({
+    createPlan(
+      counterScenario({
         nodes: [
           { id: 'n1', name: 'n2' },
           { id: 'n2', name },
@@ -51,25 +51,25 @@ test('an id is meant before a name, and a name that several nodes have is nobody
         ],
         script: [{ atMs: 1, do: 'crash', node }],
       }),
-      counter,
+      counterProtocol,
     ).script
   expect(crash('n2')).toMatchObject([{ node: 'n2' }])
   expect(crash('shop')).toMatchObject([{ node: 'n3' }])
   expect(() => crash('shop', 'Shop')).toThrow('found the name "shop", which several nodes have; expected "n1", ')
 })
 
-test('a request names servers as they are shown, too; where anything may stand, a client is a word like any other', () => {
-  const [add] = counter.operations
+test("resolves server names in a request's key and value, but not client names", () => {
+  const [add] = counterProtocol.operations
   const protocol: Protocol = {
-    ...counter,
+    ...counterProtocol,
     operations: [
-      { ...add!, op: 'pay', names: { in: 'pair', label: 'From → to' } },
-      { ...add!, op: 'admit', names: { in: 'value', label: 'Servers' } },
-      { ...add!, op: 'put', mayName: true },
+      { ...add!, op: 'pay', serverArgument: { in: 'pair', label: 'From → to' } },
+      { ...add!, op: 'admit', serverArgument: { in: 'value', label: 'Servers' } },
+      { ...add!, op: 'put', valueMayBeServer: true },
     ],
   }
-  const { workload } = makePlan(
-    counting({
+  const { workload } = createPlan(
+    counterScenario({
       nodes: [{ id: 'old', name: 'Old shop' }, { id: 'new', name: 'New shop' }, { id: 'n3' }],
       workload: [
         { op: 'pay', key: 'New shop>old shop' },
@@ -92,19 +92,19 @@ test('a request names servers as they are shown, too; where anything may stand, 
   ])
 })
 
-test('ids that a request names in its key or value, and those on a disk, come out in the scenario’s own spelling', () => {
-  const [add] = counter.operations
-  const naming = (place: 'pair' | 'value') => ({ names: { in: place, label: 'Servers' } })
+test('normalizes the spelling of ids in requests and on disks', () => {
+  const [add] = counterProtocol.operations
+  const serverIn = (position: 'pair' | 'value') => ({ serverArgument: { in: position, label: 'Servers' } })
   const protocol: Protocol = {
-    ...counter,
+    ...counterProtocol,
     operations: [
-      { ...add!, op: 'pay', ...naming('pair') },
-      { ...add!, op: 'admit', ...naming('value') },
+      { ...add!, op: 'pay', ...serverIn('pair') },
+      { ...add!, op: 'admit', ...serverIn('value') },
     ],
-    roles: { ...counter.roles, server: { ...counter.roles['server']!, disk: (id) => v.array(id) } },
+    roles: { ...counterProtocol.roles, server: { ...counterProtocol.roles['server']!, disk: (id) => v.array(id) } },
   }
-  const plan = makePlan(
-    counting({
+  const plan = createPlan(
+    counterScenario({
       nodes: [{ id: 'Old', disk: ['NEW', 'OLD'] }, { id: 'new' }],
       workload: [
         { op: 'pay', key: 'NEW>old' },

@@ -1,9 +1,9 @@
 import type { Scenario } from '../scenario.ts'
-import { counting } from './counter.ts'
+import { counterScenario } from './counter-protocol.ts'
 
-/** A busy counter on a bad network: some 900 steps, so that a run has a checkpoint. Its script adds a node that lines may name. */
-export const lively = (change: Partial<Scenario> = {}): Scenario =>
-  counting({
+/** Returns a counter scenario on an unreliable network, with enough steps for the run to have a checkpoint. */
+export const busyCounterScenario = (overrides: Partial<Scenario> = {}): Scenario =>
+  counterScenario({
     knobs: { beatMs: [2, 5] },
     nodes: [{ id: 'n1' }, { id: 'n2', clock: { offsetMs: 40, driftPpm: 20_000 } }, { id: 'n3' }],
     clients: 2,
@@ -20,5 +20,5 @@ export const lively = (change: Partial<Scenario> = {}): Scenario =>
       { poissonPerSecond: 30, client: 'c2', op: 'add' },
       { atMs: 50, every: 200, node: 'n2', op: 'order' },
     ],
-    ...change,
+    ...overrides,
   })

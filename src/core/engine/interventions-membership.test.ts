@@ -1,0 +1,186 @@
+import { describe, expect, test } from 'vitest'
+import type { Reducer } from './protocol.ts'
+import { runPuppets } from './testing/test-run.ts'
+import { runOnClient, getPuppetContext, setRoleCmd, replyCmd, sendCmd, runOnNode } from './testing/puppet-protocol.ts'
+
+const types = (seen: readonly { readonly type: string }[]): readonly string[] => seen.map((event) => event.type)
+
+describe("`add` and `remove` change the set of nodes, not the protocol's membership", () => {
+  test('an added node boots with an empty disk and can exchange messages', () => {
+    const run = runPuppets([
+      { atMs: 10, do: 'add', node: 'n4' },
+      runOnNode(20, 'n1', sendCmd('n4', 'welcome', [sendCmd('n1', 'thanks')])),
+    ])
+    expect(run.worldAt(9).nodes.map((view) => view.state.id)).toEqual(['n1', 'n2', 'n3', 'c1'])
+    expect(run.worldAt(10).nodes.map((view) => view.state.id)).toEqual(['n1', 'n2', 'n3', 'c1', 'n4'])
+    expect(getPuppetContext(run.node('n4').state)).toMatchObject({
+      self: 'n4',
+      members: ['n1', 'n2', 'n3'],
+      clients: ['c1'],
+      disk: undefined,
+    })
+    expect(run.arrivals()).toEqual(['welcome@30', 'thanks@40'])
+    expect(run.events('start').at(-1)).toMatchObject({ node: 'n4', again: false })
+  })
+
+  test('a restarted node gets the initial members, regardless of added or removed nodes', () => {
+    const reboot = [
+      { atMs: 20, do: 'crash', node: 'n1' },
+      { atMs: 30, do: 'restart', node: 'n1' },
+    ] as const
+    const membersAfter = (...script: Parameters<typeof runPuppets>[0]) =>
+      getPuppetContext(runPuppets([...script, ...reboot]).node('n1').state).members
+    const remove = { atMs: 10, do: 'remove', node: 'n3' } as const
+    expect(membersAfter({ atMs: 10, do: 'add', node: 'n4' })).toEqual(['n1', 'n2', 'n3'])
+    expect(membersAfter({ atMs: 5, do: 'add', node: 'n4' }, remove)).toEqual(['n1', 'n2', 'n3'])
+    expect(membersAfter(remove, { atMs: 15, do: 'add', node: 'n3' })).toEqual(['n1', 'n2', 'n3'])
+  })
+
+  test('an added client can issue operations', () => {
+    const run = runPuppets([
+      { atMs: 10, do: 'add', node: 'c2', role: 'client' },
+      runOnClient(20, 'c2', replyCmd('c2@20', 'ok')),
+    ])
+    expect(run.worldAt(100).operations).toMatchObject([{ client: 'c2', outcome: 'ok' }])
+  })
+
+  test('reducers see an added node as a restart from the down state', () => {
+    const reducer: Reducer<readonly string[]> = {
+      id: 'restarts',
+      start: () => [],
+      step: (log, { type }, before, after) =>
+        type === 'restart' ? [...log, `${before.up} ${typeof before.context} → ${after.up}`] : log,
+    }
+    const restarts = runPuppets([{ atMs: 10, do: 'add', node: 'n4' }]).replayWith(reducer)
+    expect(restarts).toEqual(['down object → up'])
+  })
+
+  test('a message to a node that does not exist yet is silently discarded', () => {
+    const run = runPuppets([runOnNode(5, 'n1', sendCmd('n4', 'early')), { atMs: 10, do: 'add', node: 'n4' }])
+    expect(run.arrivals()).toEqual([])
+    expect(types(run.seen('n1'))).toEqual(['start', 'op'])
+  })
+
+  test('a removed node leaves the world and refuses messages, but its own still arrive', () => {
+    const run = runPuppets([
+      runOnNode(10, 'n3', sendCmd('n1', 'last words')),
+      runOnNode(12, 'n1', sendCmd('n3', 'too late')),
+      { atMs: 15, do: 'remove', node: 'n3' },
+    ])
+    expect(run.worldAt(15).nodes.map((view) => view.state.id)).toEqual(['n1', 'n2', 'c1'])
+    expect(run.arrivals()).toEqual(['last words@20'])
+    expect(run.losses()).toEqual(['refused:too late@22'])
+  })
+
+  test('an intervention can still target a message from a removed node', () => {
+    const run = runPuppets([
+      runOnNode(10, 'n3', sendCmd('n1', 'last words')),
+      { atMs: 15, do: 'remove', node: 'n3' },
+      { atMs: 16, do: 'drop', from: 'n3', to: 'n1', type: 'last words', sentAtMs: 10 },
+    ])
+    expect(run.losses()).toEqual(['dropped:last words@16'])
+  })
+
+  test('a re-added node keeps none of its old disk, clock or faults', () => {
+    const run = runPuppets(
+      [
+        { atMs: 5, do: 'slow', node: 'n2', delayMs: 30 },
+        { atMs: 5, do: 'diskFull', node: 'n2', on: true },
+        { atMs: 5, do: 'noFsync', node: 'n2', on: true },
+        { atMs: 5, do: 'skew', node: 'n2', offsetMs: 500 },
+        { atMs: 10, do: 'remove', node: 'n2' },
+        { atMs: 20, do: 'add', node: 'n2' },
+      ],
+      { nodes: [{ id: 'n1' }, { id: 'n2', disk: { kept: 'x' } }, { id: 'n3' }] },
+    )
+    expect(run.node('n2')).toMatchObject({
+      state: { up: 'up', context: { disk: undefined } },
+      slowUs: 0,
+      diskFull: false,
+      noFsync: false,
+      clock: { offset: 0 },
+    })
+    expect(run.events('start').at(-1)).toMatchObject({ node: 'n2', at: 20_000 })
+  })
+
+  test('adding an existing node or targeting a removed one is skipped', () => {
+    const run = runPuppets([
+      { atMs: 1, do: 'add', node: 'n1' },
+      { atMs: 2, do: 'remove', node: 'n3' },
+      { atMs: 3, do: 'remove', node: 'n3' },
+      { atMs: 4, do: 'crash', node: 'n3' },
+    ])
+    expect(run.statuses()).toEqual(['n1 is there already', 'applied', 'there is no n3 now', 'there is no n3 now'])
+  })
+})
+
+describe('role references (`@leader`, `@follower1`)', () => {
+  const crashedLeader = (...script: Parameters<typeof runPuppets>[0]): readonly string[] | undefined => {
+    const run = runPuppets([...script, { atMs: 100, do: 'crash', node: '@leader' }])
+    return run.events('script').at(-1)?.nodes
+  }
+
+  test('`@leader` is the leader with the highest epoch', () => {
+    expect(
+      crashedLeader(runOnNode(1, 'n1', setRoleCmd('leader', 2)), runOnNode(1, 'n2', setRoleCmd('leader', 3))),
+    ).toEqual(['n2'])
+    expect(
+      crashedLeader(runOnNode(1, 'n1', setRoleCmd('leader', 2)), runOnNode(1, 'n2', setRoleCmd('candidate', 3))),
+    ).toEqual(['n1'])
+  })
+
+  test('a missing epoch counts as 0', () => {
+    expect(
+      crashedLeader(runOnNode(1, 'n1', setRoleCmd('leader')), runOnNode(1, 'n2', setRoleCmd('leader', 1))),
+    ).toEqual(['n2'])
+    expect(
+      crashedLeader(runOnNode(1, 'n2', setRoleCmd('leader')), runOnNode(1, 'n3', setRoleCmd('leader', 0))),
+    ).toEqual(['n2'])
+  })
+
+  test('scenario order breaks ties between equal epochs', () => {
+    expect(
+      crashedLeader(runOnNode(1, 'n3', setRoleCmd('leader', 5)), runOnNode(2, 'n2', setRoleCmd('leader', 5))),
+    ).toEqual(['n2'])
+  })
+
+  test('crashed nodes, paused nodes and clients are never `@leader`', () => {
+    const leaders = [
+      runOnNode(1, 'n1', setRoleCmd('leader', 3)),
+      runOnNode(1, 'n2', setRoleCmd('leader', 2)),
+      runOnNode(1, 'n3', setRoleCmd('leader', 1)),
+    ]
+    expect(crashedLeader(...leaders, { atMs: 50, do: 'pause', node: 'n1' })).toEqual(['n2'])
+    expect(
+      crashedLeader(...leaders, { atMs: 50, do: 'pause', node: 'n1' }, { atMs: 51, do: 'crash', node: 'n2' }),
+    ).toEqual(['n3'])
+    expect(
+      crashedLeader(runOnClient(1, 'c1', setRoleCmd('leader', 9)), runOnNode(1, 'n3', setRoleCmd('leader', 1))),
+    ).toEqual(['n3'])
+  })
+
+  test('`@followerN` is the Nth running non-leader server in scenario order', () => {
+    const run = runPuppets([
+      runOnNode(1, 'n2', setRoleCmd('leader')),
+      { atMs: 10, do: 'slow', node: '@follower1', delayMs: 1 },
+      { atMs: 11, do: 'slow', node: '@follower2', delayMs: 1 },
+      { atMs: 12, do: 'pause', node: '@follower1' },
+      { atMs: 13, do: 'slow', node: '@follower1', delayMs: 1 },
+    ])
+    expect(
+      run
+        .events('script')
+        .slice(1)
+        .map((event) => event.nodes),
+    ).toEqual([['n1'], ['n3'], ['n1'], ['n3']])
+  })
+
+  test("a role is resolved after the instant's events and recorded in the trace", () => {
+    const run = runPuppets([
+      runOnNode(90, 'n1', sendCmd('n3', 'lead', [setRoleCmd('leader')])),
+      { atMs: 100, do: 'crash', node: '@leader' },
+    ])
+    expect(run.events('script').at(-1)).toMatchObject({ nodes: ['n3'], applied: true })
+    expect(run.node('n3').state.up).toBe('down')
+  })
+})

@@ -1,0 +1,115 @@
+import type { Micros } from './protocol.ts'
+import { MessageFlow } from './network.ts'
+import type { LinkFault, LinkParams } from './network.ts'
+import { getPlannedLink, type Plan, type PlannedNode } from './plan.ts'
+import { memoizeWeak } from '../../lib/memoize.ts'
+
+/** The mutable state of one directed link. */
+export interface LinkRuntime {
+  readonly params: LinkParams
+  fault: LinkFault | null
+  /** The latest arrival time so far. On a FIFO link, no later message arrives before it. */
+  lastArrival: Micros
+  /** On a link with limited bandwidth, the time when the last transmission ends. */
+  wireFreeAt: Micros
+  readonly flows: MessageFlow[]
+}
+
+export function getOrCreateFlow(
+  link: LinkRuntime,
+  type: string,
+  seed: number,
+  from: PlannedNode,
+  to: PlannedNode,
+): MessageFlow {
+  for (const flow of link.flows) if (flow.type === type) return flow
+  const flow = new MessageFlow(type, seed, from.hash, to.hash)
+  link.flows.push(flow)
+  return flow
+}
+
+/** A link's state in a checkpoint. Omits per-instant counters, as checkpoints fall between instants. */
+export interface LinkSnapshot {
+  readonly from: number
+  readonly to: number
+  readonly fault: LinkFault | null
+  readonly lastArrival: Micros
+  readonly wireFreeAt: Micros
+}
+
+/** Returns the cache of link parameters that all runs with the same nodes share. */
+const getParamsCache = memoizeWeak((_nodes: Plan['nodes']) => new Map<number, LinkParams>())
+const STRIDE = 4096
+
+/** All directed links of a simulation, each created on first use. */
+export class LinkTable {
+  private readonly plan: Plan
+  private readonly rows: LinkRuntime[][] = []
+  private readonly params: Map<number, LinkParams>
+
+  constructor(plan: Plan) {
+    this.plan = plan
+    this.params = getParamsCache(plan.nodes)
+  }
+
+  get(from: number, to: number, nodes: readonly { readonly planned: PlannedNode }[]): LinkRuntime {
+    const cached = this.rows[from]?.[to]
+    if (cached) return cached
+    const link: LinkRuntime = {
+      params: this.getParams(from, to, nodes),
+      fault: null,
+      lastArrival: 0,
+      wireFreeAt: 0,
+      flows: [],
+    }
+    const row = this.rows[from] ?? []
+    row[to] = link
+    this.rows[from] = row
+    return link
+  }
+
+  snapshot(): readonly LinkSnapshot[] {
+    const changed: LinkSnapshot[] = []
+    this.rows.forEach((row, from) =>
+      row.forEach(({ fault, lastArrival, wireFreeAt }, to) => {
+        if (fault || lastArrival > 0 || wireFreeAt > 0) changed.push({ from, to, fault, lastArrival, wireFreeAt })
+      }),
+    )
+    return changed
+  }
+
+  restore(snapshots: readonly LinkSnapshot[], nodes: readonly { readonly planned: PlannedNode }[]): void {
+    for (const { from, to, ...rest } of snapshots) Object.assign(this.get(from, to, nodes), rest)
+  }
+
+  listFaulty(): readonly { readonly from: number; readonly to: number; readonly fault: LinkFault }[] {
+    return this.snapshot().flatMap(({ from, to, fault }) => (fault ? [{ from, to, fault }] : []))
+  }
+
+  /** Clears the faults of the links that match `shouldHeal`. Returns true if any of them had a fault. */
+  heal(shouldHeal: (from: number, to: number) => boolean): boolean {
+    let healed = false
+    this.rows.forEach((row, from) =>
+      row.forEach((link, to) => {
+        if (link.fault && shouldHeal(from, to)) {
+          link.fault = null
+          healed = true
+        }
+      }),
+    )
+    return healed
+  }
+
+  private getParams(from: number, to: number, nodes: readonly { readonly planned: PlannedNode }[]): LinkParams {
+    const a = nodes[from]?.planned
+    const b = nodes[to]?.planned
+    if (!a || !b) throw new RangeError(`no link ${from} → ${to}`)
+    if (a !== this.plan.nodes[from] || b !== this.plan.nodes[to]) return getPlannedLink(this.plan, a, b)
+    const key = from * STRIDE + to
+    const cached = this.params.get(key)
+    if (cached) return cached
+    const params = getPlannedLink(this.plan, a, b)
+    this.params.set(key, params)
+    return params
+  }
+}

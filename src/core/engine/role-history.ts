@@ -1,0 +1,157 @@
+import { emptyChunkedList, chunkedPush, chunkedSlice, type ChunkedList } from './chunked-list.ts'
+import type { Reducer, Micros, NodeId, NodeState, Protocol, View } from './protocol.ts'
+import { memoizeWeak } from '../../lib/memoize.ts'
+import type { Moment, Timeline } from './timeline.ts'
+import { getHighestEpochLeader } from './latest-leader.ts'
+
+/** A change in a node's role, label, epoch or up/down state, as reported by `Protocol.view`. */
+export interface RoleChange extends Pick<View, 'kind' | 'label' | 'epoch'> {
+  readonly at: Micros
+  readonly step: number
+  /** The trace id of the event that caused the change, or -1 for the initial state. */
+  readonly event: number
+  readonly node: NodeId
+  readonly up: NodeState['up']
+}
+
+/** A reducer that records role changes. All narration, drawing and metrics about leaders use it. */
+export type RoleReducer = Reducer<ChunkedList<RoleChange>>
+
+/** Returns the role reducer that also sees label changes. Memoized, as timelines look it up by identity. */
+export const getRoleReducer: (protocol: Protocol) => RoleReducer = memoizeWeak(createRoleReducer)
+
+/** Returns a cheaper role reducer for batch runs. It ignores context changes and protocols without leaders. */
+export function createFastRoleReducer(protocol: Protocol): RoleReducer {
+  const roles = getRoleReducer(protocol)
+  return {
+    ...roles,
+    start(nodes, config) {
+      const changes = roles.start(nodes, config)
+      return hasLeaderRole(chunkedSlice(changes)) ? changes : emptyChunkedList()
+    },
+    step: (changes, event, before, after, config) =>
+      changes.length === 0 || (before.leaf === after.leaf && before.up === after.up)
+        ? changes
+        : roles.step(changes, event, before, after, config),
+  }
+}
+
+function createRoleReducer(protocol: Protocol): RoleReducer {
+  const viewOf = (node: NodeState): View =>
+    node.role === 'client' ? { kind: 'client', label: '' } : protocol.view(node)
+  const toChange = (
+    node: NodeState,
+    { kind, label, epoch }: View,
+    when: Pick<RoleChange, 'at' | 'step' | 'event'>,
+  ): RoleChange => ({
+    ...when,
+    node: node.id,
+    up: node.up,
+    kind,
+    label,
+    ...(epoch !== undefined && { epoch }),
+  })
+  return {
+    id: 'roles',
+    start: (nodes) =>
+      nodes.reduce(
+        (changes, node) => chunkedPush(changes, toChange(node, viewOf(node), { at: 0, step: 0, event: -1 })),
+        emptyChunkedList<RoleChange>(),
+      ),
+    step(changes, { at, step, traceId: event }, before, after) {
+      if (before === after) return changes
+      const view = viewOf(after)
+      const isUnchanged = before.up === after.up && isSameRole(viewOf(before), view)
+      return isUnchanged ? changes : chunkedPush(changes, toChange(after, view, { at, step, event }))
+    },
+  }
+}
+
+const isSameRole = (a: View, b: View): boolean => a.kind === b.kind && a.label === b.label && a.epoch === b.epoch
+
+/** Returns the role changes up to a moment, oldest first. The timeline must include the role reducer. */
+export function getRoleChanges(timeline: Timeline, { step }: Moment): readonly RoleChange[] {
+  const changes = chunkedSlice(timeline.reducerStateAt(getRoleReducer(timeline.plan.protocol), timeline.frontier))
+  return changes.slice(0, changes.findLastIndex((change) => change.step <= step) + 1)
+}
+
+/** Turns start times into consecutive intervals. Drops empty intervals and merges equal neighbours. */
+export function toIntervals<T extends { readonly from: Micros }>(
+  starts: readonly T[],
+  isEqual: (a: T, b: T) => boolean,
+): readonly (T & { readonly to: Micros })[] {
+  const merged: T[] = []
+  for (const start of starts) {
+    if (merged.at(-1)?.from === start.from) merged.pop()
+    const last = merged.at(-1)
+    if (!last || !isEqual(last, start)) merged.push(start)
+  }
+  return merged.map((start, i) => ({ ...start, to: merged[i + 1]?.from ?? Infinity }))
+}
+
+/** An interval in which the same set of servers consider themselves leader. */
+export interface LeadershipInterval {
+  readonly from: Micros
+  /** Infinity if the interval has not ended. */
+  readonly to: Micros
+  /** The leaders' ids, sorted. Paused and crashed servers are excluded. */
+  readonly leaders: readonly NodeId[]
+}
+
+/** Returns consecutive intervals, including leaderless ones. Empty if the protocol has no leaders. */
+export function getLeadershipIntervals(changes: readonly RoleChange[]): readonly LeadershipInterval[] {
+  if (!hasLeaderRole(changes)) return []
+  const leading = new Set<NodeId>()
+  const starts = changes.map(({ at, node, up, kind }) => {
+    if (up === 'up' && kind === 'leader') leading.add(node)
+    else leading.delete(node)
+    return { from: at, leaders: [...leading].toSorted() }
+  })
+  return toIntervals(starts, (a, b) => a.leaders.join() === b.leaders.join())
+}
+
+const hasLeaderRole = (changes: readonly RoleChange[]): boolean =>
+  changes.some(({ event, kind }) => event < 0 && kind !== 'other' && kind !== 'client')
+
+/** Returns the total time without a leader up to `at`. Startup counts only until the first leader exists. */
+export const getLeaderlessTime = (intervals: readonly LeadershipInterval[], at: Micros): Micros =>
+  intervals
+    .filter(({ from, to, leaders }, i) => leaders.length === 0 && from <= at && (i > 0 || to > at))
+    .reduce((sum, { from, to }) => sum + Math.min(to, at) - from, 0)
+
+/** An interval in which `epoch` is the highest epoch among the leaders that are not down. */
+export interface TermInterval {
+  readonly from: Micros
+  /** Infinity if the interval has not ended. */
+  readonly to: Micros
+  readonly epoch: number
+  /** The term as it appears in the leader's label, such as `T4`. */
+  readonly name: string
+}
+
+/** Yields each change with the leaders after it, including paused ones. The same map is mutated and reused. */
+export function* iterateLeaders(
+  changes: readonly RoleChange[],
+): Generator<readonly [RoleChange, ReadonlyMap<NodeId, RoleChange>], void> {
+  const leaders = new Map<NodeId, RoleChange>()
+  for (const change of changes) {
+    leaders.delete(change.node)
+    if (change.up !== 'down' && change.kind === 'leader') leaders.set(change.node, change)
+    yield [change, leaders]
+  }
+}
+
+/** Returns the terms that had a leader, oldest first. */
+export function getTermIntervals(changes: readonly RoleChange[]): readonly TermInterval[] {
+  const starts = Array.from(iterateLeaders(changes), ([{ at }, leaders]) => {
+    const latest = getHighestEpochLeader(leaders.values())
+    return {
+      from: at,
+      epoch: latest?.epoch,
+      name: /\w*\d+$/.exec(latest?.label ?? '')?.[0] ?? `${latest?.epoch}`,
+    }
+  })
+  return toIntervals(starts, (a, b) => a.epoch === b.epoch).filter(
+    (term): term is TermInterval => term.epoch !== undefined,
+  )
+}
