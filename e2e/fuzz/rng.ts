@@ -1,11 +1,11 @@
-import { drawsFrom } from '../../src/core/checkers/linearizability/testing/synthetic.ts'
+import { createMulberry32 } from '../../src/core/checkers/linearizability/testing/synthetic-histories.ts'
 
 /** The same throws for the same seed: what was found can be made again. */
 export class Dice {
   private readonly draw: () => number
 
   constructor(seed: number) {
-    this.draw = drawsFrom(seed)
+    this.draw = createMulberry32(seed)
   }
 
   /** From 0 up to, and not with, `sides`. */

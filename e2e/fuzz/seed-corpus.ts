@@ -1,5 +1,5 @@
 import { loadScenario, scenarioIds } from '../../src/content/scenario-registry.ts'
-import { historyOf } from '../../src/core/checkers/run-to-history.ts'
+import { buildRunHistory } from '../../src/core/checkers/run-to-history.ts'
 import type { Scenario } from '../../src/core/engine/scenario.ts'
 import { writeEdn } from '../../src/core/history-formats/write-edn.ts'
 import { writeJson } from '../../src/core/history-formats/write-json.ts'
@@ -116,7 +116,7 @@ async function recorded(id: string): Promise<readonly string[]> {
   const protocol = await protocolOf(scenario)
   const { timeline, plan } = Run.create({ ...scenario, endMs: Math.min(scenario.endMs, 6000) }, protocol)
   timeline.advanceTo(plan.endsAt)
-  const history = historyOf(timeline.worldAt(timeline.frontier).operations, protocol)
+  const history = buildRunHistory(timeline.worldAt(timeline.frontier).operations, protocol)
   return [writeEdn(history), writeJson(history, id), writeShiViz({ plan, trace: timeline.trace })]
 }
 

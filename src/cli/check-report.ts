@@ -1,14 +1,14 @@
-import { strongerThan } from '../core/checkers/isolation/levels.ts'
-import type { Initial } from '../core/checkers/history.ts'
-import { literalText } from '../core/checkers/literals.ts'
+import { getStrongerLevels } from '../core/checkers/isolation/levels.ts'
+import type { InitialValue } from '../core/checkers/history.ts'
+import { getEdnLiteralText } from '../core/checkers/edn-literals.ts'
 import type { Value } from '../core/engine/protocol.ts'
-import type { Judgement } from '../core/checkers/check-history.ts'
+import type { HistoryCheckResult } from '../core/checkers/check-history.ts'
 import type { NamedHistory } from '../core/history-formats/raw-history.ts'
 
 /** One history with what was found. */
 export interface Judged {
   readonly named: NamedHistory
-  readonly verdict: Judgement
+  readonly verdict: HistoryCheckResult
   readonly ms: number
 }
 
@@ -30,7 +30,7 @@ export function reportOf({ named, verdict, ms }: Judged) {
     ...('anomalies' in verdict && {
       anomalies: verdict.anomalies,
       rulesOut: verdict.rulesOut,
-      alsoRulesOut: strongerThan(verdict.rulesOut),
+      alsoRulesOut: getStrongerLevels(verdict.rulesOut),
     }),
   }
 }
@@ -38,12 +38,12 @@ export function reportOf({ named, verdict, ms }: Judged) {
 /** What stands beside it where there is only one: the order found, or the part that has none. */
 export function evidenceOf({ verdict }: Judged): object {
   const { holds: _, why: __, ...evidence } = verdict
-  const holdsIf: Initial | undefined = 'holdsIf' in verdict ? verdict.holdsIf : undefined
+  const holdsIf: InitialValue | undefined = 'holdsIf' in verdict ? verdict.holdsIf : undefined
   return { ...evidence, ...(holdsIf && holdsIf !== 'any' && { holdsIf: { value: jsonOf(holdsIf.value) } }) }
 }
 
 /** A value that JSON has no type for is written as `{"edn": ":a"}`. */
 function jsonOf(value: Value): unknown {
-  const edn = literalText(value)
+  const edn = getEdnLiteralText(value)
   return Array.isArray(value) ? value.map(jsonOf) : edn === undefined ? value : { edn }
 }

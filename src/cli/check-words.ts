@@ -1,10 +1,10 @@
-import type { Call, Initial } from '../core/checkers/history.ts'
-import { byKind } from '../core/checkers/isolation/anomalies.ts'
-import type { Isolation } from '../core/checkers/isolation/result.ts'
-import type { Judgement } from '../core/checkers/check-history.ts'
-import type { Refuted } from '../core/checkers/linearizability/result.ts'
-import { displayCall } from '../core/checkers/labels.ts'
-import { jsonText } from '../core/checkers/literals.ts'
+import type { Call, InitialValue } from '../core/checkers/history.ts'
+import { groupAnomaliesByType } from '../core/checkers/isolation/anomalies.ts'
+import type { IsolationResult } from '../core/checkers/isolation/result.ts'
+import type { HistoryCheckResult } from '../core/checkers/check-history.ts'
+import type { LinearizabilityViolation } from '../core/checkers/linearizability/result.ts'
+import { toDisplayCall } from '../core/checkers/history-labels.ts'
+import { toJsonWithEdn } from '../core/checkers/edn-literals.ts'
 import type { WorkloadResult } from '../core/checkers/maelstrom/result.ts'
 import { microsToMs } from '../core/engine/protocol.ts'
 import { callText } from '../view-model/scene/requests.ts'
@@ -89,14 +89,14 @@ export function storyOf({ named, verdict, ms }: Judged, isAll = false): readonly
 const noteLines = (notes: readonly string[] = []): readonly string[] => notes.map((note) => `Note: ${note}`)
 
 /** With the flag that tells the checker what it could not know. */
-function reason(verdict: Judgement): string {
+function reason(verdict: HistoryCheckResult): string {
   const { holdsIf, holdsAs } = { holdsIf: undefined, holdsAs: undefined, ...verdict }
   const flag = holdsIf ? `--initial ${initialText(holdsIf)}` : holdsAs && `--model ${holdsAs}`
   return flag === undefined ? verdict.why : verdict.why.replace(/\.$/, ` (${flag}).`)
 }
 
-const initialText = (initial: Initial): string =>
-  initial === 'any' ? 'any' : initial.value === null ? 'nil' : jsonText(initial.value)
+const initialText = (initial: InitialValue): string =>
+  initial === 'any' ? 'any' : initial.value === null ? 'nil' : toJsonWithEdn(initial.value)
 
 /** What the file does not say, so that it was chosen, and how to choose otherwise. */
 function assumptions({ history: { model, initial }, assumed }: NamedHistory): readonly string[] {
@@ -117,7 +117,7 @@ const leftOutText = ({ count, line, text }: LeftOut): string =>
 
 const LONGEST = 80
 
-function headline(verdict: Judgement): string {
+function headline(verdict: HistoryCheckResult): string {
   if (verdict.holds === null) return 'undecided'
   if ('rule' in verdict) return verdict.holds ? "valid by Maelstrom's rule" : "invalid by Maelstrom's rule"
   if ('anomalies' in verdict) return countText(verdict.anomalies.length)
@@ -130,7 +130,11 @@ const countText = (count: number): string =>
 /** Of a long order only the end matters. */
 const rowsMax = 20
 
-function refutation({ culprit, part, order, places }: Refuted, named: NamedHistory, isAll: boolean): readonly string[] {
+function refutation(
+  { culprit, part, order, places }: LinearizabilityViolation,
+  named: NamedHistory,
+  isAll: boolean,
+): readonly string[] {
   const most = isAll ? Infinity : rowsMax
   const calls = new Map(named.history.calls.map((call) => [call.id, call]))
   const rows = (ids: readonly string[]) =>
@@ -167,8 +171,8 @@ function offenders({ operations }: WorkloadResult, named: NamedHistory, isAll: b
 }
 
 /** Of each kind the first, and how many there are. */
-function anomalies({ anomalies: found }: Isolation, named: NamedHistory, isAll: boolean): readonly string[] {
-  const kinds = isAll ? found.map((each) => [each]) : byKind(found)
+function anomalies({ anomalies: found }: IsolationResult, named: NamedHistory, isAll: boolean): readonly string[] {
+  const kinds = isAll ? found.map((each) => [each]) : groupAnomaliesByType(found)
   const shown = kinds.flatMap(([first]) => first ?? [])
   const concerned = new Set(shown.flatMap(({ transactions }) => transactions))
   const calls = named.history.calls.filter(({ id }) => concerned.has(id))
@@ -205,4 +209,4 @@ function spanOf({ id, when, location = when }: Call, { lines }: NamedHistory): s
 
 /** `read x → 3`, `x = 4`, `append 2 to x (unknown)`. */
 const textOf = (call: Call): string =>
-  `${callText(displayCall(call))}${call.outcome === 'ok' ? '' : ` (${call.outcome})`}`
+  `${callText(toDisplayCall(call))}${call.outcome === 'ok' ? '' : ` (${call.outcome})`}`

@@ -1,4 +1,4 @@
-import { judgeRuns, type Judged } from '../core/checkers/expectations.ts'
+import { checkBatchExpectations, type ExpectationResult } from '../core/checkers/expectations.ts'
 import type { Verdict } from '../core/checkers/verdict.ts'
 import type { Protocol } from '../core/engine/protocol.ts'
 import type { Scenario } from '../core/engine/scenario.ts'
@@ -192,7 +192,11 @@ function warn({ shared, protocol }: Subject, run: Finished): void {
 }
 
 /** The required checks are the expected ones and those in `checks.also`. In a run without expectations, all checks are required. */
-function statusOf(judged: readonly Judged[], verdicts: readonly Verdict[], { checks }: Scenario): ExitStatus {
+function statusOf(
+  judged: readonly ExpectationResult[],
+  verdicts: readonly Verdict[],
+  { checks }: Scenario,
+): ExitStatus {
   const unmet = judged.filter(({ met }) => !met)
   if (unmet.length > 0) return unmet.every(({ isUndecided }) => isUndecided) ? 3 : 1
   const isRequired = (check: string) => judged.length === 0 || checks?.also?.includes(check) === true
@@ -205,7 +209,11 @@ function tally(
   protocol: Protocol,
   runs: number,
   budget: RunBudget,
-): { readonly tally: BatchTotals; readonly judged: readonly Judged[]; readonly lacking: readonly Verdict[] } {
+): {
+  readonly tally: BatchTotals
+  readonly judged: readonly ExpectationResult[]
+  readonly lacking: readonly Verdict[]
+} {
   const results = Array.from({ length: runs }, (_, i) => {
     const run = finish(scenario, protocol, scenario.seed + i, budget)
     const { verdicts, measures } = run
@@ -216,7 +224,7 @@ function tally(
       namesOf(protocol, scenario),
       results.map(({ outcome }) => outcome),
     ),
-    judged: judgeRuns(scenario.expect, results),
+    judged: checkBatchExpectations(scenario.expect, results),
     lacking: results.flatMap(({ verdicts }) => verdicts.filter(({ lacksData }) => lacksData)),
   }
 }

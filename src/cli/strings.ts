@@ -1,4 +1,4 @@
-import type { Judged } from '../core/checkers/expectations.ts'
+import type { ExpectationResult } from '../core/checkers/expectations.ts'
 import type { Verdict } from '../core/checkers/verdict.ts'
 import type { Plan } from '../core/engine/plan.ts'
 import type { TraceEvent } from '../core/engine/trace.ts'
@@ -82,7 +82,7 @@ export const talesOf = ({ runs, verdicts, measures, notYet = {} }: BatchTotals):
 export const undecidedOf = (verdicts: readonly Verdict[]): readonly string[] =>
   section('Undecided', [...new Map(verdicts.toReversed().map(({ check, why }) => [check, why]))].toReversed())
 
-export const expectationsOf = (judged: readonly Judged[]): readonly string[] =>
+export const expectationsOf = (judged: readonly ExpectationResult[]): readonly string[] =>
   section(
     'Expected',
     judged.map(({ met, isUndecided, why }) => [mark(isUndecided ? null : met), why]),

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { getNodeCollections } from '../core/engine/testing/collection-items.ts'
 import { loadProtocol, protocolIds } from './protocol-registry.ts'
-import { suiteOf } from '../core/checkers/suite.ts'
+import { createCheckerSuite } from '../core/checkers/checker-suite.ts'
 import type { NodeState, Protocol } from '../core/engine/protocol.ts'
 import { createPlan } from '../core/engine/plan.ts'
 import type { Plan } from '../core/engine/plan.ts'
@@ -53,7 +53,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
 
   it.each([1, 2])('seed %i: checkpoint and replay give what a straight run gives', (seed) => {
     const plan = createPlan(storm(protocol, seed), protocol)
-    const { folds } = suiteOf(protocol)
+    const { reducers: folds } = createCheckerSuite(protocol)
     const timeline = new Timeline(plan, folds)
     timeline.advanceTo(plan.endsAt)
     for (const share of [0.9, 0.15, 0.6, 0.61, 0.3]) {

@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest'
 import { loadScenario, scenarioIds } from './scenario-registry.ts'
 import { loadDefaultScenario } from './default-scenario.ts'
 import { filesById, loadProtocol } from './protocol-registry.ts'
-import { judgeRuns } from '../core/checkers/expectations.ts'
+import { checkBatchExpectations } from '../core/checkers/expectations.ts'
 import { playDone } from '../runtime/exercise-grading/grade.ts'
 import type { Protocol } from '../core/engine/protocol.ts'
 import { createPlan } from '../core/engine/plan.ts'
@@ -107,7 +107,7 @@ describe.each(runs)('%s', (_name, { scenario, protocol }) => {
     const judged = expected.flatMap((each) => {
       const seeds = someOf(each.over?.seeds ?? 0, scenario.seed)
       const results = seeds.map((seed) => finish(scenario, protocol, seed))
-      return judgeRuns([ofSome(each, results)], results)
+      return checkBatchExpectations([ofSome(each, results)], results)
     })
     expect(judged.filter(({ met }) => !met)).toEqual([])
   })

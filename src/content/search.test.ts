@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from './scenario-registry.ts'
-import { effortOf, isFault } from '../core/checkers/learner-changes.ts'
+import { countChanges, startsFault } from '../core/checkers/learner-changes.ts'
 import type { Protocol } from '../core/engine/protocol.ts'
 import { applyVariant } from '../core/engine/parse-scenario.ts'
 import type { Scenario } from '../core/engine/scenario.ts'
@@ -90,7 +90,7 @@ function record(
     protocol,
   )
   const also = (scenario.rulesOff ?? []).filter((id) => id !== rule).join(', ')
-  const { faults } = effortOf(scenario, { ...scenario, script: [] })
+  const { faults } = countChanges(scenario, { ...scenario, script: [] })
   const cells = [
     protocol.id,
     rule,
@@ -123,7 +123,7 @@ describe.runIf(isAll)('searched anew', { timeout: 3_600_000 }, () => {
     )
     const missed: string[] = []
     for (const scenario of told) {
-      const calm = { ...scenario, script: scenario.script.filter((line) => !isFault(line)) }
+      const calm = { ...scenario, script: scenario.script.filter((line) => !startsFault(line)) }
       const quest = { scenario: calm, suspect: withoutRule(scenario.rulesOff?.[0] ?? '') }
       const timed = race(quest, await loadProtocol(scenario.protocol), [], 5)
       console.log(scenario.id, timed ? `${timed.found.check} after ${timed.seconds.toFixed(1)} s` : 'not within 5 s')
@@ -136,7 +136,7 @@ describe.runIf(isAll)('searched anew', { timeout: 3_600_000 }, () => {
     '$id: no way to its goal has fewer faults than its solution',
     async (told) => {
       const { reached: goal = { expect: [] }, solution = [] } = told.lesson ?? {}
-      const par = effortOf({ ...told, script: solution }, told).faults
+      const par = countChanges({ ...told, script: solution }, told).faults
       if (par === 0) return
       const seed = Number(process.env['FIRST_SEED'] ?? 0)
       const { found: way } = findSimplestSolution(

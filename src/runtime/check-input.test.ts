@@ -23,7 +23,7 @@ test('what is played on out of sight after the end keeps to a budget, however lo
   const scenario = await loadScenario('E1')
   const run = Run.create({ ...scenario, pace: 3_600_000 }, await loadProtocol(scenario.protocol))
   run.timeline.advanceTo(run.plan.endsAt)
-  const mended = run.factsAt(run.timeline.frontier).mended?.()
+  const mended = run.factsAt(run.timeline.frontier).afterRecovery?.()
   expect(mended?.at).toBeLessThan(mended?.endsAt ?? 0)
   expect(mended?.messagesSent).toBeLessThan(inputLimits.recoveryNodeSteps)
 })

@@ -1,7 +1,7 @@
 import type { CheckInput } from '../core/checkers/checker.ts'
 import { whyNotQuiescent } from '../core/checkers/quiescence.ts'
-import type { Suite } from '../core/checkers/suite.ts'
-import { writeFates } from '../core/checkers/write-status.ts'
+import type { CheckerSuite } from '../core/checkers/checker-suite.ts'
+import { getWriteDurability } from '../core/checkers/write-status.ts'
 import { inputLimits } from '../core/engine/input-limits.ts'
 import { msToMicros, microsToMs, type Reducer, type Micros, type NodeId } from '../core/engine/protocol.ts'
 import { getExtendedEnd } from '../core/engine/extend-run.ts'
@@ -24,9 +24,9 @@ export function factsOf(plan: Plan, world: World, recall: <H>(fold: Reducer<H>) 
     plan,
     at,
     endsAt: plan.endsAt,
-    quiet: plan.quietUs,
+    quietUs: plan.quietUs,
     config: world.config,
-    dividedAt: divided,
+    partitionedAt: divided,
     hasActiveFault:
       divided !== undefined ||
       servers.some(({ up }) => up !== 'up') ||
@@ -35,14 +35,14 @@ export function factsOf(plan: Plan, world: World, recall: <H>(fold: Reducer<H>) 
     operations,
     messagesSent,
     bytesSent,
-    underWay: [
+    inFlight: [
       ...flights.flatMap(({ messageId: birth, message }) => (keeps(birth.to) ? [message] : [])),
       ...nodes.flatMap(({ state: now, inbox }) => (keeps(now.id) ? inbox : [])),
     ],
     timers: nodes.flatMap(({ state: now, timers }) =>
       keeps(now.id) ? timers.map(({ startedAt, dueAt }) => ({ node: now.id, startedAt, dueAt })) : [],
     ),
-    recall,
+    stateOf: recall,
   }
 }
 
@@ -58,10 +58,10 @@ function dividedAt({ nodes, links, sides, partitionedAt }: World, counts: (id: N
 }
 
 /** The facts at the end of a run that was played to it. */
-export function factsAtEnd(plan: Plan, suite: Suite, simulation: Simulation): CheckInput {
+export function factsAtEnd(plan: Plan, suite: CheckerSuite, simulation: Simulation): CheckInput {
   return {
     ...factsOf(plan, simulation.world(), (fold) => simulation.getReducerState(fold)),
-    mended: () => checkInputAfterRecovery(plan, suite, simulation.snapshot(), plan.endsAt),
+    afterRecovery: () => checkInputAfterRecovery(plan, suite, simulation.snapshot(), plan.endsAt),
   }
 }
 
@@ -88,7 +88,7 @@ function slowestIn({ timers }: CheckInput, { inFlight: flights }: World): Micros
  */
 export function checkInputAfterRecovery(
   plan: Plan,
-  { folds, discards }: Suite,
+  { reducers: folds, copyChanges: discards }: CheckerSuite,
   from: SimulationSnapshot,
   over: Micros,
 ): CheckInput {
@@ -110,10 +110,13 @@ export function checkInputAfterRecovery(
     const world = simulation.world()
     const facts = factsOf(now, world, (fold) => simulation.getReducerState(fold))
     if (isSpent || turns === 1) return facts
-    const changes = facts.recall(discards)
+    const changes = facts.stateOf(discards)
     const settlesAt = Math.max(endsAt, changes.changedAt) + ROUNDS * slowestIn(facts, world)
     const isWaiting =
-      settlesAt > next && [...writeFates(facts, discards).values()].some(({ copies, of }) => copies > 0 && copies < of)
+      settlesAt > next &&
+      [...getWriteDurability(facts, discards).values()].some(
+        ({ copies, targetCopies: of }) => copies > 0 && copies < of,
+      )
     if (isWaiting) return playOn(next, turns - 1, settlesAt)
     return whyNotQuiescent(facts, changes) === undefined ? facts : playOn(next, turns - 1)
   }

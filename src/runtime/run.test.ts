@@ -102,6 +102,6 @@ describe('the fates of writes', () => {
   it('counts copies on servers, not on clients', () => {
     const run = create()
     run.timeline.advanceTo(run.plan.endsAt)
-    expect([...run.fatesAt(run.timeline.frontier).values()].map(({ of }) => of)).toContain(3)
+    expect([...run.fatesAt(run.timeline.frontier).values()].map(({ targetCopies: of }) => of)).toContain(3)
   })
 })

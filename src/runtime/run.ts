@@ -1,7 +1,7 @@
 import type { CheckInput } from '../core/checkers/checker.ts'
-import type { WriteFates } from '../core/checkers/write-status.ts'
-import { asking, suiteOf } from '../core/checkers/suite.ts'
-import type { Suite } from '../core/checkers/suite.ts'
+import type { DurabilityByWrite } from '../core/checkers/write-status.ts'
+import { getScenarioSuite, createCheckerSuite } from '../core/checkers/checker-suite.ts'
+import type { CheckerSuite } from '../core/checkers/checker-suite.ts'
 import type { RunBudget } from '../core/engine/budget.ts'
 import { microsToMs } from '../core/engine/protocol.ts'
 import type { Micros, Protocol } from '../core/engine/protocol.ts'
@@ -22,7 +22,7 @@ import { factsOf, checkInputAfterRecovery } from './check-input.ts'
  */
 export class Run {
   readonly timeline: Timeline
-  readonly suite: Suite
+  readonly suite: CheckerSuite
   /** Where it had ended before it was played on: what was said there was said of a run that is over. */
   private readonly ends: readonly Micros[]
   private readonly ended = new Map<Micros, CheckInput>()
@@ -30,7 +30,7 @@ export class Run {
   /** Kept so that an interrupted `extend` continues when it is called again. */
   private extended: Run | undefined
 
-  private constructor(timeline: Timeline, suite: Suite) {
+  private constructor(timeline: Timeline, suite: CheckerSuite) {
     this.timeline = timeline
     this.suite = suite
     this.ends = getPreviousEnds(timeline.plan)
@@ -42,8 +42,8 @@ export class Run {
    */
   static create(scenario: Scenario, protocol: Protocol, told?: Scenario, budget?: RunBudget): Run {
     const plan = createPlan(scenario, protocol, told, budget)
-    const suite = asking(suiteOf(protocol, getRoleReducer(protocol)), plan.scenario)
-    return new Run(new Timeline(plan, suite.folds), suite)
+    const suite = getScenarioSuite(createCheckerSuite(protocol, getRoleReducer(protocol)), plan.scenario)
+    return new Run(new Timeline(plan, suite.reducers), suite)
   }
 
   /** Creates a run of another scenario with the protocol and the budget of this run. Throws as `create` does. */
@@ -56,9 +56,9 @@ export class Run {
   }
 
   /** By the operation's id; of none, where that cannot be told: the checks that need it say why. */
-  fatesAt(moment: Moment): WriteFates {
+  fatesAt(moment: Moment): DurabilityByWrite {
     try {
-      return this.suite.fates(this.factsAt(moment))
+      return this.suite.durability(this.factsAt(moment))
     } catch {
       return new Map()
     }
@@ -116,9 +116,9 @@ export class Run {
     return {
       ...facts,
       endsAt,
-      earlier,
-      mended: () => checkInputAfterRecovery(plan, this.suite, timeline.snapshotAt(moment), endsAt),
-      ...(last !== undefined && { ended: this.endedAt(last) }),
+      inputAt: earlier,
+      afterRecovery: () => checkInputAfterRecovery(plan, this.suite, timeline.snapshotAt(moment), endsAt),
+      ...(last !== undefined && { atPlannedEnd: this.endedAt(last) }),
     }
   }
 

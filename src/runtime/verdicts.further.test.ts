@@ -303,7 +303,7 @@ describe('what happens in the end', () => {
   test('is not owed by servers that an act has parted, nor is it said to be kept', () => {
     const told = Run.create(splitVotes, raft)
     const run = told.act(momentAt(told.timeline, 500_000), apart(0, ['n1'], ['n2'], ['n3']))
-    expect(saidAt(run, run.plan.endsAt)).toMatchObject({ holds: null, isUntested: true })
+    expect(saidAt(run, run.plan.endsAt)).toMatchObject({ holds: null, isVacuous: true })
   })
 })
 
@@ -349,7 +349,7 @@ describe('a program in a scenario', () => {
   test('a check that can read its data but has nothing to check is untested', async () => {
     const idle = program("state = { log: [], done: 0 }; holds('log', 'done')", {})
     const verdict = await verdictOf('sure-entries-agree', idle)
-    expect([verdict?.isUntested, verdict?.lacksData]).toEqual([true, undefined])
+    expect([verdict?.isVacuous, verdict?.lacksData]).toEqual([true, undefined])
   })
 
   test('enough-answered checks the operation that the program serves', async () => {

@@ -18,7 +18,7 @@ async function playedOn(...later: readonly Intervention[]): Promise<(ms: number)
   return (ms) => {
     const moment = run.timeline.momentAt(msToMicros(ms))
     const verdict = verdictsAt(run, moment).find(({ check }) => check === 'acked-writes-survive')
-    return [verdict?.holds, verdict?.at, verdict?.brokeAt, measureAt(run, moment, 'ackedLost')]
+    return [verdict?.holds, verdict?.at, verdict?.violatedAt, measureAt(run, moment, 'ackedLost')]
   }
 }
 

@@ -26,7 +26,7 @@ function said(run: Run, second = run.plan.endsAt / 1_000_000): (check: string) =
 test('Out of date and in charge: what can break before the end is not said to be decided there', async () => {
   const check = 'acked-writes-survive'
   expect((await saidIn('E5', 7.9))(check)?.why).toBe('Until the end, at 19000 ms, it can still break.')
-  expect((await saidIn('E5', 14.31))(check)).toMatchObject({ holds: false, brokeAt: 14_300_000 })
+  expect((await saidIn('E5', 14.31))(check)).toMatchObject({ holds: false, violatedAt: 14_300_000 })
 })
 
 test('One writer at a time is promised only where a server may write without the others', async () => {
@@ -42,14 +42,14 @@ test('Copies are lives: what was there at first is not called nothing', async ()
 })
 
 test('Any two of five: where nobody reads, nothing has shown that all was written', async () => {
-  expect((await saidIn('G4'))('no-ghosts')).toMatchObject({ holds: null, isUntested: true })
+  expect((await saidIn('G4'))('no-ghosts')).toMatchObject({ holds: null, isVacuous: true })
 })
 
 test('Yesterday’s map: who only writes, or only reads, has not read their own writes', async () => {
   const check = await saidIn('K5')
   expect(check('read-your-writes')).toMatchObject({
     holds: null,
-    isUntested: true,
+    isVacuous: true,
     why: 'Nobody has read where a write of their own had been acknowledged.',
   })
   expect(check('monotonic-reads')?.why).toBe('Nobody has read the same thing twice.')

@@ -71,7 +71,7 @@ describe('what is said of a run', () => {
     const run = create({}, { ...counterProtocol, operations })
     run.timeline.advanceTo(run.plan.endsAt)
     const untestedAt = (ms: number) =>
-      verdictsAt(run, run.timeline.momentAt(msToMicros(ms))).filter(({ isUntested }) => isUntested)
+      verdictsAt(run, run.timeline.momentAt(msToMicros(ms))).filter(({ isVacuous: isUntested }) => isUntested)
     expect(untestedAt(0).map(({ check }) => check)).toEqual(
       expect.arrayContaining(['no-duplicate-effects', 'no-ghosts', 'linearizable', 'monotonic-reads']),
     )

@@ -1,13 +1,19 @@
-import { judgeSafely, whyNotJudged, type Checker, type CheckInput, type Finding } from '../core/checkers/checker.ts'
-import { judgeRun } from '../core/checkers/expectations.ts'
-import type { Judged, Result } from '../core/checkers/expectations.ts'
-import { historyOf } from '../core/checkers/run-to-history.ts'
+import {
+  checkSafely,
+  describeCheckerError,
+  type Checker,
+  type CheckInput,
+  type Finding,
+} from '../core/checkers/checker.ts'
+import { checkRunExpectations } from '../core/checkers/expectations.ts'
+import type { ExpectationResult, RunResult } from '../core/checkers/expectations.ts'
+import { buildRunHistory } from '../core/checkers/run-to-history.ts'
 import type { History } from '../core/checkers/history.ts'
-import { judgesOf } from '../core/checkers/checker-set.ts'
+import { createCheckerSet } from '../core/checkers/checker-set.ts'
 import type { CheckerSet } from '../core/checkers/checker-set.ts'
-import type { Linearizability } from '../core/checkers/linearizability/result.ts'
-import { asking, suiteOf } from '../core/checkers/suite.ts'
-import type { Suite } from '../core/checkers/suite.ts'
+import type { LinearizabilityResult } from '../core/checkers/linearizability/result.ts'
+import { getScenarioSuite, createCheckerSuite } from '../core/checkers/checker-suite.ts'
+import type { CheckerSuite } from '../core/checkers/checker-suite.ts'
 import type { Verdict } from '../core/checkers/verdict.ts'
 import type { Protocol } from '../core/engine/protocol.ts'
 import { formatChoices, ScenarioError, formatValue } from '../core/engine/errors.ts'
@@ -23,7 +29,7 @@ import type { Run } from './run.ts'
 import { headlessBudget } from '../core/engine/budget.ts'
 
 /** Kept with the suite: what has been judged up to one moment need not be judged anew for the next. */
-const judges = memoizeWeak(judgesOf)
+const judges = memoizeWeak(createCheckerSet)
 
 /** What is said of a run up to one moment. */
 export function verdictsAt(run: Run, moment: Moment): readonly Verdict[] {
@@ -31,8 +37,8 @@ export function verdictsAt(run: Run, moment: Moment): readonly Verdict[] {
 }
 
 /** Several views ask the same of one moment. */
-const saidOf = memoizeWeak((facts: CheckInput, suite: Suite): readonly Verdict[] => {
-  const { ended } = facts
+const saidOf = memoizeWeak((facts: CheckInput, suite: CheckerSuite): readonly Verdict[] => {
+  const { atPlannedEnd: ended } = facts
   const verdicts = verdictsOf(concerned(judges(suite), facts), facts)
   return ended && isIdleSince(ended, facts, suite) ? stillSo(verdicts, saidOf(ended, suite)) : verdicts
 })
@@ -40,11 +46,11 @@ const saidOf = memoizeWeak((facts: CheckInput, suite: Suite): readonly Verdict[]
 /** The verdicts of the checks for which `isAsked` returns true. */
 export function askedVerdicts(
   facts: CheckInput,
-  suite: Suite,
+  suite: CheckerSuite,
   isAsked: (check: string) => boolean,
 ): readonly Verdict[] {
   const known = judges(suite)
-  const asked = { ...known, checks: known.checks.filter(({ id }) => isAsked(id)), gauges: [] }
+  const asked = { ...known, checkers: known.checkers.filter(({ id }) => isAsked(id)), metrics: [] }
   // A write at risk is no violation, so an active fault is no reason to simulate the recovery here.
   const input = { ...facts, hasActiveFault: false }
   return verdictsOf(concerned(asked, input), input)
@@ -59,14 +65,14 @@ const stillSo = (verdicts: readonly Verdict[], before: readonly Verdict[]): read
   })
 
 /** Nobody has asked or been told anything, and no server has other copies. */
-const isIdleSince = (ended: CheckInput, facts: CheckInput, { discards }: Suite): boolean =>
-  facts.recall(discards).changedAt <= ended.at &&
+const isIdleSince = (ended: CheckInput, facts: CheckInput, { copyChanges: discards }: CheckerSuite): boolean =>
+  facts.stateOf(discards).changedAt <= ended.at &&
   facts.operations.length === ended.operations.length &&
   openIn(facts) === openIn(ended)
 
 const openIn = ({ operations }: CheckInput): number => operations.filter(({ outcome }) => outcome === 'open').length
 
-export function measuresAt(run: Run, moment: Moment): Result['measures'] {
+export function measuresAt(run: Run, moment: Moment): RunResult['measures'] {
   const facts = run.factsAt(moment)
   return measuresOf(concerned(judges(run.suite), facts), facts)
 }
@@ -79,7 +85,7 @@ interface Asked {
 
 /** One of them; null also where there is no such measure. `op`, `client`: as if nothing else, or nobody else, had asked. */
 export function measureAt(run: Run, moment: Moment, id: string, { op, client }: Asked = {}): number | null {
-  const gauge = judges(run.suite).gauges.find((each) => each.id === id)
+  const gauge = judges(run.suite).metrics.find((each) => each.id === id)
   const facts = run.factsAt(moment)
   if (!gauge) return null
   if (op === undefined && client === undefined) return readOf(gauge, facts)
@@ -90,10 +96,10 @@ export function measureAt(run: Run, moment: Moment, id: string, { op, client }: 
 }
 
 /** Nobody is told that ids are in order where there are no rows. Many runs are tallied by all that can be said of any. */
-function concerned({ checks, gauges, ...rest }: CheckerSet, facts: CheckInput): CheckerSet {
-  const isSaid = ({ concerns }: Pick<CheckerSet['gauges'][number], 'concerns'>): boolean =>
+function concerned({ checkers: checks, metrics: gauges, ...rest }: CheckerSet, facts: CheckInput): CheckerSet {
+  const isSaid = ({ appliesTo: concerns }: Pick<CheckerSet['metrics'][number], 'appliesTo'>): boolean =>
     concerns === undefined || concerns(facts)
-  return { ...rest, checks: checks.filter(isSaid), gauges: gauges.filter(isSaid) }
+  return { ...rest, checkers: checks.filter(isSaid), metrics: gauges.filter(isSaid) }
 }
 
 /**
@@ -102,27 +108,27 @@ function concerned({ checks, gauges, ...rest }: CheckerSet, facts: CheckInput): 
  */
 export function getExportedHistory(run: Run, faults: History['faults']): History {
   const facts = run.factsAt(run.timeline.frontier)
-  const history = historyOf(facts.operations, facts.protocol, faults)
-  return facts.recall(run.suite.given).length > 0 ? { ...history, initial: 'any' } : history
+  const history = buildRunHistory(facts.operations, facts.protocol, faults)
+  return facts.stateOf(run.suite.initialData).length > 0 ? { ...history, initial: 'any' } : history
 }
 
 /** What the clients had seen at a moment, and in which order it can be explained, or why in none. */
 export function linearizationAt(
   run: Run,
   moment: Moment,
-): { readonly history: History; readonly result: Linearizability } {
+): { readonly history: History; readonly result: LinearizabilityResult } {
   const facts = run.factsAt(moment)
   return {
-    history: historyOf(facts.operations, facts.protocol),
+    history: buildRunHistory(facts.operations, facts.protocol),
     result: orElse(
-      () => judges(run.suite).linearized(facts),
-      (error) => ({ holds: null, why: whyNotJudged(error) }),
+      () => judges(run.suite).linearizability(facts),
+      (error) => ({ holds: null, why: describeCheckerError(error) }),
     ),
   }
 }
 
 /** A run from its beginning to its end, without a record of what lies between. */
-export interface Finished extends Result {
+export interface Finished extends RunResult {
   readonly plan: Plan
   readonly world: World
   /** The measures that the end has cut off, by id, each with the least that it can come to. */
@@ -131,7 +137,7 @@ export interface Finished extends Result {
   readonly events: number
   readonly checksum: string
   /** The scenario's own expectations, except those about many seeds. */
-  readonly judged: readonly Judged[]
+  readonly judged: readonly ExpectationResult[]
 }
 
 /** Many seeds are played of one scenario: it is read once. */
@@ -154,8 +160,8 @@ export function finish(
   budget = headlessBudget,
 ): Finished {
   const plan = { ...withSeed(planOf(scenario, protocol), seed), budget }
-  const suite = asking(suiteOf(protocol), plan.scenario)
-  const simulation = new Simulation(plan, { reducers: suite.folds })
+  const suite = getScenarioSuite(createCheckerSuite(protocol), plan.scenario)
+  const simulation = new Simulation(plan, { reducers: suite.reducers })
   simulation.runTo(plan.endsAt)
   const world = simulation.world()
   const facts = factsAtEnd(plan, suite, simulation)
@@ -168,7 +174,7 @@ export function finish(
     notYet: notYetOf(known, facts),
     events: simulation.steps,
     checksum: simulation.checksum(),
-    judged: judgeRun(plan.scenario.expect, result),
+    judged: checkRunExpectations(plan.scenario.expect, result),
   }
 }
 
@@ -186,19 +192,21 @@ export type Price =
 export function priceOf(
   { price }: Pick<Variant, 'price'>,
   protocol: Protocol,
-  broken: Result['measures'],
-  fixed: Result['measures'],
+  broken: RunResult['measures'],
+  fixed: RunResult['measures'],
 ): Price | undefined {
   if (price === undefined || 'words' in price) return price
   const { measure: name } = price
-  const unit = judgesOf(suiteOf(protocol)).gauges.find(({ id }) => id === name)?.unit ?? ''
+  const unit = createCheckerSet(createCheckerSuite(protocol)).metrics.find(({ id }) => id === name)?.unit ?? ''
   return { name, unit, broken: broken[name] ?? null, fixed: fixed[name] ?? null }
 }
 
 /** What is asked for, what is expected, and what a fix costs must be something that is checked or measured: otherwise throws a `ScenarioError`. */
 export function refuseUnknownNames(scenario: Scenario, protocol: Protocol): void {
   const { expect, lesson, variants = [] } = scenario
-  const { checks, gauges } = judgesOf(asking(suiteOf(protocol), scenario))
+  const { checkers: checks, metrics: gauges } = createCheckerSet(
+    getScenarioSuite(createCheckerSuite(protocol), scenario),
+  )
   const oneOfThese = (name: string, names: readonly string[], path: string): void => {
     if (!names.includes(name)) throw new ScenarioError(path, formatValue(name), formatChoices(names))
   }
@@ -224,28 +232,28 @@ export function refuseUnknownNames(scenario: Scenario, protocol: Protocol): void
 }
 
 /** A check that throws says so in its own line, and a measure measures nothing: the others go on. */
-const verdictsOf = ({ checks }: CheckerSet, facts: CheckInput): readonly Verdict[] =>
-  checks.map((check) => judgeSafely(check, () => judged(check, facts)))
+const verdictsOf = ({ checkers: checks }: CheckerSet, facts: CheckInput): readonly Verdict[] =>
+  checks.map((check) => checkSafely(check, () => judged(check, facts)))
 
 /** What nothing could have broken has not been kept either. */
 function judged(check: Checker, facts: CheckInput): Finding {
-  const verdict = check.judge(facts)
-  const why = verdict.holds === false || verdict.lacksData ? undefined : check.whyUntested?.(facts)
-  return why === undefined ? verdict : { ...verdict, holds: null, isUntested: true, why }
+  const verdict = check.check(facts)
+  const why = verdict.holds === false || verdict.lacksData ? undefined : check.whyVacuous?.(facts)
+  return why === undefined ? verdict : { ...verdict, holds: null, isVacuous: true, why }
 }
 
-const measuresOf = ({ gauges }: CheckerSet, facts: CheckInput): Result['measures'] =>
+const measuresOf = ({ metrics: gauges }: CheckerSet, facts: CheckInput): RunResult['measures'] =>
   Object.fromEntries(gauges.map((gauge) => [gauge.id, readOf(gauge, facts)]))
 
-const notYetOf = ({ gauges }: CheckerSet, facts: CheckInput): Finished['notYet'] =>
+const notYetOf = ({ metrics: gauges }: CheckerSet, facts: CheckInput): Finished['notYet'] =>
   Object.fromEntries(
-    gauges.flatMap(({ id, soFar }) => {
+    gauges.flatMap(({ id, lowerBound: soFar }) => {
       const least = soFar ? readOf({ read: soFar }, facts) : null
       return least === null ? [] : [[id, least]]
     }),
   )
 
-const readOf = (gauge: Pick<CheckerSet['gauges'][number], 'read'>, facts: CheckInput): number | null =>
+const readOf = (gauge: Pick<CheckerSet['metrics'][number], 'read'>, facts: CheckInput): number | null =>
   orElse(
     () => gauge.read(facts),
     () => null,

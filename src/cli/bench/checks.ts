@@ -1,14 +1,14 @@
 import type { History } from '../../core/checkers/history.ts'
 import { checkIsolation } from '../../core/checkers/isolation/check.ts'
-import { play } from '../../core/checkers/isolation/testing/stores.ts'
-import { judgeLinearizable } from '../../core/checkers/linearizability/check.ts'
+import { runTxnWorkload } from '../../core/checkers/isolation/testing/reference-stores.ts'
+import { checkLinearizability } from '../../core/checkers/linearizability/check.ts'
 import {
-  drawsFrom,
-  repeatingText,
-  smallRegister,
-  synthetic,
-  uniqueRegister,
-} from '../../core/checkers/linearizability/testing/synthetic.ts'
+  createMulberry32,
+  repeatingTextWorkload,
+  smallRegisterWorkload,
+  generateLinearizableHistory,
+  uniqueRegisterWorkload,
+} from '../../core/checkers/linearizability/testing/synthetic-histories.ts'
 import { readHistories } from '../../core/history-formats/read.ts'
 import { hasTestData, readTestData, testDataTitle } from '../../testing/test-data.ts'
 import { seconds } from './clock.ts'
@@ -33,13 +33,18 @@ export function* checkRows(): Generator<Row> {
     const histories = readHistories(readTestData(`linearizability/${name}.jsonl`), name).map(({ history }) => history)
     yield { what, value: 1000 * timeOf(histories), unit: 'ms', atMost }
   }
-  const register = synthetic(uniqueRegister, { count: 100_000, clients: 50, seed: 1 })
+  const register = generateLinearizableHistory(uniqueRegisterWorkload, { count: 100_000, clients: 50, seed: 1 })
   yield { what: 'register, 100,000 calls, 50 clients', value: timeOf([register]), unit: 's', atMost: 1 }
   const stale = withStaleEnd(register)
   yield { what: 'the same, its last answer stale', value: timeOf([stale]), unit: 's', atMost: 2 }
-  const text = synthetic(repeatingText, { count: 10_000, clients: 10, seed: 1, lostEvery: 500 })
+  const text = generateLinearizableHistory(repeatingTextWorkload, {
+    count: 10_000,
+    clients: 10,
+    seed: 1,
+    lostEvery: 500,
+  })
   yield { what: 'key-value, 10,000 calls, values that repeat', value: timeOf([text]), unit: 's', atMost: 1 }
-  const small = synthetic(smallRegister, { count: 10_000, clients: 5, seed: 1 })
+  const small = generateLinearizableHistory(smallRegisterWorkload, { count: 10_000, clients: 5, seed: 1 })
   yield { what: 'register, 10,000 calls, ten values', value: timeOf([small]), unit: 's', atMost: 1 }
   const lists = transactions(10_000, 10)
   yield {
@@ -51,7 +56,7 @@ export function* checkRows(): Generator<Row> {
 }
 
 const timeOf = (histories: readonly History[]): number =>
-  seconds(rounds, () => histories.forEach((history) => judgeLinearizable(history)))
+  seconds(rounds, () => histories.forEach((history) => checkLinearizability(history)))
 
 /** The last answer shows what was there at first. */
 function withStaleEnd(history: History): History {
@@ -62,10 +67,10 @@ function withStaleEnd(history: History): History {
 
 /** Of four steps each on a hundred keys, as a store that keeps snapshots answers them. */
 function transactions(count: number, clients: number): History {
-  const draw = drawsFrom(1)
+  const draw = createMulberry32(1)
   const upTo = (end: number) => Math.floor(draw() * end)
   const listOf = <T>(length: number, make: () => T): readonly T[] => Array.from({ length }, make)
-  return play(
+  return runTxnWorkload(
     {
       model: 'list-append',
       clients: listOf(clients, () =>

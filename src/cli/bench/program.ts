@@ -3,7 +3,7 @@ import { createPlan } from '../../core/engine/plan.ts'
 import { toProgramFields } from '../../core/engine/user-program.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
-import { suiteOf } from '../../core/checkers/suite.ts'
+import { createCheckerSuite } from '../../core/checkers/checker-suite.ts'
 import solution from '../../content/challenges/11-crash-recovery/solution.js?raw'
 import { protocolOf } from '../../content/protocol-registry.ts'
 import { milliseconds } from './clock.ts'
@@ -35,7 +35,7 @@ const scenario: Scenario = {
 /** Events a second, with every check and measure. */
 function speedOf(played: Scenario, protocol: Protocol): number {
   const plan = createPlan(played, protocol, undefined, unlimitedBudget)
-  const simulation = new Simulation(plan, { reducers: suiteOf(protocol).folds })
+  const simulation = new Simulation(plan, { reducers: createCheckerSuite(protocol).reducers })
   const tookMs = milliseconds(() => simulation.runTo(plan.endsAt))
   return (1000 * simulation.steps) / tookMs
 }

@@ -1,5 +1,5 @@
-import { watch } from '../../core/checkers/reducers/invariant-monitor.ts'
-import { suiteOf } from '../../core/checkers/suite.ts'
+import { monitorInvariant } from '../../core/checkers/reducers/invariant-monitor.ts'
+import { createCheckerSuite } from '../../core/checkers/checker-suite.ts'
 import type { Reducer } from '../../core/engine/protocol.ts'
 import { createPlan } from '../../core/engine/plan.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
@@ -13,8 +13,8 @@ const rounds = 8
 
 /** 600 virtual seconds of five-node Raft, without a trace. */
 export function* speedRows(): Generator<Row> {
-  const invariants = raft.invariants.map(watch)
-  const everything = suiteOf(raft).folds
+  const invariants = raft.invariants.map(monitorInvariant)
+  const everything = createCheckerSuite(raft).reducers
   for (const [load, writesPerSecond] of [
     ['idle', 0],
     ['10 writes/s', 10],

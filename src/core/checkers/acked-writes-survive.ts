@@ -1,59 +1,60 @@
 import type { NodeId, Reducer } from '../engine/protocol.ts'
 import type { OperationRecord } from '../engine/world.ts'
-import { getWriteStatus, writeStatusLabels as words, type WriteStatus } from '../../lib/write-status.ts'
+import { getWriteStatus, writeStatusLabels as labels, type WriteStatus } from '../../lib/write-status.ts'
 import type { Checker, CheckInput, Finding } from './checker.ts'
-import { changesIn, type Change, type Discards } from './reducers/discards.ts'
-import { divergedWrites, type WriteFates } from './write-status.ts'
-import { isAcknowledgedLate, readerOf } from './operations.ts'
-import { whyNotQuiescent, withoutIdle } from './quiescence.ts'
+import { listCopyChanges, type CopyChange, type CopyChangeLog } from './reducers/copy-changes.ts'
+import { findDivergedWrites, type DurabilityByWrite } from './write-status.ts'
+import { isAcknowledgedLate, createOpKindLookup } from './operations.ts'
+import { whyNotQuiescent, omitStalledOperations } from './quiescence.ts'
 import type { Evidence } from './verdict.ts'
-import { atMs, counted, eventsText, operationText } from './strings.ts'
+import { formatAtMs, countWithNoun, describeDiscardEvents, describeOperationRecord } from './strings.ts'
 
-/**
- * Broken as soon as a write is lost. Kept only at the end of a run, and when it has come to rest: until then a copy may still come back
- * or go.
- */
-export function ackedWritesSurvive(discards: Reducer<Discards>, fatesOf: (facts: CheckInput) => WriteFates): Checker {
+/** Creates a checker that fails once an acknowledged write is lost, and passes only at a quiescent end. */
+export function createAckedWritesChecker(
+  changeReducer: Reducer<CopyChangeLog>,
+  durabilityOf: (input: CheckInput) => DurabilityByWrite,
+): Checker {
   return {
     id: 'acked-writes-survive',
     title: 'Acknowledged writes survive',
-    judge(facts) {
-      const fates = fatesOf(facts)
-      const lost = facts.operations.filter(({ op }) => fates.get(op.id)?.fate === 'lost')
-      if (lost.length > 0) return violated(facts, lost, fates, facts.recall(discards))
-      const acked = [...fates.values()].filter(({ fate }) => fate !== 'none').length
-      const diverged = divergedWrites(fates)
-      if (diverged.length > 0) return atRisk(diverged, acked, fates)
-      const unrest =
-        facts.at < facts.endsAt
-          ? `Until the end, at ${atMs(facts.endsAt)}, it can still break.`
-          : whyNotQuiescent(withoutIdle(facts), facts.recall(discards))
-      if (unrest !== undefined) return { holds: null, why: unrest }
-      const undecided = [...fates].flatMap(([op, { isUndecided }]) => (isUndecided ? [op] : []))
+    check(input) {
+      const durability = durabilityOf(input)
+      const lost = input.operations.filter(({ op }) => durability.get(op.id)?.fate === 'lost')
+      if (lost.length > 0) return lostFinding(input, lost, durability, input.stateOf(changeReducer))
+      const acked = [...durability.values()].filter(({ fate }) => fate !== 'none').length
+      const diverged = findDivergedWrites(durability)
+      if (diverged.length > 0) return atRiskFinding(diverged, acked, durability)
+      const whyPending =
+        input.at < input.endsAt
+          ? `Until the end, at ${formatAtMs(input.endsAt)}, it can still break.`
+          : whyNotQuiescent(omitStalledOperations(input), input.stateOf(changeReducer))
+      if (whyPending !== undefined) return { holds: null, why: whyPending }
+      const undecided = [...durability].flatMap(([op, { isUndecided }]) => (isUndecided ? [op] : []))
       if (undecided.length > 0) {
-        const why = `Some replicas lack ${counted(undecided.length, 'acknowledged write')}, and the recovery is too long to simulate. Heal the network and restart all servers to find out whether a write is ${words.lost}.`
+        const why = `Some replicas lack ${countWithNoun(undecided.length, 'acknowledged write')}, and the recovery is too long to simulate. Heal the network and restart all servers to find out whether a write is ${labels.lost}.`
         return { holds: null, why, evidence: { operations: undecided } }
       }
-      const thatAre = (fate: WriteStatus) => [...fates].flatMap(([op, of]) => (getWriteStatus(of) === fate ? [op] : []))
-      const [alone, away] = [thatAre('atRisk'), thatAre('outOfReach')]
-      const replaced = [...fates.values()].filter(({ fate, copies }) => fate === 'overwritten' && copies === 0)
+      const opsWithStatus = (status: WriteStatus) =>
+        [...durability].flatMap(([op, write]) => (getWriteStatus(write) === status ? [op] : []))
+      const [singleCopy, outOfReach] = [opsWithStatus('atRisk'), opsWithStatus('outOfReach')]
+      const replaced = [...durability.values()].filter(({ fate, copies }) => fate === 'overwritten' && copies === 0)
       const why = [
-        `Of ${counted(acked, 'acknowledged write')} none is ${words.lost}${replaced.length > 0 ? `; later ones replaced ${replaced.length}` : ''}.`,
-        away.length > 0 &&
-          `${away.length} ${isOrAre(away)} ${words.outOfReach} until the servers that have ${itOrThem(away)} run again.`,
-        alone.length > 0 &&
-          `${alone.length} ${isOrAre(alone)} ${words.atRisk}: only one running server has ${alone.length === 1 ? 'it' : 'each'}.`,
+        `Of ${countWithNoun(acked, 'acknowledged write')} none is ${labels.lost}${replaced.length > 0 ? `; later ones replaced ${replaced.length}` : ''}.`,
+        outOfReach.length > 0 &&
+          `${outOfReach.length} ${isOrAre(outOfReach)} ${labels.outOfReach} until the servers that have ${itOrThem(outOfReach)} run again.`,
+        singleCopy.length > 0 &&
+          `${singleCopy.length} ${isOrAre(singleCopy)} ${labels.atRisk}: only one running server has ${singleCopy.length === 1 ? 'it' : 'each'}.`,
       ]
-      const open = [...away, ...alone]
+      const open = [...outOfReach, ...singleCopy]
       const evidence = open.length > 0 ? { operations: open } : {}
-      const said = why.filter((each) => each !== false).join(' ') + notCounted(facts, fates)
-      return { holds: true, at: facts.endsAt, why: said, evidence }
+      const message = why.filter((sentence) => sentence !== false).join(' ') + describeLateAcks(input, durability)
+      return { holds: true, at: input.endsAt, why: message, evidence }
     },
   }
 }
 
-function atRisk(writes: readonly string[], acked: number, fates: WriteFates): Finding {
-  const threats = new Set(writes.map((op) => fates.get(op)?.threat))
+function atRiskFinding(writes: readonly string[], acked: number, durability: DurabilityByWrite): Finding {
+  const threats = new Set(writes.map((op) => durability.get(op)?.threat))
   const these = writes.length === 1 ? 'this write' : 'these writes'
   const reason = threats.has('splitBrain')
     ? `The servers have split into separate clusters, and not every cluster has ${itOrThem(writes)}.`
@@ -63,50 +64,59 @@ function atRisk(writes: readonly string[], acked: number, fates: WriteFates): Fi
   return {
     holds: null,
     isAtRisk: true,
-    why: `${writes.length} of ${counted(acked, 'acknowledged write')} ${isOrAre(writes)} ${words.atRisk}. ${reason}`,
+    why: `${writes.length} of ${countWithNoun(acked, 'acknowledged write')} ${isOrAre(writes)} ${labels.atRisk}. ${reason}`,
     evidence: { operations: writes },
   }
 }
 
-/** The crashes in which servers lost their copy of `op` at the same time as `event`, in order. Just `event` if it is no crash. */
-function simultaneousWith(event: Change['event'], op: string, discards: Discards): readonly Change['event'][] {
+/** Returns the crashes that removed a copy of `op` at the same time as `event`, or `[event]` if it is not a crash. */
+function simultaneousWith(
+  event: CopyChange['event'],
+  op: string,
+  changeLog: CopyChangeLog,
+): readonly CopyChange['event'][] {
   if (event.type !== 'crash') return [event]
-  const changes = changesIn(discards).filter((change) => change.event.at === event.at)
+  const changes = listCopyChanges(changeLog).filter((change) => change.event.at === event.at)
   // The engine crashes a running server before it wipes or removes it.
   const causeOf = (node: NodeId): string => {
-    const own = changes.map((change) => change.event).filter((each) => each.node === node)
+    const own = changes.map((change) => change.event).filter((other) => other.node === node)
     if (own.some(({ type }) => type === 'wipe')) return 'wipe'
     return own.some(({ isRemoval }) => isRemoval) ? 'remove' : 'crash'
   }
-  const crashes = changes.filter((change) => change.event.type === 'crash' && change.gone.includes(op))
+  const crashes = changes.filter((change) => change.event.type === 'crash' && change.removed.includes(op))
   const nodes = new Set(crashes.map((crash) => crash.event.node))
   return [...nodes].map((node) => ({ ...event, node, type: causeOf(node) }))
 }
 
-function violated(facts: CheckInput, lost: readonly OperationRecord[], fates: WriteFates, discards: Discards): Finding {
-  const dateOf = ({ op }: OperationRecord, date: 'lostAt' | 'wentAt'): number =>
-    fates.get(op.id)?.[date] ?? facts.endsAt
-  const first = lost.reduce((a, b) => (dateOf(b, 'wentAt') < dateOf(a, 'wentAt') ? b : a))
-  const event = fates.get(first.op.id)?.lostBy
-  const events = event ? simultaneousWith(event, first.op.id, discards) : []
+function lostFinding(
+  input: CheckInput,
+  lost: readonly OperationRecord[],
+  durability: DurabilityByWrite,
+  changeLog: CopyChangeLog,
+): Finding {
+  const timeOf = ({ op }: OperationRecord, field: 'lostAt' | 'discardedAt'): number =>
+    durability.get(op.id)?.[field] ?? input.endsAt
+  const first = lost.reduce((a, b) => (timeOf(b, 'discardedAt') < timeOf(a, 'discardedAt') ? b : a))
+  const event = durability.get(first.op.id)?.lostBy
+  const events = event ? simultaneousWith(event, first.op.id, changeLog) : []
   const nodes = events.map(({ node }) => node)
   const how =
     event === undefined
       ? 'no node ever held a copy'
-      : `its last live ${nodes.length > 1 ? 'copies' : 'copy'} went when ${eventsText(events)}`
-  const name = operationText(first)
-  const who =
-    lost.length === 1 ? name : `${lost.length} acknowledged writes are ${words.lost}; the first of them, ${name},`
+      : `its last live ${nodes.length > 1 ? 'copies' : 'copy'} went when ${describeDiscardEvents(events)}`
+  const name = describeOperationRecord(first)
+  const subject =
+    lost.length === 1 ? name : `${lost.length} acknowledged writes are ${labels.lost}; the first of them, ${name},`
   const returned = first.returnedAt ?? first.calledAt
   return {
     holds: false,
-    at: Math.min(...lost.map((write) => dateOf(write, 'lostAt'))),
-    brokeAt: dateOf(first, 'wentAt'),
-    why: `${who} was acknowledged at ${atMs(returned)}${lost.length === 1 ? ` and is ${words.lost}` : ''}: ${how}.${notCounted(facts, fates)}`,
+    at: Math.min(...lost.map((write) => timeOf(write, 'lostAt'))),
+    violatedAt: timeOf(first, 'discardedAt'),
+    why: `${subject} was acknowledged at ${formatAtMs(returned)}${lost.length === 1 ? ` and is ${labels.lost}` : ''}: ${how}.${describeLateAcks(input, durability)}`,
     evidence: {
       operations: lost.map(({ op }) => op.id),
       ...(event && { nodes }),
-      ...messagesOf(lost, fates),
+      ...getDiscardMessages(lost, durability),
       trace: event?.traceId ?? first.returnId ?? first.callId,
     },
   }
@@ -115,19 +125,19 @@ function violated(facts: CheckInput, lost: readonly OperationRecord[], fates: Wr
 const isOrAre = ({ length }: readonly string[]): string => (length === 1 ? 'is' : 'are')
 const itOrThem = ({ length }: readonly string[]): string => (length === 1 ? 'it' : 'them')
 
-function notCounted({ operations, protocol }: CheckInput, fates: WriteFates): string {
-  const doesOf = readerOf(protocol)
+function describeLateAcks({ operations, protocol }: CheckInput, durability: DurabilityByWrite): string {
+  const kindOf = createOpKindLookup(protocol)
   const late = operations.filter(
-    (record) => fates.has(record.op.id) && isAcknowledgedLate(record, doesOf(record)),
+    (record) => durability.has(record.op.id) && isAcknowledgedLate(record, kindOf(record)),
   ).length
   if (late === 0) return ''
-  return ` Not counted: ${counted(late, 'write')} whose OK came after ${late === 1 ? 'its' : 'their'} client had gone on.`
+  return ` Not counted: ${countWithNoun(late, 'write')} whose OK came after ${late === 1 ? 'its' : 'their'} client had gone on.`
 }
 
-/** The arrivals on which a node let go of a last copy. */
-function messagesOf(lost: readonly OperationRecord[], fates: WriteFates): Evidence {
+/** Returns, as evidence, the message deliveries that made a node discard the last copy of a write. */
+function getDiscardMessages(lost: readonly OperationRecord[], durability: DurabilityByWrite): Evidence {
   const arrivals = lost.flatMap(({ op }) => {
-    const event = fates.get(op.id)?.lostBy
+    const event = durability.get(op.id)?.lostBy
     return event?.from === undefined ? [] : [event.traceId]
   })
   return arrivals.length === 0 ? {} : { messages: [...new Set(arrivals)] }

@@ -1,107 +1,110 @@
 import type { NodeId } from '../engine/protocol.ts'
 import { getInterventionTraits, type Intervention, type InterventionOf } from '../engine/interventions.ts'
-import { placeOf } from './learner-changes.ts'
+import { getInterventionTarget } from './learner-changes.ts'
 
 /**
- * What the lines of a script have done to the servers so far, as `core/engine/apply-intervention.ts` carries them out. Where the script alone does not tell,
- * something is taken to hamper them: then nothing is owed, and nobody is blamed.
+ * The faults in force at one point of a script, derived from the script alone. Mirrors `apply-intervention.ts`.
+ *
+ * If the effect of an intervention cannot be known without running it, it counts as an active fault, so liveness
+ * checkers do not report a false violation.
  */
 export interface ActiveFaults {
   readonly down: readonly NodeId[]
   readonly paused: readonly NodeId[]
   readonly sides: readonly (readonly NodeId[])[]
-  /** The lines whose faults last, or may. */
-  readonly hampering: readonly Intervention[]
+  /** The interventions whose faults are, or may be, still in force. */
+  readonly lasting: readonly Intervention[]
 }
 
-export const NO_FAULTS: ActiveFaults = { down: [], paused: [], sides: [], hampering: [] }
+export const NO_FAULTS: ActiveFaults = { down: [], paused: [], sides: [], lasting: [] }
 
-export function after(line: Intervention, weather: ActiveFaults): ActiveFaults {
-  const { down, paused, hampering } = weather
-  switch (line.do) {
+export function nextActiveFaults(intervention: Intervention, faults: ActiveFaults): ActiveFaults {
+  const { down, paused, lasting } = faults
+  switch (intervention.do) {
     case 'crash':
-      return { ...weather, down: [...down, line.node], paused: but(line.node, paused) }
+      return { ...faults, down: [...down, intervention.node], paused: except(intervention.node, paused) }
     case 'pause':
-      return down.includes(line.node) ? weather : { ...weather, paused: [...paused, line.node] }
-    // Whoever is wiped while it is not down starts anew.
+      return down.includes(intervention.node) ? faults : { ...faults, paused: [...paused, intervention.node] }
+    // Wiping a paused node restarts it.
     case 'resume':
     case 'wipe':
-      return { ...weather, paused: but(line.node, paused) }
+      return { ...faults, paused: except(intervention.node, paused) }
     case 'restart': {
-      if (paused.includes(line.node) || isRole(line.node)) return weather
-      const stays = (each: Intervention) => !hasRoomAgain(each) || placeOf(each) !== line.node
-      return { ...weather, down: but(line.node, down), hampering: hampering.filter(stays) }
+      if (paused.includes(intervention.node) || isRole(intervention.node)) return faults
+      const stays = (fault: Intervention) => !isDiskFreed(fault) || getInterventionTarget(fault) !== intervention.node
+      return { ...faults, down: except(intervention.node, down), lasting: lasting.filter(stays) }
     }
-    // From then on the script alone does not tell who belongs to them, or whether a lie has been the death of one.
+    // After these, the script alone cannot show the membership, or whether a tampered message crashed a node.
     case 'add':
     case 'remove':
     case 'tamper':
-      return withFault(weather, line)
+      return withFault(faults, intervention)
     case 'partition':
-      return { ...weather, sides: line.sides }
+      return { ...faults, sides: intervention.sides }
     case 'heal':
-      return healed(line, weather)
-    // A clock that is set wrong keeps nobody from anything.
+      return applyHeal(intervention, faults)
+    // Clock skew does not prevent progress.
     case 'skew':
-      return weather
+      return faults
     default: {
-      const others = hampering.filter((each) => !replaces(line, each))
-      const mayHaveStopped = hasRoomAgain(line) && others.length < hampering.length
-      const lasts = mayHaveStopped || getInterventionTraits(line.do).lasting?.isActive(line)
-      return { ...weather, hampering: lasts ? [...others, line] : others }
+      const others = lasting.filter((fault) => !replaces(intervention, fault))
+      const mayHaveStopped = isDiskFreed(intervention) && others.length < lasting.length
+      const lasts = mayHaveStopped || getInterventionTraits(intervention.do).lasting?.isActive(intervention)
+      return { ...faults, lasting: lasts ? [...others, intervention] : others }
     }
   }
 }
 
-export const withFault = (weather: ActiveFaults, line: Intervention): ActiveFaults => ({
-  ...weather,
-  hampering: [...weather.hampering, line],
+export const withFault = (faults: ActiveFaults, intervention: Intervention): ActiveFaults => ({
+  ...faults,
+  lasting: [...faults.lasting, intervention],
 })
 
-function healed(line: InterventionOf<'heal'>, weather: ActiveFaults): ActiveFaults {
-  if (line.partitionOnly) return { ...weather, sides: [] }
-  const isEverywhere = line.from === undefined && line.to === undefined
-  const ends = (each: Intervention) =>
-    getInterventionTraits(each.do).target === 'link'
-      ? isEverywhere || isSamePlace(line, each)
-      : line.all === true && hasRoomAgain(each)
+function applyHeal(intervention: InterventionOf<'heal'>, faults: ActiveFaults): ActiveFaults {
+  if (intervention.partitionOnly) return { ...faults, sides: [] }
+  const isEverywhere = intervention.from === undefined && intervention.to === undefined
+  const ends = (fault: Intervention) =>
+    getInterventionTraits(fault.do).target === 'link'
+      ? isEverywhere || isSameTarget(intervention, fault)
+      : intervention.all === true && isDiskFreed(fault)
   return {
-    ...(line.all ? NO_FAULTS : weather),
-    sides: isEverywhere ? [] : weather.sides,
-    hampering: weather.hampering.filter((each) => !ends(each)),
+    ...(intervention.all ? NO_FAULTS : faults),
+    sides: isEverywhere ? [] : faults.sides,
+    lasting: faults.lasting.filter((fault) => !ends(fault)),
   }
 }
 
-/** A server may have stopped when its disk was full: it is known to run only once it has been started again. */
-const hasRoomAgain = (line: Intervention): boolean => line.do === 'diskFull' && !line.on
+/** A full disk may have crashed the server, so freeing the disk still counts as a fault until a restart. */
+const isDiskFreed = (intervention: Intervention): boolean => intervention.do === 'diskFull' && !intervention.on
 
-/** Each direction of a link has faults of its own, and so has each type of message. */
-function replaces(line: Intervention, earlier: Intervention): boolean {
-  if (line.do !== earlier.do || !isSamePlace(line, earlier)) return false
-  return typeOf(line) === typeOf(earlier) && [undefined, onlyFrom(earlier)].includes(onlyFrom(line))
+/** Returns true if `intervention` overrides `earlier`. Link faults are per direction and per message type. */
+function replaces(intervention: Intervention, earlier: Intervention): boolean {
+  if (intervention.do !== earlier.do || !isSameTarget(intervention, earlier)) return false
+  return typeOf(intervention) === typeOf(earlier) && [undefined, onlyFrom(earlier)].includes(onlyFrom(intervention))
 }
 
-const typeOf = (line: Intervention) => ('type' in line ? line.type : undefined)
-const onlyFrom = (line: Intervention) => ('oneWay' in line && line.oneWay ? line.from : undefined)
+const typeOf = (intervention: Intervention) => ('type' in intervention ? intervention.type : undefined)
+const onlyFrom = (intervention: Intervention) =>
+  'oneWay' in intervention && intervention.oneWay ? intervention.from : undefined
 
-const isSamePlace = (a: Intervention, b: Intervention): boolean =>
-  placeOf(a) === placeOf(b) && !placeOf(a).split(' ').some(isRole)
+const isSameTarget = (a: Intervention, b: Intervention): boolean =>
+  getInterventionTarget(a) === getInterventionTarget(b) && !getInterventionTarget(a).split(' ').some(isRole)
 
-const but = (node: NodeId, ids: readonly NodeId[]) => ids.filter((id) => id !== node || isRole(id))
+const except = (node: NodeId, ids: readonly NodeId[]) => ids.filter((id) => id !== node || isRole(id))
 
-/** `@leader` may be another server each time that it is named. */
+/** A role reference such as `@leader` may resolve to a different server each time. */
 const isRole = (id: NodeId): boolean => id.startsWith('@')
 
-/** The running servers, by who reaches whom. None while something else hampers them, or a line names them by their roles. */
-export function groupsIn(
-  { down, paused, sides, hampering }: ActiveFaults,
+/** Groups the running servers by connectivity. Returns `[]` if another fault is active or a fault targets a role. */
+export function getConnectedGroups(
+  { down, paused, sides, lasting }: ActiveFaults,
   servers: readonly NodeId[],
 ): readonly (readonly NodeId[])[] {
-  const [away, named] = [[...down, ...paused], sides.flat()]
-  if (hampering.length > 0 || [...away, ...named].some(isRole)) return []
-  const running = servers.filter((id) => !away.includes(id))
+  const [stopped, named] = [[...down, ...paused], sides.flat()]
+  if (lasting.length > 0 || [...stopped, ...named].some(isRole)) return []
+  const running = servers.filter((id) => !stopped.includes(id))
   if (sides.length === 0) return [running]
-  // A server on no side reaches both, and a client on one side does not reach all.
-  const isPlain = named.length === servers.length && servers.every((id) => named.includes(id))
-  return isPlain ? sides.map((side) => side.filter((id) => running.includes(id))) : []
+  // Sides must list exactly the servers: an unlisted server reaches both sides, and a listed client only one.
+  const coversAllServers = named.length === servers.length && servers.every((id) => named.includes(id))
+  return coversAllServers ? sides.map((side) => side.filter((id) => running.includes(id))) : []
 }

@@ -1,31 +1,31 @@
 import type { Value } from '../engine/protocol.ts'
 import type { Call, History } from './history.ts'
-import { describeIncrements, describeInitialAssumptions } from './isolation/assumptions.ts'
+import { describeIncrementCaveat, describeInitialAssumptions } from './isolation/assumptions.ts'
 import { checkIsolation } from './isolation/check.ts'
-import type { Isolation } from './isolation/result.ts'
-import { labelHistory, unlabelValue } from './labels.ts'
-import { judgeLinearizable } from './linearizability/check.ts'
-import { blameFailedWrite, FAIL_ADVICE } from './linearizability/failed-writes.ts'
-import type { Linearizability, Refuted } from './linearizability/result.ts'
-import { reviewGuessedInitial } from './linearizability/unknown-initial.ts'
-import { checkWorkload } from './maelstrom/check.ts'
+import type { IsolationResult } from './isolation/result.ts'
+import { labelHistory, unlabelValue } from './history-labels.ts'
+import { checkLinearizability } from './linearizability/check.ts'
+import { blameFailedWrite, FAIL_VS_INFO_ADVICE } from './linearizability/failed-writes.ts'
+import type { LinearizabilityResult, LinearizabilityViolation } from './linearizability/result.ts'
+import { recheckGuessedInitial } from './linearizability/unknown-initial.ts'
+import { checkMaelstromWorkload } from './maelstrom/check.ts'
 import type { WorkloadResult } from './maelstrom/result.ts'
-import { whenAnswered } from './operation-strings.ts'
-import { counted } from './strings.ts'
+import { describeCompletionTime } from './operation-strings.ts'
+import { countWithNoun } from './strings.ts'
 
-export type Judgement = Linearizability | Isolation | WorkloadResult
+export type HistoryCheckResult = LinearizabilityResult | IsolationResult | WorkloadResult
 
 interface Options {
-  /** Nobody says what was there at first: what the history takes for it is a guess. */
+  /** True if the initial value is a guess, because the history does not state it. */
   readonly isInitialAssumed?: boolean
-  /** Nobody says what it is about. */
+  /** True if the model is a guess, because the history does not state it. */
   readonly isModelAssumed?: boolean
-  /** Told now and then what share is done, from 0 to 1. */
-  readonly onProgress?: (share: number) => void
+  /** Called periodically with the progress, from 0 to 1. */
+  readonly onProgress?: (fraction: number) => void
 }
 
-/** Judges a recorded history as what it is about. What nothing speaks for is undecided, not kept. */
-export function checkHistory(history: History, options: Options = {}): Judgement {
+/** Checks a recorded history against its model. A history that passes only vacuously is undecided. */
+export function checkHistory(history: History, options: Options = {}): HistoryCheckResult {
   const { labelled, keyOf } = labelHistory(withEmptyStrings(history))
   const unlabelKey = <T extends { readonly key?: string }>(part: T): T =>
     part.key === undefined ? part : { ...part, key: keyOf(part.key) }
@@ -36,68 +36,68 @@ export function checkHistory(history: History, options: Options = {}): Judgement
     )
     return { ...isolation, anomalies }
   }
-  const workload = checkWorkload(labelled)
+  const workload = checkMaelstromWorkload(labelled)
   if (workload) return workload
-  const found = checkObjects(labelled, options)
-  if (found.holds === false) return unlabelKey(found)
-  if (found.holds || found.holdsIf === undefined || found.holdsIf === 'any') return found
-  return { ...found, holdsIf: { value: unlabelValue(found.holdsIf.value) } }
+  const result = checkObjects(labelled, options)
+  if (result.holds === false) return unlabelKey(result)
+  if (result.holds || result.holdsIf === undefined || result.holdsIf === 'any') return result
+  return { ...result, holdsIf: { value: unlabelValue(result.holdsIf.value) } }
 }
 
 /** In the kv model a missing key holds the empty string, so a read of null must not match other strings. */
 function withEmptyStrings(history: History): History {
   if (history.model !== 'kv' || history.initial === 'any') return history
-  const isMissing = ({ does, outcome, output }: Call) => does === 'read' && outcome === 'ok' && output === null
+  const isMissing = ({ does: kind, outcome, output }: Call) => kind === 'read' && outcome === 'ok' && output === null
   return {
     ...history,
     calls: history.calls.map((call) => (isMissing(call) ? { ...call, output: '' } : call)),
   }
 }
 
-function checkTransactions(history: History, options: Options): Isolation {
+function checkTransactions(history: History, options: Options): IsolationResult {
   const isInitialAssumed = options.isInitialAssumed === true || history.initial === 'any'
   const isolation = checkIsolation(history, {
     ...options,
     isInitialAssumed,
     describeAssumptions: (anomalies, survey) => [
       ...(isInitialAssumed ? describeInitialAssumptions(anomalies, survey) : []),
-      ...describeIncrements(survey),
+      ...describeIncrementCaveat(survey),
     ],
   })
-  const silence = silenceOf(history)
-  if (isolation.holds && silence !== null) return { ...isolation, holds: null, why: silence }
+  const whyVacuous = whyHistoryIsVacuous(history)
+  if (isolation.holds && whyVacuous !== null) return { ...isolation, holds: null, why: whyVacuous }
   const involved = isolation.anomalies[0]?.transactions ?? []
   const failed = history.calls.find(({ id, outcome }) => outcome === 'failed' && involved.includes(id))
   if (!failed) return isolation
-  const why = `${isolation.why} ${failed.id} is recorded as failed ${whenAnswered(failed)}. ${FAIL_ADVICE}`
+  const why = `${isolation.why} ${failed.id} is recorded as failed ${describeCompletionTime(failed)}. ${FAIL_VS_INFO_ADVICE}`
   return { ...isolation, why }
 }
 
-function checkObjects(history: History, options: Options): Linearizability {
-  const found = judgeLinearizable(history, options)
-  if (found.holds === false) return reviewViolation(history, found, options)
-  if (found.holds === null || history.calls.some(tellsState)) return found
-  const silence = silenceOf(history)
-  if (silence !== null) return { holds: null, why: silence }
-  return { ...found, why: `${found.why} Nobody read anything, so little could have spoken against it.` }
+function checkObjects(history: History, options: Options): LinearizabilityResult {
+  const result = checkLinearizability(history, options)
+  if (result.holds === false) return reviewViolation(history, result, options)
+  if (result.holds === null || history.calls.some(revealsState)) return result
+  const whyVacuous = whyHistoryIsVacuous(history)
+  if (whyVacuous !== null) return { holds: null, why: whyVacuous }
+  return { ...result, why: `${result.why} Nobody read anything, so little could have spoken against it.` }
 }
 
 /** Checks whether a violation is caused by a guess or by a mistake in the recording. */
-function reviewViolation(history: History, found: Refuted, options: Options): Linearizability {
+function reviewViolation(history: History, result: LinearizabilityViolation, options: Options): LinearizabilityResult {
   const { isInitialAssumed = false, isModelAssumed = false } = options
   // A queue need not be FIFO: Knossos has a model for each kind.
   if (isModelAssumed && history.model === 'fifo-queue') {
-    const loose = checkObjects({ ...history, model: 'unordered-queue' }, options)
-    if (!loose.holds) return loose
-    const why = `${found.why} It holds if the queue need not keep the order.`
+    const unordered = checkObjects({ ...history, model: 'unordered-queue' }, options)
+    if (!unordered.holds) return unordered
+    const why = `${result.why} It holds if the queue need not keep the order.`
     return { holds: null, why, holdsAs: 'unordered-queue' }
   }
-  const blame = blameFailedWrite(history, found)
-  const refuted = { ...found, why: blame ?? found.why }
-  const reviewed = isInitialAssumed ? reviewGuessedInitial(history, refuted) : refuted
+  const blame = blameFailedWrite(history, result)
+  const refuted = { ...result, why: blame ?? result.why }
+  const reviewed = isInitialAssumed ? recheckGuessedInitial(history, refuted) : refuted
   if (reviewed.holds !== false) return blame ? { ...reviewed, why: `${blame} ${reviewed.why}` } : reviewed
   const model = isModelAssumed ? eventualModels[history.model] : undefined
-  if (!model || !checkWorkload({ ...history, model })?.holds) return reviewed
+  if (!model || !checkMaelstromWorkload({ ...history, model })?.holds) return reviewed
   const why = `${reviewed.why} The history is valid by Maelstrom's weaker rule for ${model}.`
   return { ...reviewed, why, holdsAs: model }
 }
@@ -108,8 +108,8 @@ const eventualModels: Partial<Record<History['model'], History['model']>> = {
   counter: 'pn-counter',
 }
 
-/** Of what only grows, reads alone show what became of it; of what is replaced an acknowledged write says something too. */
-const growing: readonly History['model'][] = [
+/** Models in which only reads can reveal whether a write took effect. */
+const accumulatingModels: readonly History['model'][] = [
   'set',
   'list',
   'counter',
@@ -119,20 +119,20 @@ const growing: readonly History['model'][] = [
   'rw-register',
 ]
 
-/** Why the history says nothing about the object; null: it does. */
-function silenceOf({ model, calls }: History): string | null {
+/** Returns why the history is no evidence of correctness, or null if it is. */
+function whyHistoryIsVacuous({ model, calls }: History): string | null {
   const answered = calls.filter(({ outcome }) => outcome === 'ok')
   if (calls.length === 0) return 'Nothing was asked, so there is nothing to judge.'
   if (answered.length === 0)
-    return `Nothing is known to have been done: ${counted(calls.length, 'operation')}, and none was answered OK.`
-  if (answered.some(tellsState) || !growing.includes(model)) return null
-  return `Nobody read anything, so ${counted(answered.length, 'operation')} answered OK may have taken effect or not.`
+    return `Nothing is known to have been done: ${countWithNoun(calls.length, 'operation')}, and none was answered OK.`
+  if (answered.some(revealsState) || !accumulatingModels.includes(model)) return null
+  return `Nobody read anything, so ${countWithNoun(answered.length, 'operation')} answered OK may have taken effect or not.`
 }
 
-const tellsState = ({ does, outcome, output }: Call): boolean =>
+const revealsState = ({ does: kind, outcome, output }: Call): boolean =>
   outcome === 'ok' &&
-  (does === 'txn' ? Array.isArray(output) && output.some(isReadStep) : !changesBlindly.includes(does))
+  (kind === 'txn' ? Array.isArray(output) && output.some(isReadStep) : !blindWriteKinds.includes(kind))
 
-const changesBlindly: readonly Call['does'][] = ['write', 'append', 'add', 'enqueue']
+const blindWriteKinds: readonly Call['does'][] = ['write', 'append', 'add', 'enqueue']
 
 const isReadStep = (step: Value): boolean => Array.isArray(step) && step[0] !== 'write' && step[0] !== 'append'

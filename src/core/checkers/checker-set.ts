@@ -4,225 +4,243 @@ import { microsToMs, type Outcome } from '../engine/protocol.ts'
 import { getReadabilityReducer } from '../engine/program-readability.ts'
 import { getLeaderlessTime, getLeadershipIntervals } from '../engine/role-history.ts'
 import { wasAwaited } from '../engine/world.ts'
-import { ackedWritesSurvive } from './acked-writes-survive.ts'
+import { createAckedWritesChecker } from './acked-writes-survive.ts'
 import type { Checker, CheckInput } from './checker.ts'
-import { askedChecks } from './optional-checkers.ts'
-import { answeredHistory, historyCheck } from './history-checker.ts'
-import { concernedWith, invariantHolds } from './invariants.ts'
+import { getRequestedCheckers } from './optional-checkers.ts'
+import { createHistoryGetter, createHistoryChecker } from './history-checker.ts'
+import { appliesIfOpUsed, createInvariantChecker } from './invariant-checker.ts'
 import {
   ackLatenciesMs,
-  availability,
-  goodput,
+  getAvailability,
+  getGoodput,
   longestWaitMs,
   lostWindowMs,
   median,
   percentile,
   timeToRestoreMs,
 } from './service-metrics.ts'
-import { isolationChecks, isolator } from './isolation-level.ts'
-import { linearizable, linearizer } from './linearizable.ts'
-import { needsHoldsCall, requireData, unlessCounter, whyNotSet, whyUnreadable } from './missing-data.ts'
-import { noDuplicateEffects } from './no-duplicate-effects.ts'
-import { noGarbageReads } from './no-garbage-reads.ts'
-import { oneWriterAtOnce } from './one-writer-at-once.ts'
-import { showsState } from './operations.ts'
-import { replicasConverge } from './replicas-converge.ts'
-import { sequential } from './sequential.ts'
-import { judgeMonotonicReads, judgeReadYourWrites } from './session-guarantees/own-past.ts'
-import { judgeMonotonicWrites } from './session-guarantees/monotonic-writes.ts'
+import { createIsolationCheckers, createRunIsolationCheck } from './isolation-level.ts'
+import { createLinearizableChecker, createRunLinearizabilityCheck } from './linearizable.ts'
+import { createHoldsPlaceholder, requireReadableData, skipIfCounter, whyNotSet, whyUnreadable } from './missing-data.ts'
+import { createDuplicateEffectsChecker } from './no-duplicate-effects.ts'
+import { createGarbageReadsChecker } from './garbage-reads-checker.ts'
+import { createSingleWriterChecker } from './single-writer.ts'
+import { observesState } from './operations.ts'
+import { createConvergenceChecker } from './replicas-converge.ts'
+import { createSequentialChecker } from './sequential.ts'
+import { checkMonotonicReads, checkReadYourWrites } from './session-guarantees/read-guarantees.ts'
+import { checkMonotonicWrites } from './session-guarantees/monotonic-writes.ts'
 import {
-  noOwnWriteRead,
-  noReadBehindWriteShown,
-  nothingReadTwice,
-  noTwoWritesShown,
-} from './session-guarantees/untested.ts'
-import type { WhyUntested } from './session-guarantees/untested.ts'
-import { judgeWritesFollowReads } from './session-guarantees/writes-follow-reads.ts'
-import { givesIds, idsNameOneRow, rowGauges } from './rows.ts'
-import type { Suite } from './suite.ts'
+  whyReadYourWritesVacuous,
+  whyWritesFollowReadsVacuous,
+  whyMonotonicReadsVacuous,
+  whyMonotonicWritesVacuous,
+} from './session-guarantees/vacuity.ts'
+import type { HistoryVacuityCheck } from './session-guarantees/vacuity.ts'
+import { checkWritesFollowReads } from './session-guarantees/writes-follow-reads.ts'
+import { assignsRowIds, uniqueRowIdsChecker, rowIdMetrics } from './row-ids.ts'
+import type { CheckerSuite } from './checker-suite.ts'
 import {
-  nobodyToDifferFrom,
-  nobodyWrites,
-  nothingAcknowledged,
-  nothingAsked,
-  nothingCommitted,
-  nothingRead,
-  nothingShown,
+  vacuousIfNothingToCompare,
+  vacuousIfNoWriter,
+  vacuousIfNoAckedWrites,
+  vacuousIfNoWrites,
+  vacuousIfNoCommits,
+  vacuousIfNoReads,
+  vacuousIfNothingObserved,
 } from './vacuity.ts'
-import { divergedWrites } from './write-status.ts'
-import type { Linearizability } from './linearizability/result.ts'
+import { findDivergedWrites } from './write-status.ts'
+import type { LinearizabilityResult } from './linearizability/result.ts'
 
-/** A number that a run has at each moment; null while there is nothing to measure. */
-interface Gauge {
+/** A number computed from a run at a given time. `read` returns null while there is nothing to measure. */
+interface RunMetric {
   readonly id: string
   readonly unit: string
-  read(facts: CheckInput): number | null
-  /** Where what it measures has begun and is not over, the least that it can come to; otherwise null. Left out: it is never so. */
-  readonly soFar?: (facts: CheckInput) => number | null
-  /** Left out: it is told of every run. */
-  readonly concerns?: (facts: CheckInput) => boolean
+  read(input: CheckInput): number | null
+  /** Returns a lower bound if the value is censored (the measured interval is still running), otherwise null. */
+  readonly lowerBound?: (input: CheckInput) => number | null
+  /** Returns whether the metric is relevant to this run. By default it always is. */
+  readonly appliesTo?: (input: CheckInput) => boolean
 }
 
-/** What is said of runs, from what their suite remembers. Apart from it, since a page draws long before it judges. */
+/** The checkers and metrics of a `CheckerSuite`. Separate, so that the page can render before it checks. */
 export interface CheckerSet {
-  /** That ids are in order and the protocol's invariants stand first, then what is asked of every protocol, then what the scenario adds. */
-  readonly checks: readonly Checker[]
-  readonly gauges: readonly Gauge[]
-  /** The order behind `linearizable`, or why there is none. */
-  readonly linearized: (facts: CheckInput) => Linearizability
+  /** The row id checker, protocol invariants, generic checkers and optional checkers, in this order. */
+  readonly checkers: readonly Checker[]
+  readonly metrics: readonly RunMetric[]
+  /** Returns a linearization of the history, or the reason why there is none. */
+  readonly linearizability: (input: CheckInput) => LinearizabilityResult
 }
 
-/** A time is not over if it would be longer a microsecond later, with nothing else changed. */
-const running = (gauge: Gauge): Gauge => ({
-  ...gauge,
-  soFar(facts) {
-    const [now, later] = [gauge.read(facts), gauge.read({ ...facts, at: facts.at + 1 })]
+/** Treats a duration as censored if it would be longer one microsecond later, with nothing else changed. */
+const withCensoring = (metric: RunMetric): RunMetric => ({
+  ...metric,
+  lowerBound(input) {
+    const [now, later] = [metric.read(input), metric.read({ ...input, at: input.at + 1 })]
     return now !== null && later !== null && later > now ? now : null
   },
 })
 
-function gaugeOf(measure: Suite['measures'][number]): Gauge {
-  const gauge: Gauge = {
-    id: measure.id,
-    unit: measure.unit,
-    ...concernedWith(measure.of),
-    read: (facts) => measure.value(facts.recall(measure), facts.at),
+function toRunMetric(spec: CheckerSuite['metrics'][number]): RunMetric {
+  const metric: RunMetric = {
+    id: spec.id,
+    unit: spec.unit,
+    ...appliesIfOpUsed(spec.of),
+    read: (input) => spec.value(input.stateOf(spec), input.at),
   }
-  if (measure.lowerBound)
-    return { ...gauge, soFar: ({ recall, at }) => measure.lowerBound?.(recall(measure), at) ?? null }
-  return measure.unit === 'ms' ? running(gauge) : gauge
+  if (spec.lowerBound)
+    return { ...metric, lowerBound: ({ stateOf, at }) => spec.lowerBound?.(stateOf(spec), at) ?? null }
+  return spec.unit === 'ms' ? withCensoring(metric) : metric
 }
 
-/** What those clients got that waited for it: nothing is said of it where nobody who asked did. */
-function ofAwaited(...gauges: readonly Gauge[]): readonly Gauge[] {
-  const awaited = memoizeWeak((facts: CheckInput) => ({
-    ...facts,
-    operations: facts.operations.filter(wasAwaited),
+/** Restricts metrics to operations whose client waited for a response. They do not apply if no client waited. */
+function forAwaitedOps(...runMetrics: readonly RunMetric[]): readonly RunMetric[] {
+  const awaited = memoizeWeak((input: CheckInput) => ({
+    ...input,
+    operations: input.operations.filter(wasAwaited),
   }))
-  return gauges.map((gauge) => ({
-    ...gauge,
-    read: (facts) => gauge.read(awaited(facts)),
-    concerns: ({ operations }) => operations.length === 0 || operations.some(wasAwaited),
+  return runMetrics.map((metric) => ({
+    ...metric,
+    read: (input) => metric.read(awaited(input)),
+    appliesTo: ({ operations }) => operations.length === 0 || operations.some(wasAwaited),
   }))
 }
 
-const unless = (whyUntested: NonNullable<Checker['whyUntested']>, ...checks: readonly Checker[]) =>
-  checks.map((check) => ({ ...check, whyUntested }))
+const withVacuity = (whyVacuous: NonNullable<Checker['whyVacuous']>, ...checkers: readonly Checker[]) =>
+  checkers.map((checker) => ({ ...checker, whyVacuous }))
 
 /** Only committed entries count as applied, and a program need not have a commit count. */
-const nothingApplied = (facts: CheckInput): string | undefined =>
-  nothingAsked(facts) ?? whyUnreadable(facts, 'allCommits')
+const vacuousIfNothingApplied = (input: CheckInput): string | undefined =>
+  vacuousIfNoWrites(input) ?? whyUnreadable(input, 'allCommits')
 
-/** A gauge of stored writes measures nothing while those are unreadable. */
-const ofStoredWrites = (gauge: Gauge): Gauge => ({
-  ...gauge,
-  read: (facts) => (whyUnreadable(facts, 'writes') === undefined ? gauge.read(facts) : null),
+const requireReadableWrites = (metric: RunMetric): RunMetric => ({
+  ...metric,
+  read: (input) => (whyUnreadable(input, 'writes') === undefined ? metric.read(input) : null),
 })
 
-/** What a client may rely on, from one call to the next. */
-const sessions = [
-  ['read-your-writes', 'You read your own writes', judgeReadYourWrites, noOwnWriteRead],
-  ['monotonic-reads', 'Reads never go back', judgeMonotonicReads, nothingReadTwice],
-  ['monotonic-writes', 'Writes keep their order', judgeMonotonicWrites, noTwoWritesShown],
-  ['writes-follow-reads', 'Writes follow what was read', judgeWritesFollowReads, noReadBehindWriteShown],
+const sessionGuarantees = [
+  ['read-your-writes', 'You read your own writes', checkReadYourWrites, whyReadYourWritesVacuous],
+  ['monotonic-reads', 'Reads never go back', checkMonotonicReads, whyMonotonicReadsVacuous],
+  ['monotonic-writes', 'Writes keep their order', checkMonotonicWrites, whyMonotonicWritesVacuous],
+  ['writes-follow-reads', 'Writes follow what was read', checkWritesFollowReads, whyWritesFollowReadsVacuous],
 ] as const
 
-export function judgesOf(suite: Suite): CheckerSet {
-  const { protocol, discards, duplicates, writers, given, installed, roles, invariants, measures, fates } = suite
-  const latencies = memoizeWeak((facts: CheckInput) => ackLatenciesMs(facts.operations, protocol))
-  const countLost = (facts: CheckInput): number =>
-    [...fates(facts).values()].filter(({ fate }) => fate === 'lost').length
-  const historyAt = answeredHistory(given)
-  const ended = (outcome: Outcome): Gauge => ({
+export function createCheckerSet(suite: CheckerSuite): CheckerSet {
+  const { protocol, copyChanges, duplicates, writers, initialData, installed, roles, invariants, metrics, durability } =
+    suite
+  const latencies = memoizeWeak((input: CheckInput) => ackLatenciesMs(input.operations, protocol))
+  const countLost = (input: CheckInput): number =>
+    [...durability(input).values()].filter(({ fate }) => fate === 'lost').length
+  const historyAt = createHistoryGetter(initialData)
+  const countOutcome = (outcome: Outcome): RunMetric => ({
     id: outcome,
     unit: 'operations',
     read: ({ operations }) => operations.filter((record) => record.outcome === outcome).length,
   })
-  const sessionUntested = (whyUntested: WhyUntested) => {
-    const whyOf = memoizeWeak(whyUntested)
-    return (facts: CheckInput) => nothingRead(facts) ?? whyOf(historyAt(facts))
+  const sessionVacuity = (vacuityCheck: HistoryVacuityCheck) => {
+    const cached = memoizeWeak(vacuityCheck)
+    return (input: CheckInput) => vacuousIfNoReads(input) ?? cached(historyAt(input))
   }
-  const linearize = linearizer(protocol, given)
-  const linearized = memoizeWeak((facts: CheckInput): Linearizability => {
-    const why = whyNotSet(facts)
-    return why === undefined ? linearize(facts) : { holds: null, why }
+  const checkLinearizability = createRunLinearizabilityCheck(protocol, initialData)
+  const linearizability = memoizeWeak((input: CheckInput): LinearizabilityResult => {
+    const why = whyNotSet(input)
+    return why === undefined ? checkLinearizability(input) : { holds: null, why }
   })
-  const does = protocol.operations.flatMap((operation) => operation.semantics ?? [])
-  // Of those who keep nothing for their clients, none of this can be asked.
-  const keeps = does.some((each) => each !== 'read')
-  // What transactions write and see is judged with their isolation.
-  const keepsPlainly = keeps && does.some((each) => each !== 'txn')
-  const isRead = keeps && does.some(showsState)
-  const serves = (op: string) => protocol.operations.some((each) => each.op === op)
+  const kinds = protocol.operations.flatMap((operation) => operation.semantics ?? [])
+  // The data checkers do not apply to protocols that store no client data.
+  const storesData = kinds.some((kind) => kind !== 'read')
+  // Transactions are covered by the isolation checkers.
+  const hasPlainOps = storesData && kinds.some((kind) => kind !== 'txn')
+  const isReadable = storesData && kinds.some(observesState)
+  const serves = (op: string) => protocol.operations.some((spec) => spec.op === op)
   const servesWrites = getReadabilityReducer(protocol) !== undefined && ['write', 'append', 'cas'].some(serves)
-  const where = <Asked>(isSo: boolean, ...asked: readonly Asked[]): readonly Asked[] => (isSo ? asked : [])
+  const includeIf = <T>(condition: boolean, ...items: readonly T[]): readonly T[] => (condition ? items : [])
   return {
-    linearized,
-    checks: [
-      ...(givesIds(protocol) ? [idsNameOneRow] : []),
-      ...invariants.map(invariantHolds),
-      ...where(keepsPlainly, ...unless(nothingAcknowledged, ackedWritesSurvive(discards, fates))),
-      ...where(keeps && protocol.replicates !== false, ...unless(nobodyToDifferFrom, replicasConverge(discards))),
-      ...where(keepsPlainly, ...unless(nothingShown, unlessCounter(noGarbageReads(historyAt, given)))),
-      ...where(keeps, ...unless(nothingApplied, noDuplicateEffects(duplicates))),
-      ...where(
-        keeps && protocol.acceptsWrites !== undefined,
-        ...unless(nobodyWrites(writers), oneWriterAtOnce(writers)),
+    linearizability,
+    checkers: [
+      ...(assignsRowIds(protocol) ? [uniqueRowIdsChecker] : []),
+      ...invariants.map(createInvariantChecker),
+      ...includeIf(
+        hasPlainOps,
+        ...withVacuity(vacuousIfNoAckedWrites, createAckedWritesChecker(copyChanges, durability)),
       ),
-      ...where(
-        isRead,
-        ...unless(nothingRead, linearizable(linearized), sequential(historyAt, linearized)),
-        ...sessions.map(([id, says, judge, whyUntested]) => ({
-          ...historyCheck(id, says, historyAt, judge),
-          whyUntested: sessionUntested(whyUntested),
+      ...includeIf(
+        storesData && protocol.replicates !== false,
+        ...withVacuity(vacuousIfNothingToCompare, createConvergenceChecker(copyChanges)),
+      ),
+      ...includeIf(
+        hasPlainOps,
+        ...withVacuity(vacuousIfNothingObserved, skipIfCounter(createGarbageReadsChecker(historyAt, initialData))),
+      ),
+      ...includeIf(storesData, ...withVacuity(vacuousIfNothingApplied, createDuplicateEffectsChecker(duplicates))),
+      ...includeIf(
+        storesData && protocol.acceptsWrites !== undefined,
+        ...withVacuity(vacuousIfNoWriter(writers), createSingleWriterChecker(writers)),
+      ),
+      ...includeIf(
+        isReadable,
+        ...withVacuity(
+          vacuousIfNoReads,
+          createLinearizableChecker(linearizability),
+          createSequentialChecker(historyAt, linearizability),
+        ),
+        ...sessionGuarantees.map(([id, title, check, vacuityCheck]) => ({
+          ...createHistoryChecker(id, title, historyAt, check),
+          whyVacuous: sessionVacuity(vacuityCheck),
         })),
-      ).map(unlessCounter),
+      ).map(skipIfCounter),
       ...(installed === undefined
         ? []
-        : unless(nothingCommitted, ...isolationChecks(memoizeWeak(isolator(protocol, installed))))),
-      ...where(
-        !keeps && servesWrites,
-        needsHoldsCall('acked-writes-survive', ackedWritesSurvive(discards, fates).title),
-        ...where(serves('read'), needsHoldsCall('linearizable', linearizable(linearized).title)),
+        : withVacuity(
+            vacuousIfNoCommits,
+            ...createIsolationCheckers(memoizeWeak(createRunIsolationCheck(protocol, installed))),
+          )),
+      ...includeIf(
+        !storesData && servesWrites,
+        createHoldsPlaceholder('acked-writes-survive', createAckedWritesChecker(copyChanges, durability).title),
+        ...includeIf(
+          serves('read'),
+          createHoldsPlaceholder('linearizable', createLinearizableChecker(linearizability).title),
+        ),
       ),
-      ...askedChecks(suite),
-    ].map(requireData),
-    gauges: [
-      ...ofAwaited(
-        ended('ok'),
-        ended('failed'),
-        ended('unknown'),
-        { id: 'ackLatencyMs', unit: 'ms', read: (facts) => median(latencies(facts)) },
-        { id: 'ackLatencyP99Ms', unit: 'ms', read: (facts) => percentile(latencies(facts), 99) },
+      ...getRequestedCheckers(suite),
+    ].map(requireReadableData),
+    metrics: [
+      ...forAwaitedOps(
+        countOutcome('ok'),
+        countOutcome('failed'),
+        countOutcome('unknown'),
+        { id: 'ackLatencyMs', unit: 'ms', read: (input) => median(latencies(input)) },
+        { id: 'ackLatencyP99Ms', unit: 'ms', read: (input) => percentile(latencies(input), 99) },
       ),
-      ...ofAwaited({ id: 'longestWaitMs', unit: 'ms', read: longestWaitMs }).map(running),
-      ...where<Gauge>(
-        keeps,
+      ...forAwaitedOps({ id: 'longestWaitMs', unit: 'ms', read: longestWaitMs }).map(withCensoring),
+      ...includeIf<RunMetric>(
+        storesData,
         {
           id: 'ackedLost',
           unit: 'writes',
           read: countLost,
-          soFar: (facts) => (divergedWrites(fates(facts)).length > 0 ? countLost(facts) : null),
+          lowerBound: (input) => (findDivergedWrites(durability(input)).length > 0 ? countLost(input) : null),
         },
-        { id: 'lostWindowMs', unit: 'ms', read: (facts) => lostWindowMs(facts, fates(facts)) },
-      ).map(ofStoredWrites),
-      ...ofAwaited(
-        { id: 'availability', unit: 'share', read: availability },
-        { id: 'goodput', unit: 'ops/s', read: goodput },
+        { id: 'lostWindowMs', unit: 'ms', read: (input) => lostWindowMs(input, durability(input)) },
+      ).map(requireReadableWrites),
+      ...forAwaitedOps(
+        { id: 'availability', unit: 'share', read: getAvailability },
+        { id: 'goodput', unit: 'ops/s', read: getGoodput },
       ),
-      ...ofAwaited({ id: 'timeToRestoreMs', unit: 'ms', read: timeToRestoreMs }).map(running),
-      { id: 'messagesSent', unit: 'messages', read: (facts) => facts.messagesSent },
-      { id: 'bytesSent', unit: 'bytes', read: (facts) => facts.bytesSent },
-      running({
+      ...forAwaitedOps({ id: 'timeToRestoreMs', unit: 'ms', read: timeToRestoreMs }).map(withCensoring),
+      { id: 'messagesSent', unit: 'messages', read: (input) => input.messagesSent },
+      { id: 'bytesSent', unit: 'bytes', read: (input) => input.bytesSent },
+      withCensoring({
         id: 'leaderlessMs',
         unit: 'ms',
-        read: ({ recall, at }) => {
-          const reigns = getLeadershipIntervals(chunkedSlice(recall(roles)))
-          return reigns.length === 0 ? null : microsToMs(getLeaderlessTime(reigns, at))
+        read: ({ stateOf, at }) => {
+          const leaderships = getLeadershipIntervals(chunkedSlice(stateOf(roles)))
+          return leaderships.length === 0 ? null : microsToMs(getLeaderlessTime(leaderships, at))
         },
       }),
-      ...measures.map(gaugeOf),
-      ...(givesIds(protocol) ? rowGauges : []),
+      ...metrics.map(toRunMetric),
+      ...(assignsRowIds(protocol) ? rowIdMetrics : []),
     ],
   }
 }

@@ -1,92 +1,94 @@
 import type { Expectation } from '../engine/scenario.ts'
 import type { Verdict } from './verdict.ts'
-import { counted } from './strings.ts'
+import { countWithNoun } from './strings.ts'
 
-/** What a finished run is compared by. */
-export interface Result {
+/** The verdicts and metrics of a finished run, which expectations are compared with. */
+export interface RunResult {
   readonly verdicts: readonly Verdict[]
   readonly measures: Readonly<Record<string, number | null>>
 }
 
-export interface Judged {
+export interface ExpectationResult {
   readonly expectation: Expectation
   readonly met: boolean
-  /** The expectation is not met because its check is undecided, or because there were too few runs. */
+  /** Set if the expectation is unmet because its check is undecided or there were too few runs. */
   readonly isUndecided?: true
-  /** In words: what was expected, and what came. */
   readonly why: string
 }
 
-/** Judges one finished run. Entries with `over` need many and are left out. */
-export function judgeRun(expect: readonly Expectation[], result: Result): readonly Judged[] {
-  return expect.filter(({ over }) => over === undefined).map((expectation) => judgeOne(expectation, result))
+/** Checks the expectations for one run. Skips those with `over`, which need a batch of runs. */
+export function checkRunExpectations(expect: readonly Expectation[], result: RunResult): readonly ExpectationResult[] {
+  return expect.filter(({ over }) => over === undefined).map((expectation) => checkOne(expectation, result))
 }
 
-/** Judges many runs that differ in their seeds: an entry with `over` by share or mean, any other in every run. */
-export function judgeRuns(expect: readonly Expectation[], results: readonly Result[]): readonly Judged[] {
+/** Checks expectations over a batch of runs: statistically if they have `over`, otherwise in every run. */
+export function checkBatchExpectations(
+  expect: readonly Expectation[],
+  results: readonly RunResult[],
+): readonly ExpectationResult[] {
   return expect.map((expectation) => {
-    const judged = judgeMany(expectation, results)
-    const { seeds = 0, share: [least, most] = [1, 1], mean } = expectation.over ?? {}
+    const checked = checkMany(expectation, results)
+    const { seeds = 0, share: [minFraction, maxFraction] = [1, 1], mean } = expectation.over ?? {}
     // A smaller sample can miss a statistical range by chance. Only "always" and "never" are refuted by a single run.
-    const isStatistical = mean !== undefined || (least < 1 && most > 0)
-    if (judged.met || results.length >= seeds || !isStatistical) return judged
+    const isStatistical = mean !== undefined || (minFraction < 1 && maxFraction > 0)
+    if (checked.met || results.length >= seeds || !isStatistical) return checked
     return {
-      ...judged,
+      ...checked,
       isUndecided: true,
-      why: `${judged.why}. Undecided: this range applies to ${seeds} runs.`,
+      why: `${checked.why}. Undecided: this range applies to ${seeds} runs.`,
     }
   })
 }
 
-function judgeOne(expectation: Expectation, { verdicts, measures }: Result): Judged {
+function checkOne(expectation: Expectation, { verdicts, measures }: RunResult): ExpectationResult {
   if ('check' in expectation) {
     const verdict = verdicts.find(({ check }) => check === expectation.check)
-    const came = verdict === undefined ? 'there is no such check' : holdsText(verdict.holds)
-    const why = `${expectation.check}: expected ${holdsText(expectation.holds)}, came ${came}`
+    const actual = verdict === undefined ? 'there is no such check' : holdsText(verdict.holds)
+    const why = `${expectation.check}: expected ${holdsText(expectation.holds)}, came ${actual}`
     if (verdict?.holds === null) return { expectation, met: false, isUndecided: true, why }
     return { expectation, met: verdict?.holds === expectation.holds, why }
   }
   const value = measures[expectation.measure]
   const { min, max } = expectation
-  const came = value === undefined ? 'there is no such measure' : value === null ? 'nothing to measure' : `${value}`
-  const why = `${expectation.measure}: expected ${rangeText(min, max)}, came ${came}`
+  const actual = value === undefined ? 'there is no such measure' : value === null ? 'nothing to measure' : `${value}`
+  const why = `${expectation.measure}: expected ${rangeText(min, max)}, came ${actual}`
   return { expectation, met: typeof value === 'number' && isWithin(value, min, max), why }
 }
 
-function judgeMany(expectation: Expectation, results: readonly Result[]): Judged {
-  const { share: [least, most] = [1, 1], mean } = expectation.over ?? {}
-  const judged = results.map((result) => judgeOne(expectation, result))
+function checkMany(expectation: Expectation, results: readonly RunResult[]): ExpectationResult {
+  const { share: [minFraction, maxFraction] = [1, 1], mean } = expectation.over ?? {}
+  const checked = results.map((result) => checkOne(expectation, result))
   const name = 'check' in expectation ? expectation.check : expectation.measure
   const lacking = results
     .flatMap(({ verdicts }) => verdicts)
     .find(({ check, lacksData }) => lacksData && check === name)
   // Otherwise "violated in at most 5 % of runs" would be met by a check that cannot see any violation.
-  if (lacking && judged.every(({ met, isUndecided }) => met || isUndecided || expectation.over))
+  if (lacking && checked.every(({ met, isUndecided }) => met || isUndecided || expectation.over))
     return { expectation, met: false, isUndecided: true, why: `${name}: undecided. ${lacking.why}` }
-  const share = judged.filter(({ met }) => met).length / results.length
-  const shares = {
-    met: isWithin(share, least, most),
-    why: `in ${percent(share)} of ${counted(results.length, 'run')} as expected`,
+  const fraction = checked.filter(({ met }) => met).length / results.length
+  const fractionResult = {
+    met: isWithin(fraction, minFraction, maxFraction),
+    why: `in ${percent(fraction)} of ${countWithNoun(results.length, 'run')} as expected`,
   }
   if (mean === undefined || 'check' in expectation) {
-    const exception = judged.find(({ met }) => !met)
-    const detail = shares.met || exception === undefined ? '' : `; for one, ${exception.why}`
-    const wanted = `wanted ${percent(least)} to ${percent(most)}`
-    return { expectation, met: shares.met, why: `${name}: ${shares.why}, ${wanted}${detail}` }
+    const exception = checked.find(({ met }) => !met)
+    const detail = fractionResult.met || exception === undefined ? '' : `; for one, ${exception.why}`
+    const wanted = `wanted ${percent(minFraction)} to ${percent(maxFraction)}`
+    return { expectation, met: fractionResult.met, why: `${name}: ${fractionResult.why}, ${wanted}${detail}` }
   }
   const values = results.map(({ measures }) => measures[name]).filter((value) => typeof value === 'number')
   const average = values.reduce((sum, value) => sum + value, 0) / values.length
   const why = `${name}: expected a mean of ${rangeText(...mean)}, came ${average}`
-  const isEach = values.length === results.length && shares.met
+  const isMetInEveryRun = values.length === results.length && fractionResult.met
   return {
     expectation,
-    met: isEach && isWithin(average, ...mean),
-    why: isEach ? why : `${why}; ${shares.why}`,
+    met: isMetInEveryRun && isWithin(average, ...mean),
+    why: isMetInEveryRun ? why : `${why}; ${fractionResult.why}`,
   }
 }
 
 const isWithin = (value: number, min = -Infinity, max = Infinity): boolean => value >= min && value <= max
-const percent = (share: number): string => `${Math.round(share * 1000) / 10} %`
+const percent = (fraction: number): string => `${Math.round(fraction * 1000) / 10} %`
 const holdsText = (holds: boolean | null): string =>
   holds === null ? 'undecided' : holds ? 'that it holds' : 'that it is violated'
 

@@ -2,150 +2,164 @@ import { isJsonEqual } from '../engine/user-edits.ts'
 import type { InterventionKind } from '../engine/interventions.ts'
 import type { GoalSpec, GoalCondition } from '../engine/scenario.ts'
 import {
-  effortOf,
-  isKeptApart,
-  isUndone,
-  meddlingOf,
-  nameOf,
-  settingAtStart,
-  settingsChanged,
-  type Changed,
-  type Meddling,
+  countChanges,
+  preservesPartitions,
+  isSettingReverted,
+  getScriptDeviations,
+  getInterventionName,
+  getInitialSetting,
+  getChangedSettings,
+  type EditableScenario,
+  type ScriptDeviation,
 } from './learner-changes.ts'
-import { judgeRun, type Result } from './expectations.ts'
+import { checkRunExpectations, type RunResult } from './expectations.ts'
 
-/** Whether a learner's run reaches the goal of its scenario, and with what. */
-
-/** Something that was done and that the goal does not allow. */
-export type Excess =
+/** A learner's change that the goal does not allow. */
+export type DisallowedChange =
   | { readonly is: 'faults' | 'settings'; readonly count: number; readonly max: number }
-  /** A fault of another kind than those that may be added. */
+  /** A fault of a kind that may not be added. */
   | { readonly is: 'kind'; readonly kind: InterventionKind }
   | { readonly is: 'lessFaults' | 'notApart' }
-  /** With a line of the story, or with more than it has. `only`: what may be done with it. */
+  /** A change to the script. `only` is the kind of change that would be allowed. */
   | {
       readonly is: 'meddling'
       readonly kind: InterventionKind
       readonly only?: 'moved' | 'altered'
     }
   | { readonly is: 'asked'; readonly op: string; readonly only?: 'moved' }
-  /** A knob or a rule. */
+  /** A knob or safety rule that may not be changed. */
   | { readonly is: 'set'; readonly name: string }
 
-/** How many knobs and rules may be set otherwise. */
-export const settingsMaxOf = ({ settings = {}, settingsMax = Object.keys(settings).length }: GoalSpec): number =>
+export const getMaxSettings = ({ settings = {}, settingsMax = Object.keys(settings).length }: GoalSpec): number =>
   settingsMax
 
-/** The run in which a goal was set. */
-type Told = Parameters<typeof meddlingOf>[1] & Parameters<typeof isKeptApart>[1]
+type AuthoredScenario = Parameters<typeof getScriptDeviations>[1] & Parameters<typeof preservesPartitions>[1]
 
-/** Undefined where it is allowed. */
-function meddled({ how, isFar, line }: Meddling, may: NonNullable<GoalSpec['may']>): Excess | undefined {
+/** Returns the disallowed change for a deviation from the authored script, or undefined if the goal allows it. */
+function checkDeviation(
+  { how, isFar, intervention }: ScriptDeviation,
+  may: NonNullable<GoalSpec['may']>,
+): DisallowedChange | undefined {
   const { move = [], alter = [], change = [], ask = [] } = may
-  const name = nameOf(line)
+  const name = getInterventionName(intervention)
   const mayMove = move.includes(name)
   const only = mayMove && { only: 'moved' as const }
   if (mayMove && how === 'moved') return undefined
   const mayAlter = alter.includes(name)
   if (mayAlter && how !== 'changed' && !isFar) return undefined
-  if (line.do === 'op') return ask.includes(name) ? undefined : { is: 'asked', op: name, ...only }
-  const { do: kind } = line
+  if (intervention.do === 'op') return ask.includes(name) ? undefined : { is: 'asked', op: name, ...only }
+  const { do: kind } = intervention
   if (change.includes(kind)) return undefined
   return { is: 'meddling', kind, ...only, ...(mayAlter && { only: 'altered' }) }
 }
 
-/** All that a run has beyond what the goal allows. */
-export function excessOf(run: Changed, told: Told, goal: GoalSpec): readonly Excess[] {
+export function findDisallowedChanges(
+  run: EditableScenario,
+  authored: AuthoredScenario,
+  goal: GoalSpec,
+): readonly DisallowedChange[] {
   const { faultsMax = Infinity, faultKinds, keepsFaults = false, keepsApart, settings, may } = goal
-  const settingsMax = settingsMaxOf(goal)
-  const effort = effortOf(run, told)
-  const names = settings ? [...settingsChanged(run, told)].filter((name) => !Object.hasOwn(settings, name)) : []
-  const excess: (Excess | false)[] = [
-    effort.faults > faultsMax && { is: 'faults', count: effort.faults, max: faultsMax },
-    ...effort.kinds.map((kind) => faultKinds?.includes(kind) === false && ({ is: 'kind', kind } as const)),
-    keepsFaults && effort.faultsLess > 0 && { is: 'lessFaults' },
-    keepsApart !== undefined && !isKeptApart(run, told, keepsApart) && { is: 'notApart' },
+  const settingsMax = getMaxSettings(goal)
+  const counts = countChanges(run, authored)
+  const names = settings ? [...getChangedSettings(run, authored)].filter((name) => !Object.hasOwn(settings, name)) : []
+  const disallowed: (DisallowedChange | false)[] = [
+    counts.faults > faultsMax && { is: 'faults', count: counts.faults, max: faultsMax },
+    ...counts.kinds.map((kind) => faultKinds?.includes(kind) === false && ({ is: 'kind', kind } as const)),
+    keepsFaults && counts.faultsRemoved > 0 && { is: 'lessFaults' },
+    keepsApart !== undefined && !preservesPartitions(run, authored, keepsApart) && { is: 'notApart' },
     ...names.map((name) => ({ is: 'set', name }) as const),
-    effort.settings > settingsMax && { is: 'settings', count: effort.settings, max: settingsMax },
-    ...(may ? meddlingOf(run, told).flatMap((each) => meddled(each, may) ?? []) : []),
+    counts.settings > settingsMax && { is: 'settings', count: counts.settings, max: settingsMax },
+    ...(may ? getScriptDeviations(run, authored).flatMap((deviation) => checkDeviation(deviation, may) ?? []) : []),
   ]
-  return excess.filter((each) => each !== false)
+  return disallowed.filter((change) => change !== false)
 }
 
-/** What a goal wants and a run has not. */
-export type Unmet =
-  /** `came`: what was measured; null where nothing was, or not yet. */
-  | { readonly is: 'expected'; readonly wanted: GoalCondition; readonly came: number | null }
-  /** A knob or a rule that must have this value from the start, and keep it. */
+export type UnmetCondition =
+  /** `actual` is the metric's value, or null if it has none yet. */
+  | { readonly is: 'expected'; readonly condition: GoalCondition; readonly actual: number | null }
+  /** A knob or safety rule that must have this value for the whole run. */
   | { readonly is: 'setting'; readonly name: string; readonly value: unknown }
   /** The goal limits the loss of acknowledged writes, and the run has ended with writes at risk. */
   | { readonly is: 'atRisk' }
-  /** The story keeps this promise. */
+  /** A guarantee that holds in the authored run is violated. */
   | { readonly is: 'broken'; readonly check: string }
 
 /**
- * - `open`: nothing has decided it yet.
- * - `reached`, `missed`: it is decided, at the end or by a broken promise, which stays broken.
- * - `tooMuch`: more was changed than the goal allows, or something else.
+ * The result of evaluating a run against a goal. `state` is:
+ * - `open`: not decided yet.
+ * - `reached`, `missed`: decided at the end of the run, or earlier by a violation, which is permanent.
+ * - `tooMuch`: the learner made a change that the goal does not allow.
  */
-export interface Attempt {
+export interface GoalAttempt {
   readonly state: 'open' | 'reached' | 'missed' | 'tooMuch'
-  readonly excess: readonly Excess[]
-  readonly unmet: readonly Unmet[]
+  readonly disallowed: readonly DisallowedChange[]
+  readonly unmet: readonly UnmetCondition[]
 }
 
-/** A run as far as it was played. */
-export interface Played {
-  readonly run: Changed
-  readonly result: Result
-  /** A measure as if only this client had asked for anything. */
-  readonly measureBy: (measure: string, client: string) => number | null
+/** A learner's run up to the current time. */
+export interface PlayedRun {
+  readonly run: EditableScenario
+  readonly result: RunResult
+  /** Computes a metric from one client's operations only. */
+  readonly metricForClient: (measure: string, client: string) => number | null
   readonly isOver: boolean
 }
 
 /** An upper limit on lost writes that is met so far can still be exceeded by the writes at risk. */
-const dependsOnRisk = (wanted: GoalCondition, isMet: boolean, check: string): boolean =>
-  'check' in wanted ? wanted.check === check : wanted.measure === 'ackedLost' && wanted.max !== undefined && isMet
+const dependsOnRisk = (condition: GoalCondition, isMet: boolean, check: string): boolean =>
+  'check' in condition
+    ? condition.check === check
+    : condition.measure === 'ackedLost' && condition.max !== undefined && isMet
 
-/** `told`: the run in which the goal was set; `brokenThere`: the checks that found a promise broken at its end, asked only where it matters. */
-export function attemptOf(
+/** Evaluates a run against a goal. `getAuthoredViolations` is called only if it is needed. */
+export function evaluateGoal(
   goal: GoalSpec,
-  { run, result, measureBy, isOver }: Played,
-  told: Told,
-  brokenThere: () => readonly string[],
-): Attempt {
-  const excess = excessOf(run, told, goal)
-  if (excess.length > 0) return { state: 'tooMuch', excess, unmet: [] }
-  const broken = result.verdicts.flatMap(({ check, holds }) => (holds === false ? [check] : []))
-  const resultFor = (wanted: GoalCondition): Result => {
-    if (!('by' in wanted) || wanted.by === undefined) return result
-    const { measure, by } = wanted
-    return { ...result, measures: { [measure]: isOver ? measureBy(measure, by) : null } }
+  { run, result, metricForClient, isOver }: PlayedRun,
+  authored: AuthoredScenario,
+  getAuthoredViolations: () => readonly string[],
+): GoalAttempt {
+  const disallowed = findDisallowedChanges(run, authored, goal)
+  if (disallowed.length > 0) return { state: 'tooMuch', disallowed, unmet: [] }
+  const violated = result.verdicts.flatMap(({ check, holds }) => (holds === false ? [check] : []))
+  const resultFor = (condition: GoalCondition): RunResult => {
+    if (!('by' in condition) || condition.by === undefined) return result
+    const { measure, by } = condition
+    return { ...result, measures: { [measure]: isOver ? metricForClient(measure, by) : null } }
   }
-  const isBroken = (each: GoalCondition) => 'check' in each && broken.includes(each.check)
-  const allowed = [...(goal.may?.break ?? []), ...goal.expect.flatMap((each) => ('check' in each ? [each.check] : []))]
-  const suspect = goal.may ? broken.filter((check) => !allowed.includes(check)) : []
-  const spoilt = suspect.length > 0 ? suspect.filter((check) => !brokenThere().includes(check)) : []
+  const isViolated = (condition: GoalCondition) => 'check' in condition && violated.includes(condition.check)
+  const allowed = [
+    ...(goal.may?.break ?? []),
+    ...goal.expect.flatMap((condition) => ('check' in condition ? [condition.check] : [])),
+  ]
+  const notAllowed = goal.may ? violated.filter((check) => !allowed.includes(check)) : []
+  const newlyViolated =
+    notAllowed.length > 0 ? notAllowed.filter((check) => !getAuthoredViolations().includes(check)) : []
   const unset = Object.entries(goal.settings ?? {}).filter(
     ([name, value]) =>
-      value !== null && (!isJsonEqual(settingAtStart(run, told, name), value) || isUndone(run, name, value)),
+      value !== null &&
+      (!isJsonEqual(getInitialSetting(run, authored, name), value) || isSettingReverted(run, name, value)),
   )
   const atRisk = result.verdicts.find(({ isAtRisk }) => isAtRisk)
-  const unmet: readonly Unmet[] = [
+  const unmet: readonly UnmetCondition[] = [
     ...unset.map(([name, value]) => ({ is: 'setting', name, value }) as const),
-    ...goal.expect.flatMap((wanted): readonly Unmet[] => {
-      const own = resultFor(wanted)
-      const came = ('measure' in wanted ? own.measures[wanted.measure] : null) ?? null
-      const isMet = judgeRun([wanted], own).every(({ met }) => met)
-      if (atRisk && dependsOnRisk(wanted, isMet, atRisk.check)) return [{ is: 'atRisk' }]
-      return isMet ? [] : [{ is: 'expected', wanted, came }]
+    ...goal.expect.flatMap((condition): readonly UnmetCondition[] => {
+      const scoped = resultFor(condition)
+      const actual = ('measure' in condition ? scoped.measures[condition.measure] : null) ?? null
+      const isMet = checkRunExpectations([condition], scoped).every(({ met }) => met)
+      if (atRisk && dependsOnRisk(condition, isMet, atRisk.check)) return [{ is: 'atRisk' }]
+      return isMet ? [] : [{ is: 'expected', condition, actual }]
     }),
-    ...spoilt.map((check) => ({ is: 'broken', check }) as const),
+    ...newlyViolated.map((check) => ({ is: 'broken', check }) as const),
   ]
-  const state = (decided: 'open' | 'reached' | 'missed'): Attempt => ({ state: decided, excess, unmet })
+  const state = (decided: 'open' | 'reached' | 'missed'): GoalAttempt => ({ state: decided, disallowed, unmet })
   if (isOver) return state(unmet.length === 0 ? 'reached' : 'missed')
-  if (spoilt.length > 0 || goal.expect.some((each) => isBroken(each) && 'holds' in each && each.holds))
+  if (
+    newlyViolated.length > 0 ||
+    goal.expect.some((condition) => isViolated(condition) && 'holds' in condition && condition.holds)
+  )
     return state('missed')
-  const isBreaking = goal.expect.every((each) => isBroken(each) && 'holds' in each && !each.holds)
-  return state(isBreaking && unset.length === 0 ? 'reached' : 'open')
+  const areAllViolated = goal.expect.every(
+    (condition) => isViolated(condition) && 'holds' in condition && !condition.holds,
+  )
+  return state(areAllViolated && unset.length === 0 ? 'reached' : 'open')
 }

@@ -3,40 +3,40 @@ import { memoizeWeak } from '../../lib/memoize.ts'
 import type { ReplicaEntry, OpSemantics, Reducer, Protocol } from '../engine/protocol.ts'
 import type { OperationRecord } from '../engine/world.ts'
 import type { Checker, CheckInput } from './checker.ts'
-import { historyOf, withKeys } from './run-to-history.ts'
+import { buildRunHistory, inferWriteKeys } from './run-to-history.ts'
 import type { Call, History } from './history.ts'
-import type { Broken, CheckResult } from './history-result.ts'
-import { readerOf } from './operations.ts'
+import type { ConsistencyViolation, ConsistencyResult } from './history-result.ts'
+import { createOpKindLookup } from './operations.ts'
 
 /**
- * What is said of a history, said of a run up to a moment. What an answer has broken stays broken while the run goes on: that somebody
- * writes the same value later explains nothing.
+ * Turns a check of histories into a checker of runs. A violation is permanent: a later write of the same value cannot
+ * justify an earlier read.
  */
-export function historyCheck(
+export function createHistoryChecker(
   id: string,
   title: string,
-  historyAt: (facts: CheckInput) => History,
-  judge: (history: History, facts: CheckInput) => CheckResult,
+  historyAt: (input: CheckInput) => History,
+  checkFn: (history: History, input: CheckInput) => ConsistencyResult,
 ): Checker {
-  let last: { readonly history: History; readonly judgement: CheckResult } | undefined
-  let broken: { readonly judgement: Broken; readonly answers: readonly Call[] } | undefined
-  const judgeOnce = (history: History, facts: CheckInput): CheckResult => {
-    if (broken && isSameList(answersUntil(history, broken.judgement.culprit), broken.answers, isSameAnswer))
-      return broken.judgement
-    const judgement = judge(history, facts)
-    if (judgement.holds === false) broken = { judgement, answers: answersUntil(history, judgement.culprit) }
-    return judgement
+  let last: { readonly history: History; readonly result: ConsistencyResult } | undefined
+  let violation: { readonly result: ConsistencyViolation; readonly responses: readonly Call[] } | undefined
+  const checkCached = (history: History, input: CheckInput): ConsistencyResult => {
+    if (violation && isSameList(responsesUntil(history, violation.result.culprit), violation.responses, isSameResponse))
+      return violation.result
+    const result = checkFn(history, input)
+    if (result.holds === false) violation = { result, responses: responsesUntil(history, result.culprit) }
+    return result
   }
   return {
     id,
     title,
-    judge(facts) {
-      const history = historyAt(facts)
-      if (last?.history !== history) last = { history, judgement: judgeOnce(history, facts) }
-      const { judgement } = last
-      const { holds, why } = judgement
+    check(input) {
+      const history = historyAt(input)
+      if (last?.history !== history) last = { history, result: checkCached(history, input) }
+      const { result } = last
+      const { holds, why } = result
       if (holds !== false) return { holds, why }
-      const { culprit, operations } = judgement
+      const { culprit, operations } = result
       const { when, end: trace } = culprit
       const at = when.end
       return {
@@ -50,35 +50,35 @@ export function historyCheck(
 }
 
 /**
- * The clients' history up to a moment: the same object until another operation ends, since nothing else changes what is said of it.
- * While a run plays, most moments bring none. Writes to a key that was never asked for are left out: nothing can be said of them.
- * A run that began with something on its disks does not say what was there at first.
+ * Creates a function that returns the client history for a check input. It returns the same object until another
+ * operation completes, so results can be cached during playback. Writes to keys that were never read are omitted. If
+ * the run started with data on disk, the initial value is `any`.
  */
-export function answeredHistory(given: Reducer<readonly ReplicaEntry[]>): (facts: CheckInput) => History {
+export function createHistoryGetter(initialData: Reducer<readonly ReplicaEntry[]>): (input: CheckInput) => History {
   let last: { readonly ended: readonly OperationRecord[]; readonly history: History } | undefined
-  return memoizeWeak((facts: CheckInput) => {
-    const { operations, protocol } = facts
+  return memoizeWeak((input: CheckInput) => {
+    const { operations, protocol } = input
     const ended = operations.filter(({ outcome }) => outcome !== 'open')
     if (last === undefined || !isSameList(last.ended, ended)) {
-      const keys = keysAskedFor(ended, protocol)
-      const history = historyOf(
-        withKeys(operations, protocol).filter(({ op }) => keys.has(op.key)),
+      const keys = getObservedKeys(ended, protocol)
+      const history = buildRunHistory(
+        inferWriteKeys(operations, protocol).filter(({ op }) => keys.has(op.key)),
         protocol,
       )
-      const isGiven = facts.recall(given).length > 0
-      last = { ended, history: isGiven ? { ...history, initial: 'any' } : history }
+      const hasInitialData = input.stateOf(initialData).length > 0
+      last = { ended, history: hasInitialData ? { ...history, initial: 'any' } : history }
     }
     return last.history
   })
 }
 
-function keysAskedFor(ended: readonly OperationRecord[], protocol: Protocol): ReadonlySet<string | undefined> {
-  const doesOf = readerOf(protocol)
-  const tellsNothing = new Set<OpSemantics | undefined>(['write', 'append', 'add', undefined])
-  return new Set(ended.filter((record) => !tellsNothing.has(doesOf(record))).map(({ op }) => op.key))
+function getObservedKeys(ended: readonly OperationRecord[], protocol: Protocol): ReadonlySet<string | undefined> {
+  const kindOf = createOpKindLookup(protocol)
+  const blindKinds = new Set<OpSemantics | undefined>(['write', 'append', 'add', undefined])
+  return new Set(ended.filter((record) => !blindKinds.has(kindOf(record))).map(({ op }) => op.key))
 }
 
-const answersUntil = ({ calls }: History, { end }: Call): readonly Call[] =>
+const responsesUntil = ({ calls }: History, { end }: Call): readonly Call[] =>
   calls.filter((call) => call.outcome === 'ok' && call.end <= end)
 
-const isSameAnswer = (a: Call, b: Call): boolean => a.id === b.id && a.end === b.end && a.output === b.output
+const isSameResponse = (a: Call, b: Call): boolean => a.id === b.id && a.end === b.end && a.output === b.output

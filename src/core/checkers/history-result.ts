@@ -1,26 +1,25 @@
 import type { Call } from './history.ts'
 
-/** What is known of a history in one respect. `why` is one sentence for people. Plain data. */
-export type CheckResult = Fine | Broken
+/** The result of checking a history against one consistency property. `why` is shown to users. */
+export type ConsistencyResult = NoViolation | ConsistencyViolation
 
-interface Fine {
-  /** null: something could not be looked at. */
+interface NoViolation {
+  /** `null` if part of the history could not be checked. */
   readonly holds: true | null
   readonly why: string
 }
 
-export interface Broken {
+export interface ConsistencyViolation {
   readonly holds: false
   readonly why: string
-  /** The call whose answer settled it. */
+  /** The call whose response revealed the violation. */
   readonly culprit: Call
-  /** Ids of the calls that show it, the culprit's among them. */
+  /** Ids of the calls that show the violation, including the culprit. */
   readonly operations: readonly string[]
 }
 
-/** The first that could be known. */
-export const earliest = (found: readonly Broken[]): Broken | undefined =>
-  found.reduce<Broken | undefined>(
-    (first, each) => (first === undefined || each.culprit.end < first.culprit.end ? each : first),
+export const findEarliestViolation = (violations: readonly ConsistencyViolation[]): ConsistencyViolation | undefined =>
+  violations.reduce<ConsistencyViolation | undefined>(
+    (first, violation) => (first === undefined || violation.culprit.end < first.culprit.end ? violation : first),
     undefined,
   )

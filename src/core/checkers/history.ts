@@ -1,11 +1,11 @@
 import { groupBy } from '../../lib/lists.ts'
 import type { OpSemantics, Outcome, Value } from '../engine/protocol.ts'
 
-/** What clients asked and were answered, whoever recorded it: a run, a Jepsen test, a file. Plain data. */
+/** A history of client operations as plain data, recorded by a simulation or imported from a file such as Jepsen's. */
 export interface History {
   readonly model: ModelName
-  readonly initial: Initial
-  /** In the order of their starts. */
+  readonly initial: InitialValue
+  /** The operations, in invocation order. */
   readonly calls: readonly Call[]
   readonly faults: readonly FaultBand[]
 }
@@ -40,55 +40,55 @@ export const modelNames = Object.keys(opKindsByModel) as readonly ModelName[]
 export const isLinearizabilityModel = (model: ModelName): boolean =>
   modelNames.indexOf(model) < modelNames.indexOf('list-append')
 
-export const takes = (model: ModelName, does: OpKind): boolean =>
-  (opKindsByModel[model] as readonly OpKind[]).includes(does)
+export const modelSupports = (model: ModelName, kind: OpKind): boolean =>
+  (opKindsByModel[model] as readonly OpKind[]).includes(kind)
 
 /**
- * What every key holds at first. `any`: nobody says, so the first that is seen tells it, and a read that answered nothing (null)
- * may have seen anything. Of a multi-register a list of [key, value] pairs.
+ * The initial value of every key; for a multi-register, a list of [key, value] pairs. With `any` it is unknown: the
+ * first observed value determines it, and a read that returned null matches any value.
  */
-export type Initial = { readonly value: Value } | 'any'
+export type InitialValue = { readonly value: Value } | 'any'
 
-/** What a call does: all that a protocol may offer, and what only files tell of. */
+/** The function of an operation (Jepsen's `:f`): those of protocols, plus those found only in imported histories. */
 export type OpKind = OpSemantics | 'enqueue' | 'dequeue' | 'echo' | 'generate' | 'broadcast'
 
-/** One operation of one client. */
+/** One client operation in a history, from invocation to completion. */
 export interface Call {
   readonly id: string
-  /** Who asked, one call at a time. After an unknown outcome a client goes on as another process. */
+  /** The process, which has one open call at a time. A client gets a new one after an unknown outcome. */
   readonly process: string
   readonly does: OpKind
-  /** Empty where there is only one object. */
+  /** The key of the object, or `''` if the history has only one object. */
   readonly key: string
   readonly input: Value
   readonly output: Value
-  /** failed: certainly no effect. unknown: it may take effect at any time from `start` on, or never. */
+  /** `failed`: had no effect. `unknown` (Jepsen's `:info`): may take effect at any time after `start`, or never. */
   readonly outcome: Outcome
-  /** Places in the history: a clock that never shows a time twice. `end` is Infinity unless the outcome is known. */
+  /** Unique logical times of invocation and completion. `end` is `Infinity` if the outcome is unknown. */
   readonly start: number
   readonly end: number
-  readonly when: When
-  /** The call's lines or event numbers in its file, if `when` is a time. Explanations prefer these, because times are rounded. */
-  readonly location?: When
+  readonly when: CallInterval
+  /** The call's lines or event numbers in its file, if `when` is a time. More exact than rounded times. */
+  readonly location?: CallInterval
   /** Maelstrom's `:final?`: a read that was issued after the faults had ended. */
   readonly isFinal?: true
 }
 
-/** When a call began and was answered, as people look it up; `end` is left out where no answer is known. */
-export interface When {
-  /** Microseconds of virtual or recorded time; lines of a file that tells none; or events of a history that has neither. */
+/** The invocation and completion of a call, as shown to users. `end` is undefined if there was no response. */
+export interface CallInterval {
+  /** Microseconds if the history has times, otherwise line numbers of the file, otherwise event numbers. */
   readonly unit: 'us' | 'line' | 'event'
   readonly start: number
   readonly end?: number
 }
 
-/** Something went wrong for a while: drawn across the history. */
+/** An interval during which a fault was active, drawn as a band across the history. */
 export interface FaultBand {
   readonly text: string
-  /** In the unit of the calls' `when`; Infinity: to the end. */
+  /** In the unit of the calls' `when`. `to` is `Infinity` if the fault lasts to the end. */
   readonly from: number
   readonly to: number
 }
 
-/** The calls on each object, in their order. */
-export const byKey = (calls: readonly Call[]): ReadonlyMap<string, readonly Call[]> => groupBy(calls, ({ key }) => key)
+export const groupCallsByKey = (calls: readonly Call[]): ReadonlyMap<string, readonly Call[]> =>
+  groupBy(calls, ({ key }) => key)

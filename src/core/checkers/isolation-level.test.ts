@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import type { ReplicaEntry, Value } from '../engine/protocol.ts'
-import { Story, storyProtocol } from './testing/story.ts'
+import { FakeRun, fakeProtocol } from './testing/fake-run.ts'
 
-// Hermitage's schedules, told by hand: rows 1 and 2 begin with 10 and 20.
+// Hand-built schedules from the Hermitage test suite. Rows 1 and 2 start with the values 10 and 20.
 
 const database = {
-  ...storyProtocol,
+  ...fakeProtocol,
   operations: [{ op: 'txn', label: 'Transaction', by: 'client' as const, takes: [], semantics: 'txn' as const }],
 }
 const row = (key: string, value: Value): ReplicaEntry => ({
@@ -15,9 +15,9 @@ const row = (key: string, value: Value): ReplicaEntry => ({
   state: 'committed',
 })
 
-function storyOf(): Story {
-  const story = new Story(['db'], { ...database, replica: ({ context }) => copiesOf(context) })
-  return story
+function createRun(): FakeRun {
+  const run = new FakeRun(['db'], { ...database, replica: ({ context }) => copiesOf(context) })
+  return run
 }
 const copiesOf = (context: unknown): readonly ReplicaEntry[] => {
   const { disk } = context as { readonly disk: readonly ReplicaEntry[] }
@@ -32,113 +32,113 @@ const levels = [
   'serializable',
   'strict-serializable',
 ]
-const keptBy = (story: Story): readonly string[] =>
-  levels.filter((level) => story.verdict(level, story.facts(9000)).holds === true)
+const satisfiedLevels = (run: FakeRun): readonly string[] =>
+  levels.filter((level) => run.verdict(level, run.inputAt(9000)).holds === true)
 
-describe('the levels of isolation that a run keeps', () => {
-  it('all of them, while transactions run one after the other', () => {
-    const story = storyOf()
-    story.asks({
+describe('isolation level checkers', () => {
+  it('a serial schedule satisfies all levels', () => {
+    const run = createRun()
+    run.addOperation({
       id: 'T1',
       op: 'txn',
       from: 0,
       to: 10,
-      answer: [
+      response: [
         ['read', '1', 10],
         ['write', '1', 11],
       ],
     })
-    story.holds(9, 'db', [row('1', 11), row('2', 20)])
-    story.asks({ id: 'T2', op: 'txn', from: 20, to: 30, answer: [['read', '1', 11]] })
-    expect(keptBy(story)).toEqual(levels)
+    run.setCopies(9, 'db', [row('1', 11), row('2', 20)])
+    run.addOperation({ id: 'T2', op: 'txn', from: 20, to: 30, response: [['read', '1', 11]] })
+    expect(satisfiedLevels(run)).toEqual(levels)
   })
 
-  it('write skew is kept out by serializable, not by snapshot isolation', () => {
-    const story = storyOf()
+  it('write skew violates serializability but not snapshot isolation', () => {
+    const run = createRun()
     const both = [
       ['read', '1', 10],
       ['read', '2', 20],
     ]
-    story.asks({ id: 'T1', op: 'txn', from: 0, to: 30, answer: [...both, ['write', '1', 11]] })
-    story.holds(29, 'db', [row('1', 11), row('2', 20)])
-    story.asks({ id: 'T2', op: 'txn', from: 1, to: 31, answer: [...both, ['write', '2', 21]] })
-    story.holds(30, 'db', [row('1', 11), row('2', 21)])
-    expect(keptBy(story)).toEqual(['read-uncommitted', 'read-committed', 'snapshot-isolation'])
-    expect(story.verdict('serializable', story.facts(9000))).toMatchObject({
+    run.addOperation({ id: 'T1', op: 'txn', from: 0, to: 30, response: [...both, ['write', '1', 11]] })
+    run.setCopies(29, 'db', [row('1', 11), row('2', 20)])
+    run.addOperation({ id: 'T2', op: 'txn', from: 1, to: 31, response: [...both, ['write', '2', 21]] })
+    run.setCopies(30, 'db', [row('1', 11), row('2', 21)])
+    expect(satisfiedLevels(run)).toEqual(['read-uncommitted', 'read-committed', 'snapshot-isolation'])
+    expect(run.verdict('serializable', run.inputAt(9000))).toMatchObject({
       at: 31_000,
       why: /^Write skew: /,
       evidence: { operations: ['T2', 'T1'], trace: 4 },
     })
   })
 
-  it('read skew is kept out by snapshot isolation, not by read committed', () => {
-    const story = storyOf()
-    story.asks({
+  it('read skew violates snapshot isolation but not read committed', () => {
+    const run = createRun()
+    run.addOperation({
       id: 'T2',
       op: 'txn',
       from: 5,
       to: 20,
-      answer: [
+      response: [
         ['write', '1', 12],
         ['write', '2', 18],
       ],
     })
-    story.holds(19, 'db', [row('1', 12), row('2', 18)])
-    story.asks({
+    run.setCopies(19, 'db', [row('1', 12), row('2', 18)])
+    run.addOperation({
       id: 'T1',
       op: 'txn',
       from: 0,
       to: 30,
-      answer: [
+      response: [
         ['read', '1', 10],
         ['read', '2', 18],
       ],
     })
-    expect(keptBy(story)).toEqual(['read-uncommitted', 'read-committed'])
+    expect(satisfiedLevels(run)).toEqual(['read-uncommitted', 'read-committed'])
   })
 
-  it('the order of versions is the one that the nodes showed, though nobody read it', () => {
-    const story = storyOf()
-    story.asks({
+  it('uses the version order observed on the nodes, even without reads', () => {
+    const run = createRun()
+    run.addOperation({
       id: 'T1',
       op: 'txn',
       from: 0,
       to: 30,
-      answer: [
+      response: [
         ['write', '1', 11],
         ['write', '2', 21],
       ],
     })
-    story.asks({
+    run.addOperation({
       id: 'T2',
       op: 'txn',
       from: 1,
       to: 31,
-      answer: [
+      response: [
         ['write', '1', 12],
         ['write', '2', 22],
       ],
     })
-    story.holds(20, 'db', [row('1', 11), row('2', 22)])
-    story.holds(21, 'db', [row('1', 12), row('2', 21)])
-    expect(keptBy(story)).toEqual([])
+    run.setCopies(20, 'db', [row('1', 11), row('2', 22)])
+    run.setCopies(21, 'db', [row('1', 12), row('2', 21)])
+    expect(satisfiedLevels(run)).toEqual([])
   })
 
-  it('all of them, while nobody has begun one', () => {
-    expect(keptBy(storyOf())).toEqual(levels)
+  it('a run without transactions satisfies all levels', () => {
+    expect(satisfiedLevels(createRun())).toEqual(levels)
   })
 
-  it('what a transaction wrote is known though it was rolled back, and though nobody knows how it ended', () => {
-    const story = storyOf()
-    const wrote = [['write', '1', 11]]
-    story.asks({ id: 'T1', op: 'txn', from: 0, to: 10, outcome: 'failed', answer: wrote })
-    story.asks({ id: 'T2', op: 'txn', from: 20 })
-    story.asks({ id: 'T3', op: 'txn', client: 'c2', from: 30, to: 40, answer: [['read', '1', 11]] })
-    expect(keptBy(story)).toEqual(['read-uncommitted'])
-    expect(story.verdict('read-committed', story.facts(9000)).why).toMatch(/^Dirty read: T3 read 11 in 1/)
+  it('detects a dirty read of a rolled-back write while another transaction is open', () => {
+    const run = createRun()
+    const writes = [['write', '1', 11]]
+    run.addOperation({ id: 'T1', op: 'txn', from: 0, to: 10, outcome: 'failed', response: writes })
+    run.addOperation({ id: 'T2', op: 'txn', from: 20 })
+    run.addOperation({ id: 'T3', op: 'txn', client: 'c2', from: 30, to: 40, response: [['read', '1', 11]] })
+    expect(satisfiedLevels(run)).toEqual(['read-uncommitted'])
+    expect(run.verdict('read-committed', run.inputAt(9000)).why).toMatch(/^Dirty read: T3 read 11 in 1/)
   })
 
-  it('are asked only where there are transactions', () => {
-    expect(() => new Story(['n1']).verdict('serializable', new Story(['n1']).facts(1))).toThrow('no check')
+  it('are not created for a protocol without transactions', () => {
+    expect(() => new FakeRun(['n1']).verdict('serializable', new FakeRun(['n1']).inputAt(1))).toThrow('no check')
   })
 })

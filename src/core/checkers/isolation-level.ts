@@ -1,70 +1,73 @@
 import type { Reducer, Protocol } from '../engine/protocol.ts'
 import type { Checker, CheckInput, Finding } from './checker.ts'
-import type { Installed } from './reducers/installed-versions.ts'
-import { historyOf } from './run-to-history.ts'
-import { forbidden } from './isolation/anomalies.ts'
-import { allowsLevel, checkIsolation } from './isolation/check.ts'
-import { isRuledOut } from './isolation/levels.ts'
-import type { Level } from './isolation/levels.ts'
-import type { Isolation } from './isolation/result.ts'
+import type { InstalledVersions } from './reducers/installed-versions.ts'
+import { buildRunHistory } from './run-to-history.ts'
+import { getViolatedLevels } from './isolation/anomalies.ts'
+import { allowsIsolationLevel, checkIsolation } from './isolation/check.ts'
+import { isLevelRuledOut } from './isolation/levels.ts'
+import type { IsolationLevel } from './isolation/levels.ts'
+import type { IsolationResult } from './isolation/result.ts'
 import type { Evidence } from './verdict.ts'
 
-/** The levels that databases offer by name. */
-const offered = {
+/** The isolation levels that databases commonly offer. */
+const levelTitles = {
   'read-uncommitted': 'Read uncommitted',
   'read-committed': 'Read committed',
   'repeatable-read': 'Repeatable read, by the textbook',
   'snapshot-isolation': 'Snapshot isolation',
   serializable: 'Serializable',
   'strict-serializable': 'Strictly serializable',
-} as const satisfies Partial<Record<Level, string>>
+} as const satisfies Partial<Record<IsolationLevel, string>>
 
-/** What the transactions of a run allow to be said of their isolation. Which version followed which is no guess: the nodes show it. */
-export function isolator(protocol: Protocol, installed: Reducer<Installed>): (facts: CheckInput) => Isolation {
-  return ({ operations, recall }) => {
-    const { given: first, versions: later } = recall(installed)
-    const given = new Map([...first].map(([key, { value }]) => [key, value]))
-    // A value that a key had twice has no place among its versions: then their order is told by what was read.
+/** Creates a function that checks a run's transactions for anomalies, using the observed version order. */
+export function createRunIsolationCheck(
+  protocol: Protocol,
+  installed: Reducer<InstalledVersions>,
+): (input: CheckInput) => IsolationResult {
+  return ({ operations, stateOf }) => {
+    const { initial: first, versions: later } = stateOf(installed)
+    const initialValues = new Map([...first].map(([key, { value }]) => [key, value]))
+    // If a key had the same value twice, values do not identify versions, so its order is inferred from the reads.
     const versions = new Map(
       [...later].flatMap(([key, copies]) => {
         const values = copies.map(({ value }) => value)
-        const all = [...values, given.get(key) ?? null]
+        const all = [...values, initialValues.get(key) ?? null]
         return new Set(all).size < all.length ? [] : [[key, values] as const]
       }),
     )
-    const history = historyOf(operations, protocol)
+    const history = buildRunHistory(operations, protocol)
     const calls = history.calls.filter(({ does }) => does === 'txn')
-    // Before the first transaction it is not yet a history of transactions.
-    return checkIsolation({ ...history, model: 'rw-register', calls }, { versions, given })
+    // The model is set explicitly, because a history without transactions is inferred as another model.
+    return checkIsolation({ ...history, model: 'rw-register', calls }, { versions, initialValues })
   }
 }
 
-/** For each level, whether the transactions of a run keep it: a level is told by the anomalies that it forbids (Adya 1999). */
-export const isolationChecks = (judge: (facts: CheckInput) => Isolation): readonly Checker[] =>
-  Object.entries(offered).map(([id, title]) => ({
+/** Creates one checker per isolation level. A level is defined by the anomalies that it forbids (Adya 1999). */
+export const createIsolationCheckers = (getIsolation: (input: CheckInput) => IsolationResult): readonly Checker[] =>
+  Object.entries(levelTitles).map(([id, title]) => ({
     id,
     title,
-    judge: (facts) => judgeLevel(id as Level, judge(facts), facts),
+    check: (input) => checkLevel(id as IsolationLevel, getIsolation(input), input),
   }))
 
-function judgeLevel(level: Level, isolation: Isolation, { operations }: CheckInput): Finding {
+function checkLevel(level: IsolationLevel, isolation: IsolationResult, { operations }: CheckInput): Finding {
   const { anomalies, holds, why, whyIncomplete } = isolation
-  const worst = anomalies.find((anomaly) => isRuledOut(level, forbidden([anomaly])))
-  if (worst === undefined || allowsLevel(isolation, level)) {
+  const worst = anomalies.find((anomaly) => isLevelRuledOut(level, getViolatedLevels([anomaly])))
+  if (worst === undefined || allowsIsolationLevel(isolation, level)) {
     if (whyIncomplete) return { holds: null, why: whyIncomplete }
     return holds === null ? { holds, why } : { holds: true, why: 'No transaction saw what it forbids.' }
   }
-  const settled = operations.find(({ returnId: ret }) => ret === worst.at)
+  const culprit = operations.find(({ returnId }) => returnId === worst.at)
   const evidence: Evidence = {
     operations: worst.transactions,
-    ...(settled?.returnId !== undefined && { trace: settled.returnId }),
+    ...(culprit?.returnId !== undefined && { trace: culprit.returnId }),
   }
   return {
     holds: false,
-    ...(settled?.returnedAt !== undefined && { at: settled.returnedAt }),
-    why: `${capital(worst.called ?? worst.type)}: ${worst.why}`,
+    ...(culprit?.returnedAt !== undefined && { at: culprit.returnedAt }),
+    why: `${capitalize(worst.called ?? worst.type)}: ${worst.why}`,
     evidence,
   }
 }
 
-const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
+const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)

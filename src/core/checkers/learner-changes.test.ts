@@ -1,29 +1,33 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../engine/interventions.ts'
-import { effortOf, meddlingOf, nameOf, settingAtStart } from './learner-changes.ts'
+import { countChanges, getScriptDeviations, getInterventionName, getInitialSetting } from './learner-changes.ts'
 
 const crash = { atMs: 200, do: 'crash', node: 'n1' } as const
-const ask = { atMs: 300, do: 'op', client: 'c1', op: 'read' } as const
-const told = { script: [crash, ask], knobs: { ack: 'async' }, rulesOff: ['no-op'], endMs: 2000 }
-const effort = (script: readonly Intervention[], more: object = {}) => effortOf({ ...told, ...more, script }, told)
-const meddling = (...script: readonly Intervention[]) =>
-  meddlingOf({ ...told, script }, told).map(({ how, isFar, line }) => [isFar ? `${how} far` : how, nameOf(line)])
+const request = { atMs: 300, do: 'op', client: 'c1', op: 'read' } as const
+const authored = { script: [crash, request], knobs: { ack: 'async' }, rulesOff: ['no-op'], endMs: 2000 }
+const changesFor = (script: readonly Intervention[], overrides: object = {}) =>
+  countChanges({ ...authored, ...overrides, script }, authored)
+const deviationsFor = (...script: readonly Intervention[]) =>
+  getScriptDeviations({ ...authored, script }, authored).map(({ how, isFar, intervention }) => [
+    isFar ? `${how} far` : how,
+    getInterventionName(intervention),
+  ])
 
-describe('what a run has beyond the scenario', () => {
-  test('as it is told: nothing', () => {
-    expect(effort([crash])).toEqual({ faults: 0, kinds: [], faultsLess: 0, settings: 0 })
+describe('countChanges', () => {
+  test('counts nothing for the authored scenario', () => {
+    expect(changesFor([crash])).toEqual({ faults: 0, kinds: [], faultsRemoved: 0, settings: 0 })
   })
 
-  test('a fault that is moved, hits another node or is taken away adds none', () => {
-    expect(effort([{ ...crash, atMs: 5 }]).faults).toBe(0)
-    expect(effort([{ ...crash, node: 'n2' }]).faults).toBe(0)
-    expect(effort([]).faults).toBe(0)
+  test('does not count a moved, retargeted or removed fault as added', () => {
+    expect(changesFor([{ ...crash, atMs: 5 }]).faults).toBe(0)
+    expect(changesFor([{ ...crash, node: 'n2' }]).faults).toBe(0)
+    expect(changesFor([]).faults).toBe(0)
   })
 
-  test('every other fault counts; what mends, what clients ask and what ends a fault does not', () => {
-    expect(effort([crash, { ...crash, node: 'n2' }, { atMs: 5, do: 'pause', node: 'n3' }]).faults).toBe(2)
+  test('counts added faults, but not repairs or client requests', () => {
+    expect(changesFor([crash, { ...crash, node: 'n2' }, { atMs: 5, do: 'pause', node: 'n3' }]).faults).toBe(2)
     expect(
-      effort([
+      changesFor([
         crash,
         { atMs: 5, do: 'heal' },
         { atMs: 5, do: 'restart', node: 'n1' },
@@ -36,11 +40,11 @@ describe('what a run has beyond the scenario', () => {
     ).toBe(0)
   })
 
-  test('a knob or a rule counts once, set from the start or on the way', () => {
-    expect(effort([crash], { knobs: { ack: 'sync' } }).settings).toBe(1)
-    expect(effort([crash], { rulesOff: [] }).settings).toBe(1)
+  test('counts a knob or rule once, whether it is set at the start or later', () => {
+    expect(changesFor([crash], { knobs: { ack: 'sync' } }).settings).toBe(1)
+    expect(changesFor([crash], { rulesOff: [] }).settings).toBe(1)
     expect(
-      effort([crash, { atMs: 5, do: 'set', knob: 'ack', value: 'sync' }], {
+      changesFor([crash, { atMs: 5, do: 'set', knob: 'ack', value: 'sync' }], {
         knobs: { ack: 'majority' },
         rulesOff: ['no-op', 'majority-to-commit'],
       }).settings,
@@ -48,34 +52,40 @@ describe('what a run has beyond the scenario', () => {
   })
 })
 
-describe('what was done to the story itself', () => {
-  test('nothing by adding a fault, nor by ending it', () => {
-    const own = { atMs: 50, do: 'pause', node: 'n2' } as const
-    expect(meddling(crash, ask, own, { atMs: 90, do: 'resume', node: 'n2' })).toEqual([])
+describe('getScriptDeviations', () => {
+  test('ignores adding a fault and ending it', () => {
+    const pause = { atMs: 50, do: 'pause', node: 'n2' } as const
+    expect(deviationsFor(crash, request, pause, { atMs: 90, do: 'resume', node: 'n2' })).toEqual([])
     const cut = { atMs: 50, do: 'cut', from: 'n2', to: 'n3' } as const
-    expect(meddling(crash, ask, cut, { atMs: 90, do: 'heal' })).toEqual([])
+    expect(deviationsFor(crash, request, cut, { atMs: 90, do: 'heal' })).toEqual([])
   })
 
   test.each<[string, readonly Intervention[], readonly string[]]>([
-    ['it comes a little later', [{ ...crash, atMs: 230 }, ask], ['moved', 'crash']],
-    ['it comes much later', [{ ...crash, atMs: 900 }, ask], ['moved far', 'crash']],
-    ['it hits another server', [{ ...crash, node: 'n2' }, ask], ['altered', 'crash']],
-    ['it hits another server much later', [{ ...crash, node: 'n2', atMs: 900 }, ask], ['changed', 'crash']],
-    ['it does not come', [ask], ['changed', 'crash']],
-    ['it is mended', [crash, ask, { atMs: 400, do: 'restart', node: 'n1' }], ['changed', 'restart']],
-    ['somebody asks once more', [crash, ask, { ...ask, atMs: 5 }], ['changed', 'read']],
-    ['somebody asks much sooner', [crash, { ...ask, atMs: 5 }], ['moved far', 'read']],
-  ])('a fault or a request of the story: %s', (_, script, found) => {
-    expect(meddling(...script)).toEqual([found])
+    ['a fault moved slightly', [{ ...crash, atMs: 230 }, request], ['moved', 'crash']],
+    ['a fault moved far', [{ ...crash, atMs: 900 }, request], ['moved far', 'crash']],
+    ['a retargeted fault', [{ ...crash, node: 'n2' }, request], ['altered', 'crash']],
+    ['a fault retargeted and moved far', [{ ...crash, node: 'n2', atMs: 900 }, request], ['changed', 'crash']],
+    ['a removed fault', [request], ['changed', 'crash']],
+    [
+      'a repair of an authored fault',
+      [crash, request, { atMs: 400, do: 'restart', node: 'n1' }],
+      ['changed', 'restart'],
+    ],
+    ['an added request', [crash, request, { ...request, atMs: 5 }], ['changed', 'read']],
+    ['a request moved far', [crash, { ...request, atMs: 5 }], ['moved far', 'read']],
+  ])('classifies %s', (_, script, expected) => {
+    expect(deviationsFor(...script)).toEqual([expected])
   })
 })
 
-test('a setting is from the start where it is turned before anything happens', () => {
+test('getInitialSetting includes a setting that is changed before any other intervention', () => {
   const on = { atMs: 5, do: 'set', rule: 'no-op', on: true } as const
-  expect(settingAtStart(told, told, 'no-op')).toBe(false)
-  expect(settingAtStart({ ...told, script: [on, ...told.script] }, told, 'no-op')).toBe(true)
-  expect(settingAtStart({ ...told, script: [...told.script, { ...on, atMs: 900 }] }, told, 'no-op')).toBe(false)
-  expect(settingAtStart(told, told, 'ack')).toBe('async')
-  expect(settingAtStart({ ...told, rulesOff: [] }, told, 'no-op')).toBe(true)
-  expect(settingAtStart({ ...told, knobs: {} }, told, 'ack')).toBeUndefined()
+  expect(getInitialSetting(authored, authored, 'no-op')).toBe(false)
+  expect(getInitialSetting({ ...authored, script: [on, ...authored.script] }, authored, 'no-op')).toBe(true)
+  expect(
+    getInitialSetting({ ...authored, script: [...authored.script, { ...on, atMs: 900 }] }, authored, 'no-op'),
+  ).toBe(false)
+  expect(getInitialSetting(authored, authored, 'ack')).toBe('async')
+  expect(getInitialSetting({ ...authored, rulesOff: [] }, authored, 'no-op')).toBe(true)
+  expect(getInitialSetting({ ...authored, knobs: {} }, authored, 'ack')).toBeUndefined()
 })

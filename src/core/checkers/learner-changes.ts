@@ -7,164 +7,196 @@ import {
 } from '../engine/interventions.ts'
 import type { Scenario } from '../engine/scenario.ts'
 
-/** What a learner's run has beyond the scenario as it is told. */
+/** Compares a learner's scenario with the authored one. */
 
-/** The part of a scenario that a learner changes. */
-export type Changed = Pick<Scenario, 'script' | 'knobs' | 'rulesOff'>
+/** The fields of a scenario that a learner can change. */
+export type EditableScenario = Pick<Scenario, 'script' | 'knobs' | 'rulesOff'>
 
 export interface ChangeCount {
-  /** Faults added; one that was only moved is none. */
+  /** The number of faults added. Moving a fault does not count. */
   readonly faults: number
-  /** Of which kinds some were added. */
   readonly kinds: readonly InterventionKind[]
-  /** Those of the scenario that were taken away. */
-  readonly faultsLess: number
-  /** Knobs and rules set otherwise, at the beginning or on the way. */
+  readonly faultsRemoved: number
+  /** The number of knobs and safety rules changed, at the start or during the run. */
   readonly settings: number
 }
 
-/** Some faults are ended by a line of the same kind. A clock that is set right jumps, too. */
-export function isFault(line: Intervention): boolean {
-  const { isFault: isOne, lasting: lasts } = getInterventionTraits(line.do)
-  return isOne && (line.do === 'skew' || line.do === 'drift' || lasts?.isActive(line) !== false)
+/** Returns true if the intervention starts a fault. Any clock change counts, even a reset. */
+export function startsFault(intervention: Intervention): boolean {
+  const { isFault, lasting } = getInterventionTraits(intervention.do)
+  return (
+    isFault && (intervention.do === 'skew' || intervention.do === 'drift' || lasting?.isActive(intervention) !== false)
+  )
 }
 
-export function effortOf(run: Changed, told: Changed): ChangeCount {
-  const added = faultsAdded(run.script, told.script)
+export function countChanges(run: EditableScenario, authored: EditableScenario): ChangeCount {
+  const added = faultsAdded(run.script, authored.script)
   return {
     faults: added.length,
     kinds: [...new Set(added)],
-    faultsLess: faultsAdded(told.script, run.script).length,
-    settings: settingsChanged(run, told).size,
+    faultsRemoved: faultsAdded(authored.script, run.script).length,
+    settings: getChangedSettings(run, authored).size,
   }
 }
 
-/** The kind of each. Moving a fault, or letting it hit another node, adds none. */
-function faultsAdded(lines: Changed['script'], own: Changed['script']): readonly InterventionKind[] {
-  const countOf = (kind: string, script: Changed['script']) =>
-    script.filter((line) => line.do === kind && isFault(line)).length
+/** Returns the kind of each fault that `script` adds to `base`. Moving or retargeting a fault adds none. */
+function faultsAdded(
+  script: EditableScenario['script'],
+  base: EditableScenario['script'],
+): readonly InterventionKind[] {
+  const countOf = (kind: string, interventions: EditableScenario['script']) =>
+    interventions.filter((intervention) => intervention.do === kind && startsFault(intervention)).length
   return interventionKinds.flatMap((kind) =>
-    Array.from({ length: Math.max(0, countOf(kind, lines) - countOf(kind, own)) }, () => kind),
+    Array.from({ length: Math.max(0, countOf(kind, script) - countOf(kind, base)) }, () => kind),
   )
 }
 
-/** The names of knobs and rules that are set otherwise. */
-export function settingsChanged(run: Changed, told: Changed): ReadonlySet<string> {
-  const knobs = Object.keys({ ...told.knobs, ...run.knobs }).filter(
-    (knob) => !isJsonEqual(run.knobs?.[knob], told.knobs?.[knob]),
+export function getChangedSettings(run: EditableScenario, authored: EditableScenario): ReadonlySet<string> {
+  const knobs = Object.keys({ ...authored.knobs, ...run.knobs }).filter(
+    (knob) => !isJsonEqual(run.knobs?.[knob], authored.knobs?.[knob]),
   )
-  const [off = [], toldOff = []] = [run.rulesOff, told.rulesOff]
-  const rules = [...off, ...toldOff].filter((rule) => off.includes(rule) !== toldOff.includes(rule))
-  const set = subtractScript(run.script, told.script).flatMap((line) => (line.do === 'set' ? [nameSet(line)] : []))
+  const [off = [], authoredOff = []] = [run.rulesOff, authored.rulesOff]
+  const rules = [...off, ...authoredOff].filter((rule) => off.includes(rule) !== authoredOff.includes(rule))
+  const set = subtractScript(run.script, authored.script).flatMap((intervention) =>
+    intervention.do === 'set' ? [settingName(intervention)] : [],
+  )
   return new Set([...knobs, ...rules, ...set])
 }
 
-/** Of the length of the run: what comes by so much sooner or later comes at about the same time. */
-const NEAR = 0.02
+/** Two times count as about equal if they differ by at most this fraction of the run's length. */
+const NEAR_FRACTION = 0.02
 
-const nameSet = ({ knob, rule }: Extract<Intervention, { do: 'set' }>): string => knob ?? rule ?? ''
+const settingName = ({ knob, rule }: Extract<Intervention, { do: 'set' }>): string => knob ?? rule ?? ''
 
-/** What a knob or a rule is when the run has hardly begun, or nothing else has happened; undefined for one that nobody has touched. */
-export function settingAtStart(
-  { script, knobs = {}, rulesOff = [] }: Changed,
-  { rulesOff: toldOff = [], endMs }: Changed & Pick<Scenario, 'endMs'>,
+/** Returns the value of a knob or rule early in the run or before any other intervention. Undefined if never set. */
+export function getInitialSetting(
+  { script, knobs = {}, rulesOff = [] }: EditableScenario,
+  { rulesOff: authoredOff = [], endMs }: EditableScenario & Pick<Scenario, 'endMs'>,
   name: string,
 ): unknown {
-  const firstMs = script.find((line) => line.do !== 'set')?.atMs ?? Infinity
+  const firstMs = script.find((intervention) => intervention.do !== 'set')?.atMs ?? Infinity
   const set = script.findLast(
-    (line) => line.do === 'set' && nameSet(line) === name && line.atMs <= Math.max(firstMs, NEAR * endMs),
+    (intervention) =>
+      intervention.do === 'set' &&
+      settingName(intervention) === name &&
+      intervention.atMs <= Math.max(firstMs, NEAR_FRACTION * endMs),
   )
   if (set?.do === 'set') return set.rule === undefined ? set.value : set.on
-  const isRule = toldOff.includes(name) || rulesOff.includes(name)
+  const isRule = authoredOff.includes(name) || rulesOff.includes(name)
   return isRule ? !rulesOff.includes(name) : knobs[name]
 }
 
-/** Whether a knob or a rule is set to something else than `value` once it has had it. */
-export function isUndone({ script }: Changed, name: string, value: unknown): boolean {
-  const values = script.flatMap((line) =>
-    line.do === 'set' && nameSet(line) === name ? [line.rule === undefined ? line.value : line.on] : [],
+/** Returns true if the script sets a knob or rule to another value after it was `value`. */
+export function isSettingReverted({ script }: EditableScenario, name: string, value: unknown): boolean {
+  const values = script.flatMap((intervention) =>
+    intervention.do === 'set' && settingName(intervention) === name
+      ? [intervention.rule === undefined ? intervention.value : intervention.on]
+      : [],
   )
-  const first = values.findIndex((each) => isJsonEqual(each, value))
-  return values.slice(first + 1).some((each) => !isJsonEqual(each, value))
+  const first = values.findIndex((other) => isJsonEqual(other, value))
+  return values.slice(first + 1).some((other) => !isJsonEqual(other, value))
 }
 
-/** What was done to a line of the story, or to something else that is neither a fault nor a setting. */
-export interface Meddling {
-  /** `altered`: it is there at about the same time. `changed`: it is another, one more or one less. */
+/** A learner's change to the authored script, other than adding a fault or changing a setting. */
+export interface ScriptDeviation {
+  /** `altered`: other parameters at about the same time. `changed`: added, removed or replaced. */
   readonly how: 'moved' | 'altered' | 'changed'
   readonly isFar?: true
-  readonly line: Intervention
+  readonly intervention: Intervention
 }
 
-export function meddlingOf(run: Changed, told: Changed & Pick<Scenario, 'endMs'>): readonly Meddling[] {
+export function getScriptDeviations(
+  run: EditableScenario,
+  authored: EditableScenario & Pick<Scenario, 'endMs'>,
+): readonly ScriptDeviation[] {
   const isSetting = ({ do: kind }: Intervention) => kind === 'set'
-  const more = subtractScript(run.script, told.script).filter((line) => !isSetting(line))
-  const gone = subtractScript(told.script, run.script).filter((line) => !isSetting(line))
-  const take = (line: Intervention, isIt: (other: Intervention) => boolean): boolean => {
-    const place = more.findIndex((other) => nameOf(other) === nameOf(line) && isIt(other))
-    if (place >= 0) more.splice(place, 1)
-    return place >= 0
+  const extra = subtractScript(run.script, authored.script).filter((intervention) => !isSetting(intervention))
+  const missing = subtractScript(authored.script, run.script).filter((intervention) => !isSetting(intervention))
+  const takeMatch = (intervention: Intervention, matches: (other: Intervention) => boolean): boolean => {
+    const index = extra.findIndex(
+      (other) => getInterventionName(other) === getInterventionName(intervention) && matches(other),
+    )
+    if (index >= 0) extra.splice(index, 1)
+    return index >= 0
   }
-  const isNear = (a: Intervention, b: Intervention) => Math.abs(a.atMs - b.atMs) <= NEAR * told.endMs
+  const isNear = (a: Intervention, b: Intervention) => Math.abs(a.atMs - b.atMs) <= NEAR_FRACTION * authored.endMs
   const isMoved = (a: Intervention, b: Intervention) => isJsonEqual({ ...a, atMs: b.atMs }, b)
-  const shifted = gone.filter((line) => take(line, (other) => isMoved(other, line) && isNear(other, line)))
-  const far = gone.filter((line) => !shifted.includes(line) && take(line, (other) => isMoved(other, line)))
-  const moved = [...shifted, ...far]
-  // Who has two lines hit the same has taken one away.
-  const isOnlyOne = (line: Intervention) =>
-    run.script.filter((other) => isMoved(other, line) && isNear(other, line)).length === 1
-  const altered = gone.filter(
-    (line) => !moved.includes(line) && take(line, (other) => isNear(line, other) && isOnlyOne(other)),
+  const shifted = missing.filter((intervention) =>
+    takeMatch(intervention, (other) => isMoved(other, intervention) && isNear(other, intervention)),
   )
-  const added = more.filter(isFault)
+  const far = missing.filter(
+    (intervention) =>
+      !shifted.includes(intervention) && takeMatch(intervention, (other) => isMoved(other, intervention)),
+  )
+  const moved = [...shifted, ...far]
+  // Retargeting an intervention so that it duplicates another counts as removing it.
+  const isOnlyOne = (intervention: Intervention) =>
+    run.script.filter((other) => isMoved(other, intervention) && isNear(other, intervention)).length === 1
+  const altered = missing.filter(
+    (intervention) =>
+      !moved.includes(intervention) &&
+      takeMatch(intervention, (other) => isNear(intervention, other) && isOnlyOne(other)),
+  )
+  const added = extra.filter(startsFault)
   const changed = [
-    ...gone.filter((line) => !moved.includes(line) && !altered.includes(line)),
-    ...more.filter((line) => !isFault(line) && !mendsOne(line, added, told.script)),
+    ...missing.filter((intervention) => !moved.includes(intervention) && !altered.includes(intervention)),
+    ...extra.filter(
+      (intervention) => !startsFault(intervention) && !healsAddedFault(intervention, added, authored.script),
+    ),
   ]
   return [
-    ...shifted.map((line) => ({ how: 'moved', line }) as const),
-    ...far.map((line) => ({ how: 'moved', isFar: true, line }) as const),
-    ...altered.map((line) => ({ how: 'altered', line }) as const),
-    ...changed.map((line) => ({ how: 'changed', line }) as const),
+    ...shifted.map((intervention) => ({ how: 'moved', intervention }) as const),
+    ...far.map((intervention) => ({ how: 'moved', isFar: true, intervention }) as const),
+    ...altered.map((intervention) => ({ how: 'altered', intervention }) as const),
+    ...changed.map((intervention) => ({ how: 'changed', intervention }) as const),
   ]
 }
 
-/** Whether each partition of the story still parts these nodes in the same way, by the time of the first request that it came before. */
-export function isKeptApart(
-  run: Changed,
-  { script, workload = [] }: Changed & Pick<Scenario, 'workload'>,
+/** Returns true if `run` splits `nodes` like each authored partition, by the next client request. */
+export function preservesPartitions(
+  run: EditableScenario,
+  { script, workload = [] }: EditableScenario & Pick<Scenario, 'workload'>,
   nodes: readonly string[],
 ): boolean {
-  const partitionsIn = (lines: Changed['script']) => lines.filter((line) => line.do === 'partition')
-  const parting = (sides: readonly (readonly string[])[]) =>
+  const partitionsIn = (interventions: EditableScenario['script']) =>
+    interventions.filter((intervention) => intervention.do === 'partition')
+  const peersBySide = (sides: readonly (readonly string[])[]) =>
     nodes.map((node) => nodes.filter((other) => sides.some((side) => side.includes(node) && side.includes(other))))
-  const askedMs = [...workload, ...script.filter((line) => line.do === 'op')].map(({ atMs = 0 }) => atMs)
+  const requestTimesMs = [...workload, ...script.filter((intervention) => intervention.do === 'op')].map(
+    ({ atMs = 0 }) => atMs,
+  )
   return partitionsIn(script).every(({ atMs, sides }) => {
-    const latestMs = Math.min(...askedMs.filter((ms) => ms >= atMs))
+    const latestMs = Math.min(...requestTimesMs.filter((ms) => ms >= atMs))
     return partitionsIn(run.script).some(
-      (line) => line.atMs <= latestMs && isJsonEqual(parting(line.sides), parting(sides)),
+      (intervention) =>
+        intervention.atMs <= latestMs && isJsonEqual(peersBySide(intervention.sides), peersBySide(sides)),
     )
   })
 }
 
-/** A request by its operation, anything else by its kind. */
-export const nameOf = (line: Intervention): string => (line.do === 'op' ? line.op : line.do)
+/** Returns the operation name of a client request, or the kind of any other intervention. */
+export const getInterventionName = (intervention: Intervention): string =>
+  intervention.do === 'op' ? intervention.op : intervention.do
 
 const NETWORK = 'network'
 
-/** The node, the link, or the whole network that a line is about. */
-export function placeOf(line: Intervention): string {
-  if ('node' in line && line.node !== undefined) return line.node
-  return 'from' in line && line.from !== undefined && line.to !== undefined
-    ? [line.from, line.to].toSorted().join(' ')
+/** Returns the intervention's target: a node id, a link (`a b`), or `network`. */
+export function getInterventionTarget(intervention: Intervention): string {
+  if ('node' in intervention && intervention.node !== undefined) return intervention.node
+  return 'from' in intervention && intervention.from !== undefined && intervention.to !== undefined
+    ? [intervention.from, intervention.to].toSorted().join(' ')
     : NETWORK
 }
 
-/** Whoever adds a fault may end it, unless that would end one of the story's, too. */
-function mendsOne(line: Intervention, added: Changed['script'], story: Changed['script']): boolean {
-  if (line.do === 'op') return false
-  const place = placeOf(line)
-  const isThere = (each: Intervention): boolean =>
-    isFault(each) && (place === NETWORK ? !('node' in each) : placeOf(each) === place)
-  return added.some(isThere) && !story.some(isThere)
+/** Returns true if the intervention ends a fault that the learner added, and cannot end an authored fault too. */
+function healsAddedFault(
+  intervention: Intervention,
+  added: EditableScenario['script'],
+  authored: EditableScenario['script'],
+): boolean {
+  if (intervention.do === 'op') return false
+  const target = getInterventionTarget(intervention)
+  const isFaultOnTarget = (other: Intervention): boolean =>
+    startsFault(other) && (target === NETWORK ? !('node' in other) : getInterventionTarget(other) === target)
+  return added.some(isFaultOnTarget) && !authored.some(isFaultOnTarget)
 }

@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest'
 import type { OpSemantics, Outcome, Value } from '../engine/protocol.ts'
 import type { OperationRecord } from '../engine/world.ts'
 import type { CheckInput } from './checker.ts'
-import { Story } from './testing/story.ts'
+import { FakeRun } from './testing/fake-run.ts'
 
-interface Asked {
+interface TestCall {
   readonly id: string
   readonly does: OpSemantics
   readonly input: Value
@@ -15,7 +15,7 @@ interface Asked {
   readonly end: number
 }
 
-// Small random histories of one key, and the plainest way to judge them.
+// Compares the checker with a brute-force search on small random histories of one key.
 
 const value = fc.constantFrom(1, 2)
 const times = (count: number) =>
@@ -24,7 +24,7 @@ const times = (count: number) =>
     { minLength: 2 * count },
   )
 
-const histories = (kinds: fc.Arbitrary<Pick<Asked, 'does' | 'input' | 'output'>>): fc.Arbitrary<Asked[]> =>
+const histories = (kinds: fc.Arbitrary<Pick<TestCall, 'does' | 'input' | 'output'>>): fc.Arbitrary<TestCall[]> =>
   fc.array(fc.record({ kind: kinds, isLost: fc.boolean() }), { minLength: 1, maxLength: 6 }).chain((drafts) =>
     times(drafts.length).map((moments) =>
       drafts.map(({ kind, ...draft }, i) => {
@@ -39,7 +39,7 @@ const histories = (kinds: fc.Arbitrary<Pick<Asked, 'does' | 'input' | 'output'>>
 
 const read = (output: fc.Arbitrary<Value>) =>
   output.map((seen) => ({ does: 'read' as const, input: null, output: seen }))
-const change = (does: 'write' | 'append' | 'add') => value.map((input) => ({ does, input, output: null }))
+const update = (does: 'write' | 'append' | 'add') => value.map((input) => ({ does, input, output: null }))
 const cas = fc.tuple(value, value, fc.constantFrom(null, false)).map(([expected, next, output]) => ({
   does: 'cas' as const,
   input: [expected, next],
@@ -48,25 +48,25 @@ const cas = fc.tuple(value, value, fc.constantFrom(null, false)).map(([expected,
 const someList = fc.constantFrom<Value>(null, 1, [1], [2], [1, 2], [2, 1], [1, 1])
 const someSet = fc.constantFrom<Value>(null, [1], [2], [1, 2])
 
-/** Up to six calls; half of those that change something never return. */
+/** Histories of up to six calls, in which about half of the updates never return. */
 const randomHistories = {
-  registers: histories(fc.oneof(read(fc.constantFrom(null, 1, 2)), change('write'))),
-  'compare and set': histories(fc.oneof(read(fc.constantFrom(null, 1, 2)), change('write'), cas)),
-  lists: histories(fc.oneof(read(someList), change('append'))),
-  sets: histories(fc.oneof(read(someSet), change('add'))),
+  registers: histories(fc.oneof(read(fc.constantFrom(null, 1, 2)), update('write'))),
+  'compare and set': histories(fc.oneof(read(fc.constantFrom(null, 1, 2)), update('write'), cas)),
+  lists: histories(fc.oneof(read(someList), update('append'))),
+  sets: histories(fc.oneof(read(someSet), update('add'))),
 } as const
 
-/** Every order of every choice of the unfinished calls. */
-function bruteForce(calls: readonly Asked[]): boolean {
-  const tryAll = (left: readonly Asked[], state: Value): boolean => {
-    if (left.every(({ end }) => end === Infinity)) return true
-    return left.some((next) => {
-      if (left.some((other) => other.end < next.start)) return false
+/** Tries every order of the completed calls together with every subset of the unfinished calls. */
+function bruteForce(calls: readonly TestCall[]): boolean {
+  const tryAll = (remaining: readonly TestCall[], state: Value): boolean => {
+    if (remaining.every(({ end }) => end === Infinity)) return true
+    return remaining.some((next) => {
+      if (remaining.some((other) => other.end < next.start)) return false
       const after = apply(state, next)
       return (
         after !== undefined &&
         tryAll(
-          left.filter((other) => other !== next),
+          remaining.filter((other) => other !== next),
           after,
         )
       )
@@ -75,7 +75,7 @@ function bruteForce(calls: readonly Asked[]): boolean {
   return tryAll(calls, null)
 }
 
-function apply(state: Value, { does, input, output }: Asked): Value | undefined {
+function apply(state: Value, { does, input, output }: TestCall): Value | undefined {
   const same = (a: Value, b: Value): boolean => JSON.stringify(a) === JSON.stringify(b)
   const list = Array.isArray(state) ? (state as readonly Value[]) : []
   switch (does) {
@@ -96,18 +96,18 @@ function apply(state: Value, { does, input, output }: Asked): Value | undefined 
 }
 
 describe.each(Object.entries(randomHistories))('random histories: %s', (_name, arbitrary) => {
-  it('the verdict, and the moment since when it holds no longer, are those of brute force', () => {
+  it('agrees with brute force on the verdict and the time of the first violation', () => {
     fc.assert(
       fc.property(arbitrary, (calls) => {
-        const story = new Story(['n1'])
-        const facts: CheckInput = { ...story.facts(0), operations: calls.map(recordOf) }
-        const verdict = story.verdict('linearizable', facts)
+        const run = new FakeRun(['n1'])
+        const input: CheckInput = { ...run.inputAt(0), operations: calls.map(toRecord) }
+        const verdict = run.verdict('linearizable', input)
         const ends = calls.map(({ end }) => end).filter((end) => end !== Infinity)
-        const until = (end: number): readonly Asked[] =>
+        const prefixUntil = (end: number): readonly TestCall[] =>
           calls
-            .filter(({ start, does, end: own }) => start < end && (does !== 'read' || own <= end))
+            .filter(({ start, does, end: callEnd }) => start < end && (does !== 'read' || callEnd <= end))
             .map((call) => (call.end <= end ? call : open(call)))
-        const failing = ends.filter((end) => !bruteForce(until(end)))
+        const failing = ends.filter((end) => !bruteForce(prefixUntil(end)))
         expect(verdict.holds).toBe(failing.length === 0)
         expect(verdict.at).toBe(failing.length === 0 ? undefined : Math.min(...failing))
       }),
@@ -116,9 +116,9 @@ describe.each(Object.entries(randomHistories))('random histories: %s', (_name, a
   })
 })
 
-const open = (call: Asked): Asked => ({ ...call, end: Infinity, outcome: 'unknown', output: null })
+const open = (call: TestCall): TestCall => ({ ...call, end: Infinity, outcome: 'unknown', output: null })
 
-const recordOf = ({ id, does, input, output, outcome, start, end }: Asked): OperationRecord => ({
+const toRecord = ({ id, does, input, output, outcome, start, end }: TestCall): OperationRecord => ({
   op: { id, op: does, key: 'k', value: input },
   client: `c${id}`,
   process: 0,

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest'
-import { copy, Story, storyProtocol } from './testing/story.ts'
+import { fakeCopy, FakeRun, fakeProtocol } from './testing/fake-run.ts'
 
 const CHECK = 'linearizable'
-const judge = (story: Story) => story.verdict(CHECK, story.facts(9000))
+const getVerdict = (run: FakeRun) => run.verdict(CHECK, run.inputAt(9000))
 
 describe('linearizable', () => {
-  it('names the first answer that nothing explains', () => {
-    const story = new Story(['n1'])
-    story.asks({ id: 'w1', op: 'write', value: 1, from: 0, to: 10 })
-    story.asks({ id: 'w2', op: 'write', value: 2, from: 20, to: 30 })
-    story.asks({ id: 'r1', op: 'read', from: 40, to: 50, answer: 1 })
-    story.asks({ id: 'r2', op: 'read', from: 60, to: 70, answer: 2 })
-    expect(judge(story)).toEqual({
+  it('reports the first response that no linearization allows', () => {
+    const run = new FakeRun(['n1'])
+    run.addOperation({ id: 'w1', op: 'write', value: 1, from: 0, to: 10 })
+    run.addOperation({ id: 'w2', op: 'write', value: 2, from: 20, to: 30 })
+    run.addOperation({ id: 'r1', op: 'read', from: 40, to: 50, response: 1 })
+    run.addOperation({ id: 'r2', op: 'read', from: 60, to: 70, response: 2 })
+    expect(getVerdict(run)).toEqual({
       check: CHECK,
       title: 'Linearizable',
       holds: false,
@@ -21,68 +21,68 @@ describe('linearizable', () => {
     })
   })
 
-  it('names it first, and then whom it contradicts: a write that is still open had told nobody anything', () => {
-    const story = new Story(['n1'])
-    story.asks({ id: 'w1', op: 'write', value: 1, from: 0, to: 100 })
-    story.asks({ id: 'r1', op: 'read', from: 20, to: 30, answer: 1 })
-    story.asks({ id: 'r2', op: 'read', from: 40, to: 50, answer: null })
-    expect(judge(story).evidence.operations).toEqual(['r2', 'r1'])
+  it('lists the culprit first and omits a write that was still open', () => {
+    const run = new FakeRun(['n1'])
+    run.addOperation({ id: 'w1', op: 'write', value: 1, from: 0, to: 100 })
+    run.addOperation({ id: 'r1', op: 'read', from: 20, to: 30, response: 1 })
+    run.addOperation({ id: 'r2', op: 'read', from: 40, to: 50, response: null })
+    expect(getVerdict(run).evidence.operations).toEqual(['r2', 'r1'])
   })
 
-  it('judges each key by itself', () => {
-    const story = new Story(['n1'])
-    story.asks({ id: 'w1', op: 'write', key: 'x', value: 1, from: 0, to: 10 })
-    story.asks({ id: 'r1', op: 'read', key: 'y', from: 20, to: 30, answer: null })
-    expect(judge(story).holds).toBe(true)
-    story.asks({ id: 'r2', op: 'read', key: 'x', from: 40, to: 50, answer: null })
-    expect(judge(story)).toMatchObject({ holds: false, evidence: { operations: ['r2', 'w1'] } })
+  it('checks each key independently', () => {
+    const run = new FakeRun(['n1'])
+    run.addOperation({ id: 'w1', op: 'write', key: 'x', value: 1, from: 0, to: 10 })
+    run.addOperation({ id: 'r1', op: 'read', key: 'y', from: 20, to: 30, response: null })
+    expect(getVerdict(run).holds).toBe(true)
+    run.addOperation({ id: 'r2', op: 'read', key: 'x', from: 40, to: 50, response: null })
+    expect(getVerdict(run)).toMatchObject({ holds: false, evidence: { operations: ['r2', 'w1'] } })
   })
 
-  it('a failed write had no effect; an unknown one may have had', () => {
-    const story = new Story(['n1'])
-    story.asks({ id: 'w1', op: 'write', value: 1, from: 0, to: 10, outcome: 'unknown' })
-    story.asks({ id: 'r1', op: 'read', from: 20, to: 30, answer: 1 })
-    expect(judge(story).holds).toBe(true)
-    story.asks({ id: 'w2', op: 'write', value: 2, from: 40, to: 50, outcome: 'failed' })
-    story.asks({ id: 'r2', op: 'read', from: 60, to: 70, answer: 2 })
-    expect(judge(story).holds).toBe(false)
+  it('allows reading an indeterminate write, but not a failed one', () => {
+    const run = new FakeRun(['n1'])
+    run.addOperation({ id: 'w1', op: 'write', value: 1, from: 0, to: 10, outcome: 'unknown' })
+    run.addOperation({ id: 'r1', op: 'read', from: 20, to: 30, response: 1 })
+    expect(getVerdict(run).holds).toBe(true)
+    run.addOperation({ id: 'w2', op: 'write', value: 2, from: 40, to: 50, outcome: 'failed' })
+    run.addOperation({ id: 'r2', op: 'read', from: 60, to: 70, response: 2 })
+    expect(getVerdict(run).holds).toBe(false)
   })
 
-  it('a read that did not answer, and what nobody reads, prove nothing', () => {
-    const story = new Story(['n1'])
-    story.asks({ id: 'w1', value: 1, from: 0, to: 10 })
-    story.asks({ id: 'r1', op: 'read', from: 20, to: 30, outcome: 'unknown' })
-    expect(judge(story).holds).toBe(true)
+  it('ignores indeterminate reads and writes that are never read', () => {
+    const run = new FakeRun(['n1'])
+    run.addOperation({ id: 'w1', value: 1, from: 0, to: 10 })
+    run.addOperation({ id: 'r1', op: 'read', from: 20, to: 30, outcome: 'unknown' })
+    expect(getVerdict(run).holds).toBe(true)
   })
 
-  it('many unknown writes that no answer shows do not tire the search', () => {
-    const story = new Story(['n1'])
+  it('stays within the search limit despite many unobserved indeterminate writes', () => {
+    const run = new FakeRun(['n1'])
     for (let i = 0; i < 40; i++) {
-      story.asks({ id: `w${i}`, op: 'write', value: i, from: i, to: i + 100, outcome: 'unknown' })
+      run.addOperation({ id: `w${i}`, op: 'write', value: i, from: i, to: i + 100, outcome: 'unknown' })
     }
-    story.asks({ id: 'w', op: 'write', value: 'a', from: 200, to: 210 })
-    story.asks({ id: 'r', op: 'read', from: 220, to: 230, answer: null })
-    expect(judge(story)).toMatchObject({ holds: false, evidence: { operations: ['r', 'w'] } })
+    run.addOperation({ id: 'w', op: 'write', value: 'a', from: 200, to: 210 })
+    run.addOperation({ id: 'r', op: 'read', from: 220, to: 230, response: null })
+    expect(getVerdict(run)).toMatchObject({ holds: false, evidence: { operations: ['r', 'w'] } })
   })
 
-  it('is undecided, in words, where it has no model or knows no beginning', () => {
-    const story = new Story(['n1'])
-    story.asks({ id: 'w1', op: 'write', value: 1, from: 0, to: 10 })
-    story.asks({ id: 'w2', op: 'append', value: 2, from: 20, to: 30 })
-    story.asks({ id: 'r1', op: 'read', from: 40, to: 50, answer: 1 })
-    expect(judge(story)).toMatchObject({ holds: null, why: /a register and a list/ })
+  it('is undecided for a key with mixed types or a list with unknown initial contents', () => {
+    const run = new FakeRun(['n1'])
+    run.addOperation({ id: 'w1', op: 'write', value: 1, from: 0, to: 10 })
+    run.addOperation({ id: 'w2', op: 'append', value: 2, from: 20, to: 30 })
+    run.addOperation({ id: 'r1', op: 'read', from: 40, to: 50, response: 1 })
+    expect(getVerdict(run)).toMatchObject({ holds: null, why: /a register and a list/ })
 
-    const given = new Story(['n1'], { ...storyProtocol, replica: () => [copy('old')] })
-    given.asks({ id: 'a1', value: 'new', from: 0, to: 10 })
-    given.asks({ id: 'r1', op: 'read', from: 40, to: 50, answer: ['old', 'new'] })
-    expect(judge(given)).toMatchObject({ holds: null, why: /on a disk when the run began/ })
+    const preloaded = new FakeRun(['n1'], { ...fakeProtocol, replica: () => [fakeCopy('old')] })
+    preloaded.addOperation({ id: 'a1', value: 'new', from: 0, to: 10 })
+    preloaded.addOperation({ id: 'r1', op: 'read', from: 40, to: 50, response: ['old', 'new'] })
+    expect(getVerdict(preloaded)).toMatchObject({ holds: null, why: /on a disk when the run began/ })
   })
 
-  it('of a register that was on a disk the first answer tells what it held', () => {
-    const story = new Story(['n1'], { ...storyProtocol, replica: () => [copy('old')] })
-    story.asks({ id: 'r1', op: 'read', from: 0, to: 10, answer: 'old' })
-    expect(judge(story).holds).toBe(true)
-    story.asks({ id: 'r2', op: 'read', from: 20, to: 30, answer: 'older' })
-    expect(judge(story)).toMatchObject({ holds: false, evidence: { trace: 3 } })
+  it("infers a preloaded register's initial value from the first read", () => {
+    const run = new FakeRun(['n1'], { ...fakeProtocol, replica: () => [fakeCopy('old')] })
+    run.addOperation({ id: 'r1', op: 'read', from: 0, to: 10, response: 'old' })
+    expect(getVerdict(run).holds).toBe(true)
+    run.addOperation({ id: 'r2', op: 'read', from: 20, to: 30, response: 'older' })
+    expect(getVerdict(run)).toMatchObject({ holds: false, evidence: { trace: 3 } })
   })
 })

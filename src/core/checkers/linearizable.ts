@@ -1,80 +1,82 @@
 import { isSameList } from '../../lib/lists.ts'
 import type { ReplicaEntry, Reducer, Protocol } from '../engine/protocol.ts'
 import type { OperationRecord } from '../engine/world.ts'
-import { byKey } from './history.ts'
+import { groupCallsByKey } from './history.ts'
 import type { Checker, CheckInput } from './checker.ts'
-import type { Call, OpKind, Initial, ModelName } from './history.ts'
-import { historyOf, modelOf } from './run-to-history.ts'
-import { firstFailed, judgeCalls } from './linearizability/check.ts'
-import type { Linearizability } from './linearizability/result.ts'
-import { apartFromSiblings } from './siblings.ts'
-import { counted } from './strings.ts'
+import type { Call, OpKind, InitialValue, ModelName } from './history.ts'
+import { buildRunHistory, inferHistoryModel } from './run-to-history.ts'
+import { findFirstFailure, checkObjectLinearizability } from './linearizability/check.ts'
+import type { LinearizabilityResult } from './linearizability/result.ts'
+import { excludeSiblingReads } from './siblings.ts'
+import { countWithNoun } from './strings.ts'
 
-/** Configurations that are tried for one key before it is left undecided: a page has no time for more while it plays. */
-const LIMIT = 50_000
+/** The search limit per key, after which the result is undecided. Low, because the check runs during playback. */
+const MAX_CONFIGURATIONS = 50_000
 
-/**
- * Judges a run at one moment after another. Only an answer can change the verdict, and only that of its key: the rest is
- * remembered.
- */
-export function linearizer(
+/** Creates a linearizability check for a growing run. Caches a key's result until its next response. */
+export function createRunLinearizabilityCheck(
   protocol: Protocol,
-  given: Reducer<readonly ReplicaEntry[]>,
-): (facts: CheckInput) => Linearizability {
-  let known: ReadonlyMap<string, Judged> = new Map()
-  let last: { readonly answered: readonly OperationRecord[]; readonly result: Linearizability } | undefined
-  return ({ operations, recall }) => {
+  initialData: Reducer<readonly ReplicaEntry[]>,
+): (input: CheckInput) => LinearizabilityResult {
+  let cache: ReadonlyMap<string, KeyResult> = new Map()
+  let last: { readonly answered: readonly OperationRecord[]; readonly result: LinearizabilityResult } | undefined
+  return ({ operations, stateOf }) => {
     const answered = operations.filter(({ outcome }) => outcome === 'ok')
     if (last && isSameList(last.answered, answered)) return last.result
-    const onDisks = new Set(recall(given).map(({ key }) => key))
-    const { calls } = historyOf(operations, protocol)
-    const judged = new Map<string, Judged>()
-    for (const [key, about] of byKey(calls.filter(({ does }) => does !== 'txn'))) {
-      const answers = about.filter(({ outcome }) => outcome === 'ok').toSorted((a, b) => a.end - b.end)
-      const before = known.get(key)
-      const isKnown = before !== undefined && stillHolds(before, answers)
-      const judge = () => judgeApart(key, about, modelOf(about, protocol), onDisks.has(key))
-      judged.set(key, isKnown ? before : { answers, result: judge() })
+    const onDisks = new Set(stateOf(initialData).map(({ key }) => key))
+    const { calls } = buildRunHistory(operations, protocol)
+    const byKey = new Map<string, KeyResult>()
+    for (const [key, keyCalls] of groupCallsByKey(calls.filter(({ does }) => does !== 'txn'))) {
+      const completed = keyCalls.filter(({ outcome }) => outcome === 'ok').toSorted((a, b) => a.end - b.end)
+      const before = cache.get(key)
+      const isCached = before !== undefined && isStillValid(before, completed)
+      const check = () => checkKeyWithSiblings(key, keyCalls, inferHistoryModel(keyCalls, protocol), onDisks.has(key))
+      byKey.set(key, isCached ? before : { completed, result: check() })
     }
-    known = judged
-    last = { answered, result: sum(judged, calls) }
+    cache = byKey
+    last = { answered, result: combineResults(byKey, calls) }
     return last.result
   }
 }
 
-interface Judged {
-  /** In the order in which they came. */
-  readonly answers: readonly Call[]
-  readonly result: Linearizability
+interface KeyResult {
+  /** The successful calls, in completion order. */
+  readonly completed: readonly Call[]
+  readonly result: LinearizabilityResult
 }
 
-/** Nothing new was answered; or the answer that left no order is behind, and what came after it cannot mend that. */
-function stillHolds({ answers, result }: Judged, now: readonly Call[]): boolean {
-  if (result.holds !== false) return isSameList(answers, now, isSameCall)
-  const settled = answers.findIndex(({ id }) => id === result.culprit) + 1
-  return isSameList(answers.slice(0, settled), now.slice(0, settled), isSameCall)
+/** Returns true if a cached result still applies: no response is new, or none changed up to the violation. */
+function isStillValid({ completed, result }: KeyResult, now: readonly Call[]): boolean {
+  if (result.holds !== false) return isSameList(completed, now, isSameCall)
+  const settled = completed.findIndex(({ id }) => id === result.culprit) + 1
+  return isSameList(completed.slice(0, settled), now.slice(0, settled), isSameCall)
 }
 
 const isSameCall = (a: Call, b: Call): boolean =>
   a.id === b.id && a.start === b.start && a.end === b.end && JSON.stringify(a.output) === JSON.stringify(b.output)
 
-/** A broken register stays broken, whatever it is asked and answers later. */
-function judgeApart(key: string, calls: readonly Call[], model: ModelName, isOnDisk: boolean): Linearizability {
-  const { others, why } = apartFromSiblings(calls)
-  const result = judgeKey(key, others, model, isOnDisk)
+/** Checks one key without its sibling reads. If it has any, the result is undecided unless there is a violation. */
+function checkKeyWithSiblings(
+  key: string,
+  calls: readonly Call[],
+  model: ModelName,
+  isOnDisk: boolean,
+): LinearizabilityResult {
+  const { others, why } = excludeSiblingReads(calls)
+  const result = checkKey(key, others, model, isOnDisk)
   return why === undefined || result.holds === false ? result : { holds: null, why }
 }
 
-function judgeKey(key: string, calls: readonly Call[], model: ModelName, isOnDisk: boolean): Linearizability {
+function checkKey(key: string, calls: readonly Call[], model: ModelName, isOnDisk: boolean): LinearizabilityResult {
   if (calls.every(({ does }) => does === 'write' || does === 'append' || does === 'add')) {
-    const inTurn = calls.filter(({ outcome }) => outcome === 'ok').toSorted((a, b) => a.end - b.end)
+    const completed = calls.filter(({ outcome }) => outcome === 'ok').toSorted((a, b) => a.end - b.end)
     return {
       holds: true,
       why: 'Nobody read anything, so there is nothing to explain.',
-      order: inTurn.map(({ id }) => id),
+      order: completed.map(({ id }) => id),
     }
   }
-  const kinds = new Set(calls.map(({ does }) => kindOf[does] ?? ''))
+  const kinds = new Set(calls.map(({ does }) => dataTypeByOp[does] ?? ''))
   kinds.delete('')
   if (kinds.size > 1) {
     return {
@@ -82,18 +84,18 @@ function judgeKey(key: string, calls: readonly Call[], model: ModelName, isOnDis
       why: `${key} is used as ${[...kinds].join(' and ')} at once; there is no model of that.`,
     }
   }
-  const initial: Initial = isOnDisk ? 'any' : { value: model === 'list' || model === 'set' ? [] : null }
+  const initial: InitialValue = isOnDisk ? 'any' : { value: model === 'list' || model === 'set' ? [] : null }
   if (isOnDisk && model !== 'register' && model !== 'cas-register') {
     return {
       holds: null,
       why: `${key} was on a disk when the run began; this check cannot tell what it held at first.`,
     }
   }
-  return judgeCalls(model, initial, calls, { limit: LIMIT })
+  return checkObjectLinearizability(model, initial, calls, { limit: MAX_CONFIGURATIONS })
 }
 
-/** What a key is used as; a read goes with each. */
-const kindOf: Readonly<Partial<Record<OpKind, string>>> = {
+/** The data type that each operation implies. Reads fit every type. */
+const dataTypeByOp: Readonly<Partial<Record<OpKind, string>>> = {
   write: 'a register',
   cas: 'a register',
   append: 'a list',
@@ -104,45 +106,45 @@ const kindOf: Readonly<Partial<Record<OpKind, string>>> = {
   dequeue: 'a queue',
 }
 
-/** Linearizability is local (Herlihy & Wing 1990, §3.1): so is the earliest moment that settles it. */
-function sum(judged: ReadonlyMap<string, Judged>, calls: readonly Call[]): Linearizability {
-  const results = [...judged.values()].map(({ result }) => result)
+/** Combines the results of all keys. Sound because linearizability is local (Herlihy & Wing 1990, §3.1). */
+function combineResults(byKey: ReadonlyMap<string, KeyResult>, calls: readonly Call[]): LinearizabilityResult {
+  const results = [...byKey.values()].map(({ result }) => result)
   const order = results.flatMap((result) => (result.holds ? result.order : []))
-  const why = `One order of the ${counted(order.length, 'operation')} explains every answer and agrees with real time.`
-  return firstFailed(results, calls) ?? { holds: true, why, order }
+  const why = `One order of the ${countWithNoun(order.length, 'operation')} explains every answer and agrees with real time.`
+  return findFirstFailure(results, calls) ?? { holds: true, why, order }
 }
 
-/** The answer that leaves no order comes first, then those that it contradicts: the last that had been given before it. */
-function byNearness(
-  { culprit, part }: Extract<Linearizability, { holds: false }>,
+/** Returns the culprit's id, then the ids of the conflicting operations, most recently completed first. */
+function sortByProximity(
+  { culprit, part }: Extract<LinearizabilityResult, { holds: false }>,
   { operations }: CheckInput,
 ): readonly string[] {
   const returned = new Map(operations.map(({ op, returnedAt }) => [op.id, returnedAt ?? Infinity]))
   const end = returned.get(culprit) ?? Infinity
-  const agoOf = (id: string) => {
-    const ago = end - (returned.get(id) ?? Infinity)
-    return ago < 0 ? Infinity : ago
+  const ageOf = (id: string) => {
+    const age = end - (returned.get(id) ?? Infinity)
+    return age < 0 ? Infinity : age
   }
   const others = part.filter((id) => id !== culprit)
-  return [culprit, ...others.toSorted((a, b) => (agoOf(a) < agoOf(b) ? -1 : agoOf(a) > agoOf(b) ? 1 : 0))]
+  return [culprit, ...others.toSorted((a, b) => (ageOf(a) < ageOf(b) ? -1 : ageOf(a) > ageOf(b) ? 1 : 0))]
 }
 
-/** Herlihy & Wing 1990. */
-export function linearizable(judge: (facts: CheckInput) => Linearizability): Checker {
+/** Creates the checker for linearizability (Herlihy & Wing 1990). */
+export function createLinearizableChecker(getResult: (input: CheckInput) => LinearizabilityResult): Checker {
   return {
     id: 'linearizable',
     title: 'Linearizable',
-    judge(facts) {
-      const result = judge(facts)
+    check(input) {
+      const result = getResult(input)
       const { holds, why } = result
       if (result.holds !== false) return { holds, why }
-      const record = facts.operations.find(({ op }) => op.id === result.culprit)
+      const record = input.operations.find(({ op }) => op.id === result.culprit)
       return {
         holds,
         ...(record?.returnedAt !== undefined && { at: record.returnedAt }),
         why,
         evidence: {
-          operations: byNearness(result, facts),
+          operations: sortByProximity(result, input),
           ...(record?.returnId !== undefined && { trace: record.returnId }),
         },
       }

@@ -1,15 +1,15 @@
 import { getReadabilityReducer, type ServerData } from '../engine/program-readability.ts'
 import type { Checker, CheckInput, Finding } from './checker.ts'
 
-/** The finding of a checker that does not have the data that it needs. `why` says what it found and what it needs. */
-export const lackingData = (why: string): Finding => ({ holds: null, lacksData: true, why })
+/** Returns an undecided finding for a checker that lacks data. `why` states what was found and what is needed. */
+export const missingDataFinding = (why: string): Finding => ({ holds: null, lacksData: true, why })
 
-/** Explains why the first unreadable one of `data` cannot be read. Always undefined for a built-in protocol. */
-export function whyUnreadable(facts: CheckInput, ...data: readonly ServerData[]): string | undefined {
-  const readability = getReadabilityReducer(facts.protocol)
+/** Returns why one of the kinds of `data` is unreadable. Always undefined for a built-in protocol. */
+export function whyUnreadable(input: CheckInput, ...data: readonly ServerData[]): string | undefined {
+  const readability = getReadabilityReducer(input.protocol)
   if (!readability) return undefined
-  const seen = facts.recall(readability)
-  return data.map((each) => readability.whyUnreadable(seen, each, facts)).find((why) => why !== undefined)
+  const seen = input.stateOf(readability)
+  return data.map((kind) => readability.whyUnreadable(seen, kind, input)).find((why) => why !== undefined)
 }
 
 /**
@@ -18,7 +18,7 @@ export function whyUnreadable(facts: CheckInput, ...data: readonly ServerData[])
  */
 export function whyNotSet({ protocol, operations }: CheckInput): string | undefined {
   if (!getReadabilityReducer(protocol)) return undefined
-  const changes = protocol.operations.filter(({ semantics: does }) => does !== undefined && does !== 'read')
+  const changes = protocol.operations.filter(({ semantics }) => semantics !== undefined && semantics !== 'read')
   const isAdd = ({ op }: { readonly op: string }) => op === 'add'
   const usesAdd = changes.every(isAdd) || operations.some(({ op }) => isAdd(op))
   const isCounter =
@@ -30,16 +30,15 @@ export function whyNotSet({ protocol, operations }: CheckInput): string | undefi
     : undefined
 }
 
-/** Makes a checker of reads undecided for a program that is a counter. */
-export const unlessCounter = (check: Checker): Checker => ({
-  ...check,
-  judge(facts) {
-    const why = whyNotSet(facts)
-    return why === undefined ? check.judge(facts) : lackingData(why)
+export const skipIfCounter = (checker: Checker): Checker => ({
+  ...checker,
+  check(input) {
+    const why = whyNotSet(input)
+    return why === undefined ? checker.check(input) : missingDataFinding(why)
   },
 })
 
-interface Inputs {
+interface DataNeeds {
   /** Without this data, the checker could report a violation that did not happen. */
   readonly toDecide?: readonly ServerData[]
   /** Without this data, the checker could miss a violation. A violation that it does find stands. */
@@ -47,7 +46,7 @@ interface Inputs {
 }
 
 /** The checkers that read the state of servers, by id. All others use only requests, responses and messages. */
-const inputs: Readonly<Record<string, Inputs>> = {
+const needsByChecker: Readonly<Record<string, DataNeeds>> = {
   'acked-writes-survive': { toDecide: ['writes'] },
   'seen-writes-survive': { toDecide: ['writes'] },
   'replicas-converge': { toDecide: ['writes'] },
@@ -61,26 +60,25 @@ const inputs: Readonly<Record<string, Inputs>> = {
   'one-writer-at-once': { toHold: ['roles'] },
 }
 
-/** Makes `check` undecided in a run in which it cannot read the data that it needs. */
-export function requireData(check: Checker): Checker {
-  const input = inputs[check.id]
-  if (!input) return check
-  const { toDecide = [], toHold = [] } = input
+export function requireReadableData(checker: Checker): Checker {
+  const needs = needsByChecker[checker.id]
+  if (!needs) return checker
+  const { toDecide = [], toHold = [] } = needs
   return {
-    ...check,
-    judge(facts) {
-      const whyUndecided = whyUnreadable(facts, ...toDecide)
-      if (whyUndecided !== undefined) return lackingData(whyUndecided)
-      const finding = check.judge(facts)
-      const why = finding.holds === false ? undefined : whyUnreadable(facts, ...toHold)
-      return why === undefined ? finding : lackingData(why)
+    ...checker,
+    check(input) {
+      const whyUndecided = whyUnreadable(input, ...toDecide)
+      if (whyUndecided !== undefined) return missingDataFinding(whyUndecided)
+      const finding = checker.check(input)
+      const why = finding.holds === false ? undefined : whyUnreadable(input, ...toHold)
+      return why === undefined ? finding : missingDataFinding(why)
     },
   }
 }
 
-/** Stands in for a default check that runs only if a program calls `holds()`. */
-export const needsHoldsCall = (id: string, title: string): Checker => ({
+/** Creates an undecided placeholder for a default checker that works only if the program calls `holds()`. */
+export const createHoldsPlaceholder = (id: string, title: string): Checker => ({
   id,
   title,
-  judge: (facts) => lackingData(whyUnreadable(facts, 'writes') ?? ''),
+  check: (input) => missingDataFinding(whyUnreadable(input, 'writes') ?? ''),
 })

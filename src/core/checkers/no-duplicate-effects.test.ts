@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest'
 import type { Reducer, StepInfo, NodeState } from '../engine/protocol.ts'
-import { copy, follower, Story, storyProtocol } from './testing/story.ts'
+import { fakeCopy, followerState, FakeRun, fakeProtocol } from './testing/fake-run.ts'
 
 const CHECK = 'no-duplicate-effects'
 
 describe('no-duplicate-effects', () => {
-  it('is violated from the event on by which one node holds an effect twice', () => {
-    const story = new Story(['n1', 'n2'])
-    story.asks({ id: 'w1', value: 7, from: 5, to: 12 })
-    story.holds(10, 'n1', [copy('w1')])
-    story.holds(20, 'n1', [copy('w1'), copy('w2')])
-    const second = story.holds(30, 'n1', [copy('w1'), copy('w2'), copy('w1')])
-    story.holds(40, 'n1', [copy('w1'), copy('w2')])
-    expect(story.verdict(CHECK, story.facts(50))).toEqual({
+  it('is violated from the event at which one node commits an effect twice', () => {
+    const run = new FakeRun(['n1', 'n2'])
+    run.addOperation({ id: 'w1', value: 7, from: 5, to: 12 })
+    run.setCopies(10, 'n1', [fakeCopy('w1')])
+    run.setCopies(20, 'n1', [fakeCopy('w1'), fakeCopy('w2')])
+    const second = run.setCopies(30, 'n1', [fakeCopy('w1'), fakeCopy('w2'), fakeCopy('w1')])
+    run.setCopies(40, 'n1', [fakeCopy('w1'), fakeCopy('w2')])
+    expect(run.verdict(CHECK, run.inputAt(50))).toEqual({
       check: CHECK,
       title: 'No effect is applied twice',
       holds: false,
@@ -22,64 +22,64 @@ describe('no-duplicate-effects', () => {
     })
   })
 
-  it('tells of the first, whatever comes after it', () => {
-    const story = new Story(['n1', 'n2'])
-    const first = story.holds(10, 'n1', [copy('w1'), copy('w1')])
-    story.holds(20, 'n2', [copy('w2'), copy('w2')])
-    expect(story.verdict(CHECK, story.facts(50))).toMatchObject({ at: 10_000, evidence: { trace: first } })
+  it('reports only the first duplicate', () => {
+    const run = new FakeRun(['n1', 'n2'])
+    const first = run.setCopies(10, 'n1', [fakeCopy('w1'), fakeCopy('w1')])
+    run.setCopies(20, 'n2', [fakeCopy('w2'), fakeCopy('w2')])
+    expect(run.verdict(CHECK, run.inputAt(50))).toMatchObject({ at: 10_000, evidence: { trace: first } })
   })
 
-  it('what came later is forgotten when a run is looked at again from an earlier moment', () => {
-    const fold = new Story([]).suite.folds.find(({ id }) => id === 'checks/duplicates') as Reducer<object>
+  it('discards cached effects when replaying from an earlier state', () => {
+    const reducer = new FakeRun([]).suite.reducers.find(({ id }) => id === 'checks/duplicates') as Reducer<object>
     const node = (...ops: readonly string[]): NodeState => ({
       id: 'n1',
       role: 'server',
       up: 'up',
-      leaf: follower,
-      context: { disk: ops.map((op) => copy(op)) },
+      leaf: followerState,
+      context: { disk: ops.map((op) => fakeCopy(op)) },
     })
     const event: StepInfo = { at: 0, mono: 0, wall: 0, step: 0, node: 'n1', type: 'store', traceId: 0 }
     const [empty, one, two] = [node(), node('w1'), node('w1', 'w2')]
-    const first = fold.step(fold.start([empty], { rules: {} }), event, empty, one, { rules: {} })
-    fold.step(first, event, one, two, { rules: {} })
-    expect(fold.step(first, event, one, node('w1', 'w2'), { rules: {} })).toBe(first)
+    const first = reducer.step(reducer.start([empty], { rules: {} }), event, empty, one, { rules: {} })
+    reducer.step(first, event, one, two, { rules: {} })
+    expect(reducer.step(first, event, one, node('w1', 'w2'), { rules: {} })).toBe(first)
   })
 
-  it('the same write on two nodes is a replica, not a duplicate', () => {
-    const story = new Story(['n1', 'n2'])
-    story.holds(10, 'n1', [copy('w1')])
-    story.holds(20, 'n2', [copy('w1')])
-    expect(story.verdict(CHECK, story.facts(50))).toMatchObject({ holds: true })
+  it('does not count the same write on two nodes as a duplicate', () => {
+    const run = new FakeRun(['n1', 'n2'])
+    run.setCopies(10, 'n1', [fakeCopy('w1')])
+    run.setCopies(20, 'n2', [fakeCopy('w1')])
+    expect(run.verdict(CHECK, run.inputAt(50))).toMatchObject({ holds: true })
   })
 
-  it('a second copy counts once it is committed, which may be later and without a disk change', () => {
-    const story = new Story(['n1'], {
-      ...storyProtocol,
+  it('counts a second copy once it is committed, even without a disk change', () => {
+    const run = new FakeRun(['n1'], {
+      ...fakeProtocol,
       replica: ({ context }) => {
         const { disk, commit } = context as { readonly disk: readonly string[]; readonly commit: number }
-        return disk.map((op, i) => copy(op, i < commit ? 'committed' : 'stored'))
+        return disk.map((op, i) => fakeCopy(op, i < commit ? 'committed' : 'stored'))
       },
     })
     const disk = ['w1', 'w1']
-    story.happens(10, 'n1', 'append', { context: { disk, commit: 1 } })
-    expect(story.verdict(CHECK, story.facts(15))).toMatchObject({ holds: true })
-    const commit = story.happens(20, 'n1', 'commit', { context: { disk, commit: 2 } })
-    expect(story.verdict(CHECK, story.facts(25))).toMatchObject({ holds: false, evidence: { trace: commit } })
+    run.applyEvent(10, 'n1', 'append', { context: { disk, commit: 1 } })
+    expect(run.verdict(CHECK, run.inputAt(15))).toMatchObject({ holds: true })
+    const commit = run.applyEvent(20, 'n1', 'commit', { context: { disk, commit: 2 } })
+    expect(run.verdict(CHECK, run.inputAt(25))).toMatchObject({ holds: false, evidence: { trace: commit } })
   })
 
-  it('a second copy that is struck before it is committed does no harm', () => {
-    const story = new Story(['n1'])
-    story.holds(10, 'n1', [copy('w1'), copy('w1', 'stored')])
-    story.holds(20, 'n1', [copy('w1')])
-    story.holds(30, 'n1', [copy('w1'), copy('w2')])
-    expect(story.verdict(CHECK, story.facts(50))).toMatchObject({ holds: true })
+  it('ignores a second copy that is truncated before it is committed', () => {
+    const run = new FakeRun(['n1'])
+    run.setCopies(10, 'n1', [fakeCopy('w1'), fakeCopy('w1', 'stored')])
+    run.setCopies(20, 'n1', [fakeCopy('w1')])
+    run.setCopies(30, 'n1', [fakeCopy('w1'), fakeCopy('w2')])
+    expect(run.verdict(CHECK, run.inputAt(50))).toMatchObject({ holds: true })
   })
 
-  it('a node that restarts shows its copies again, each once', () => {
-    const story = new Story(['n1'])
-    story.holds(10, 'n1', [copy('w1'), copy('w2')])
-    story.happens(20, 'n1', 'crash', { up: 'down' })
-    story.happens(30, 'n1', 'restart', { up: 'up' })
-    expect(story.verdict(CHECK, story.facts(50))).toMatchObject({ holds: true })
+  it('does not count copies that reappear after a restart as duplicates', () => {
+    const run = new FakeRun(['n1'])
+    run.setCopies(10, 'n1', [fakeCopy('w1'), fakeCopy('w2')])
+    run.applyEvent(20, 'n1', 'crash', { up: 'down' })
+    run.applyEvent(30, 'n1', 'restart', { up: 'up' })
+    expect(run.verdict(CHECK, run.inputAt(50))).toMatchObject({ holds: true })
   })
 })

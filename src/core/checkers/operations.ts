@@ -1,25 +1,27 @@
 import type { OpSemantics, Protocol } from '../engine/protocol.ts'
 import type { OperationRecord } from '../engine/world.ts'
 
-/** What the checks take an operation for; undefined: it has no place in the clients' history. */
-export function readerOf(protocol: Protocol): (record: Pick<OperationRecord, 'op'>) => OpSemantics | undefined {
-  const kinds = new Map(protocol.operations.map(({ op, semantics: does }) => [op, does]))
+/** Returns a function that gives an operation's kind, or undefined if it is not part of the client history. */
+export function createOpKindLookup(
+  protocol: Protocol,
+): (record: Pick<OperationRecord, 'op'>) => OpSemantics | undefined {
+  const kinds = new Map(protocol.operations.map(({ op, semantics }) => [op, semantics]))
   return ({ op }) => kinds.get(op.op)
 }
 
-/** A write that the client was told is done. A `cas` that answered `false` changed nothing. */
-export function isAcknowledgedWrite(record: OperationRecord, does: OpSemantics | undefined): boolean {
-  if (does === undefined || does === 'read' || record.outcome !== 'ok') return false
-  return does !== 'cas' || record.value !== false
+/** Returns true for a write that succeeded. A `cas` that returned `false` wrote nothing. */
+export function isAcknowledgedWrite(record: OperationRecord, kind: OpSemantics | undefined): boolean {
+  if (kind === undefined || kind === 'read' || record.outcome !== 'ok') return false
+  return kind !== 'cas' || record.value !== false
 }
 
-/** It was told so when it had gone on: as in Jepsen’s histories, what had become of the write stays unknown. */
-export const isAcknowledgedLate = (record: OperationRecord, does: OpSemantics | undefined): boolean =>
-  record.late !== undefined && isAcknowledgedWrite({ ...record, ...record.late }, does)
+/** Returns true if a write was acknowledged after its client timed out. As in Jepsen, it stays indeterminate. */
+export const isAcknowledgedLate = (record: OperationRecord, kind: OpSemantics | undefined): boolean =>
+  record.late !== undefined && isAcknowledgedWrite({ ...record, ...record.late }, kind)
 
-/** Its answer shows what is there, so that a history can be judged by it. */
-export const showsState = (does: OpSemantics | undefined): boolean =>
-  does === 'read' || does === 'cas' || does === 'acquire' || does === 'release'
+/** Returns true if the operation's response reveals state, and so constrains a consistency check. */
+export const observesState = (kind: OpSemantics | undefined): boolean =>
+  kind === 'read' || kind === 'cas' || kind === 'acquire' || kind === 'release'
 
-/** Writes to a register replace each other; appended and added ones stand beside each other. */
-export const isRegister = (does: OpSemantics): boolean => does === 'write' || does === 'cas'
+/** Returns true for writes that replace the previous value, unlike `append` and `add`. */
+export const isRegisterWrite = (kind: OpSemantics): boolean => kind === 'write' || kind === 'cas'

@@ -1,78 +1,77 @@
 import { msToMicros } from '../engine/protocol.ts'
 import type { OptionalCheckId, CheckedOperations } from '../engine/optional-checks.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
-import { answersDiffer, answersSayWhatWasAsked, enoughAnswered, type Owing } from './answers.ts'
+import { uniqueIdsChecker, echoChecker, availabilityChecker, type AvailabilitySpec } from './response-checkers.ts'
 import type { Checker, CheckInput } from './checker.ts'
-import { logsOf } from './reducers/logs.ts'
-import { allKnowInTheEnd, countsAddUp, fallsSilent } from './liveness.ts'
-import { nobodyLeadsAlone, somebodyLeads } from './leader-liveness.ts'
-import { copiesCatchUp, seenWritesSurvive, sureEntriesAgree } from './logs.ts'
-import { whyNotOver } from './quiescence.ts'
+import { getLogReducer } from './reducers/logs.ts'
+import { broadcastChecker, counterChecker, quiescenceChecker } from './eventual-consistency.ts'
+import { noIsolatedLeaderChecker, eventualLeaderChecker } from './leader-liveness.ts'
+import { logCatchUpChecker, observedWritesSurviveChecker, stateMachineSafetyChecker } from './replicated-log.ts'
+import { whyRunNotOver } from './quiescence.ts'
 import { getStableIntervals, type StableIntervals } from './stable-intervals.ts'
-import type { Suite } from './suite.ts'
+import type { CheckerSuite } from './checker-suite.ts'
 
 /**
- * Checks that are made only where they are asked for, by a scenario's `checks` or by a rung of the workshop. Most say that something
- * happens in the end, and only whoever asks knows how long that may take.
+ * Checkers that run only if a scenario's `checks` or a challenge requests them. Most check liveness, and the acceptable
+ * delay depends on the scenario.
  */
 
-export interface Given {
-  /** One that `withFurtherFolds` has made. */
-  readonly suite: Suite
-  readonly calm: StableIntervals
+export interface OptionalCheckerContext {
+  /** A suite returned by `withOptionalReducers`. */
+  readonly suite: CheckerSuite
+  readonly stable: StableIntervals
   readonly requests: CheckedOperations
-  readonly owing: Owing
+  readonly availability: AvailabilitySpec
 }
 
-export const optionalCheckers: Readonly<Record<OptionalCheckId, (given: Given) => Checker>> = {
-  'answers-say-what-was-asked': () => answersSayWhatWasAsked,
-  'answers-differ': ({ requests }) => answersDiffer(requests.change),
-  'all-know-in-the-end': ({ requests, calm }) => allKnowInTheEnd(requests, calm),
-  'counts-add-up': ({ requests, calm }) => countsAddUp(requests, calm),
-  'enough-answered': ({ calm, owing }) => enoughAnswered(calm, owing),
-  'nobody-leads-alone': ({ suite, calm }) => nobodyLeadsAlone(suite.roles, calm),
-  'sure-entries-agree': ({ suite }) => sureEntriesAgree(logsOf(suite.protocol)),
-  'somebody-leads': ({ suite, calm }) => atTheEnd(somebodyLeads(suite.roles, calm)),
-  'copies-catch-up': ({ suite, calm }) => atTheEnd(copiesCatchUp(logsOf(suite.protocol), calm)),
-  'seen-writes-survive': () => atTheEnd(seenWritesSurvive),
-  'falls-silent': ({ calm }) => atTheEnd(fallsSilent(calm)),
+export const optionalCheckers: Readonly<Record<OptionalCheckId, (context: OptionalCheckerContext) => Checker>> = {
+  'answers-say-what-was-asked': () => echoChecker,
+  'answers-differ': ({ requests }) => uniqueIdsChecker(requests.change),
+  'all-know-in-the-end': ({ requests, stable }) => broadcastChecker(requests, stable),
+  'counts-add-up': ({ requests, stable }) => counterChecker(requests, stable),
+  'enough-answered': ({ stable, availability }) => availabilityChecker(stable, availability),
+  'nobody-leads-alone': ({ suite, stable }) => noIsolatedLeaderChecker(suite.roles, stable),
+  'sure-entries-agree': ({ suite }) => stateMachineSafetyChecker(getLogReducer(suite.protocol)),
+  'somebody-leads': ({ suite, stable }) => deferToEnd(eventualLeaderChecker(suite.roles, stable)),
+  'copies-catch-up': ({ suite, stable }) => deferToEnd(logCatchUpChecker(getLogReducer(suite.protocol), stable)),
+  'seen-writes-survive': () => deferToEnd(observedWritesSurviveChecker),
+  'falls-silent': ({ stable }) => deferToEnd(quiescenceChecker(stable)),
 }
 
-/** What is amiss earlier may yet be mended. */
-const atTheEnd = (check: Checker): Checker => ({
-  ...check,
-  whyUntested: (facts) => (whyNotOver(facts) === undefined ? check.whyUntested?.(facts) : undefined),
-  judge(facts) {
-    const why = whyNotOver(facts)
-    return why === undefined ? check.judge(facts) : { holds: null, why }
+/** Wraps a checker so that it is undecided until the end of the run, because the system may still recover. */
+const deferToEnd = (checker: Checker): Checker => ({
+  ...checker,
+  whyVacuous: (input) => (whyRunNotOver(input) === undefined ? checker.whyVacuous?.(input) : undefined),
+  check(input) {
+    const why = whyRunNotOver(input)
+    return why === undefined ? checker.check(input) : { holds: null, why }
   },
 })
 
-const PATIENCE_MS = 3000
-const USUAL: CheckedOperations = { change: 'write', read: 'read' }
+const DEFAULT_GRACE_PERIOD_MS = 3000
+const DEFAULT_OPERATIONS: CheckedOperations = { change: 'write', read: 'read' }
 
-/** Those that the suite's scenario asks for, of those that its protocol can be asked for. */
-export function askedChecks(suite: Suite): readonly Checker[] {
-  const { also = [], patienceMs = PATIENCE_MS } = suite.asked ?? {}
-  const offered = (suite.protocol.optionalChecks ?? []).filter(({ check }) => also.includes(check))
-  return offered.map(({ check, requests = USUAL }) => {
-    // When the servers are left alone depends on the script, and each act makes another.
-    const under = memoizeWeak((plan: CheckInput['plan']) =>
+export function getRequestedCheckers(suite: CheckerSuite): readonly Checker[] {
+  const { also = [], patienceMs = DEFAULT_GRACE_PERIOD_MS } = suite.checkOptions ?? {}
+  const requested = (suite.protocol.optionalChecks ?? []).filter(({ check }) => also.includes(check))
+  return requested.map(({ check, requests = DEFAULT_OPERATIONS }) => {
+    // The stable intervals depend on the script, and each user edit creates a new plan.
+    const checkerFor = memoizeWeak((plan: CheckInput['plan']) =>
       optionalCheckers[check]({
         suite,
         requests,
-        calm: getStableIntervals(plan, msToMicros(patienceMs), {
+        stable: getStableIntervals(plan, msToMicros(patienceMs), {
           regroups: suite.protocol.takesIn !== undefined,
         }),
-        owing: { ops: [requests.change, requests.read], needs: 'most', inARow: 3 },
+        availability: { ops: [requests.change, requests.read], needs: 'most', inARow: 3 },
       }),
     )
-    const { id, title } = under({ script: [], nodes: [] })
+    const { id, title } = checkerFor({ script: [], nodes: [] })
     return {
       id,
       title,
-      whyUntested: (facts) => under(facts.plan).whyUntested?.(facts),
-      judge: (facts) => under(facts.plan).judge(facts),
+      whyVacuous: (input) => checkerFor(input.plan).whyVacuous?.(input),
+      check: (input) => checkerFor(input.plan).check(input),
     }
   })
 }

@@ -1,33 +1,30 @@
 import { microsToMs } from '../engine/protocol.ts'
 import type { CheckInput } from './checker.ts'
-import { isUnderWay } from './write-status.ts'
-import type { Discards } from './reducers/discards.ts'
-import { atMs, counted } from './strings.ts'
+import { isOpInFlight } from './write-status.ts'
+import type { CopyChangeLog } from './reducers/copy-changes.ts'
+import { formatAtMs, countWithNoun } from './strings.ts'
 
-export const whyNotOver = ({ at, endsAt }: CheckInput): string | undefined =>
-  at < endsAt ? `It is decided at the end, at ${atMs(endsAt)}.` : undefined
+export const whyRunNotOver = ({ at, endsAt }: CheckInput): string | undefined =>
+  at < endsAt ? `It is decided at the end, at ${formatAtMs(endsAt)}.` : undefined
 
-/**
- * Why nothing final can be said yet of what the nodes hold; undefined once the run is over and has come to rest: no operation is
- * open, and no disk has changed for its last `quietMs`.
- */
-export function whyNotQuiescent(facts: CheckInput, { changedAt }: Discards): string | undefined {
-  const { at, endsAt, quiet, operations } = facts
-  if (at < endsAt) return whyNotOver(facts)
+/** Returns why the run has not ended quiescent (no open operation, no disk change for `quietMs`), or undefined. */
+export function whyNotQuiescent(input: CheckInput, { changedAt }: CopyChangeLog): string | undefined {
+  const { at, endsAt, quietUs, operations } = input
+  if (at < endsAt) return whyRunNotOver(input)
   const open = operations.filter(({ outcome }) => outcome === 'open').length
-  if (open > 0) return `The run did not come to rest: ${counted(open, 'operation')} still open at its end.`
-  if (changedAt > at - quiet) {
-    return `The run did not come to rest: a disk changed at ${atMs(changedAt)}, within its last ${microsToMs(quiet)} ms.`
+  if (open > 0) return `The run did not come to rest: ${countWithNoun(open, 'operation')} still open at its end.`
+  if (changedAt > at - quietUs) {
+    return `The run did not come to rest: a disk changed at ${formatAtMs(changedAt)}, within its last ${microsToMs(quietUs)} ms.`
   }
   return undefined
 }
 
-/** The end of a run without those who wait for an answer though nothing of their question is on its way: they change no server any more. */
-export function withoutIdle(facts: CheckInput): CheckInput {
-  const { at, endsAt, operations } = facts
-  if (at < endsAt) return facts
+/** At the end of a run, drops open operations with no message in flight, which can no longer change any server. */
+export function omitStalledOperations(input: CheckInput): CheckInput {
+  const { at, endsAt, operations } = input
+  if (at < endsAt) return input
   return {
-    ...facts,
-    operations: operations.filter((record) => record.outcome !== 'open' || isUnderWay(record, facts)),
+    ...input,
+    operations: operations.filter((record) => record.outcome !== 'open' || isOpInFlight(record, input)),
   }
 }

@@ -1,72 +1,74 @@
 import { groupBy } from '../../lib/lists.ts'
 import type { ReplicaEntry, Reducer, NodeId, NodeState, Protocol } from '../engine/protocol.ts'
 import type { Checker, CheckInput } from './checker.ts'
-import { lastDiscards } from './reducers/discards.ts'
-import type { Discards } from './reducers/discards.ts'
-import { isLive } from './reducers/replica.ts'
-import { whyNotQuiescent, withoutIdle } from './quiescence.ts'
+import { findLastDiscards } from './reducers/copy-changes.ts'
+import type { CopyChangeLog } from './reducers/copy-changes.ts'
+import { isLiveCopy } from './reducers/replica-diff.ts'
+import { whyNotQuiescent, omitStalledOperations } from './quiescence.ts'
 import type { Evidence } from './verdict.ts'
-import { atMs, counted, listed, operationText, valueText } from './strings.ts'
+import { formatAtMs, countWithNoun, joinWithAnd, describeOperationRecord, describeValue } from './strings.ts'
 
 /**
- * At the end of a run that has come to rest, in a network that is whole, every running server holds the same live copies, key by key and in the same order. How
- * far a copy has come (stored, committed) may differ: the others learn of it with the next message.
+ * Checks that all running servers hold the same live copies, in the same order per key, at the quiescent end of an
+ * unpartitioned run. Commit status may differ, because replicas learn it only with the next message.
  */
-export function replicasConverge(discards: Reducer<Discards>): Checker {
+export function createConvergenceChecker(changeReducer: Reducer<CopyChangeLog>): Checker {
   return {
     id: 'replicas-converge',
     title: 'The replicas agree',
-    judge(facts) {
-      const memory = facts.recall(discards)
-      const running = facts.nodes.filter(({ up }) => up === 'up').length
-      const unrest =
-        whyNotQuiescent(isSettled(facts) ? withoutIdle(facts) : facts, memory) ??
-        (running > 1 ? whyDivided(facts) : undefined)
-      if (unrest !== undefined) return { holds: null, why: unrest }
-      const replicas = runningReplicas(facts)
-      const at = facts.endsAt
-      const gaps = allSame(replicas) ? [] : gapsIn(replicas, facts.protocol)
+    check(input) {
+      const changeLog = input.stateOf(changeReducer)
+      const running = input.nodes.filter(({ up }) => up === 'up').length
+      const whyPending =
+        whyNotQuiescent(isSettled(input) ? omitStalledOperations(input) : input, changeLog) ??
+        (running > 1 ? whyPartitioned(input) : undefined)
+      if (whyPending !== undefined) return { holds: null, why: whyPending }
+      const replicas = runningReplicas(input)
+      const at = input.endsAt
+      const gaps = allSame(replicas) ? [] : findGaps(replicas, input.protocol)
       const [first] = gaps
-      const due = gaps.map((gap) => whyNotYet(gap, facts, memory)).find((why) => why !== undefined)
-      if (due !== undefined) return { holds: null, why: due }
+      const whyInProgress = gaps
+        .map((gap) => whyStillReplicating(gap, input, changeLog))
+        .find((why) => why !== undefined)
+      if (whyInProgress !== undefined) return { holds: null, why: whyInProgress }
       if (first !== undefined) {
-        const why = gapText(first, gaps.length, facts)
-        return { holds: false, at, why, evidence: evidenceOf(gaps, facts, memory) }
+        const why = describeGap(first, gaps.length, input)
+        return { holds: false, at, why, evidence: evidenceOf(gaps, input, changeLog) }
       }
-      const unordered = keyInTwoOrders(replicas)
+      const unordered = findOrderMismatch(replicas)
       if (unordered !== undefined) {
         const { key, nodes } = unordered
-        const why = `${listed(nodes)} hold the same writes to ${key}, in different orders.`
+        const why = `${joinWithAnd(nodes)} hold the same writes to ${key}, in different orders.`
         return { holds: false, at, why, evidence: { nodes, entries: [key] } }
       }
-      const why = agreement(replicas)
+      const why = describeAgreement(replicas)
       return { holds: true, at, why }
     },
   }
 }
 
-const isSettled = (facts: CheckInput): boolean => facts.at >= facts.endsAt && allSame(runningReplicas(facts))
+const isSettled = (input: CheckInput): boolean => input.at >= input.endsAt && allSame(runningReplicas(input))
 
-/** Whoever holds what others lack may have been about to tell them all along. */
-function whyNotYet(
+/** Returns a reason if a server may still be about to send the missing copy: it has a pending peer or timer. */
+function whyStillReplicating(
   { holders, lacking }: Gap,
   { nodes, protocol, timers }: CheckInput,
-  { changedAt }: Discards,
+  { changedAt }: CopyChangeLog,
 ): string | undefined {
-  const what = 'The run did not come to rest:'
+  const prefix = 'The run did not come to rest:'
   for (const node of nodes) {
-    const due = node.up === 'up' ? protocol.pendingPeers?.(node).find((other) => lacking.includes(other)) : undefined
-    if (due !== undefined) return `${what} ${node.id} still had something to tell ${due}.`
+    const peer = node.up === 'up' ? protocol.pendingPeers?.(node).find((other) => lacking.includes(other)) : undefined
+    if (peer !== undefined) return `${prefix} ${node.id} still had something to tell ${peer}.`
   }
   const timer = timers.find(({ node, startedAt }) => holders.includes(node) && startedAt <= changedAt)
-  return timer && `${what} what ${timer.node} set itself to do at ${atMs(timer.dueAt)} was still to come.`
+  return timer && `${prefix} what ${timer.node} set itself to do at ${formatAtMs(timer.dueAt)} was still to come.`
 }
 
-/** Who cannot be reached cannot agree: that shows once the network is whole again. */
-const whyDivided = ({ dividedAt }: CheckInput): string | undefined =>
-  dividedAt === undefined ? undefined : `Since ${atMs(dividedAt)} some servers cannot reach each other.`
+/** Convergence cannot be required until the partition heals. */
+const whyPartitioned = ({ partitionedAt }: CheckInput): string | undefined =>
+  partitionedAt === undefined ? undefined : `Since ${formatAtMs(partitionedAt)} some servers cannot reach each other.`
 
-function agreement(running: readonly Replica[]): string {
+function describeAgreement(running: readonly Replica[]): string {
   const [only] = running
   if (only === undefined) return 'No server runs.'
   if (running.length === 1) return `Only ${only.node.id} runs: there is nobody to differ from.`
@@ -85,81 +87,81 @@ function runningReplicas({ nodes, protocol }: CheckInput): readonly Replica[] {
     .filter(({ up }) => up === 'up')
     .map((node) => ({
       node,
-      copies: protocol.replica(node).filter((copy) => isLive(node, copy)),
+      copies: protocol.replica(node).filter((copy) => isLiveCopy(node, copy)),
     }))
 }
 
-/** What some of the running servers hold, or hold more often, and others do not. */
+/** A copy that some running servers lack, or hold fewer times than others. */
 interface Gap {
   readonly copy: ReplicaEntry
   readonly holders: readonly NodeId[]
   readonly lacking: readonly NodeId[]
 }
 
-/** At a glance, which in most runs settles it. */
+/** Returns true if all replicas hold identical lists. This fast path settles most runs. */
 function allSame([first, ...others]: readonly Replica[]): boolean {
   return others.every(
     ({ copies }) =>
       copies.length === first?.copies.length &&
-      copies.every((copy, place) => isSame(copy, first.copies[place] as ReplicaEntry)),
+      copies.every((copy, index) => isSame(copy, first.copies[index] as ReplicaEntry)),
   )
 }
 
 const isSame = (a: ReplicaEntry, b: ReplicaEntry): boolean => a.op === b.op && a.key === b.key && a.value === b.value
 
-const nameOf = ({ key, value, op }: ReplicaEntry): string => JSON.stringify([key, value, op ?? null])
+const copyKey = ({ key, value, op }: ReplicaEntry): string => JSON.stringify([key, value, op ?? null])
 
-function gapsIn(replicas: readonly Replica[], protocol: Protocol): readonly Gap[] {
+function findGaps(replicas: readonly Replica[], protocol: Protocol): readonly Gap[] {
   const servers = replicas.map(({ node }) => node)
   const copies = new Map<string, ReplicaEntry>()
   const counts = replicas.map((replica) => {
     const count = new Map<string, number>()
     for (const copy of replica.copies) {
-      const name = nameOf(copy)
+      const name = copyKey(copy)
       copies.set(name, copy)
       count.set(name, (count.get(name) ?? 0) + 1)
     }
     return count
   })
   return [...copies].flatMap(([name, copy]) => {
-    const most = Math.max(...counts.map((count) => count.get(name) ?? 0))
-    const isWhole = (place: number): boolean => (counts[place]?.get(name) ?? 0) === most
-    const holders = replicas.filter((_, place) => isWhole(place)).map(({ node }) => node.id)
+    const maxCount = Math.max(...counts.map((count) => count.get(name) ?? 0))
+    const hasAll = (index: number): boolean => (counts[index]?.get(name) ?? 0) === maxCount
+    const holders = replicas.filter((_, index) => hasAll(index)).map(({ node }) => node.id)
     const lacking = replicas
-      .filter(({ node }, place) => !isWhole(place) && (protocol.isReplica?.(node, copy.key, servers) ?? true))
+      .filter(({ node }, index) => !hasAll(index) && (protocol.isReplica?.(node, copy.key, servers) ?? true))
       .map(({ node }) => node.id)
     return lacking.length === 0 ? [] : [{ copy, holders, lacking }]
   })
 }
 
-function gapText({ copy, holders, lacking }: Gap, count: number, { operations }: CheckInput): string {
+function describeGap({ copy, holders, lacking }: Gap, count: number, { operations }: CheckInput): string {
   const record = operations.find(({ op }) => op.id === copy.op)
-  const what = record ? operationText(record) : `${copy.key} = ${valueText(copy.value)}`
-  const others = count > 1 ? `; ${counted(count - 1, 'other difference')}` : ''
+  const subject = record ? describeOperationRecord(record) : `${copy.key} = ${describeValue(copy.value)}`
+  const others = count > 1 ? `; ${countWithNoun(count - 1, 'other difference')}` : ''
   const lack = lacking.length === 1 ? 'lacks' : 'lack'
   const hold = holders.length === 1 ? 'holds' : 'hold'
-  return `${listed(lacking)} ${lack} ${what}, which ${listed(holders)} ${hold}${others}.`
+  return `${joinWithAnd(lacking)} ${lack} ${subject}, which ${joinWithAnd(holders)} ${hold}${others}.`
 }
 
-function evidenceOf(gaps: readonly Gap[], { operations }: CheckInput, memory: Discards): Evidence {
+function evidenceOf(gaps: readonly Gap[], { operations }: CheckInput, changeLog: CopyChangeLog): Evidence {
   const ops = [...new Set(gaps.flatMap(({ copy }) => copy.op ?? []))]
   const records = operations.filter(({ op }) => ops.includes(op.id))
   const [first] = records
   const nodes = [...new Set(gaps.flatMap(({ lacking }) => lacking))]
-  const discard = first && lastDiscards(memory, [first.op.id]).get(first.op.id)
-  // Who lacks it let go of it then; or it was never copied.
-  const isLetGo = discard !== undefined && nodes.includes(discard.node)
-  const trace = isLetGo ? discard.traceId : (first?.returnId ?? first?.callId)
+  const discard = first && findLastDiscards(changeLog, [first.op.id]).get(first.op.id)
+  // Point to the discard if a server that lacks the write once had it, otherwise to the write itself.
+  const wasDiscarded = discard !== undefined && nodes.includes(discard.node)
+  const trace = wasDiscarded ? discard.traceId : (first?.returnId ?? first?.callId)
   return {
     ...(records.length > 0 && { operations: records.map(({ op }) => op.id) }),
     nodes,
-    entries: gaps.map(({ copy }) => `${copy.key} = ${valueText(copy.value)}`),
+    entries: gaps.map(({ copy }) => `${copy.key} = ${describeValue(copy.value)}`),
     ...(trace !== undefined && { trace }),
   }
 }
 
-/** Everyone holds the same copies here, each of what it keeps, so only their order can differ. */
-function keyInTwoOrders(
+/** Finds a key whose copies two replicas hold in different orders. Assumes that there are no gaps. */
+function findOrderMismatch(
   replicas: readonly Replica[],
 ): { readonly key: string; readonly nodes: readonly NodeId[] } | undefined {
   const known = new Map<string, { readonly node: NodeId; readonly order: string }>()
@@ -174,4 +176,4 @@ function keyInTwoOrders(
 }
 
 const ordersOf = (copies: readonly ReplicaEntry[]): ReadonlyMap<string, string> =>
-  new Map([...groupBy(copies, ({ key }) => key)].map(([key, own]) => [key, own.map(nameOf).join()]))
+  new Map([...groupBy(copies, ({ key }) => key)].map(([key, keyCopies]) => [key, keyCopies.map(copyKey).join()]))

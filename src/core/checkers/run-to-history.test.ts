@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest'
-import { callsOf, historyOf } from './run-to-history.ts'
-import { Story } from './testing/story.ts'
+import { recordsToCalls, buildRunHistory } from './run-to-history.ts'
+import { FakeRun } from './testing/fake-run.ts'
 
-const told = (tell: (story: Story) => void) => {
-  const story = new Story(['n1'])
-  tell(story)
-  return historyOf(story.facts(100).operations, story.protocol)
+const historyFrom = (setUp: (run: FakeRun) => void) => {
+  const run = new FakeRun(['n1'])
+  setUp(run)
+  return buildRunHistory(run.inputAt(100).operations, run.protocol)
 }
 
-test('a call stands where it was asked and answered, in the order of the trace', () => {
-  const { model, initial, calls, faults } = told((story) => {
-    story.asks({ id: 'w1', op: 'write', key: 'x', value: 1, from: 1, to: 5 })
-    story.asks({ id: 'r1', client: 'c2', op: 'read', key: 'x', from: 2, to: 4.5, answer: 1 })
+test('positions each call by the trace ids of its invocation and completion', () => {
+  const { model, initial, calls, faults } = historyFrom((run) => {
+    run.addOperation({ id: 'w1', op: 'write', key: 'x', value: 1, from: 1, to: 5 })
+    run.addOperation({ id: 'r1', client: 'c2', op: 'read', key: 'x', from: 2, to: 4.5, response: 1 })
   })
   expect({ model, initial, faults }).toEqual({ model: 'register', initial: { value: null }, faults: [] })
   expect(calls).toEqual([
@@ -42,9 +42,9 @@ test('a call stands where it was asked and answered, in the order of the trace',
   ])
 })
 
-test.each(['unknown', undefined] as const)('what was never answered (%s) may happen at any time', (outcome) => {
-  const { calls } = told((story) =>
-    story.asks({ id: 'w', op: 'write', value: 1, from: 1, ...(outcome && { to: 5, outcome }) }),
+test.each(['unknown', undefined] as const)('gives a call without a response (%s) no end', (outcome) => {
+  const { calls } = historyFrom((run) =>
+    run.addOperation({ id: 'w', op: 'write', value: 1, from: 1, ...(outcome && { to: 5, outcome }) }),
   )
   expect(calls[0]).toMatchObject({
     outcome: 'unknown',
@@ -55,40 +55,41 @@ test.each(['unknown', undefined] as const)('what was never answered (%s) may hap
   expect(calls[0]?.when).not.toHaveProperty('end')
 })
 
-test('a failed call tells when that was known, and no answer', () => {
-  const { calls } = told((story) =>
-    story.asks({ id: 'w', op: 'write', value: 1, from: 1, to: 5, outcome: 'failed', answer: 7 }),
+test('gives a failed call a completion time but no output', () => {
+  const { calls } = historyFrom((run) =>
+    run.addOperation({ id: 'w', op: 'write', value: 1, from: 1, to: 5, outcome: 'failed', response: 7 }),
   )
   expect(calls[0]).toMatchObject({ outcome: 'failed', output: null, end: 1, when: { end: 5000 } })
 })
 
-test('after an unknown outcome a client goes on as another process', () => {
+test('continues a client as a new process after an indeterminate call', () => {
   const { operations, protocol } = (() => {
-    const story = new Story(['n1'])
-    for (const id of ['a', 'b', 'c']) story.asks({ id, op: 'write', value: id, from: 1, to: 2 })
-    return story.facts(100)
+    const run = new FakeRun(['n1'])
+    for (const id of ['a', 'b', 'c']) run.addOperation({ id, op: 'write', value: id, from: 1, to: 2 })
+    return run.inputAt(100)
   })()
-  const lives = operations.map((record, i) => ({ ...record, process: 3 + 128 * Math.min(i, 1) }))
-  expect(historyOf(lives, protocol).calls.map(({ process }) => process)).toEqual(['c1', 'c1 (2)', 'c1 (2)'])
+  const records = operations.map((record, i) => ({ ...record, process: 3 + 128 * Math.min(i, 1) }))
+  expect(buildRunHistory(records, protocol).calls.map(({ process }) => process)).toEqual(['c1', 'c1 (2)', 'c1 (2)'])
 })
 
-test('an operation that is none of the clients’ history is left out of it, and is there to look at', () => {
-  const story = new Story(['n1'])
-  story.asks({ id: 'w', op: 'write', value: 1, from: 1, to: 2 })
-  const operations = story.facts(9).operations.map((each) => ({ ...each, op: { ...each.op, op: 'reconfigure' } }))
-  expect(historyOf(operations, story.protocol).calls).toEqual([])
-  expect(callsOf(operations, story.protocol)).toMatchObject([{ id: 'w', outcome: 'ok', when: { end: 2000 } }])
+test('omits a non-client operation from the history, but keeps it for display', () => {
+  const run = new FakeRun(['n1'])
+  run.addOperation({ id: 'w', op: 'write', value: 1, from: 1, to: 2 })
+  const operations = run.inputAt(9).operations.map((record) => ({ ...record, op: { ...record.op, op: 'reconfigure' } }))
+  expect(buildRunHistory(operations, run.protocol).calls).toEqual([])
+  expect(recordsToCalls(operations, run.protocol)).toMatchObject([{ id: 'w', outcome: 'ok', when: { end: 2000 } }])
 })
 
-describe('the model is told by what is done', () => {
+describe('infers the model from the operations', () => {
   test.each([
     [['read', 'write'], 'register', null],
     [['read', 'write', 'cas'], 'cas-register', null],
     [['read', 'append'], 'list', []],
     [['read', 'add'], 'set', []],
-  ] as const)('%j', (done, model, initial) => {
-    const history = told((story) => {
-      for (const [i, op] of done.entries()) story.asks({ id: `${i}`, op, value: [1, 2], from: i * 2, to: i * 2 + 1 })
+  ] as const)('%j', (ops, model, initial) => {
+    const history = historyFrom((run) => {
+      for (const [i, op] of ops.entries())
+        run.addOperation({ id: `${i}`, op, value: [1, 2], from: i * 2, to: i * 2 + 1 })
     })
     expect(history).toMatchObject({ model, initial: { value: initial } })
   })

@@ -1,62 +1,59 @@
 import type { OpSemantics, Protocol, Value } from '../engine/protocol.ts'
 import type { OperationRecord } from '../engine/world.ts'
 import type { Call, FaultBand, History, ModelName } from './history.ts'
-import { readerOf } from './operations.ts'
+import { createOpKindLookup } from './operations.ts'
 
 /**
- * What a run's clients asked and were answered; an operation that has no place in their history is left out. Trace ids are the
- * clock. `faults` are told in virtual time.
+ * Builds a run's client history, omitting operations that are not part of it. Calls are ordered by trace id. `faults`
+ * are in virtual time.
  */
-export function historyOf(
+export function buildRunHistory(
   operations: readonly OperationRecord[],
   protocol: Protocol,
   faults: readonly FaultBand[] = [],
 ): History {
-  const doesOf = readerOf(protocol)
-  const judged = operations.filter((record) => doesOf(record) !== undefined)
-  const calls = callsOf(judged, protocol)
-  const model = modelOf(calls, protocol)
+  const kindOf = createOpKindLookup(protocol)
+  const checked = operations.filter((record) => kindOf(record) !== undefined)
+  const calls = recordsToCalls(checked, protocol)
+  const model = inferHistoryModel(calls, protocol)
   return { model, initial: { value: model === 'list' || model === 'set' ? [] : null }, calls, faults }
 }
 
-/** Whatever clients asked, to look at: what has no place in their history was answered, too, and counts as a question. */
-export function callsOf(operations: readonly OperationRecord[], protocol: Protocol): readonly Call[] {
-  const doesOf = readerOf(protocol)
-  const nameOf = processNames()
+/** Converts all operations to calls for display. Those that are not part of the client history become reads. */
+export function recordsToCalls(operations: readonly OperationRecord[], protocol: Protocol): readonly Call[] {
+  const kindOf = createOpKindLookup(protocol)
+  const processNameOf = createProcessNamer()
   const kinds = new Map(protocol.operations.map(({ op, of }) => [op, of]))
-  return withKeys(operations, protocol)
+  return inferWriteKeys(operations, protocol)
     .toSorted((a, b) => a.callId - b.callId)
-    .map((record) => callOf(record, doesOf(record) ?? 'read', nameOf(record), kinds.get(record.op.op)))
+    .map((record) => toCall(record, kindOf(record) ?? 'read', processNameOf(record), kinds.get(record.op.op)))
 }
 
-/**
- * Where the service chooses the key of a write, a client without an answer does not know it. If somebody was shown that write, it
- * is known after all.
- */
-export function withKeys(operations: readonly OperationRecord[], protocol: Protocol): readonly OperationRecord[] {
-  const doesOf = readerOf(protocol)
-  const isWrite = (record: OperationRecord): boolean => doesOf(record) === 'write'
+/** Infers the server-chosen key of a write that got no response, from a read that returned its value. */
+export function inferWriteKeys(operations: readonly OperationRecord[], protocol: Protocol): readonly OperationRecord[] {
+  const kindOf = createOpKindLookup(protocol)
+  const isWrite = (record: OperationRecord): boolean => kindOf(record) === 'write'
   if (!operations.some((record) => record.op.key === undefined && isWrite(record))) return operations
   const known = new Set(operations.filter(isWrite).map(({ op }) => JSON.stringify([op.value, op.key])))
-  /** By value: the keys under which it was read, though no write is known to have put it there. */
-  const shown = new Map<string, string[]>()
+  /** For each value, the keys under which it was read although no known write put it there. */
+  const keysByValue = new Map<string, string[]>()
   for (const record of operations) {
     const { key } = record.op
-    const found = JSON.stringify([record.value, key])
-    if (doesOf(record) !== 'read' || key === undefined || known.has(found)) continue
-    known.add(found)
+    const pair = JSON.stringify([record.value, key])
+    if (kindOf(record) !== 'read' || key === undefined || known.has(pair)) continue
+    known.add(pair)
     const value = JSON.stringify(record.value)
-    shown.set(value, [...(shown.get(value) ?? []), key])
+    keysByValue.set(value, [...(keysByValue.get(value) ?? []), key])
   }
   return operations.map((record) => {
     if (record.op.key !== undefined || !isWrite(record)) return record
-    const key = shown.get(JSON.stringify(record.op.value))?.shift()
+    const key = keysByValue.get(JSON.stringify(record.op.value))?.shift()
     return key === undefined ? record : { ...record, op: { ...record.op, key } }
   })
 }
 
-function callOf(record: OperationRecord, does: OpSemantics, process: string, of?: string): Call {
-  const { op, calledAt, callId: call, returnId: ret, returnedAt, value = null } = record
+function toCall(record: OperationRecord, does: OpSemantics, process: string, of?: string): Call {
+  const { op, calledAt, callId, returnId, returnedAt, value = null } = record
   const outcome = record.outcome === 'open' ? 'unknown' : record.outcome
   const isKnown = outcome !== 'unknown'
   return {
@@ -64,21 +61,21 @@ function callOf(record: OperationRecord, does: OpSemantics, process: string, of?
     process,
     does,
     key: of === undefined ? (op.key ?? '') : `${op.key} (${of})`,
-    input: does === 'txn' ? stepsOf(record) : (op.value ?? null),
-    // A cas that was told no more took place.
+    input: does === 'txn' ? getMicroOps(record) : (op.value ?? null),
+    // A successful `cas` that returns no value matched.
     output: outcome !== 'ok' ? null : does === 'cas' && value === null ? true : value,
     outcome,
-    start: call,
-    end: isKnown && ret !== undefined ? ret : Infinity,
+    start: callId,
+    end: isKnown && returnId !== undefined ? returnId : Infinity,
     when: { unit: 'us', start: calledAt, ...(isKnown && returnedAt !== undefined && { end: returnedAt }) },
   }
 }
 
 /**
- * What a transaction is known to have done; where its client could not tell, what it was to write. Which rows a predicate meant nobody was
- * told then: their key is null.
+ * Returns the micro-operations of a transaction: those it performed if known, otherwise its intended writes. A
+ * predicate write with unknown rows gets the key null.
  */
-function stepsOf({ op, value }: OperationRecord): Value {
+function getMicroOps({ op, value }: OperationRecord): Value {
   if (Array.isArray(value)) return value
   if (Array.isArray(op.value)) return op.value
   const steps = op.txn ?? [{ do: 'write', ...op } as const]
@@ -90,30 +87,32 @@ function stepsOf({ op, value }: OperationRecord): Value {
     })
 }
 
-/** A client by its id, and once it goes on as another process, as `c1 (2)`. */
-function processNames(): (record: OperationRecord) => string {
+/** Returns a function that names a record's process: `c1`, then `c1 (2)` for that client's second process. */
+function createProcessNamer(): (record: OperationRecord) => string {
   const known = new Map<string, number[]>()
   return ({ client, process }) => {
     const processes = known.get(client) ?? []
     if (!processes.includes(process)) known.set(client, [...processes, process])
-    const place = (known.get(client) ?? []).indexOf(process)
-    return place === 0 ? client : `${client} (${place + 1})`
+    const index = (known.get(client) ?? []).indexOf(process)
+    return index === 0 ? client : `${client} (${index + 1})`
   }
 }
 
 /**
- * What these calls are about: what the protocol keeps, whatever was asked of it so far. Only where it keeps several kinds of things that
- * are read alike do the calls tell which of them this is.
+ * Infers the model from the operations that the protocol supports. If it supports several data types with the same read
+ * operation, the calls decide.
  */
-export function modelOf(calls: readonly Pick<Call, 'does'>[], { operations }: Protocol): ModelName {
-  const done = new Set(calls.map(({ does }) => does))
-  const kept = new Set(operations.flatMap(({ semantics: does, of }) => (does && of === undefined ? [does] : [])))
-  const isOnly = (...some: readonly OpSemantics[]): boolean =>
-    some.some((does) => done.has(does)) ||
-    (some.some((does) => kept.has(does)) && !kept.has('write') && !kept.has('cas'))
-  if (isOnly('txn')) return 'rw-register'
-  if (isOnly('acquire', 'release')) return 'mutex'
-  if (isOnly('add')) return 'set'
-  if (isOnly('append')) return 'list'
-  return done.has('cas') ? 'cas-register' : 'register'
+export function inferHistoryModel(calls: readonly Pick<Call, 'does'>[], { operations }: Protocol): ModelName {
+  const used = new Set(calls.map(({ does }) => does))
+  const supported = new Set(
+    operations.flatMap(({ semantics, of }) => (semantics && of === undefined ? [semantics] : [])),
+  )
+  const isModelFor = (...kinds: readonly OpSemantics[]): boolean =>
+    kinds.some((kind) => used.has(kind)) ||
+    (kinds.some((kind) => supported.has(kind)) && !supported.has('write') && !supported.has('cas'))
+  if (isModelFor('txn')) return 'rw-register'
+  if (isModelFor('acquire', 'release')) return 'mutex'
+  if (isModelFor('add')) return 'set'
+  if (isModelFor('append')) return 'list'
+  return used.has('cas') ? 'cas-register' : 'register'
 }

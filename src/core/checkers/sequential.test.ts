@@ -1,32 +1,32 @@
 import { describe, expect, it } from 'vitest'
 import type { CheckInput } from './checker.ts'
-import { copy, Story, storyProtocol } from './testing/story.ts'
+import { fakeCopy, FakeRun, fakeProtocol } from './testing/fake-run.ts'
 
 const CHECK = 'sequential'
-const judge = (story: Story, facts: CheckInput = story.facts(9000)) => story.verdict(CHECK, facts)
+const getVerdict = (run: FakeRun, input: CheckInput = run.inputAt(9000)) => run.verdict(CHECK, input)
 
-function twoReaders(): Story {
-  const story = new Story(['n1'])
-  story.asks({ id: 'w1', op: 'write', value: 1, from: 0, to: 10 })
-  story.asks({ id: 'w2', client: 'c2', op: 'write', value: 2, from: 5, to: 15 })
-  story.asks({ id: 'r1', client: 'c3', op: 'read', from: 20, to: 30, answer: 1 })
-  story.asks({ id: 'r2', client: 'c3', op: 'read', from: 40, to: 50, answer: 2 })
-  story.asks({ id: 'r3', client: 'c4', op: 'read', from: 20, to: 35, answer: 2 })
-  story.asks({ id: 'r4', client: 'c4', op: 'read', from: 40, to: 60, answer: 1 })
-  return story
+function twoReaders(): FakeRun {
+  const run = new FakeRun(['n1'])
+  run.addOperation({ id: 'w1', op: 'write', value: 1, from: 0, to: 10 })
+  run.addOperation({ id: 'w2', client: 'c2', op: 'write', value: 2, from: 5, to: 15 })
+  run.addOperation({ id: 'r1', client: 'c3', op: 'read', from: 20, to: 30, response: 1 })
+  run.addOperation({ id: 'r2', client: 'c3', op: 'read', from: 40, to: 50, response: 2 })
+  run.addOperation({ id: 'r3', client: 'c4', op: 'read', from: 20, to: 35, response: 2 })
+  run.addOperation({ id: 'r4', client: 'c4', op: 'read', from: 40, to: 60, response: 1 })
+  return run
 }
 
 describe('sequential', () => {
   it('allows a stale read, which is not linearizable', () => {
-    const story = new Story(['n1'])
-    story.asks({ id: 'w1', op: 'write', value: 1, from: 0, to: 10 })
-    story.asks({ id: 'r1', client: 'c2', op: 'read', from: 20, to: 30, answer: null })
-    expect(story.verdict('linearizable', story.facts(9000)).holds).toBe(false)
-    expect(judge(story).holds).toBe(true)
+    const run = new FakeRun(['n1'])
+    run.addOperation({ id: 'w1', op: 'write', value: 1, from: 0, to: 10 })
+    run.addOperation({ id: 'r1', client: 'c2', op: 'read', from: 20, to: 30, response: null })
+    expect(run.verdict('linearizable', run.inputAt(9000)).holds).toBe(false)
+    expect(getVerdict(run).holds).toBe(true)
   })
 
-  it('tells since when there is no order, and shows who saw what', () => {
-    expect(judge(twoReaders())).toEqual({
+  it('reports the time of the violation and the conflicting reads', () => {
+    expect(getVerdict(twoReaders())).toEqual({
       check: CHECK,
       title: 'Sequentially consistent',
       holds: false,
@@ -36,29 +36,29 @@ describe('sequential', () => {
     })
   })
 
-  it('what is broken stays broken while the run goes on, and is whole again before', () => {
-    const story = twoReaders()
-    const early: CheckInput = { ...story.facts(9000), operations: story.facts(9000).operations.slice(0, 5) }
-    const broken = judge(story)
-    story.asks({ id: 'w3', op: 'write', value: 3, from: 70, to: 80 })
-    expect(judge(story)).toEqual(broken)
-    expect(judge(story, early).holds).toBe(true)
-    expect(judge(story)).toEqual(broken)
+  it('keeps a violation as the run continues, but not for an earlier time', () => {
+    const run = twoReaders()
+    const early: CheckInput = { ...run.inputAt(9000), operations: run.inputAt(9000).operations.slice(0, 5) }
+    const violation = getVerdict(run)
+    run.addOperation({ id: 'w3', op: 'write', value: 3, from: 70, to: 80 })
+    expect(getVerdict(run)).toEqual(violation)
+    expect(getVerdict(run, early).holds).toBe(true)
+    expect(getVerdict(run)).toEqual(violation)
   })
 
-  it('says nothing of transactions', () => {
+  it('is undecided for transactions', () => {
     const txn = { op: 'txn', label: '', by: 'client', takes: ['value'], semantics: 'txn' } as const
-    const operations = [...storyProtocol.operations, txn]
-    const story = new Story(['n1'], { ...storyProtocol, operations })
-    story.asks({ id: 't1', op: 'txn', value: [['r', 'x', null]], from: 0, to: 10, answer: [['r', 'x', 1]] })
-    expect(judge(story)).toMatchObject({ holds: null, why: /isolation/ })
+    const operations = [...fakeProtocol.operations, txn]
+    const run = new FakeRun(['n1'], { ...fakeProtocol, operations })
+    run.addOperation({ id: 't1', op: 'txn', value: [['r', 'x', null]], from: 0, to: 10, response: [['r', 'x', 1]] })
+    expect(getVerdict(run)).toMatchObject({ holds: null, why: /isolation/ })
   })
 
-  it('what a disk brought may be read', () => {
-    const story = new Story(['n1'], { ...storyProtocol, replica: () => [copy('old')] })
-    story.asks({ id: 'r1', op: 'read', from: 40, to: 50, answer: 'old' })
-    expect(judge(story).holds).toBe(true)
-    story.asks({ id: 'r2', op: 'read', from: 60, to: 70, answer: 'new' })
-    expect(judge(story)).toMatchObject({ holds: false, at: 70_000 })
+  it('allows reading initial data', () => {
+    const run = new FakeRun(['n1'], { ...fakeProtocol, replica: () => [fakeCopy('old')] })
+    run.addOperation({ id: 'r1', op: 'read', from: 40, to: 50, response: 'old' })
+    expect(getVerdict(run).holds).toBe(true)
+    run.addOperation({ id: 'r2', op: 'read', from: 60, to: 70, response: 'new' })
+    expect(getVerdict(run)).toMatchObject({ holds: false, at: 70_000 })
   })
 })

@@ -1,23 +1,29 @@
 import type { Checker, CheckInput } from './checker.ts'
-import { historyCheck } from './history-checker.ts'
+import { createHistoryChecker } from './history-checker.ts'
 import type { History } from './history.ts'
-import type { Linearizability } from './linearizability/result.ts'
-import { judgeSequential } from './sequential/check.ts'
-import { apartFromSiblings } from './siblings.ts'
+import type { LinearizabilityResult } from './linearizability/result.ts'
+import { checkSequentialConsistency } from './sequential/check.ts'
+import { excludeSiblingReads } from './siblings.ts'
 
-/** Configurations that are tried before it is left undecided: a page has no time for more while it plays. */
-const LIMIT = 20_000
+/** The search limit, after which the result is undecided. Low, because the check runs during playback. */
+const MAX_CONFIGURATIONS = 20_000
 
-/** Lamport 1979. What is linearizable is sequential. */
-export function sequential(
-  historyAt: (facts: CheckInput) => History,
-  linearized: (facts: CheckInput) => Linearizability,
+/** Creates the checker for sequential consistency (Lamport 1979), which linearizability implies. */
+export function createSequentialChecker(
+  historyAt: (input: CheckInput) => History,
+  getLinearizability: (input: CheckInput) => LinearizabilityResult,
 ): Checker {
-  return historyCheck('sequential', 'Sequentially consistent', historyAt, (history, facts) => {
-    // Transactions have no part in what is linearizable.
-    const known = history.calls.some(({ does }) => does === 'txn') ? { holds: null } : linearized(facts)
-    const { others, why } = apartFromSiblings(history.calls)
-    const judgement = judgeSequential(why === undefined ? history : { ...history, calls: others }, LIMIT, known)
-    return why === undefined || judgement.holds === false ? judgement : { holds: null, why }
+  return createHistoryChecker('sequential', 'Sequentially consistent', historyAt, (history, input) => {
+    // The linearizability check ignores transactions, so its result cannot be reused.
+    const linearizability = history.calls.some(({ does }) => does === 'txn')
+      ? { holds: null }
+      : getLinearizability(input)
+    const { others, why } = excludeSiblingReads(history.calls)
+    const result = checkSequentialConsistency(
+      why === undefined ? history : { ...history, calls: others },
+      MAX_CONFIGURATIONS,
+      linearizability,
+    )
+    return why === undefined || result.holds === false ? result : { holds: null, why }
   })
 }

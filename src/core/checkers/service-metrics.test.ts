@@ -1,116 +1,116 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Outcome } from '../engine/protocol.ts'
-import { copy, Story } from './testing/story.ts'
+import { fakeCopy, FakeRun } from './testing/fake-run.ts'
 
-function asked(...outcomes: readonly (Outcome | 'open')[]): Story {
-  const story = new Story(['n1'])
+function runWithOutcomes(...outcomes: readonly (Outcome | 'open')[]): FakeRun {
+  const run = new FakeRun(['n1'])
   outcomes.forEach((outcome, i) =>
-    story.asks({
+    run.addOperation({
       id: `w${i}`,
       value: i,
       from: 100 * i,
       ...(outcome !== 'open' && { to: 100 * i + 50, outcome }),
     }),
   )
-  return story
+  return run
 }
 
 describe('availability', () => {
-  it('is the share of ok answers among the requests that ended', () => {
-    const story = asked('ok', 'failed', 'unknown', 'ok', 'open')
-    expect(story.measure('availability', story.facts(500, 1000))).toBe(0.5)
+  it('is the fraction of completed requests that succeeded', () => {
+    const run = runWithOutcomes('ok', 'failed', 'unknown', 'ok', 'open')
+    expect(run.metric('availability', run.inputAt(500, 1000))).toBe(0.5)
   })
 
-  it('at the end nobody answers any more: what is open was not served', () => {
-    const story = asked('ok', 'failed', 'unknown', 'ok', 'open')
-    expect(story.measure('availability', story.facts(1000))).toBe(0.4)
+  it('counts open requests as unsuccessful at the end of the run', () => {
+    const run = runWithOutcomes('ok', 'failed', 'unknown', 'ok', 'open')
+    expect(run.metric('availability', run.inputAt(1000))).toBe(0.4)
   })
 
-  it('is nothing to measure before anything ended', () => {
-    const story = asked('open')
-    expect(story.measure('availability', story.facts(20, 1000))).toBe(null)
+  it('is null before any request completes', () => {
+    const run = runWithOutcomes('open')
+    expect(run.metric('availability', run.inputAt(20, 1000))).toBe(null)
   })
 })
 
 describe('goodput', () => {
-  it('is ok answers per second of virtual time', () => {
-    const story = asked('ok', 'failed', 'ok', 'ok')
-    expect(story.measure('goodput', story.facts(500))).toBe(6)
-    expect(story.measure('goodput', story.facts(0, 500))).toBe(null)
+  it('is the number of successful responses per second of virtual time', () => {
+    const run = runWithOutcomes('ok', 'failed', 'ok', 'ok')
+    expect(run.metric('goodput', run.inputAt(500))).toBe(6)
+    expect(run.metric('goodput', run.inputAt(0, 500))).toBe(null)
   })
 })
 
 describe('timeToRestoreMs', () => {
-  const measure = (story: Story, atMs: number, endMs = 10_000) =>
-    story.measure('timeToRestoreMs', story.facts(atMs, endMs))
+  const timeToRestore = (run: FakeRun, atMs: number, endMs = 10_000) =>
+    run.metric('timeToRestoreMs', run.inputAt(atMs, endMs))
 
-  it('is the time from the first request that was not served to the next ok answer', () => {
-    expect(measure(asked('ok', 'failed', 'unknown', 'ok', 'failed', 'ok'), 9000)).toBe(250)
+  it('is the time from the first unsuccessful request to the next success', () => {
+    expect(timeToRestore(runWithOutcomes('ok', 'failed', 'unknown', 'ok', 'failed', 'ok'), 9000)).toBe(250)
   })
 
-  it('runs on while nothing is answered', () => {
-    expect(measure(asked('ok', 'failed', 'open'), 400)).toBe(300)
+  it('keeps growing while no request succeeds', () => {
+    expect(timeToRestore(runWithOutcomes('ok', 'failed', 'open'), 400)).toBe(300)
   })
 
-  it('an open request begins no outage before the end', () => {
-    expect(measure(asked('ok', 'open'), 130)).toBe(0)
-    expect(measure(asked('ok', 'open'), 10_000)).toBe(9900)
+  it('does not count an open request as an outage before the end', () => {
+    expect(timeToRestore(runWithOutcomes('ok', 'open'), 130)).toBe(0)
+    expect(timeToRestore(runWithOutcomes('ok', 'open'), 10_000)).toBe(9900)
   })
 
-  it('is 0 when all were ok, null when nobody asked', () => {
-    expect(measure(asked('ok', 'ok'), 9000)).toBe(0)
-    expect(measure(asked(), 9000)).toBe(null)
+  it('is 0 if all requests succeeded, and null without requests', () => {
+    expect(timeToRestore(runWithOutcomes('ok', 'ok'), 9000)).toBe(0)
+    expect(timeToRestore(runWithOutcomes(), 9000)).toBe(null)
   })
 
-  it('one client’s answer does not end the waiting of another', () => {
-    const story = new Story(['n1'])
-    story.asks({ id: 'a', client: 'c1', value: 1, from: 0, to: 50, outcome: 'unknown' })
-    story.asks({ id: 'b', client: 'c2', value: 2, from: 100, to: 150 })
-    story.asks({ id: 'c', client: 'c1', value: 3, from: 200, to: 250 })
-    expect(measure(story, 9000)).toBe(250)
+  it('does not end one client’s outage when another client succeeds', () => {
+    const run = new FakeRun(['n1'])
+    run.addOperation({ id: 'a', client: 'c1', value: 1, from: 0, to: 50, outcome: 'unknown' })
+    run.addOperation({ id: 'b', client: 'c2', value: 2, from: 100, to: 150 })
+    run.addOperation({ id: 'c', client: 'c1', value: 3, from: 200, to: 250 })
+    expect(timeToRestore(run, 9000)).toBe(250)
   })
 })
 
-describe('always', () => {
+describe('random outcomes', () => {
   const outcomes = fc.array(fc.constantFrom<Outcome | 'open'>('ok', 'failed', 'unknown', 'open'), {
     maxLength: 8,
   })
 
-  it('availability lies in 0 to 1 and is 1 exactly when nobody had to wait to be served', () => {
+  it('availability is between 0 and 1, and is 1 exactly if there was no outage', () => {
     fc.assert(
       fc.property(outcomes, (ends) => {
-        const story = asked(...ends)
-        const facts = story.facts(5000)
-        const [share, restoreMs] = [story.measure('availability', facts), story.measure('timeToRestoreMs', facts)]
+        const run = runWithOutcomes(...ends)
+        const input = run.inputAt(5000)
+        const [fraction, restoreMs] = [run.metric('availability', input), run.metric('timeToRestoreMs', input)]
         fc.pre(ends.length > 0)
-        expect(share).toBeGreaterThanOrEqual(0)
-        expect(share).toBeLessThanOrEqual(1)
-        expect(share === 1).toBe(restoreMs === 0)
+        expect(fraction).toBeGreaterThanOrEqual(0)
+        expect(fraction).toBeLessThanOrEqual(1)
+        expect(fraction === 1).toBe(restoreMs === 0)
       }),
     )
   })
 })
 
 describe('lostWindowMs', () => {
-  it('reaches from the first lost acknowledgement to the event that took the last copy', () => {
-    const story = new Story(['n1', 'n2'])
-    story.asks({ id: 'w1', value: 1, from: 0, to: 5 })
-    story.asks({ id: 'w2', value: 2, from: 10, to: 15 })
-    story.asks({ id: 'w3', value: 3, from: 20, to: 25 })
-    const all = ['w1', 'w2', 'w3'].map((op) => copy(op))
-    story.holds(30, 'n1', all)
-    story.holds(40, 'n2', all)
-    expect(story.measure('lostWindowMs', story.facts(50, 5000))).toBe(0)
-    story.holds(60, 'n2', all.slice(0, 1))
-    story.happens(115, 'n1', 'crash', { up: 'down' })
-    expect(story.measure('lostWindowMs', story.endsBefore(5000, 'n1', []))).toBe(100)
+  it('spans from the first lost acknowledgement to the loss of the last copy', () => {
+    const run = new FakeRun(['n1', 'n2'])
+    run.addOperation({ id: 'w1', value: 1, from: 0, to: 5 })
+    run.addOperation({ id: 'w2', value: 2, from: 10, to: 15 })
+    run.addOperation({ id: 'w3', value: 3, from: 20, to: 25 })
+    const all = ['w1', 'w2', 'w3'].map((op) => fakeCopy(op))
+    run.setCopies(30, 'n1', all)
+    run.setCopies(40, 'n2', all)
+    expect(run.metric('lostWindowMs', run.inputAt(50, 5000))).toBe(0)
+    run.setCopies(60, 'n2', all.slice(0, 1))
+    run.applyEvent(115, 'n1', 'crash', { up: 'down' })
+    expect(run.metric('lostWindowMs', run.inputWithRecovery(5000, 'n1', []))).toBe(100)
   })
 
-  it('is 0 for one that no node ever held', () => {
-    const story = new Story(['n1'])
-    story.asks({ id: 'w1', value: 1, from: 0, to: 5 })
-    expect(story.measure('ackedLost', story.facts(5000))).toBe(1)
-    expect(story.measure('lostWindowMs', story.facts(5000))).toBe(0)
+  it('is 0 for a write that no node ever stored', () => {
+    const run = new FakeRun(['n1'])
+    run.addOperation({ id: 'w1', value: 1, from: 0, to: 5 })
+    expect(run.metric('ackedLost', run.inputAt(5000))).toBe(1)
+    expect(run.metric('lostWindowMs', run.inputAt(5000))).toBe(0)
   })
 })

@@ -1,65 +1,72 @@
 import { msToMicros, type Micros, type NodeId } from '../engine/protocol.ts'
 import { getInterventionTraits, type Intervention } from '../engine/interventions.ts'
 import type { Plan } from '../engine/plan.ts'
-import { after, NO_FAULTS, groupsIn, withFault } from './active-faults.ts'
-import { atMs } from './strings.ts'
+import { nextActiveFaults, NO_FAULTS, getConnectedGroups, withFault } from './active-faults.ts'
+import { formatAtMs } from './strings.ts'
 
 /**
- * Nobody can promise that something happens while faults go on (Fischer, Lynch and Paterson 1985), only that it does once they have left the
- * servers alone for a while (Dwork, Lynch and Stockmeyer 1988). These are those whiles.
+ * An interval in which the active faults do not change. Liveness is checked only in such intervals: progress cannot be
+ * guaranteed while faults continue (Fischer, Lynch and Paterson 1985), only once the system has been stable for long
+ * enough (Dwork, Lynch and Stockmeyer 1988).
  */
 export interface StableInterval {
   readonly from: Micros
-  /** Infinity: to the end. */
+  /** `Infinity` if the interval lasts to the end of the run. */
   readonly to: Micros
-  /** The running servers, by who reaches whom: see `groupsIn`. */
   readonly groups: readonly (readonly NodeId[])[]
 }
 
-/** When the checks of what happens "in the end" may ask for it. */
+/** The intervals of a run in which liveness checkers may require progress. */
 export interface StableIntervals {
   readonly servers: readonly NodeId[]
-  readonly stretches: readonly StableInterval[]
-  /** What the servers may take, from the beginning of a stretch. */
-  readonly patience: Micros
+  readonly intervals: readonly StableInterval[]
+  /** The time that the servers get to recover, from the start of an interval. */
+  readonly gracePeriod: Micros
 }
 
 /**
- * Requests of clients end no stretch, nor does a single message that is lost, late or copied. `regroups`: an operator's order may change
- * who belongs to the cluster.
+ * Splits a run into intervals at each change of the active faults. Client requests and single dropped, delayed or
+ * duplicated messages do not end an interval. Set `regroups` if operator commands can change the membership.
  */
 export function getStableIntervals(
   { script, nodes }: Pick<Plan, 'script' | 'nodes'>,
-  patience: Micros,
+  gracePeriod: Micros,
   { regroups = false } = {},
 ): StableIntervals {
   const servers = nodes.flatMap(({ id, client }) => (client ? [] : [id]))
-  let weather = NO_FAULTS
-  const turns = [{ from: 0, groups: groupsIn(weather, servers) }]
-  for (const line of script.filter(endsStretch)) {
-    weather = regroups && line.do === 'op' ? withFault(weather, line) : after(line, weather)
-    turns.push({ from: msToMicros(line.atMs), groups: groupsIn(weather, servers) })
+  let faults = NO_FAULTS
+  const starts = [{ from: 0, groups: getConnectedGroups(faults, servers) }]
+  for (const intervention of script.filter(endsInterval)) {
+    faults =
+      regroups && intervention.do === 'op' ? withFault(faults, intervention) : nextActiveFaults(intervention, faults)
+    starts.push({ from: msToMicros(intervention.atMs), groups: getConnectedGroups(faults, servers) })
   }
-  const stretches = turns.map((turn, i) => ({ ...turn, to: turns[i + 1]?.from ?? Infinity }))
-  return { servers, patience, stretches: stretches.filter(({ from, to }) => from < to) }
+  const intervals = starts.map((start, i) => ({ ...start, to: starts[i + 1]?.from ?? Infinity }))
+  return { servers, gracePeriod, intervals: intervals.filter(({ from, to }) => from < to) }
 }
 
-const endsStretch = (line: Intervention): boolean =>
-  line.do === 'op'
-    ? line.node !== undefined
-    : line.do === 'tamper' || getInterventionTraits(line.do).target !== 'message'
+const endsInterval = (intervention: Intervention): boolean =>
+  intervention.do === 'op'
+    ? intervention.node !== undefined
+    : intervention.do === 'tamper' || getInterventionTraits(intervention.do).target !== 'message'
 
-/** Those in which all servers run and reach each other. */
-export const wholeIn = ({ stretches, servers }: StableIntervals): readonly StableInterval[] =>
-  stretches.filter(({ groups }) => groups.some(({ length }) => length === servers.length))
+export const getFullyConnectedIntervals = ({ intervals, servers }: StableIntervals): readonly StableInterval[] =>
+  intervals.filter(({ groups }) => groups.some(({ length }) => length === servers.length))
 
-export const majorityIn = ({ groups }: StableInterval, { servers }: StableIntervals): readonly NodeId[] | undefined =>
-  groups.find(({ length }) => length > servers.length / 2)
+export const findMajorityGroup = (
+  { groups }: StableInterval,
+  { servers }: StableIntervals,
+): readonly NodeId[] | undefined => groups.find(({ length }) => length > servers.length / 2)
 
-export const isWithin = ({ from, to }: StableInterval, start: Micros, end: Micros): boolean => from <= start && end < to
+export const intervalContains = ({ from, to }: StableInterval, start: Micros, end: Micros): boolean =>
+  from <= start && end < to
 
-/** Why nothing was owed up to `at`; undefined if one of these stretches had lasted for `length` by then. */
-export const unlessCalm = (stretches: readonly StableInterval[], length: Micros, at: Micros): string | undefined =>
-  stretches.some(({ from, to }) => Math.min(to, at) - from >= length)
+/** Returns why no progress is required yet, or undefined if an interval has lasted `length` by `at`. */
+export const whyNoStableInterval = (
+  intervals: readonly StableInterval[],
+  length: Micros,
+  at: Micros,
+): string | undefined =>
+  intervals.some(({ from, to }) => Math.min(to, at) - from >= length)
     ? undefined
-    : `The servers have not been left alone for ${atMs(length)} on end.`
+    : `The servers have not been left alone for ${formatAtMs(length)} on end.`

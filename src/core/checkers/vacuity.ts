@@ -1,62 +1,64 @@
 import type { Reducer } from '../engine/protocol.ts'
 import type { OperationRecord } from '../engine/world.ts'
 import type { Checker, CheckInput } from './checker.ts'
-import type { Writers } from './reducers/writers.ts'
-import { isAcknowledgedLate, isAcknowledgedWrite, readerOf, showsState } from './operations.ts'
+import type { ActiveWriters } from './reducers/writers.ts'
+import { isAcknowledgedLate, isAcknowledgedWrite, createOpKindLookup, observesState } from './operations.ts'
 
-/** Promises that nothing could have broken yet: each says why, or undefined once it was put to the test. */
+/** Implementations of `Checker.whyVacuous`. Each returns a reason, or undefined once the property was exercised. */
 
-type WhyUntested = NonNullable<Checker['whyUntested']>
+type WhyVacuous = NonNullable<Checker['whyVacuous']>
 
-const isAny = (
+const someOperation = (
   { operations, protocol }: CheckInput,
-  is: (record: OperationRecord, does: ReturnType<ReturnType<typeof readerOf>>) => boolean,
+  predicate: (record: OperationRecord, kind: ReturnType<ReturnType<typeof createOpKindLookup>>) => boolean,
 ): boolean => {
-  const doesOf = readerOf(protocol)
-  return operations.some((record) => is(record, doesOf(record)))
+  const kindOf = createOpKindLookup(protocol)
+  return operations.some((record) => predicate(record, kindOf(record)))
 }
 
-export const nothingRead: WhyUntested = (facts) =>
-  isAny(facts, ({ outcome }, does) => outcome === 'ok' && showsState(does))
+export const vacuousIfNoReads: WhyVacuous = (input) =>
+  someOperation(input, ({ outcome }, kind) => outcome === 'ok' && observesState(kind))
     ? undefined
     : 'Nothing has been read that it could be judged by.'
 
-export function nothingAcknowledged(facts: CheckInput): string | undefined {
-  if (isAny(facts, isAcknowledgedWrite)) return undefined
-  return isAny(facts, isAcknowledgedLate)
+export function vacuousIfNoAckedWrites(input: CheckInput): string | undefined {
+  if (someOperation(input, isAcknowledgedWrite)) return undefined
+  return someOperation(input, isAcknowledgedLate)
     ? 'No write was acknowledged before its client had gone on.'
     : 'No write has been acknowledged.'
 }
 
-export const nothingAsked: WhyUntested = (facts) =>
-  isAny(facts, (_, does) => does !== undefined && does !== 'read') ? undefined : 'Nobody has asked for an effect.'
+export const vacuousIfNoWrites: WhyVacuous = (input) =>
+  someOperation(input, (_, kind) => kind !== undefined && kind !== 'read')
+    ? undefined
+    : 'Nobody has asked for an effect.'
 
-export const nothingCommitted: WhyUntested = (facts) =>
-  isAny(facts, ({ outcome }, does) => outcome === 'ok' && does === 'txn')
+export const vacuousIfNoCommits: WhyVacuous = (input) =>
+  someOperation(input, ({ outcome }, kind) => outcome === 'ok' && kind === 'txn')
     ? undefined
     : 'No transaction has been committed.'
 
-/** At the end no server may hold what failed: that is looked at too. */
-export const nothingShown: WhyUntested = (facts) =>
-  isOver(facts) && holdsAnything(facts) && hasFailedWrite(facts) ? undefined : nothingRead(facts)
+/** Like `vacuousIfNoReads`, but checking the replicas for failed writes at the end of the run also counts. */
+export const vacuousIfNothingObserved: WhyVacuous = (input) =>
+  isOver(input) && hasStoredData(input) && hasFailedWrite(input) ? undefined : vacuousIfNoReads(input)
 
-export const hasFailedWrite = (facts: CheckInput): boolean =>
-  isAny(facts, ({ outcome }, does) => outcome === 'failed' && does !== undefined && does !== 'read')
+export const hasFailedWrite = (input: CheckInput): boolean =>
+  someOperation(input, ({ outcome }, kind) => outcome === 'failed' && kind !== undefined && kind !== 'read')
 
-export const nobodyWrites =
-  (writers: Reducer<Writers>): WhyUntested =>
-  ({ recall }) =>
-    recall(writers).hasBeen ? undefined : 'No node has been in charge of everything alone.'
+export const vacuousIfNoWriter =
+  (writers: Reducer<ActiveWriters>): WhyVacuous =>
+  ({ stateOf }) =>
+    stateOf(writers).hadWriter ? undefined : 'No node has been in charge of everything alone.'
 
-/** One that is alone now may have company before the end. */
-export function nobodyToDifferFrom(facts: CheckInput): string | undefined {
-  const running = facts.nodes.filter(({ up }) => up === 'up')
-  if (facts.nodes.length > 1 && !isOver(facts)) return undefined
+/** Returns a reason unless two running replicas can be compared. A stopped server may restart until the end. */
+export function vacuousIfNothingToCompare(input: CheckInput): string | undefined {
+  const running = input.nodes.filter(({ up }) => up === 'up')
+  if (input.nodes.length > 1 && !isOver(input)) return undefined
   if (running.length < 2) return 'No two servers run that could differ.'
-  return holdsAnything(facts) ? undefined : 'No server holds anything that was written.'
+  return hasStoredData(input) ? undefined : 'No server holds anything that was written.'
 }
 
 const isOver = ({ at, endsAt }: CheckInput): boolean => at >= endsAt
 
-const holdsAnything = ({ nodes, protocol }: CheckInput): boolean =>
+const hasStoredData = ({ nodes, protocol }: CheckInput): boolean =>
   nodes.some((node) => protocol.replica(node).length > 0)

@@ -1,39 +1,38 @@
 import type { Micros, NodeId } from '../engine/protocol.ts'
 
-/** What a check says of a run up to one moment. */
+/** The result of one checker or invariant for a run up to a given time. */
 export interface Verdict {
-  /** The id of a check, or of one of the protocol's invariants. */
+  /** The id of the checker or protocol invariant. */
   readonly check: string
   readonly title: string
-  /** null: undecided. It meets no expectation. */
+  /** `null` means undecided, which satisfies no expectation. */
   readonly holds: boolean | null
-  /** Nothing has happened that could have broken it: `holds` is null, and nobody waits for a decision. */
-  readonly isUntested?: true
-  /** The run has ended with acknowledged writes on diverged replicas. `holds` is null. */
+  /** Set if nothing happened that could violate the property. `holds` is null, but no decision is pending. */
+  readonly isVacuous?: true
+  /** Set if the run ended with acknowledged writes on diverged replicas. `holds` is null. */
   readonly isAtRisk?: true
-  /** The checker cannot read the data that it needs, or it threw an error. `holds` is null, and `why` says what is needed. */
+  /** Set if the checker cannot read its data or threw an error. `holds` is null, and `why` explains. */
   readonly lacksData?: true
-  /** The earliest moment at which this could be known. */
+  /** The earliest time at which the verdict could be known. */
   readonly at?: Micros
-  /** When that happened which broke it, where it could be known only later: that it would not be mended. */
-  readonly brokeAt?: Micros
-  /** It was broken until then; left out: it still is, or what was done cannot be undone. */
+  /** The time of the event that caused the violation, if the violation could be confirmed only later. */
+  readonly violatedAt?: Micros
+  /** The time at which the violation ended. Undefined if it continues or is irreversible. */
   readonly until?: Micros
-  /** What broke it first is over, and these have broken it since. */
+  /** A later violation, after the first one ended, and the nodes involved. */
   readonly again?: { readonly at: Micros; readonly nodes: readonly NodeId[] }
-  /** One sentence for people. */
+  /** A human-readable explanation. */
   readonly why: string
   readonly evidence: Evidence
 }
 
 export interface Evidence {
-  /** Ids of operations. */
   readonly operations?: readonly string[]
   readonly nodes?: readonly NodeId[]
-  /** Entries, terms, indexes: whatever shows it. */
+  /** The log entries, terms or indexes that support the verdict. */
   readonly entries?: readonly string[]
-  /** Trace ids of the deliveries that decided it: each names its sending. */
+  /** Trace ids of the deciding message deliveries. Each delivery refers to its send event. */
   readonly messages?: readonly number[]
-  /** The deciding event's place in the trace. */
+  /** The trace id of the deciding event. */
   readonly trace?: number
 }

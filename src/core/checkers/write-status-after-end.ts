@@ -1,39 +1,42 @@
 import type { Reducer, Micros } from '../engine/protocol.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { CheckInput } from './checker.ts'
-import type { WriteFate, WriteFates } from './write-status.ts'
-import type { Discards } from './reducers/discards.ts'
+import type { WriteDurability, DurabilityByWrite } from './write-status.ts'
+import type { CopyChangeLog } from './reducers/copy-changes.ts'
 
-type FatesOf = (facts: CheckInput) => WriteFates
+type GetDurability = (input: CheckInput) => DurabilityByWrite
 
-/** What was lost when the run ended is not saved by playing on: it stays lost until some server serves it again. */
-export function lastingFates(fatesOf: FatesOf, discards: Reducer<Discards>): FatesOf {
-  const whenEnded = memoizeWeak(lasting)
-  return lasting
+/** Wraps `getDurability` so that a write lost at the planned end stays lost until a server serves it. */
+export function withPersistentLosses(
+  getDurability: GetDurability,
+  changeReducer: Reducer<CopyChangeLog>,
+): GetDurability {
+  const durabilityAtEnd = memoizeWeak(getPersistent)
+  return getPersistent
 
-  function lasting(facts: CheckInput): WriteFates {
-    const { ended } = facts
-    const fates = fatesOf(facts)
-    if (!ended) return fates
-    const before = whenEnded(ended)
-    const back = servedSince(ended.at, facts.recall(discards))
+  function getPersistent(input: CheckInput): DurabilityByWrite {
+    const { atPlannedEnd } = input
+    const writes = getDurability(input)
+    if (!atPlannedEnd) return writes
+    const before = durabilityAtEnd(atPlannedEnd)
+    const servedAgain = servedSince(atPlannedEnd.at, input.stateOf(changeReducer))
     return new Map(
-      [...fates].map(([op, fate]) => {
-        const then = before.get(op)
-        return [op, then?.fate === 'lost' && !back.has(op) ? stillLost(fate, then) : fate]
+      [...writes].map(([op, write]) => {
+        const atEnd = before.get(op)
+        return [op, atEnd?.fate === 'lost' && !servedAgain.has(op) ? stillLost(write, atEnd) : write]
       }),
     )
   }
 }
 
-function stillLost(fate: WriteFate, then: WriteFate): WriteFate {
-  if (fate.fate === 'atRisk') return { ...then, ...fate, fate: 'lost' }
-  return fate.fate === 'lost' && then.lostAt !== undefined ? { ...fate, lostAt: then.lostAt } : fate
+function stillLost(write: WriteDurability, atEnd: WriteDurability): WriteDurability {
+  if (write.fate === 'atRisk') return { ...atEnd, ...write, fate: 'lost' }
+  return write.fate === 'lost' && atEnd.lostAt !== undefined ? { ...write, lostAt: atEnd.lostAt } : write
 }
 
-function servedSince(at: Micros, { latest }: Discards): ReadonlySet<string> {
+function servedSince(at: Micros, { latest }: CopyChangeLog): ReadonlySet<string> {
   const served = new Set<string>()
-  for (let change = latest; change !== undefined && change.event.at > at; change = change.earlier)
-    for (const { op } of change.fresh) served.add(op)
+  for (let change = latest; change !== undefined && change.event.at > at; change = change.previous)
+    for (const { op } of change.added) served.add(op)
   return served
 }

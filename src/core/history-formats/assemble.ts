@@ -1,6 +1,6 @@
-import { opKindsByModel, takes } from '../checkers/history.ts'
-import type { Call, FaultBand, History, Initial, ModelName, When } from '../checkers/history.ts'
-import { ednText } from '../checkers/literals.ts'
+import { opKindsByModel, modelSupports } from '../checkers/history.ts'
+import type { Call, FaultBand, History, InitialValue, ModelName, CallInterval } from '../checkers/history.ts'
+import { toCanonicalEdn } from '../checkers/edn-literals.ts'
 import type { Value } from '../engine/protocol.ts'
 import { entriesOf, membersOf, nameOf } from './edn-value.ts'
 import { keyNamer } from './keys.ts'
@@ -12,7 +12,7 @@ import { assertSameSteps, keysInSteps, stepsOf } from './steps.ts'
 /** What is said of a history beside its operations. */
 export interface Known {
   readonly model?: ModelName
-  readonly initial?: Initial
+  readonly initial?: InitialValue
 }
 
 /** What nobody said, so that it was chosen here. */
@@ -73,7 +73,7 @@ function survivesRounding(drafts: readonly Draft[]): boolean {
   return new Set([...times].map(Math.round)).size >= 0.9 * times.size
 }
 
-const rounded = ({ unit, start, end }: When): When => ({
+const rounded = ({ unit, start, end }: CallInterval): CallInterval => ({
   unit,
   start: Math.round(start),
   ...(end !== undefined && { end: Math.round(end) }),
@@ -90,7 +90,7 @@ function callOf(draft: Draft, process: string, context: Context): Call {
   const { model, isTimed } = context
   const { at, outcome, start, end, place, time, origin, isFinal } = draft.told
   const does = doesAs(draft, model)
-  if (!takes(model, does)) {
+  if (!modelSupports(model, does)) {
     const names = opKindsByModel[model].join(', ')
     throw wrong(
       draft.told,
@@ -119,7 +119,7 @@ function callOf(draft: Draft, process: string, context: Context): Call {
 function contentOf(draft: Draft, { model, nameKey }: Context): Pick<Call, 'input' | 'output'> {
   const { told, does, input, output } = draft
   if (does === 'cas' && !(Array.isArray(input) && input.length === 2)) {
-    throw wrong(told, 'v', `found ${ednText(input)} for a cas`, 'a pair of the value expected and the next one')
+    throw wrong(told, 'v', `found ${toCanonicalEdn(input)} for a cas`, 'a pair of the value expected and the next one')
   }
   const misfit = misfitOf(draft, model)
   if (misfit) throw wrong(told, does === 'read' ? 'out' : 'v', ...misfit)
@@ -147,14 +147,14 @@ function contentOf(draft: Draft, { model, nameKey }: Context): Pick<Call, 'input
 }
 
 /** A multi-register takes `[key, value]` pairs, a map, or one value for all keys. */
-function initialOf(initial: Initial, model: ModelName, calls: readonly Call[]): Initial {
+function initialOf(initial: InitialValue, model: ModelName, calls: readonly Call[]): InitialValue {
   if (initial === 'any') return initial
   if (isSetModel(model)) return { value: membersOf(initial.value) ?? initial.value }
   if (model !== 'multi-register') return initial
   const isPairs =
     Array.isArray(initial.value) && initial.value.every((pair: Value) => Array.isArray(pair) && pair.length === 2)
   const pairs = isPairs ? (initial.value as readonly (readonly [Value, Value])[]) : entriesOf(initial.value)
-  if (pairs) return { value: pairs.map(([key, value]) => [nameOf(key) ?? ednText(key), value]) }
+  if (pairs) return { value: pairs.map(([key, value]) => [nameOf(key) ?? toCanonicalEdn(key), value]) }
   const keys = calls.flatMap(({ input }) => (input as readonly (readonly Value[])[]).map(([, key = null]) => key))
   return { value: [...new Set(keys)].map((key) => [key, initial.value]) }
 }

@@ -1,11 +1,11 @@
-import { ednText } from '../checkers/literals.ts'
+import { toCanonicalEdn } from '../checkers/edn-literals.ts'
 import type { Value } from '../engine/protocol.ts'
 import { entriesOf, nameOf } from './edn-value.ts'
 import { isCount } from './functions.ts'
 import { noteOnTold } from './notes.ts'
 import { mismatch, type Draft } from './parsed-history.ts'
 
-const isSame = (a: Value, b: Value): boolean => ednText(a) === ednText(b)
+const isSame = (a: Value, b: Value): boolean => toCanonicalEdn(a) === toCanonicalEdn(b)
 
 /** A completion value that only says "done". */
 const isAcknowledgement = (value: Value): boolean =>
@@ -47,7 +47,8 @@ export function withResults(all: readonly Draft[]): {
       adopted.push(draft)
       return { ...done, input: output }
     }
-    if (!isLock && !isCount(told.f) && told.f !== 'delete') throw mismatch(told, ednText(output), ednText(input))
+    if (!isLock && !isCount(told.f) && told.f !== 'delete')
+      throw mismatch(told, toCanonicalEdn(output), toCanonicalEdn(input))
     ignoredResults.push(draft)
     return done
   })

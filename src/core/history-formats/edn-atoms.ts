@@ -1,4 +1,4 @@
-import { literal } from '../checkers/literals.ts'
+import { ednLiteral } from '../checkers/edn-literals.ts'
 
 /** A keyword's name has no colon. A number that a JavaScript number would confuse with another is a literal. */
 export type Atom =
@@ -42,23 +42,23 @@ function numberOf(text: string, notation: 'edn' | 'json'): number | string | und
   if (above !== undefined && below !== undefined) return ratioOf(BigInt(above), BigInt(below))
   const [, digits, suffix] = decimal.exec(text) ?? []
   if (digits === undefined) return undefined
-  if (suffix === 'M') return literal(`${withoutTrailingZeros(digits.replace('+', ''))}M`)
+  if (suffix === 'M') return ednLiteral(`${withoutTrailingZeros(digits.replace('+', ''))}M`)
   const number = Number(digits)
-  if (!Number.isFinite(number)) return literal(number > 0 ? '##Inf' : '##-Inf')
+  if (!Number.isFinite(number)) return ednLiteral(number > 0 ? '##Inf' : '##-Inf')
   if (!Number.isInteger(number) || (notation === 'json' && Number.isSafeInteger(number))) return number + 0
-  return literal(Math.abs(number) < 1e21 ? number.toFixed(1) : String(number))
+  return ednLiteral(Math.abs(number) < 1e21 ? number.toFixed(1) : String(number))
 }
 
 function integerOf(digits: string): number | string {
   // Adding 0 turns -0 into 0.
   const number = Number(digits) + 0
-  return Number.isSafeInteger(number) ? number : literal(digits.replace(/^\+?(-?)0*/, '$1'))
+  return Number.isSafeInteger(number) ? number : ednLiteral(digits.replace(/^\+?(-?)0*/, '$1'))
 }
 
 function ratioOf(above: bigint, below: bigint): number | string {
   let [divisor, rest] = [below, (above < 0n ? -above : above) % below]
   while (rest > 0n) [divisor, rest] = [rest, divisor % rest]
-  return divisor === below ? integerOf(String(above / below)) : literal(`${above / divisor}/${below / divisor}`)
+  return divisor === below ? integerOf(String(above / below)) : ednLiteral(`${above / divisor}/${below / divisor}`)
 }
 
 function withoutTrailingZeros(digits: string): string {

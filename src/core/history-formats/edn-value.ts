@@ -1,4 +1,4 @@
-import { ednText, literal, literalText } from '../checkers/literals.ts'
+import { toCanonicalEdn, ednLiteral, getEdnLiteralText } from '../checkers/edn-literals.ts'
 import type { Value } from '../engine/protocol.ts'
 import { EdnReader, type Form } from './edn.ts'
 import { errorAt } from './error.ts'
@@ -10,7 +10,7 @@ import { foundAt, type Source } from './source.ts'
  */
 export function valueOf(form: Form | undefined, source: Source): Value {
   if (form === undefined) return null
-  const textOf = (part: Form): string => ednText(valueOf(part, source))
+  const textOf = (part: Form): string => toCanonicalEdn(valueOf(part, source))
   const distinct = (parts: readonly Form[]): readonly string[] => {
     const texts = new Set<string>()
     for (const part of parts) {
@@ -25,20 +25,20 @@ export function valueOf(form: Form | undefined, source: Source): Value {
     case 'atom':
       return form.value
     case 'keyword':
-      return literal(`:${form.name}`)
+      return ednLiteral(`:${form.name}`)
     case 'symbol':
-      return literal(form.name)
+      return ednLiteral(form.name)
     case 'list':
       return form.items.map((item) => valueOf(item, source))
     case 'set':
-      return literal(`#{${distinct(form.items).toSorted().join(' ')}}`)
+      return ednLiteral(`#{${distinct(form.items).toSorted().join(' ')}}`)
     case 'map': {
       const keys = distinct(form.entries.map(([key]) => key))
       return mapLiteral(form.entries.map(([, value], i) => `${keys[i]} ${textOf(value)}`))
     }
     case 'tagged': {
       const text = textOf(form.form)
-      return literal(`#${form.tag}${form.tag === '' ? '' : ' '}${form.tag === 'uuid' ? text.toLowerCase() : text}`)
+      return ednLiteral(`#${form.tag}${form.tag === '' ? '' : ' '}${form.tag === 'uuid' ? text.toLowerCase() : text}`)
     }
     case 'strange':
       throw errorAt(source, form.at, `found ${foundAt(source.text, form.at)}`, form.expected)
@@ -46,7 +46,7 @@ export function valueOf(form: Form | undefined, source: Source): Value {
 }
 
 /** A map from entries such as `:a 1`, in any order. */
-export const mapLiteral = (entries: readonly string[]): string => literal(`{${entries.toSorted().join(', ')}}`)
+export const mapLiteral = (entries: readonly string[]): string => ednLiteral(`{${entries.toSorted().join(', ')}}`)
 
 /** Of a keyword, a symbol or a text; undefined: it is none of these. */
 export function nameIn(form: Form | undefined): string | undefined {
@@ -57,7 +57,7 @@ export function nameIn(form: Form | undefined): string | undefined {
 
 /** A string itself, a keyword without its colon, or the text of another literal. Undefined for any other value. */
 export const nameOf = (value: unknown): string | undefined =>
-  typeof value === 'string' ? (literalText(value)?.replace(/^:/, '') ?? value) : undefined
+  typeof value === 'string' ? (getEdnLiteralText(value)?.replace(/^:/, '') ?? value) : undefined
 
 /** The members of a set, or undefined for any other value. */
 export function membersOf(value: Value): readonly Value[] | undefined {
@@ -66,7 +66,7 @@ export function membersOf(value: Value): readonly Value[] | undefined {
 }
 
 export const isCollection = (value: Value): boolean =>
-  Array.isArray(value) || literalText(value)?.startsWith('#{') === true
+  Array.isArray(value) || getEdnLiteralText(value)?.startsWith('#{') === true
 
 /** The entries of a map, or undefined for any other value. */
 export function entriesOf(value: Value): readonly (readonly [key: Value, value: Value])[] | undefined {
@@ -76,6 +76,6 @@ export function entriesOf(value: Value): readonly (readonly [key: Value, value: 
 }
 
 function reread(value: Value, opening: string): { readonly form: Form | undefined; readonly source: Source } {
-  const source = { name: 'a value', text: literalText(value) ?? '', firstLine: 1 }
+  const source = { name: 'a value', text: getEdnLiteralText(value) ?? '', firstLine: 1 }
   return { form: source.text.startsWith(opening) ? new EdnReader(source).next() : undefined, source }
 }

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { literal } from '../checkers/literals.ts'
+import { ednLiteral } from '../checkers/edn-literals.ts'
 import { EdnReader, formsIn } from './edn.ts'
 import { valueOf } from './edn-value.ts'
 import { HistoryError } from './error.ts'
@@ -27,25 +27,25 @@ describe('the forms of the EDN specification', () => {
     ['-7', -7],
     ['+7', 7],
     ['42N', 42],
-    ['12345678901234567890N', literal('12345678901234567890')],
+    ['12345678901234567890N', ednLiteral('12345678901234567890')],
     ['1.5', 1.5],
-    ['-2.5e3', literal('-2500.0')],
-    ['3.25M', literal('3.25M')],
-    ['22/7', literal('22/7')],
-    ['1e999', literal('##Inf')],
-    [':timed-out', literal(':timed-out')],
-    [':jepsen.history/Op', literal(':jepsen.history/Op')],
-    ['some-symbol', literal('some-symbol')],
-    ['##Inf', literal('##Inf')],
-    ['\\a', literal('\\a')],
-    ['\\newline', literal('\\u000a')],
-    ['\\u0041', literal('\\A')],
-    ['\\(', literal('\\u0028')],
+    ['-2.5e3', ednLiteral('-2500.0')],
+    ['3.25M', ednLiteral('3.25M')],
+    ['22/7', ednLiteral('22/7')],
+    ['1e999', ednLiteral('##Inf')],
+    [':timed-out', ednLiteral(':timed-out')],
+    [':jepsen.history/Op', ednLiteral(':jepsen.history/Op')],
+    ['some-symbol', ednLiteral('some-symbol')],
+    ['##Inf', ednLiteral('##Inf')],
+    ['\\a', ednLiteral('\\a')],
+    ['\\newline', ednLiteral('\\u000a')],
+    ['\\u0041', ednLiteral('\\A')],
+    ['\\(', ednLiteral('\\u0028')],
     ['"a \\"b\\" \\\\ \\n \\u00e9"', 'a "b" \\ \n é'],
     ['"two\nlines"', 'two\nlines'],
     ['[1 [2, 3] (4)]', [1, [2, 3], [4]]],
-    ['#{2 1}', literal('#{1 2}')],
-    ['#inst "1985-04-12"', literal('#inst "1985-04-12"')],
+    ['#{2 1}', ednLiteral('#{1 2}')],
+    ['#inst "1985-04-12"', ednLiteral('#inst "1985-04-12"')],
     ['; a comment\n 1 ; and another', 1],
     ['#_ discarded 1', 1],
     ['#_ #_ 1 2 3', 3],
@@ -96,9 +96,9 @@ describe('what is no EDN, but stands in files of Clojure, is refused only where 
   })
 
   test.each([
-    ['::here', literal(':here')],
-    ['#"a+"', literal('#"a+"')],
-    ['#object[java.net.Socket 0x12 "closed"]', literal('#object [java.net.Socket 18 "closed"]')],
+    ['::here', ednLiteral(':here')],
+    ['#"a+"', ednLiteral('#"a+"')],
+    ['#object[java.net.Socket 0x12 "closed"]', ednLiteral('#object [java.net.Socket 18 "closed"]')],
   ])('%s is a form', (text, value) => expect(read(text)).toEqual(value))
 
   test('and so are fields of one namespace', () => {

@@ -1,4 +1,4 @@
-import { literal, stringValue } from '../checkers/literals.ts'
+import { ednLiteral, escapeEdnString } from '../checkers/edn-literals.ts'
 import { atomOf, characterOf, unescaped, type Atom } from './edn-atoms.ts'
 import { errorAt } from './error.ts'
 import { foundAt, placeOf, type Source } from './source.ts'
@@ -139,7 +139,7 @@ export class EdnReader {
     const { text } = this.source
     if (text[at + 1] === '{') return { at, kind: 'set', items: this.items({ at, bracket: '#{' }, depth) }
     const tag = this.matched(unreadable) || this.matched(this.patterns.atom)
-    if (tag.startsWith('##')) return { at, kind: 'atom', value: literal(tag) }
+    if (tag.startsWith('##')) return { at, kind: 'atom', value: ednLiteral(tag) }
     // `#:jepsen{:type :ok}` are fields of one namespace, `#"a+"` is a pattern.
     const isTag = /^#(?::|[A-Za-z])/.test(tag)
     if (!isTag && !(tag === '#' && /["(]/.test(text[this.offset] ?? '')))
@@ -162,7 +162,7 @@ export class EdnReader {
     const value = unescaped(text.slice(start, end))
     return value === undefined
       ? { kind: 'strange', expected: 'a text with escapes that EDN knows' }
-      : { kind: 'atom', value: stringValue(value) }
+      : { kind: 'atom', value: escapeEdnString(value) }
   }
 
   private character(): Atom {
@@ -172,7 +172,7 @@ export class EdnReader {
     const value = characterOf(this.source.text.slice(at + 1, this.offset) + this.matched(this.patterns.atom))
     if (value === undefined) return { kind: 'strange', expected: 'a character' }
     const name = /\w/.test(value) ? value : `u${value.charCodeAt(0).toString(16).padStart(4, '0')}`
-    return { kind: 'atom', value: literal(`\\${name}`) }
+    return { kind: 'atom', value: ednLiteral(`\\${name}`) }
   }
 
   /** Past blanks, commas, comments and what is discarded. */

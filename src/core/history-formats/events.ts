@@ -1,4 +1,4 @@
-import { ednText } from '../checkers/literals.ts'
+import { toCanonicalEdn } from '../checkers/edn-literals.ts'
 import { formsIn, type Form } from './edn.ts'
 import { nameIn, valueOf } from './edn-value.ts'
 import { entryTypes, isEntryType, isOfNemesis, type Entry } from './entry.ts'
@@ -70,7 +70,7 @@ function fieldsIn(form: Form, source: Source): ReadonlyMap<string, Form> {
   if (map.kind !== 'map') throw errorAt(source, form.at, 'found no map', example)
   const fields = new Map<string, Form>()
   for (const [key, value] of map.entries) {
-    const name = nameIn(key) ?? ednText(valueOf(key, source))
+    const name = nameIn(key) ?? toCanonicalEdn(valueOf(key, source))
     if (fields.has(name)) throw errorAt(source, key.at, `found the field ${name} a second time`, 'each field once')
     fields.set(name, value)
   }

@@ -1,5 +1,5 @@
 import type { OpKind } from '../checkers/history.ts'
-import { ednText } from '../checkers/literals.ts'
+import { toCanonicalEdn } from '../checkers/edn-literals.ts'
 import type { Value } from '../engine/protocol.ts'
 import { membersOf } from './edn-value.ts'
 import { functionNames, isCount, opKindOf } from './functions.ts'
@@ -25,7 +25,12 @@ export function understood(told: readonly Told[]): readonly Draft[] {
   return told.flatMap(drained).map((each) => {
     const does = areTransactions ? 'txn' : doesOf(each)
     if (each.f === 'delete' && each.input !== null && !areTransactions)
-      throw wrong(each, 'v', `found the removal of ${ednText(each.input)}`, 'no value: a delete writes nil to its key')
+      throw wrong(
+        each,
+        'v',
+        `found the removal of ${toCanonicalEdn(each.input)}`,
+        'no value: a delete writes nil to its key',
+      )
     return {
       told: each,
       // Transactions are T27, as they are in papers.

@@ -1,5 +1,5 @@
-import { modelNames, type Initial } from '../checkers/history.ts'
-import { literalText } from '../checkers/literals.ts'
+import { modelNames, type InitialValue } from '../checkers/history.ts'
+import { getEdnLiteralText } from '../checkers/edn-literals.ts'
 import { msToMicros, type Outcome } from '../engine/protocol.ts'
 import type { Draft, DraftBand, Told } from './parsed-history.ts'
 import { errorAt, type HistoryError } from './error.ts'
@@ -65,7 +65,7 @@ export function isJsonLines(text: string): boolean {
 function historyIn(fields: JsonFields): Recorded {
   const id = fields.optional('id', textIn, 'a text')
   const model = fields.optional('model', oneOf(modelNames), `one of ${modelNames.join(', ')}`)
-  const initial = fields.optional<Initial>(
+  const initial = fields.optional<InitialValue>(
     'initial',
     (json) => (json === 'any' ? json : valueIn(json)),
     'a value, or any',
@@ -226,7 +226,7 @@ class JsonFields {
 }
 
 function numberIn(json: unknown): number | undefined {
-  const number = typeof json === 'number' ? json : Number(literalText(json))
+  const number = typeof json === 'number' ? json : Number(getEdnLiteralText(json))
   return Number.isFinite(number) ? number : undefined
 }
 const textIn = (json: unknown) => (typeof json === 'string' ? json : undefined)

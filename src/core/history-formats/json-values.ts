@@ -1,5 +1,5 @@
-import type { Initial } from '../checkers/history.ts'
-import { ednText, stringValue } from '../checkers/literals.ts'
+import type { InitialValue } from '../checkers/history.ts'
+import { toCanonicalEdn, escapeEdnString } from '../checkers/edn-literals.ts'
 import type { Value } from '../engine/protocol.ts'
 import { EdnReader, type Form } from './edn.ts'
 import { mapLiteral, nameIn, valueOf } from './edn-value.ts'
@@ -17,14 +17,16 @@ export function jsonOf(form: Form, source: Source): unknown {
 export function valueOfJson(json: unknown): Value {
   if (Array.isArray(json)) return json.map(valueOfJson)
   if (!isObject(json)) return (json ?? null) as Value
-  return mapLiteral(Object.entries(json).map(([key, value]) => `${JSON.stringify(key)} ${ednText(valueOfJson(value))}`))
+  return mapLiteral(
+    Object.entries(json).map(([key, value]) => `${JSON.stringify(key)} ${toCanonicalEdn(valueOfJson(value))}`),
+  )
 }
 
 export const isObject = (json: unknown): json is Readonly<Record<string, unknown>> =>
   typeof json === 'object' && json !== null && !Array.isArray(json)
 
 /** An initial value as a user types it: `any`, one EDN or JSON value, or else a string without quotes. */
-export function parseInitial(text: string): Initial {
+export function parseInitial(text: string): InitialValue {
   if (text === 'any') return 'any'
   const source = { name: '', text, firstLine: 1 }
   const reader = new EdnReader(source, 0, /"\s*:[\s\d"[{-]|"\s*:(?:true|false|null)/.test(text) ? 'json' : 'edn')
@@ -34,5 +36,5 @@ export function parseInitial(text: string): Initial {
   } catch (error) {
     if (!(error instanceof HistoryError)) throw error
   }
-  return { value: stringValue(text) }
+  return { value: escapeEdnString(text) }
 }

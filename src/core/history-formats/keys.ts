@@ -1,5 +1,5 @@
 import { groupBy } from '../../lib/lists.ts'
-import { ednText } from '../checkers/literals.ts'
+import { toCanonicalEdn } from '../checkers/edn-literals.ts'
 import type { Value } from '../engine/protocol.ts'
 import { entriesOf, nameOf } from './edn-value.ts'
 import { opKindOf } from './functions.ts'
@@ -9,12 +9,12 @@ import { looksLikeSteps } from './steps.ts'
 
 /** Names keys: `:x` and `"x"` are called x, and 1 is called 1. Different keys that would share a name are written in full. */
 export function keyNamer(keys: readonly Value[]): (key: Value) => string {
-  const shortName = (key: Value): string => (key === null ? '' : (nameOf(key) ?? ednText(key)))
-  const distinct = new Map(keys.map((key) => [ednText(key), key]))
+  const shortName = (key: Value): string => (key === null ? '' : (nameOf(key) ?? toCanonicalEdn(key)))
+  const distinct = new Map(keys.map((key) => [toCanonicalEdn(key), key]))
   const byName = groupBy(distinct.values(), shortName)
   return (key) => {
     const name = shortName(key)
-    return name !== '' && (byName.get(name)?.length ?? 0) > 1 ? ednText(key) : name
+    return name !== '' && (byName.get(name)?.length ?? 0) > 1 ? toCanonicalEdn(key) : name
   }
 }
 
@@ -98,7 +98,8 @@ function showsKey(told: Told, writtenKeys: ReadonlySet<string>): boolean | undef
   if (takesNoValue(told)) {
     if (split(told.input, false)) return keyed.value === null
     // Some clients copy a read's result into its invocation, and a lock may be called with a token.
-    const isCopy = ednText(told.input) === ednText(told.output) && !writtenKeys.has(ednText(keyed.key))
+    const isCopy =
+      toCanonicalEdn(told.input) === toCanonicalEdn(told.output) && !writtenKeys.has(toCanonicalEdn(keyed.key))
     return kind === 'read' && told.outcome === 'ok' && !isCopy ? true : undefined
   }
   if (kind !== 'cas') return undefined
@@ -116,9 +117,11 @@ export function withKeys(all: readonly Told[]): {
   readonly notes: readonly string[]
 } {
   // An operation with a key field may repeat that key in its value.
-  const open = all.filter((each) => each.key === null || ednText(splitInput(each)?.key ?? null) === ednText(each.key))
+  const open = all.filter(
+    (each) => each.key === null || toCanonicalEdn(splitInput(each)?.key ?? null) === toCanonicalEdn(each.key),
+  )
   const writes = open.flatMap((each) => (takesNoValue(each) ? [] : (splitInput(each) ?? [])))
-  const writtenKeys = new Set(writes.map(({ key }) => ednText(key)))
+  const writtenKeys = new Set(writes.map(({ key }) => toCanonicalEdn(key)))
   const clues = open.map((each) => showsKey(each, writtenKeys))
   const isKeyed = clues.includes(true) && !clues.includes(false)
   const keyed = new Set(isKeyed ? open : [])
@@ -154,7 +157,7 @@ function readsWithoutKeyInResult(all: readonly Told[]): ReadonlySet<Told> {
       (kindOf(told) !== 'cas' && split(splitInput(told)?.value ?? null, false)),
   )
   const repeatsKey = (told: Told) =>
-    ednText(split(told.output, false)?.key ?? null) === ednText(splitInput(told)?.key ?? null)
+    toCanonicalEdn(split(told.output, false)?.key ?? null) === toCanonicalEdn(splitInput(told)?.key ?? null)
   return new Set(
     holdsPairs && !reads.every(repeatsKey)
       ? reads.filter((told) => kindOf(told) === 'read' || kindOf(told) === 'dequeue')
@@ -165,9 +168,9 @@ function readsWithoutKeyInResult(all: readonly Told[]): ReadonlySet<Told> {
 function withKey(told: Told, isResultBare: boolean): Told {
   const asked = splitInput(told)
   const answered = isResultBare ? undefined : split(told.output, kindOf(told) === 'cas')
-  if (asked && answered && ednText(asked.key) !== ednText(answered.key))
-    throw mismatch(told, `the key ${ednText(answered.key)}`, `the key ${ednText(asked.key)}`)
-  const repeatsInput = kindOf(told) !== 'read' && ednText(told.input) === ednText(told.output)
+  if (asked && answered && toCanonicalEdn(asked.key) !== toCanonicalEdn(answered.key))
+    throw mismatch(told, `the key ${toCanonicalEdn(answered.key)}`, `the key ${toCanonicalEdn(asked.key)}`)
+  const repeatsInput = kindOf(told) !== 'read' && toCanonicalEdn(told.input) === toCanonicalEdn(told.output)
   const output = answered ? answered.value : repeatsInput ? null : told.output
   return { ...told, key: (asked ?? answered)?.key ?? null, input: asked?.value ?? null, output }
 }
@@ -177,7 +180,7 @@ const withCasPairs = (told: Told): Told =>
 
 /** Transactions on different independent keys share no data, so the keys of their steps become `[independent key, step key]`. */
 function qualifySteps(all: readonly Told[]): readonly Told[] {
-  const keys = new Set(all.filter(({ input }) => looksLikeSteps(input)).map(({ key }) => ednText(key)))
+  const keys = new Set(all.filter(({ input }) => looksLikeSteps(input)).map(({ key }) => toCanonicalEdn(key)))
   if (keys.size < 2) return all
   return all.map((told) => {
     const qualify = (steps: Value): Value =>

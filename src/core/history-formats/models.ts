@@ -1,6 +1,6 @@
-import type { OpKind, Initial, ModelName } from '../checkers/history.ts'
-import { isPlainString, jsonText } from '../checkers/literals.ts'
-import { lastReads } from '../checkers/maelstrom/counter.ts'
+import type { OpKind, InitialValue, ModelName } from '../checkers/history.ts'
+import { isPlainString, toJsonWithEdn } from '../checkers/edn-literals.ts'
+import { inferFinalReads } from '../checkers/maelstrom/counter.ts'
 import type { Value } from '../engine/protocol.ts'
 import type { Draft } from './parsed-history.ts'
 import { isCollection, nameOf } from './edn-value.ts'
@@ -9,7 +9,7 @@ import type { StepName } from './steps.ts'
 
 interface ModelFacts {
   /** What every key holds where nobody says so. */
-  readonly initial: Initial
+  readonly initial: InitialValue
   /** By what it is told. */
   readonly sign: string
   /** What the steps of its transactions do. */
@@ -91,7 +91,9 @@ function endsWithFinalReads(drafts: readonly Draft[], isCounter: boolean): boole
       ? origin === 'log'
       : origin !== undefined && (does === 'add' || output === null || Array.isArray(output)))
   if (!drafts.every(fits) || drafts.filter(({ output }) => output !== null).length < 2) return false
-  const readers = new Set(lastReads(drafts.map(({ told, does }) => ({ ...told, does }))).map(({ process }) => process))
+  const readers = new Set(
+    inferFinalReads(drafts.map(({ told, does }) => ({ ...told, does }))).map(({ process }) => process),
+  )
   if (readers.size === 0 || !isCounter) return readers.size > 0
   const crashed = new Set(drafts.flatMap(({ told }) => (told.outcome === 'unknown' ? [told.process] : [])))
   return drafts.every(({ told }) => readers.has(told.process) || crashed.has(told.process))
@@ -126,7 +128,7 @@ export function misfitOf(
   const value = isRead ? output : input
   if (isRead && value === null) return undefined
   const what = () =>
-    `found ${jsonText(value)} ${isRead ? 'read from' : does === 'write' ? 'written to' : 'added to'} a ${model}`
+    `found ${toJsonWithEdn(value)} ${isRead ? 'read from' : does === 'write' ? 'written to' : 'added to'} a ${model}`
   if (isSetModel(model) && isRead && !isCollection(value))
     return [what(), 'a list of what is in it, or another model, such as counter']
   if (model === 'counter' && typeof value !== 'number') return [what(), 'a number, or another model, such as set']

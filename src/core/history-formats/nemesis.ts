@@ -1,4 +1,4 @@
-import { literalText } from '../checkers/literals.ts'
+import { getEdnLiteralText } from '../checkers/edn-literals.ts'
 import { nameOf } from './edn-value.ts'
 import type { DraftBand } from './parsed-history.ts'
 import type { Entry } from './entry.ts'
@@ -23,7 +23,7 @@ export class Nemesis {
 
   take({ f = 'fault', value, line, time }: Entry): void {
     const moment = { line, ...(time !== undefined && { time }) }
-    const detail = /^[{#]/.test(literalText(value) ?? '') ? '' : (nameOf(value) ?? '')
+    const detail = /^[{#]/.test(getEdnLiteralText(value) ?? '') ? '' : (nameOf(value) ?? '')
     const ended = this.latest.get(beginningOf(f))
     const own = this.latest.get(f)
     if (ended) ended.to = moment

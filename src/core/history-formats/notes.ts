@@ -1,8 +1,8 @@
 import { groupBy } from '../../lib/lists.ts'
 import type { Call, History } from '../checkers/history.ts'
-import { problemOf, tells, txnSteps } from '../checkers/linearizability/problem.ts'
-import { jsonText } from '../checkers/literals.ts'
-import { whenCalled } from '../checkers/operation-strings.ts'
+import { createLinearizabilityProblem, isInformativeRead, getTxnOps } from '../checkers/linearizability/problem.ts'
+import { toJsonWithEdn } from '../checkers/edn-literals.ts'
+import { describeInvocationTime } from '../checkers/operation-strings.ts'
 import type { Value } from '../engine/protocol.ts'
 import type { Told } from './parsed-history.ts'
 
@@ -13,7 +13,7 @@ function noteOn(affected: readonly Pick<Call, 'when' | 'location'>[], text: stri
   const [first] = affected
   if (!first) return []
   const count = affected.length === 1 ? '1 operation,' : `${affected.length} operations, the first`
-  return [`${text} (${count} ${whenCalled(first)}).`]
+  return [`${text} (${count} ${describeInvocationTime(first)}).`]
 }
 
 export const noteOnTold = (affected: readonly Told[], text: string): readonly string[] =>
@@ -39,7 +39,7 @@ export function notesOnModel(history: History): readonly string[] {
   const first = initial === 'any' ? undefined : initial.value
   const usesNoInitial =
     (['mutex', 'echo', 'unique-ids'].includes(model) && first !== null) ||
-    (['broadcast', 'g-set'].includes(model) && jsonText(first ?? null) !== '[]')
+    (['broadcast', 'g-set'].includes(model) && toJsonWithEdn(first ?? null) !== '[]')
   const needsNumber =
     model.endsWith('counter') && typeof first !== 'number' && (model !== 'counter' || first !== undefined)
   const needsList = /list|queue|^set$/.test(model) && first !== undefined && first !== null && !Array.isArray(first)
@@ -68,7 +68,7 @@ export function notesOnModel(history: History): readonly string[] {
 }
 
 const hasDuplicates = (value: Value): boolean =>
-  Array.isArray(value) && new Set(value.map((each: Value) => jsonText(each))).size < value.length
+  Array.isArray(value) && new Set(value.map((each: Value) => toJsonWithEdn(each))).size < value.length
 
 const hasReadStep = (steps: Value): boolean =>
   Array.isArray(steps) && steps.some((step: readonly Value[]) => step[0] === 'read' || step[0] === 'select')
@@ -79,11 +79,11 @@ function uncheckedNilReads({ model, initial, calls }: History): readonly Call[] 
   const objects = groupBy(calls, ({ key }) => (model === 'multi-register' ? '' : key))
   return [...objects.values()]
     .flatMap((own) => {
-      const problem = problemOf(model, initial, own)
+      const problem = createLinearizabilityProblem(model, initial, own)
       return problem.calls.filter((call) =>
         call.does === 'txn'
-          ? txnSteps(call).some(({ isRead, key, value }) => isRead && !tells(problem, value, key))
-          : call.does === 'read' && !tells(problem, call.output),
+          ? getTxnOps(call).some(({ isRead, key, value }) => isRead && !isInformativeRead(problem, value, key))
+          : call.does === 'read' && !isInformativeRead(problem, call.output),
       )
     })
     .sort((a, b) => a.start - b.start)

@@ -1,4 +1,4 @@
-import { ednText } from '../checkers/literals.ts'
+import { toCanonicalEdn } from '../checkers/edn-literals.ts'
 import type { Outcome, Value } from '../engine/protocol.ts'
 import { withResults } from './completions.ts'
 import { nameOf as nameOfValue } from './edn-value.ts'
@@ -102,7 +102,7 @@ export class Pairing {
     const { process, f, key, source, at } = entry
     if (process === undefined) {
       // Of questions that are alike the first counts as answered first: any other choice would claim more.
-      const alike = this.nameless.filter((asked) => asked.f === f && ednText(asked.key) === ednText(key))
+      const alike = this.nameless.filter((asked) => asked.f === f && toCanonicalEdn(asked.key) === toCanonicalEdn(key))
       const fitting = alike.find((asked) => fills(entry.value, asked.value))
       const asked = fitting ?? (entry.type === 'ok' ? undefined : alike[0])
       if (asked) this.nameless.splice(this.nameless.indexOf(asked), 1)
@@ -215,8 +215,8 @@ function toldOf(asked: Entry, answer?: Entry): Told {
       time: { unit: 'us', start: time, ...(known?.time !== undefined && { end: known.time }) },
     }),
   }
-  if (answer && answer.key !== null && ednText(answer.key) !== ednText(told.key))
-    throw mismatch(told, `the key ${ednText(answer.key)}`, `the key ${ednText(told.key)}`)
+  if (answer && answer.key !== null && toCanonicalEdn(answer.key) !== toCanonicalEdn(told.key))
+    throw mismatch(told, `the key ${toCanonicalEdn(answer.key)}`, `the key ${toCanonicalEdn(told.key)}`)
   // The steps of an :ok completion are compared later, once the model is known.
   if (answer && outcome !== 'ok' && looksLikeSteps(value) && looksLikeSteps(answer.value))
     assertSameSteps(told, value, answer.value)

@@ -1,5 +1,5 @@
-import type { OpKind, When } from '../checkers/history.ts'
-import { whenCalled } from '../checkers/operation-strings.ts'
+import type { OpKind, CallInterval } from '../checkers/history.ts'
+import { describeInvocationTime } from '../checkers/operation-strings.ts'
 import type { Outcome, Value } from '../engine/protocol.ts'
 import { errorAt, type HistoryError } from './error.ts'
 import { jsonPlace, type Path } from './json-walk.ts'
@@ -29,9 +29,9 @@ export interface Told {
   /** Infinity unless the outcome is known. */
   readonly end: number
   /** Where it stands in its file; of JSON, which events of its history these are. */
-  readonly place: When
+  readonly place: CallInterval
   /** If the file tells it. Not rounded. */
-  readonly time?: When
+  readonly time?: CallInterval
 }
 
 /** The same, understood, but still without a model. */
@@ -74,7 +74,7 @@ export const mismatch = (told: Told, found: string, expected: string): HistoryEr
   wrong(
     told.completion ?? told,
     'out',
-    `found a completion with ${shortened(found)}, which does not match its invocation ${whenCalled({ when: told.place })}`,
+    `found a completion with ${shortened(found)}, which does not match its invocation ${describeInvocationTime({ when: told.place })}`,
     shortened(expected),
   )
 

@@ -1,4 +1,4 @@
-import { takes, type History, type When, type OpKind, type ModelName } from '../checkers/history.ts'
+import { modelSupports, type History, type CallInterval, type OpKind, type ModelName } from '../checkers/history.ts'
 import { assemble, type Assumed, type Known } from './assemble.ts'
 import type { Draft, DraftBand } from './parsed-history.ts'
 import type { LeftOut } from './entry.ts'
@@ -58,7 +58,7 @@ export function historyOf(
   }
 }
 
-const linesOfCall = ({ start, end }: When): CallLines => (end === undefined ? [start] : [start, end])
+const linesOfCall = ({ start, end }: CallInterval): CallLines => (end === undefined ? [start] : [start, end])
 
 /** One for each kind of object that it is about, unless the file says which that is. */
 export function partsOf(recorded: Recorded): readonly Recorded[] {
@@ -112,4 +112,4 @@ function kindOf(own: readonly Draft[], whole: ModelName): ModelName {
 const isReplaced = (model: ModelName): boolean => model === 'register' || model === 'cas-register' || model === 'kv'
 
 const fits = (own: readonly Draft[], model: ModelName): boolean =>
-  own.every((draft) => takes(model, doesAs(draft, model)) && !misfitOf(draft, model))
+  own.every((draft) => modelSupports(model, doesAs(draft, model)) && !misfitOf(draft, model))

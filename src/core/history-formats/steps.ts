@@ -1,4 +1,4 @@
-import { ednText } from '../checkers/literals.ts'
+import { toCanonicalEdn } from '../checkers/edn-literals.ts'
 import type { Value } from '../engine/protocol.ts'
 import { matchesRowPredicate, parseRowPredicate } from '../engine/row-predicate.ts'
 import { nameOf } from './edn-value.ts'
@@ -79,13 +79,13 @@ export function assertSameSteps(told: Told, invoked: Value, completed: Value): v
   const request = (step: Value | undefined): string => {
     const [name, key = null, value = null] = listOf(step)
     const does = kinds.get(nameOf(name)) ?? null
-    return ednText([does, key, does === 'write' || does === 'append' ? value : null])
+    return toCanonicalEdn([does, key, does === 'write' || does === 'append' ? value : null])
   }
   const [asked, answered] = [listOf(invoked), listOf(completed)]
   const longer = asked.length > answered.length ? asked : answered
   const place = longer.findIndex((_, i) => request(asked[i]) !== request(answered[i]))
   if (place < 0) return
   const stepText = (step: Value | undefined) =>
-    step === undefined ? `no step ${place + 1}` : `${ednText(step)} as step ${place + 1}`
+    step === undefined ? `no step ${place + 1}` : `${toCanonicalEdn(step)} as step ${place + 1}`
   throw mismatch(told, stepText(answered[place]), stepText(asked[place]))
 }

@@ -1,11 +1,11 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { checkIsolation } from '../checkers/isolation/check.ts'
-import { judgeLinearizable } from '../checkers/linearizability/check.ts'
-import { historyOf } from '../checkers/run-to-history.ts'
-import { Story } from '../checkers/testing/story.ts'
-import { asks, drawnHistory, type Asked } from '../checkers/testing/random-history.ts'
-import type { Call, History, Initial } from '../checkers/history.ts'
+import { checkLinearizability } from '../checkers/linearizability/check.ts'
+import { buildRunHistory } from '../checkers/run-to-history.ts'
+import { FakeRun } from '../checkers/testing/fake-run.ts'
+import { callTemplates, buildRandomHistory, type CallTemplate } from '../checkers/testing/random-history.ts'
+import type { Call, History, InitialValue } from '../checkers/history.ts'
 import type { Known } from './assemble.ts'
 import type { Value } from '../engine/protocol.ts'
 import { readHistories } from './read.ts'
@@ -14,10 +14,10 @@ import { writeEdn } from './write-edn.ts'
 
 /** Exports are judged by the rules of the tools that they are made for, and then read again, with nothing said beside them. */
 
-const keyed = (keys: readonly string[], ...kinds: readonly Parameters<typeof asks>[]) =>
-  kinds.map(([does, inputs, outputs]) => asks(does, inputs, outputs, keys))
+const keyed = (keys: readonly string[], ...kinds: readonly Parameters<typeof callTemplates>[]) =>
+  kinds.map(([does, inputs, outputs]) => callTemplates(does, inputs, outputs, keys))
 
-const kindsOf: Readonly<Record<KnossosModel, (keys: readonly string[]) => readonly (readonly Asked[])[]>> = {
+const kindsOf: Readonly<Record<KnossosModel, (keys: readonly string[]) => readonly (readonly CallTemplate[])[]>> = {
   register: (keys) => keyed(keys, ['read', [null], [null, 0, 1, 2]], ['write', [1, 2]]),
   'cas-register': (keys) =>
     keyed(keys, ['read', [null], [null, 1, 2]], ['write', [1, 2]], ['cas', [[1, 2], [null, 1], [2, null]], [true]]), // prettier-ignore
@@ -28,20 +28,20 @@ const kindsOf: Readonly<Record<KnossosModel, (keys: readonly string[]) => readon
       ['read', 'x', null],
       ['read', 'x', 1],
       ['read', 'y', 2],
-    ].map((step): Asked => ({
+    ].map((step): CallTemplate => ({
       does: 'txn',
       key: '',
       input: [[step[0] ?? '', step[1] ?? '', null]],
       output: [step],
     })),
-    [1, 2].map((value): Asked => {
+    [1, 2].map((value): CallTemplate => {
       const steps = [['write', 'x', value], ['write', 'y', value]] // prettier-ignore
       return { does: 'txn', key: '', input: steps, output: steps }
     }),
   ],
 }
 
-const initials: Partial<Record<KnossosModel, readonly Initial[]>> = {
+const initials: Partial<Record<KnossosModel, readonly InitialValue[]>> = {
   register: [{ value: null }, { value: 0 }],
   set: [{ value: [] }, { value: [1] }],
 }
@@ -62,14 +62,14 @@ describe.each(Object.entries(kindsOf))('a history of a %s', (name, kinds) => {
       const initial = fc.constantFrom(...(initials[model] ?? [{ value: model === 'multi-register' ? [] : null }]))
       fc.assert(
         fc.property(draws, initial, (drawn, first) => {
-          const history = drawnHistory(drawn, kinds(keys), { model, initial: first })
-          const { holds } = judgeLinearizable(history)
+          const history = buildRandomHistory(drawn, kinds(keys), { model, initial: first })
+          const { holds } = checkLinearizability(history)
           const text = writeEdn(history)
           const isOfMany = new Set(history.calls.map(({ key }) => key)).size > 1
           expect(isValidToKnossos(text, model, isOfMany)).toBe(holds)
           // From reads alone nobody can tell a set.
           const known = history.calls.some(({ does }) => does !== 'read') ? {} : { model }
-          expect(judgeLinearizable(reread(text, known)).holds).toBe(holds)
+          expect(checkLinearizability(reread(text, known)).holds).toBe(holds)
           seen.add(holds === true)
         }),
         { numRuns: 100 },
@@ -96,12 +96,12 @@ test.each(['list-append', 'rw-register'] as const)('of a %s the same anomalies a
         [['select', ['=', 1], null], ['select', ['=', 1], [['x', 1]]]],
       ] // prettier-ignore
   const kinds = steps.flatMap((a) =>
-    steps.map((b): readonly Asked[] => [{ does: 'txn', key: '', input: [a[0], b[0]], output: [a[1], b[1]] }]),
+    steps.map((b): readonly CallTemplate[] => [{ does: 'txn', key: '', input: [a[0], b[0]], output: [a[1], b[1]] }]),
   )
   const initial = { value: isLists ? [] : null }
   fc.assert(
     fc.property(draws, (drawn) => {
-      const history = drawnHistory(drawn, kinds, { model, initial })
+      const history = buildRandomHistory(drawn, kinds, { model, initial })
       const anomalies = (each: History) => checkIsolation(each).anomalies.map(({ type }) => type)
       fc.pre(history.calls.length > 0)
       expect(anomalies(reread(writeEdn(history), { model, initial }))).toEqual(anomalies(history))
@@ -113,22 +113,22 @@ test('a counter that is linearizable keeps within the bounds of Jepsen’s own c
   const kinds = keyed([''], ['read', [null], [0, 1, 2, 3]], ['add', [1, 2]])
   fc.assert(
     fc.property(draws, (drawn) => {
-      const history = drawnHistory(drawn, kinds, { model: 'counter', initial: { value: 0 } })
+      const history = buildRandomHistory(drawn, kinds, { model: 'counter', initial: { value: 0 } })
       const text = writeEdn(history)
-      const { holds } = judgeLinearizable(history)
+      const { holds } = checkLinearizability(history)
       expect(isValidCounter(text) || holds === false).toBe(true)
-      expect(judgeLinearizable(reread(text, { model: 'counter' })).holds).toBe(holds)
+      expect(checkLinearizability(reread(text, { model: 'counter' })).holds).toBe(holds)
     }),
     { numRuns: 200 },
   )
 })
 
 test('a run as Knossos would read it', () => {
-  const story = new Story(['n1'])
-  story.asks({ id: 'w1', op: 'write', key: 'x', value: 'a', from: 1, to: 5 })
-  story.asks({ id: 'c1', client: 'c2', op: 'cas', key: 'x', value: [1, 2], from: 2, to: 4.5, answer: false })
-  story.asks({ id: 'r1', op: 'read', key: 'x', from: 6 })
-  expect(writeEdn(historyOf(story.facts(9).operations, story.protocol))).toBe(
+  const story = new FakeRun(['n1'])
+  story.addOperation({ id: 'w1', op: 'write', key: 'x', value: 'a', from: 1, to: 5 })
+  story.addOperation({ id: 'c1', client: 'c2', op: 'cas', key: 'x', value: [1, 2], from: 2, to: 4.5, response: false })
+  story.addOperation({ id: 'r1', op: 'read', key: 'x', from: 6 })
+  expect(writeEdn(buildRunHistory(story.inputAt(9).operations, story.protocol))).toBe(
     [
       '[{:process 0, :type :invoke, :f :write, :value :nothing, :time 1000000, :index 0}',
       '{:process 0, :type :ok, :f :write, :value :nothing, :time 1000000, :index 1}',

@@ -1,5 +1,19 @@
-import { byKey, takes, type Call, type OpKind, type History, type ModelName } from '../checkers/history.ts'
-import { elementsOf, problemOf, tells, textOf, numberOf, type Problem } from '../checkers/linearizability/problem.ts'
+import {
+  groupCallsByKey,
+  modelSupports,
+  type Call,
+  type OpKind,
+  type History,
+  type ModelName,
+} from '../checkers/history.ts'
+import {
+  asList,
+  createLinearizabilityProblem,
+  isInformativeRead,
+  asText,
+  asNumber,
+  type LinearizabilityProblem,
+} from '../checkers/linearizability/problem.ts'
 import type { Value } from '../engine/protocol.ts'
 
 /**
@@ -60,13 +74,13 @@ class EdnPen {
   private readonly isOfMany: boolean
   /** For null, where that is an answer. */
   private readonly nothing: string
-  private readonly objects: ReadonlyMap<string, Problem>
+  private readonly objects: ReadonlyMap<string, LinearizabilityProblem>
 
   constructor({ model, initial, calls }: History) {
-    const objects = byKey(calls)
+    const objects = groupCallsByKey(calls)
     this.model = model
-    this.isOfMany = objects.size > 1 && !takes(model, 'txn')
-    this.objects = new Map([...objects].map(([key, own]) => [key, problemOf(model, initial, own)]))
+    this.isOfMany = objects.size > 1 && !modelSupports(model, 'txn')
+    this.objects = new Map([...objects].map(([key, own]) => [key, createLinearizabilityProblem(model, initial, own)]))
     const isRegister = model === 'register' || model === 'cas-register' || model === 'multi-register'
     const all = JSON.stringify(calls)
     const isFree = (name: string) => !all.includes(`"${name}"`)
@@ -93,18 +107,18 @@ class EdnPen {
     if (does !== 'read') return asked
     if (output === null && !this.isNullTold(this.objects.get(key))) return undefined
     return this.model === 'set'
-      ? `#{${elementsOf(output)
+      ? `#{${asList(output)
           .map((each) => this.edn(each))
           .join(' ')}}`
       : this.held(output)
   }
 
-  private isNullTold(answered: Problem | undefined, key?: Value): boolean {
-    return answered !== undefined && tells(answered, null, typeof key === 'string' ? key : '')
+  private isNullTold(answered: LinearizabilityProblem | undefined, key?: Value): boolean {
+    return answered !== undefined && isInformativeRead(answered, null, typeof key === 'string' ? key : '')
   }
 
   /** `answered`: the object, once its reads tell something. */
-  private steps(steps: Value, answered?: Problem): string {
+  private steps(steps: Value, answered?: LinearizabilityProblem): string {
     const isOfKnossos = this.model === 'multi-register'
     const texts = listOf(steps).map((step) => {
       const [does, key = null, value = null] = listOf(step)
@@ -117,7 +131,7 @@ class EdnPen {
 
   /** What a register holds, or a text. */
   private held(value: Value): string {
-    if (this.model === 'kv') return JSON.stringify(textOf(value))
+    if (this.model === 'kv') return JSON.stringify(asText(value))
     if (value === null) return this.nothing
     return Array.isArray(value)
       ? `[${listOf(value)
@@ -157,23 +171,23 @@ function firstWrites({ model, initial, calls }: History): readonly Call[] {
       case 'cas-register':
         return inputs('write', [initial.value])
       case 'kv':
-        return inputs('write', textOf(initial.value) === '' ? [] : [initial.value])
+        return inputs('write', asText(initial.value) === '' ? [] : [initial.value])
       case 'list':
-        return inputs('append', elementsOf(initial.value))
+        return inputs('append', asList(initial.value))
       case 'set':
-        return inputs('add', elementsOf(initial.value))
+        return inputs('add', asList(initial.value))
       case 'fifo-queue':
       case 'unordered-queue':
-        return inputs('enqueue', elementsOf(initial.value))
+        return inputs('enqueue', asList(initial.value))
       case 'counter':
-        return inputs('add', numberOf(initial.value) === 0 ? [] : [initial.value])
+        return inputs('add', asNumber(initial.value) === 0 ? [] : [initial.value])
       case 'multi-register':
         return inputs('txn', [atFirst(calls, initial.value)])
       default:
         return []
     }
   }
-  const keys = [...byKey(calls).keys()]
+  const keys = [...groupCallsByKey(calls).keys()]
   const all = (model === 'multi-register' ? keys.slice(0, 1) : keys).flatMap((key) =>
     writes().map((write) => ({ ...write, key })),
   )

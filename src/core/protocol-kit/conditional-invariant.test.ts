@@ -12,7 +12,7 @@ async function standing(name: string, check: string, acts: readonly Intervention
   const scenario = variant === undefined ? origin : applyVariant(origin, variant)
   const script = [...scenario.script, ...acts].toSorted((a, b) => a.atMs - b.atMs)
   const { verdicts } = finish({ ...scenario, script }, await loadProtocol(scenario.protocol))
-  const { holds, isUntested, why } = verdicts.find((verdict) => verdict.check === check) ?? {}
+  const { holds, isVacuous: isUntested, why } = verdicts.find((verdict) => verdict.check === check) ?? {}
   return isUntested ? why : holds
 }
 

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
-import { byKind, type Anomaly, type Dependency } from '../../core/checkers/isolation/anomalies.ts'
-import type { Isolation } from '../../core/checkers/isolation/result.ts'
+import { groupAnomaliesByType, type Anomaly, type TxnDependency } from '../../core/checkers/isolation/anomalies.ts'
+import type { IsolationResult } from '../../core/checkers/isolation/result.ts'
 import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Section } from '../../ui/components/Section.tsx'
@@ -19,7 +19,10 @@ interface Chosen extends Choosing {
 const more = 20
 
 /** What went wrong between transactions, each with its evidence, and what that rules out. */
-export function Anomalies({ isolation: { anomalies, rulesOut }, ...choosing }: Chosen & { isolation: Isolation }) {
+export function Anomalies({
+  isolation: { anomalies, rulesOut },
+  ...choosing
+}: Chosen & { isolation: IsolationResult }) {
   return (
     <>
       {rulesOut.length > 0 && (
@@ -36,7 +39,7 @@ export function Anomalies({ isolation: { anomalies, rulesOut }, ...choosing }: C
           </ul>
         </Section>
       )}
-      {byKind(anomalies).map((alike) => (
+      {groupAnomaliesByType(anomalies).map((alike) => (
         <Kind key={alike[0] && anomalyName(alike[0])} alike={alike} {...choosing} />
       ))}
     </>
@@ -93,7 +96,7 @@ function OneAnomaly({ anomaly, ...choosing }: Chosen & { anomaly: Anomaly }) {
 const mostNodes = 8
 
 /** Transactions, and arrows that say who must come before whom. */
-function Cycle({ cycle }: { cycle: readonly Dependency[] }) {
+function Cycle({ cycle }: { cycle: readonly TxnDependency[] }) {
   const drawing = useMemo(
     () =>
       drawingOf({

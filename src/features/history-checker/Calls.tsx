@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
 import type { Call, History } from '../../core/checkers/history.ts'
-import type { Judgement } from '../../core/checkers/check-history.ts'
+import type { HistoryCheckResult } from '../../core/checkers/check-history.ts'
 import { extentOf } from '../../ui/timeline/history/chart.ts'
 import { HistoryChart } from '../../ui/timeline/history/HistoryChart.tsx'
 import { Button } from '../../ui/components/Button.tsx'
@@ -100,7 +100,7 @@ function axisOf(history: History) {
 }
 
 /** The transactions of every anomaly that this one is part of. */
-const accomplicesOf = (judgement: Judgement, id: string | undefined): readonly string[] =>
+const accomplicesOf = (judgement: HistoryCheckResult, id: string | undefined): readonly string[] =>
   isIsolation(judgement) && id !== undefined
     ? judgement.anomalies
         .map(({ transactions }) => transactions)

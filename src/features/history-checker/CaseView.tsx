@@ -1,6 +1,6 @@
 import { useMemo, useState, useEffect } from 'react'
 import { Choice, TextField } from '../../ui/components/form-fields.tsx'
-import type { Judgement } from '../../core/checkers/check-history.ts'
+import type { HistoryCheckResult } from '../../core/checkers/check-history.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon, Octagon } from '../../ui/components/Icon.tsx'
 import { Anomalies } from './Anomalies.tsx'
@@ -10,7 +10,7 @@ import { excerptOf, show, type Case } from './store.ts'
 import { strings } from './texts.ts'
 import { Why, WorkloadEvidence } from './Why.tsx'
 import { assumedText, headline, initialText, isIsolation, sentence, processText, spanText } from './strings.ts'
-import { type Call, modelNames, type Initial } from '../../core/checkers/history.ts'
+import { type Call, modelNames, type InitialValue } from '../../core/checkers/history.ts'
 import { parseInitial } from '../../core/history-formats/json-values.ts'
 import { callText } from '../../view-model/scene/requests.ts'
 
@@ -62,7 +62,7 @@ export function CaseView({ shown, entry, isOneOfMany }: CaseViewProps) {
 }
 
 /** What is looked at first: whoever broke it. */
-const accusedFirst = (judgement: Judgement): string | undefined => {
+const accusedFirst = (judgement: HistoryCheckResult): string | undefined => {
   if (isIsolation(judgement)) return judgement.anomalies[0]?.transactions[0]
   if ('rule' in judgement) return judgement.operations[0]
   return judgement.holds === false ? judgement.culprit : undefined
@@ -186,7 +186,7 @@ interface JudgedAsProps {
 
 /** As what the history is judged: as its file says, or as somebody wants to see it. */
 function JudgedAs({ index, entry, as }: JudgedAsProps) {
-  const judge = (model: string, initial: Initial | undefined) => {
+  const judge = (model: string, initial: InitialValue | undefined) => {
     const other = modelNames.find((name) => name === model && name !== entry.model)
     void show(index, { ...(other && { model: other }), ...(initial && { initial }) })
   }
@@ -213,4 +213,4 @@ function JudgedAs({ index, entry, as }: JudgedAsProps) {
   )
 }
 
-const initialFrom = (text: string): Initial => (text === strings.anything() ? 'any' : parseInitial(text.trim()))
+const initialFrom = (text: string): InitialValue => (text === strings.anything() ? 'any' : parseInitial(text.trim()))

@@ -1,4 +1,4 @@
-import type { Linearizability, Refuted } from '../../core/checkers/linearizability/result.ts'
+import type { LinearizabilityResult, LinearizabilityViolation } from '../../core/checkers/linearizability/result.ts'
 import type { WorkloadResult } from '../../core/checkers/maelstrom/result.ts'
 import { callText } from '../../view-model/scene/requests.ts'
 import { Octagon, Icon } from '../../ui/components/Icon.tsx'
@@ -11,7 +11,7 @@ import type { Call } from '../../core/checkers/history.ts'
 import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'
 
-type WhyProps = Choosing & { readonly shown: Case; readonly result: Linearizability }
+type WhyProps = Choosing & { readonly shown: Case; readonly result: LinearizabilityResult }
 
 /** The evidence: an order where there is one, what stands against every order where there is none. */
 export function Why({ result, shown, ...choosing }: WhyProps) {
@@ -151,7 +151,7 @@ const Order = ({ calls, selected, onSelect, ...all }: OrderProps) => (
   </Last>
 )
 
-type Tried = Pick<Refuted, 'order' | 'places'>
+type Tried = Pick<LinearizabilityViolation, 'order' | 'places'>
 
 /** The order, and at each place in it that was tried for the culprit, why it is none. */
 export const OrderWithPlaces = ({ order, places, ...choosing }: Choosing & Tried) => (

@@ -1,6 +1,6 @@
-import type { Call, Initial, ModelName } from '../../core/checkers/history.ts'
-import { checkHistory, type Judgement } from '../../core/checkers/check-history.ts'
-import { displayCall } from '../../core/checkers/labels.ts'
+import type { Call, InitialValue, ModelName } from '../../core/checkers/history.ts'
+import { checkHistory, type HistoryCheckResult } from '../../core/checkers/check-history.ts'
+import { toDisplayCall } from '../../core/checkers/history-labels.ts'
 import type { Assumed } from '../../core/history-formats/assemble.ts'
 import type { LeftOut } from '../../core/history-formats/entry.ts'
 import { readFiles, readHistory, type NamedText, type SkippedFile } from '../../core/history-formats/read.ts'
@@ -9,14 +9,14 @@ import type { NamedHistory } from '../../core/history-formats/raw-history.ts'
 /** How a history is to be judged; what is left out stays as the file says. */
 export interface As {
   readonly model?: ModelName
-  readonly initial?: Initial
+  readonly initial?: InitialValue
 }
 
 /** A history of the file, before anything is said of it. */
 export interface Entry {
   readonly id: string
   readonly model: ModelName
-  readonly initial: Initial
+  readonly initial: InitialValue
   /** What of these two the file does not say. */
   readonly assumed: Assumed
   readonly calls: number
@@ -33,7 +33,7 @@ export interface Excerpt {
 }
 
 /** What is said of a history in a list of many. */
-export type Mark = Pick<Judgement, 'holds' | 'why'>
+export type Mark = Pick<HistoryCheckResult, 'holds' | 'why'>
 
 /** How long it works before it tells what it has and listens again. */
 const AT_A_STRETCH_MS = 40
@@ -47,7 +47,7 @@ export class Examination {
   /** Of each file; cut up when they are first asked for. */
   private readonly lines: string[][] = []
   /** As the file says. */
-  private readonly judgements: Judgement[] = []
+  private readonly judgements: HistoryCheckResult[] = []
   private shown: readonly Call[] = []
   private skippedFiles: readonly SkippedFile[] = []
 
@@ -84,7 +84,7 @@ export class Examination {
 
   /** Returns the next calls of the history that was checked last, formatted for display. Empty after the last call. */
   calls(from: number): readonly Call[] {
-    return this.shown.slice(from, from + CALLS_IN_A_PIECE).map(displayCall)
+    return this.shown.slice(from, from + CALLS_IN_A_PIECE).map(toDisplayCall)
   }
 
   /** Judges one history after the other, as the file says, from this one on, and gives as many as are done in a moment. */

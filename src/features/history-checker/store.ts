@@ -1,7 +1,7 @@
 import { proxy } from 'comlink'
 import { create } from 'zustand'
 import type { Call, History } from '../../core/checkers/history.ts'
-import type { Judgement } from '../../core/checkers/check-history.ts'
+import type { HistoryCheckResult } from '../../core/checkers/check-history.ts'
 import { inputLimits } from '../../core/engine/input-limits.ts'
 import type { NamedText, SkippedFile } from '../../core/history-formats/read.ts'
 import { translate } from '../../lib/i18n.ts'
@@ -18,7 +18,7 @@ export interface Case {
   readonly index: number
   readonly as: As
   readonly history: History
-  readonly judgement: Judgement
+  readonly judgement: HistoryCheckResult
   /** Sentences on what the reader converted, ignored or guessed. */
   readonly notes: readonly string[]
   /** Where the culprit was answered, if the file has a line for each event. */

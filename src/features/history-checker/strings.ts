@@ -1,18 +1,18 @@
 import { sessionOf } from '../../core/checkers/operation-strings.ts'
-import type { Call, Initial } from '../../core/checkers/history.ts'
-import type { Anomaly, Dependency } from '../../core/checkers/isolation/anomalies.ts'
-import type { Isolation } from '../../core/checkers/isolation/result.ts'
-import type { Judgement } from '../../core/checkers/check-history.ts'
-import type { Linearizability } from '../../core/checkers/linearizability/result.ts'
-import { ednText } from '../../core/checkers/literals.ts'
+import type { Call, InitialValue } from '../../core/checkers/history.ts'
+import type { Anomaly, TxnDependency } from '../../core/checkers/isolation/anomalies.ts'
+import type { IsolationResult } from '../../core/checkers/isolation/result.ts'
+import type { HistoryCheckResult } from '../../core/checkers/check-history.ts'
+import type { LinearizabilityResult } from '../../core/checkers/linearizability/result.ts'
+import { toCanonicalEdn } from '../../core/checkers/edn-literals.ts'
 import { translate } from '../../lib/i18n.ts'
 import type { Entry } from './examine.ts'
 import type { Case } from './store.ts'
 import { strings } from './texts.ts'
 
-export const isIsolation = (judgement: Judgement): judgement is Isolation => 'anomalies' in judgement
+export const isIsolation = (judgement: HistoryCheckResult): judgement is IsolationResult => 'anomalies' in judgement
 
-export const isLinearizability = (judgement: Judgement): judgement is Linearizability =>
+export const isLinearizability = (judgement: HistoryCheckResult): judgement is LinearizabilityResult =>
   !isIsolation(judgement) && !('rule' in judgement)
 
 const unitOf = ({ history }: Case) => history.calls[0]?.when.unit ?? 'event'
@@ -48,9 +48,9 @@ export function headline(shown: Case, calls: ReadonlyMap<string, Call>): string 
     : strings.notLinearizableSince({ when: whenWords(shown, unit)(answeredAt) })
 }
 
-export function initialText(initial: Initial): string {
+export function initialText(initial: InitialValue): string {
   if (initial === 'any') return strings.anything()
-  return ednText(initial.value)
+  return toCanonicalEdn(initial.value)
 }
 
 /** What the file does not say, and nobody has chosen either; empty where all is known. */
@@ -89,7 +89,7 @@ export const anomalyName = ({ type, called }: Anomaly): string =>
   called === undefined ? type : `${type} · ${translate(called)}`
 
 /** `rw x`: what makes one transaction come before another. */
-export const edgeText = ({ kind, key }: Dependency): string => (key === undefined ? kind : `${kind} ${key}`)
+export const edgeText = ({ kind, key }: TxnDependency): string => (key === undefined ? kind : `${kind} ${key}`)
 
 function anomaliesText(anomalies: readonly Anomaly[]): string {
   const [first, ...more] = anomalies

@@ -13,7 +13,7 @@ import { parOf, parText, reachedText } from './par.ts'
 import { taskOf, type Task } from './task.ts'
 import { strings } from './strings.ts'
 import { isFaultKind } from '../../core/engine/interventions.ts'
-import { settingsMaxOf } from '../../core/checkers/goal.ts'
+import { getMaxSettings } from '../../core/checkers/goal.ts'
 import type { GoalSpec } from '../../core/engine/scenario.ts'
 import { CaptionBox } from './caption/CaptionBox.tsx'
 
@@ -129,7 +129,7 @@ function effortText(
 ): string {
   const { faults, settings } = standing.effort
   const { faultsMax, may } = goal ?? {}
-  const settingsMax = goal ? settingsMaxOf(goal) : 0
+  const settingsMax = goal ? getMaxSettings(goal) : 0
   const { move = [], alter = [], change = [] } = may ?? {}
   const isMovable = !may || [...move, ...alter, ...change].some(isFaultKind)
   const added =

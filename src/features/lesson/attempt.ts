@@ -113,7 +113,7 @@ function lackText(lack: Lack): string {
     if (typeof lack.value !== 'boolean') return strings.mustBeSet({ setting, value: String(lack.value) })
     return strings[lack.value ? 'mustBeOn' : 'mustBeOff']({ setting })
   }
-  const { wanted, came } = lack
+  const { condition: wanted, actual: came } = lack
   const value = numberText(came)
   const isNothing = 'measure' in wanted && came === null
   if (isNothing && wanted.nothing !== undefined) return translate(wanted.nothing)

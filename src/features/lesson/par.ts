@@ -1,4 +1,4 @@
-import { effortOf } from '../../core/checkers/learner-changes.ts'
+import { countChanges } from '../../core/checkers/learner-changes.ts'
 import type { Task } from './task.ts'
 import { strings } from './strings.ts'
 
@@ -7,7 +7,7 @@ import { strings } from './strings.ts'
  * is known, and no more than that.
  */
 export const parOf = ({ solution, told }: Pick<Task, 'solution' | 'told'>): number | undefined =>
-  solution && effortOf({ ...told, script: solution }, told).faults
+  solution && countChanges({ ...told, script: solution }, told).faults
 
 export const parText = (par: number): string => (par === 0 ? strings.parWithout() : strings.par({ count: par }))
 

@@ -1,6 +1,6 @@
 import type { RunBudget } from '../../core/engine/budget.ts'
-import { judgesOf } from '../../core/checkers/checker-set.ts'
-import { asking, suiteOf } from '../../core/checkers/suite.ts'
+import { createCheckerSet } from '../../core/checkers/checker-set.ts'
+import { getScenarioSuite, createCheckerSuite } from '../../core/checkers/checker-suite.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { finish, type Finished } from '../verdicts.ts'
@@ -33,7 +33,9 @@ export interface Names {
 }
 
 export function namesOf(protocol: Protocol, scenario: Pick<Scenario, 'checks'> = {}): Names {
-  const { checks, gauges } = judgesOf(asking(suiteOf(protocol), scenario))
+  const { checkers: checks, metrics: gauges } = createCheckerSet(
+    getScenarioSuite(createCheckerSuite(protocol), scenario),
+  )
   return {
     checks: checks.map(({ id, title }) => ({ id, title })),
     measures: gauges.map(({ id, unit }) => ({

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { judgeRuns } from '../../core/checkers/expectations.ts'
+import { checkBatchExpectations } from '../../core/checkers/expectations.ts'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import type { Expectation } from '../../core/engine/scenario.ts'
 import { protocol } from '../../content/protocols/raft/protocol.ts'
@@ -24,7 +24,7 @@ test('what F1 says of many seeds stands beside what came, and is met or not as o
     { measure: 'splitVotes', min: 0, over: { ...over, share: [1, 1] } },
   ]
   const forecasts = forecastsOf(expectations, names, outcomes)
-  expect(forecasts.map(isAsForecast)).toEqual(judgeRuns(expectations, runs).map(({ met }) => met))
+  expect(forecasts.map(isAsForecast)).toEqual(checkBatchExpectations(expectations, runs).map(({ met }) => met))
   expect(forecasts.map((forecast) => forecast.of)).toEqual([
     'share',
     'mean',

@@ -1,6 +1,6 @@
 import type { CheckInput } from '../../core/checkers/checker.ts'
-import { FLOOD } from '../../core/checkers/liveness.ts'
-import type { Suite } from '../../core/checkers/suite.ts'
+import { MAX_IN_FLIGHT } from '../../core/checkers/eventual-consistency.ts'
+import type { CheckerSuite } from '../../core/checkers/checker-suite.ts'
 import { msToMicros, type NodeState, type Protocol } from '../../core/engine/protocol.ts'
 import { LimitExceededError } from '../../core/engine/errors.ts'
 import { getInterventionTraits, type Intervention } from '../../core/engine/interventions.ts'
@@ -31,16 +31,16 @@ export class AdaptiveNemesis {
   nowMs = 0
   /** When a fault last began or ended. */
   disturbedMs = 0
-  private readonly suite: Suite
+  private readonly suite: CheckerSuite
   private plan: Plan
   private simulation: Simulation
   private unread: Intervention[] = []
   private seen: World | undefined
 
-  constructor(setting: Scenario, protocol: Protocol, suite: Suite) {
+  constructor(setting: Scenario, protocol: Protocol, suite: CheckerSuite) {
     this.suite = suite
     this.plan = createPlan(setting, protocol)
-    this.simulation = new Simulation(this.plan, { reducers: suite.folds })
+    this.simulation = new Simulation(this.plan, { reducers: suite.reducers })
   }
 
   get steps(): number {
@@ -87,7 +87,7 @@ export class AdaptiveNemesis {
   until(isSo: () => boolean, mostMs: number): boolean {
     if (this.unread.length > 0) {
       this.plan = withScript(this.plan, [...this.plan.script, ...this.unread])
-      this.simulation = new Simulation(this.plan, { reducers: this.suite.folds }, this.simulation.snapshot())
+      this.simulation = new Simulation(this.plan, { reducers: this.suite.reducers }, this.simulation.snapshot())
       this.unread = []
     }
     const endMs = this.nowMs + Math.max(1, mostMs)
@@ -105,7 +105,7 @@ export class AdaptiveNemesis {
     if (this.steps > STEPS_MOST)
       throw new LimitExceededError('endMs', `more than ${STEPS_MOST} steps`, 'servers that do less')
     // Twice as many, since those to clients do not count.
-    if (this.steps - before > 10 && this.world.inFlight.length > 2 * FLOOD) throw new Flooded()
+    if (this.steps - before > 10 && this.world.inFlight.length > 2 * MAX_IN_FLIGHT) throw new Flooded()
   }
 
   /** The run as if it ended now. */

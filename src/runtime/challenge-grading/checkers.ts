@@ -1,13 +1,13 @@
-import { ackedWritesSurvive } from '../../core/checkers/acked-writes-survive.ts'
-import { judgeSafely, type Checker, type CheckInput } from '../../core/checkers/checker.ts'
-import { optionalCheckers, type Given } from '../../core/checkers/optional-checkers.ts'
-import { fallsSilent } from '../../core/checkers/liveness.ts'
-import { invariantHolds } from '../../core/checkers/invariants.ts'
-import { linearizable, linearizer } from '../../core/checkers/linearizable.ts'
-import { lackingData, requireData } from '../../core/checkers/missing-data.ts'
-import { noDuplicateEffects } from '../../core/checkers/no-duplicate-effects.ts'
+import { createAckedWritesChecker } from '../../core/checkers/acked-writes-survive.ts'
+import { checkSafely, type Checker, type CheckInput } from '../../core/checkers/checker.ts'
+import { optionalCheckers, type OptionalCheckerContext } from '../../core/checkers/optional-checkers.ts'
+import { quiescenceChecker } from '../../core/checkers/eventual-consistency.ts'
+import { createInvariantChecker } from '../../core/checkers/invariant-checker.ts'
+import { createLinearizableChecker, createRunLinearizabilityCheck } from '../../core/checkers/linearizable.ts'
+import { missingDataFinding, requireReadableData } from '../../core/checkers/missing-data.ts'
+import { createDuplicateEffectsChecker } from '../../core/checkers/no-duplicate-effects.ts'
 import { getStableIntervals } from '../../core/checkers/stable-intervals.ts'
-import { suiteOf, withFurtherFolds, type Suite } from '../../core/checkers/suite.ts'
+import { createCheckerSuite, withOptionalReducers, type CheckerSuite } from '../../core/checkers/checker-suite.ts'
 import type { Verdict } from '../../core/checkers/verdict.ts'
 import { msToMicros, type Protocol } from '../../core/engine/protocol.ts'
 import type { Plan } from '../../core/engine/plan.ts'
@@ -22,12 +22,14 @@ import { inARowOf } from './clients.ts'
  * it says of itself is not believed.
  */
 
-export const suiteFor = memoizeWeak((protocol: Protocol): Suite => withFurtherFolds(suiteOf(protocol)))
+export const suiteFor = memoizeWeak((protocol: Protocol): CheckerSuite =>
+  withOptionalReducers(createCheckerSuite(protocol)),
+)
 
 /** Undefined: the task does not require this check of this program. */
-const checks: Readonly<Record<GuaranteeId, (given: Given, rung: Challenge) => Checker | undefined>> = {
+const checks: Readonly<Record<GuaranteeId, (given: OptionalCheckerContext, rung: Challenge) => Checker | undefined>> = {
   ...optionalCheckers,
-  'falls-silent': ({ calm }) => withAdvice(fallsSilent(calm)),
+  'falls-silent': ({ stable: calm }) => withAdvice(quiescenceChecker(calm)),
   linearizable: ({ suite }, rung) => asClientsSawIt(rung, suite),
   'acked-writes-survive': ({ suite }) => noneLost(suite),
   'one-leader-per-term': ({ suite }) => invariantOf(suite, 'one-leader-per-term') ?? withoutRoleAndTerm,
@@ -39,34 +41,35 @@ const checks: Readonly<Record<GuaranteeId, (given: Given, rung: Challenge) => Ch
 }
 
 /** In the order in which a failure is told: a mistake in the program first, since all else may follow from it. */
-export function verdictsOf(rung: Challenge, suite: Suite, plan: Plan, facts: CheckInput): readonly Verdict[] {
+export function verdictsOf(rung: Challenge, suite: CheckerSuite, plan: Plan, facts: CheckInput): readonly Verdict[] {
   const given = {
     suite,
-    calm: getStableIntervals(plan, msToMicros(rung.patienceMs)),
+    stable: getStableIntervals(plan, msToMicros(rung.patienceMs)),
     requests: { change: rung.requests, read: 'read' },
-    owing: { ops: [rung.requests, 'read'], needs: rung.needs, inARow: inARowOf(rung) },
+    availability: { ops: [rung.requests, 'read'], needs: rung.needs, inARow: inARowOf(rung) },
   }
   const judge = (check: Checker | undefined) =>
-    check ? [judgeSafely(check, () => requireData(check).judge(facts))] : []
+    check ? [checkSafely(check, () => requireReadableData(check).check(facts))] : []
   const promised = rung.promises.flatMap((id) => judge(checks[id](given, rung)))
   const isMisread = promised.some(({ check, holds }) => check === 'linearizable' && holds === false)
   // These two go by what the program holds. They only explain a wrong answer, and only by a copy that they have seen.
-  const causes = isMisread ? [noneLost(suite), noDuplicateEffects(suite.duplicates)].flatMap(judge) : []
-  const unasked = [...judge(withAdvice(fallsSilent())), ...causes.filter(({ evidence }) => evidence.nodes)].filter(
-    ({ check, holds }) => holds === false && !promised.some((each) => each.check === check),
-  )
+  const causes = isMisread ? [noneLost(suite), createDuplicateEffectsChecker(suite.duplicates)].flatMap(judge) : []
+  const unasked = [
+    ...judge(withAdvice(quiescenceChecker())),
+    ...causes.filter(({ evidence }) => evidence.nodes),
+  ].filter(({ check, holds }) => holds === false && !promised.some((each) => each.check === check))
   return [...judge(invariantOf(suite, NO_ERRORS_INVARIANT_ID)), ...unasked, ...promised]
 }
 
-function invariantOf({ invariants }: Suite, id: string): Checker | undefined {
+function invariantOf({ invariants }: CheckerSuite, id: string): Checker | undefined {
   const invariant = invariants.find((each) => each.id === id)
-  return invariant && invariantHolds(invariant)
+  return invariant && createInvariantChecker(invariant)
 }
 
 const withAdvice = (check: Checker): Checker => ({
   ...check,
-  judge(facts) {
-    const finding = check.judge(facts)
+  check(facts) {
+    const finding = check.check(facts)
     const why = `${finding.why} Does a server pass on what all have heard already?`
     return finding.holds === false ? { ...finding, why } : finding
   },
@@ -76,19 +79,19 @@ const withAdvice = (check: Checker): Checker => ({
 const withoutRoleAndTerm: Checker = {
   id: 'one-leader-per-term',
   title: 'At most one leader in a term',
-  judge: () =>
-    lackingData(
+  check: () =>
+    missingDataFinding(
       'The program starts without a role and without a term. This check needs both from the start: state.role, and disk.term or state.term.',
     ),
 }
 
 /** A run of a rung ends when its stories do, at rest or not: what is not lost by then has survived them. */
-function noneLost({ discards, fates }: Suite): Checker {
-  const check = ackedWritesSurvive(discards, fates)
+function noneLost({ copyChanges: discards, durability: fates }: CheckerSuite): Checker {
+  const check = createAckedWritesChecker(discards, fates)
   return {
     ...check,
-    judge(facts) {
-      const finding = check.judge(facts)
+    check(facts) {
+      const finding = check.check(facts)
       return finding.holds === null && !finding.isAtRisk
         ? { holds: true, why: 'No acknowledged write was lost.' }
         : finding
@@ -97,12 +100,12 @@ function noneLost({ discards, fates }: Suite): Checker {
 }
 
 /** Linearizability, also of a program that does not say what it holds. An empty list may be answered with nothing. */
-function asClientsSawIt({ requests }: Challenge, { protocol, given }: Suite): Checker {
+function asClientsSawIt({ requests }: Challenge, { protocol, initialData: given }: CheckerSuite): Checker {
   const change = requests === 'append' ? 'append' : 'write'
   const operations = (['read', change] as const).map(
     (op) => ({ op, semantics: op, label: op, by: 'client', takes: [] }) as const,
   )
-  const check = linearizable(linearizer({ ...protocol, operations }, given))
+  const check = createLinearizableChecker(createRunLinearizabilityCheck({ ...protocol, operations }, given))
   const withLists = (facts: CheckInput): CheckInput => ({
     ...facts,
     operations: facts.operations.map((each) => (each.op.op === 'read' ? { ...each, value: each.value ?? [] } : each)),
@@ -110,6 +113,6 @@ function asClientsSawIt({ requests }: Challenge, { protocol, given }: Suite): Ch
   return {
     ...check,
     title: 'Every read tells the latest',
-    judge: (facts) => check.judge(change === 'append' ? withLists(facts) : facts),
+    check: (facts) => check.check(change === 'append' ? withLists(facts) : facts),
   }
 }

@@ -96,7 +96,7 @@ export function judgeScenario(rung: Challenge, protocol: Protocol, scenario: Sce
   const unserved = unservedBy(protocol, rung)
   if (unserved) return trialOf({ scenario, verdicts: [unserved], stories: [], steps: 0 })
   const [plan, suite] = [createPlan(scenario, protocol), suiteFor(protocol)]
-  const simulation = new Simulation(plan, { reducers: suite.folds })
+  const simulation = new Simulation(plan, { reducers: suite.reducers })
   simulation.runTo(plan.endsAt)
   const verdicts = verdictsOf(rung, suite, plan, factsAtEnd(plan, suite, simulation))
   return trialOf({ scenario, verdicts, stories: [], steps: simulation.steps })

@@ -1,4 +1,4 @@
-import { STEADY } from '../../core/checkers/leader-liveness.ts'
+import { MIN_LEADER_TENURE } from '../../core/checkers/leader-liveness.ts'
 import { toNodeSpecs } from '../../core/engine/display-names.ts'
 import { microsToMs, type NodeId, type NodeState, type Protocol, type View } from '../../core/engine/protocol.ts'
 import type { KeyedRng } from '../../core/engine/keyed-rng.ts'
@@ -138,6 +138,6 @@ export class Servers {
       if (this.leader() === undefined) this.ring(this.draw().pick('ring', this.ids))
       if (director.until(isSettled, this.leader() === undefined ? ROUND_MS + 15 : BEAT_MS)) return
     }
-    director.until(isSettled, this.rung.patienceMs + microsToMs(STEADY) + 1)
+    director.until(isSettled, this.rung.patienceMs + microsToMs(MIN_LEADER_TENURE) + 1)
   }
 }

@@ -1,5 +1,5 @@
-import { effortOf, type ChangeCount } from '../../core/checkers/learner-changes.ts'
-import { attemptOf, type Attempt, type Excess, type Unmet } from '../../core/checkers/goal.ts'
+import { countChanges, type ChangeCount } from '../../core/checkers/learner-changes.ts'
+import { evaluateGoal, type GoalAttempt, type DisallowedChange, type UnmetCondition } from '../../core/checkers/goal.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
 import { type Plan, createPlan } from '../../core/engine/plan.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
@@ -13,16 +13,16 @@ import { finish, measureAt, measuresAt, verdictsAt } from '../verdicts.ts'
 type Named<T> = T & { readonly title?: string | undefined }
 
 /** What a goal wants and a run has not. */
-export type Lack = Named<Unmet> & {
+export type Lack = Named<UnmetCondition> & {
   /** The message of an expected check that cannot read the data of a program. */
   readonly whyUndecided?: string
 }
 
 /** How a run stands to a goal at a moment. */
 export interface Tried {
-  readonly state: Attempt['state']
+  readonly state: GoalAttempt['state']
   readonly effort: ChangeCount
-  readonly excess: readonly Named<Excess>[]
+  readonly excess: readonly Named<DisallowedChange>[]
   readonly lacks: readonly Lack[]
 }
 
@@ -54,16 +54,16 @@ export function triedAt(run: Run, moment: Moment, told: Scenario, goal: GoalSpec
   const verdicts = verdictsAt(run, moment)
   const measures = isOver ? measuresAt(run, moment) : {}
   const measureBy = (measure: string, client: string) => measureAt(run, moment, measure, { client })
-  const played = { run: scenario, result: { verdicts, measures }, measureBy, isOver }
+  const played = { run: scenario, result: { verdicts, measures }, metricForClient: measureBy, isOver }
   const story = storyOf(told, run.plan)
-  const { state, excess, unmet } = attemptOf(goal, played, story.scenario, story.broken)
+  const { state, disallowed: excess, unmet } = evaluateGoal(goal, played, story.scenario, story.broken)
   const titleOf = titlesIn(protocol, verdicts)
   return {
     state,
-    effort: effortOf(scenario, story.scenario),
+    effort: countChanges(scenario, story.scenario),
     excess: excess.map((each) => ({ ...each, title: titleOf(each) })),
     lacks: unmet.map((each) => {
-      const wanted = each.is === 'expected' && 'check' in each.wanted ? each.wanted.check : undefined
+      const wanted = each.is === 'expected' && 'check' in each.condition ? each.condition.check : undefined
       const lacking = verdicts.find(({ check, lacksData }) => lacksData && check === wanted)
       return { ...each, title: titleOf(each), ...(lacking && { whyUndecided: lacking.why }) }
     }),
@@ -73,7 +73,7 @@ export function triedAt(run: Run, moment: Moment, told: Scenario, goal: GoalSpec
 function titlesIn(
   { knobs, rules, operations, metrics: measures }: Protocol,
   verdicts: ReturnType<typeof verdictsAt>,
-): (of: Unmet | Excess) => string | undefined {
+): (of: UnmetCondition | DisallowedChange) => string | undefined {
   const promise = (id: string) => verdicts.find(({ check }) => check === id)?.title
   const setting = (name: string) => knobs[name]?.label ?? rules.find(({ id }) => id === name)?.title
   return (of) => {
@@ -86,7 +86,7 @@ function titlesIn(
       case 'broken':
         return promise(of.check)
       case 'expected': {
-        const { wanted } = of
+        const { condition: wanted } = of
         return 'check' in wanted ? promise(wanted.check) : measures.find(({ id }) => id === wanted.measure)?.title
       }
       default:

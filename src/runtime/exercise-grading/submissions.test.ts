@@ -5,7 +5,7 @@ const kill = (node: string) =>
   ({
     kind: 'judged',
     state: 'reached',
-    effort: { faults: 1, kinds: ['crash'], faultsLess: 0, settings: 0 },
+    effort: { faults: 1, kinds: ['crash'], faultsRemoved: 0, settings: 0 },
     excess: [],
     lacks: [],
     done: { script: [{ atMs: 100, do: 'crash', node }], knobs: {}, rulesOff: [] },

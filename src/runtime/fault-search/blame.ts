@@ -1,4 +1,4 @@
-import { placeOf } from '../../core/checkers/learner-changes.ts'
+import { getInterventionTarget } from '../../core/checkers/learner-changes.ts'
 import { createKeyedRng, type KeyedRng } from '../../core/engine/keyed-rng.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { withSetting } from '../../core/engine/setting.ts'
@@ -48,10 +48,10 @@ function nearby(scenario: Scenario, dice: KeyedRng): Scenario {
     ...scenario,
     seed: dice.chance('same', 0.5) ? scenario.seed : dice.integer('seed', 1, 1_000_000),
     script: scenario.script
-      .filter((line) => dice.chance(`stays/${placeOf(line)}`, 0.9))
+      .filter((line) => dice.chance(`stays/${getInterventionTarget(line)}`, 0.9))
       .map((line) => ({
         ...line,
-        atMs: moved(line.atMs, placeOf(line), [-30, -10, -3, -1, 0, 0, 0, 1, 3, 10, 30]),
+        atMs: moved(line.atMs, getInterventionTarget(line), [-30, -10, -3, -1, 0, 0, 0, 1, 3, 10, 30]),
       })),
     workload: (scenario.workload ?? []).map((request, i) =>
       request.txn

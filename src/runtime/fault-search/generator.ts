@@ -1,4 +1,4 @@
-import { isFault } from '../../core/checkers/learner-changes.ts'
+import { startsFault } from '../../core/checkers/learner-changes.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
 import { createKeyedRng, type KeyedRng } from '../../core/engine/keyed-rng.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
@@ -111,7 +111,7 @@ function varied(protocol: Protocol, scenario: Scenario, dice: KeyedRng): Scenari
   return {
     ...scenario,
     seed: dice.chance('reseeds', 0.5) ? dice.integer('seed', 1, 999) : scenario.seed,
-    script: dice.chance('faults', 0.3) ? script : script.filter((line) => !isFault(line)),
+    script: dice.chance('faults', 0.3) ? script : script.filter((line) => !startsFault(line)),
     workload: [...workload, ...drawWorkload(runBaseline(protocol, scenario), count, isBusy, dice.scope('requests'))],
   }
 }

@@ -1,5 +1,5 @@
-import { effortOf, nameOf, type ChangeCount } from '../../core/checkers/learner-changes.ts'
-import { excessOf, settingsMaxOf } from '../../core/checkers/goal.ts'
+import { countChanges, getInterventionName, type ChangeCount } from '../../core/checkers/learner-changes.ts'
+import { findDisallowedChanges, getMaxSettings } from '../../core/checkers/goal.ts'
 import { subtractScript } from '../../core/engine/user-edits.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
 import { createKeyedRng, type KeyedRng } from '../../core/engine/keyed-rng.ts'
@@ -51,7 +51,8 @@ export function findSimplestSolution(
     const faultsMax = best?.effort.faults ?? Infinity
     const done = { script, knobs: told.knobs ?? {}, rulesOff: told.rulesOff ?? [] }
     // What is too much needs no run.
-    const isAllowed = excessOf(done, told, goal).length === 0 && effortOf(done, told).faults <= faultsMax
+    const isAllowed =
+      findDisallowedChanges(done, told, goal).length === 0 && countChanges(done, told).faults <= faultsMax
     // A run that is recorded costs about as much again.
     bench.count(isAllowed ? trace.length : 0)
     if (!isAllowed) return false
@@ -88,7 +89,7 @@ function drawWay(begun: Script, ground: Baseline, goal: GoalSpec, dice: KeyedRng
   const { may, faultsMax = Infinity } = goal
   const changes = [
     ...(faultsMax > 0 ? [addsFault, addsFault] : []),
-    ...(settingsMaxOf(goal) > 0 ? [sets, sets] : []),
+    ...(getMaxSettings(goal) > 0 ? [sets, sets] : []),
     ...(begun.some((line) => mayChange(line, goal)) ? [meddles] : []),
     ...(!may || may.ask?.length ? [asks] : []),
   ]
@@ -121,7 +122,7 @@ const sets: Change = (script, ground, { settings }, dice) => {
 
 function mayChange(line: Intervention, { may }: GoalSpec): boolean {
   const { move = [], alter = [], change = [], ask = [] } = may ?? {}
-  return line.do !== 'set' && (!may || [...move, ...alter, ...change, ...ask].includes(nameOf(line)))
+  return line.do !== 'set' && (!may || [...move, ...alter, ...change, ...ask].includes(getInterventionName(line)))
 }
 
 /** One line goes, hits another server, or comes at another time. */
@@ -164,7 +165,7 @@ interface Difference {
 function differencesOf(script: Script, told: Script): readonly Difference[] {
   const left = [...subtractScript(told, script)]
   const paired = subtractScript(script, told).map((added) => {
-    const place = left.findIndex((line) => nameOf(line) === nameOf(added))
+    const place = left.findIndex((line) => getInterventionName(line) === getInterventionName(added))
     return { added, gone: place < 0 ? undefined : left.splice(place, 1)[0] }
   })
   return [...paired, ...left.map((gone) => ({ gone }))]
@@ -198,5 +199,5 @@ function shortened(first: Script, told: Scenario, reaches: (script: Script) => b
   )
   // Put together again, the lines of one instant may have another order.
   const script = shortest === all ? first : scriptOf(shortest)
-  return { script, effort: effortOf({ ...told, script }, told), changes: shortest.length }
+  return { script, effort: countChanges({ ...told, script }, told), changes: shortest.length }
 }

@@ -1,4 +1,4 @@
-import { isFault } from '../../core/checkers/learner-changes.ts'
+import { startsFault } from '../../core/checkers/learner-changes.ts'
 import type { Verdict } from '../../core/checkers/verdict.ts'
 import { isJsonEqual } from '../../core/engine/user-edits.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
@@ -176,7 +176,7 @@ function isSetSo({ rulesOff = [], knobs = {} }: Scenario, { now: { rule, knob = 
 export const actsIn = ({ script, workload = [] }: Scenario): number =>
   script.filter(
     (line) =>
-      isFault(line) || (line.do === 'op' ? line.client === undefined : ['add', 'remove', 'set'].includes(line.do)),
+      startsFault(line) || (line.do === 'op' ? line.client === undefined : ['add', 'remove', 'set'].includes(line.do)),
   ).length + workload.filter(({ node }) => node !== undefined).length
 
 /** Nothing much shorter can come. */
@@ -191,7 +191,7 @@ const costsOf = ({ scenario, check, origin, seedsBroken }: Found, bench: TrialRu
   scenario.rulesOff?.length ?? 0,
   actsIn(scenario),
   Number(!bench.isInvariant(check)),
-  -scenario.script.filter(isFault).length,
+  -scenario.script.filter(startsFault).length,
   Number(seedsBroken < OTHER_SEEDS / 2),
   Number(origin.is !== 'own'),
   scenario.script.length + (scenario.workload?.length ?? 0),

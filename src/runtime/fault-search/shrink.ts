@@ -1,4 +1,4 @@
-import { isFault, placeOf } from '../../core/checkers/learner-changes.ts'
+import { startsFault, getInterventionTarget } from '../../core/checkers/learner-changes.ts'
 import { isJsonEqual } from '../../core/engine/user-edits.ts'
 import { toNodeSpecs } from '../../core/engine/display-names.ts'
 import { microsToMs, type Protocol } from '../../core/engine/protocol.ts'
@@ -64,8 +64,8 @@ const withoutChance: Pass = (story, shrinking) => {
 
 /** First all that is done to one node or link: a crash goes with its restart. */
 const fewerLines = over('script', (lines, holds) => {
-  const at = (places: readonly string[]) => lines.filter((line) => places.includes(placeOf(line)))
-  const all = [...new Set(lines.map(placeOf))]
+  const at = (places: readonly string[]) => lines.filter((line) => places.includes(getInterventionTarget(line)))
+  const all = [...new Set(lines.map(getInterventionTarget))]
   const needed = all.length < lines.length ? ddmin(all, (places) => holds(at(places))) : all
   return ddmin(needed === all ? lines : at(needed), holds)
 })
@@ -172,8 +172,9 @@ export function fewerClients(story: Scenario, { home, holds }: Shrinking): Scena
 /** A link that is cut is easier told than one that is slow, lossy or narrow; a crash than a full disk or a slow server. */
 function plainerFaults(story: Scenario, shrinking: Shrinking): Scenario {
   let whole = story
-  for (const line of story.script.filter((each) => isFault(each) && getInterventionTraits(each.do).lasting)) {
-    const isOfIt = (each: Intervention) => each.do === line.do && placeOf(each) === placeOf(line)
+  for (const line of story.script.filter((each) => startsFault(each) && getInterventionTraits(each.do).lasting)) {
+    const isOfIt = (each: Intervention) =>
+      each.do === line.do && getInterventionTarget(each) === getInterventionTarget(line)
     const script = whole.script.map((each) => (isOfIt(each) ? blunt(each) : each))
     if (!isJsonEqual(script, whole.script)) whole = firstOf(whole, [{ ...whole, script }], shrinking.holds)
   }
@@ -183,10 +184,10 @@ function plainerFaults(story: Scenario, shrinking: Shrinking): Scenario {
 function blunt(line: Intervention): Intervention {
   const { atMs } = line
   if (line.do === 'lossy' || line.do === 'slowLink' || line.do === 'bandwidth') {
-    return { atMs, do: isFault(line) ? 'cut' : 'heal', from: line.from, to: line.to }
+    return { atMs, do: startsFault(line) ? 'cut' : 'heal', from: line.from, to: line.to }
   }
   if (line.do !== 'slow' && line.do !== 'diskFull') return line
-  return { atMs, do: isFault(line) ? 'crash' : 'restart', node: line.node }
+  return { atMs, do: startsFault(line) ? 'crash' : 'restart', node: line.node }
 }
 
 function plainerFormsOf(line: Intervention): readonly Intervention[] {

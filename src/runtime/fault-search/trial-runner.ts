@@ -1,4 +1,4 @@
-import { asking, suiteOf, type Suite } from '../../core/checkers/suite.ts'
+import { getScenarioSuite, createCheckerSuite, type CheckerSuite } from '../../core/checkers/checker-suite.ts'
 import type { Verdict } from '../../core/checkers/verdict.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
 import { ignoreScenarioError } from '../../core/engine/errors.ts'
@@ -34,14 +34,14 @@ export const isCheaper = (one: readonly number[], other: readonly number[]): boo
  */
 export class TrialRunner {
   readonly protocol: Protocol
-  private readonly suite: Suite
+  private readonly suite: CheckerSuite
   private spent = 0
   /** The first verdict of a check that lacked its data. That check cannot find a violation. */
   undecided: Verdict | undefined
 
   constructor(protocol: Protocol) {
     this.protocol = protocol
-    this.suite = suiteOf(protocol)
+    this.suite = createCheckerSuite(protocol)
   }
 
   get work(): number {
@@ -54,16 +54,16 @@ export class TrialRunner {
 
   /** The promises that are broken at the end, of those that are asked for. Undefined: no page would play it. */
   broken(scenario: Scenario, asked: 'all' | 'invariants' | { readonly check: string }): readonly Verdict[] | undefined {
-    const suite = asking(this.suite, scenario)
+    const suite = getScenarioSuite(this.suite, scenario)
     const isAsked = (id: string) =>
       asked === 'all' || (asked === 'invariants' ? this.isInvariant(id) : id === asked.check)
     // What only the general checks look at takes as long as the run itself.
     const isCheap = asked === 'invariants' || (asked !== 'all' && this.isInvariant(asked.check))
     const cheapFolds = [
-      ...suite.invariants.map(({ watched }) => watched),
+      ...suite.invariants.map(({ monitor: watched }) => watched),
       getReadabilityReducer(this.protocol) ?? [],
     ].flat()
-    const simulation = this.played(scenario, { reducers: isCheap ? cheapFolds : suite.folds })
+    const simulation = this.played(scenario, { reducers: isCheap ? cheapFolds : suite.reducers })
     if (!simulation) return undefined
     if (!isCheap) this.spent += simulation.steps
     const verdicts = askedVerdicts(factsAtEnd(simulation.plan, suite, simulation), suite, isAsked)

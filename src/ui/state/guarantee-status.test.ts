@@ -28,10 +28,10 @@ test('a promise is broken at the time of the event that broke it, as the log has
   // The last copies went with the primary, which never came back.
   expect(pledgeAtEnd(await opened('E1'), 'acked-writes-survive')).toMatchObject({
     stands: 'broken',
-    brokeAt: 2_345_000,
+    violatedAt: 2_345_000,
   })
   // A message still had them when S1 erased them.
   const story = await opened('F2')
   const healed = story.edit([...story.plan.script, { atMs: 650, do: 'heal' }])
-  expect(pledgeAtEnd(healed, 'acked-writes-survive')?.brokeAt).toBe(683_000)
+  expect(pledgeAtEnd(healed, 'acked-writes-survive')?.violatedAt).toBe(683_000)
 })

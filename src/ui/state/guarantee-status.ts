@@ -33,7 +33,7 @@ export function pledgesAt(player: Player): Pledges {
   const { broken, holding, undecided, untested } = standingAt(run, moment)
   const as = (stands: Stands, verdicts: readonly Told[]) =>
     verdicts.map((verdict): GuaranteeStatus => {
-      const { since, brokeAt = since, evidence } = verdict
+      const { since, violatedAt: brokeAt = since, evidence } = verdict
       const needsWhy = {
         broken: brokeAt === endsAt,
         holding: evidence.operations !== undefined,

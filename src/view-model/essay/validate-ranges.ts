@@ -1,4 +1,4 @@
-import { judgesOf } from '../../core/checkers/checker-set.ts'
+import { createCheckerSet } from '../../core/checkers/checker-set.ts'
 import { formatChoices, ScenarioError, formatValue } from '../../core/engine/errors.ts'
 import { Run } from '../../runtime/run.ts'
 import type { Figure, Setting } from './figure.ts'
@@ -72,7 +72,7 @@ function refuseUnfitActs({ acts }: Figure, run: Run): void {
 }
 
 function refuseUnknownNames(figure: Figure, { suite }: Run, nodes: readonly string[]): void {
-  const measures = judgesOf(suite).gauges.map(({ id }) => id)
+  const measures = createCheckerSet(suite).metrics.map(({ id }) => id)
   for (const [i, saying] of figure.says.entries()) {
     if (!isWellFormed(saying)) {
       throw new ScenarioError(

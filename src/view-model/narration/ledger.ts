@@ -1,5 +1,5 @@
-import type { WriteFate } from '../../core/checkers/write-status.ts'
-import { rowsIn } from '../../core/checkers/rows.ts'
+import type { WriteDurability } from '../../core/checkers/write-status.ts'
+import { findRowIdAnomalies } from '../../core/checkers/row-ids.ts'
 import type { OpSemantics } from '../../core/engine/protocol.ts'
 import type { OperationRecord } from '../../core/engine/world.ts'
 import type { Moment } from '../../core/engine/timeline.ts'
@@ -35,7 +35,10 @@ export function ledgerOf(run: Run, moment: Moment): readonly LedgerRow[] {
   const isOver = moment.at >= plan.endsAt
   const clients = new Set(plan.nodes.filter(({ client }) => client).map(({ id }) => id))
   const foreign = new Map(
-    rowsIn(run.factsAt(moment)).views.map(({ read, shown }) => [read.op.id, nameOf(plan, shown.client)]),
+    findRowIdAnomalies(run.factsAt(moment)).crossUserReads.map(({ read, insert: shown }) => [
+      read.op.id,
+      nameOf(plan, shown.client),
+    ]),
   )
   return operations
     .filter(({ client }) => clients.has(client))
@@ -48,7 +51,7 @@ export function ledgerOf(run: Run, moment: Moment): readonly LedgerRow[] {
 
 function rowOf(
   record: OperationRecord,
-  fate: WriteFate | undefined,
+  fate: WriteDurability | undefined,
   plan: Plan,
   { down, isOver }: { readonly down: ReadonlySet<string>; readonly isOver: boolean },
 ): LedgerRow {
@@ -104,7 +107,7 @@ function rowOf(
       if (!fate) return { ...row, told: 'answered', words: answerText(record.value) }
       const became = getWriteStatus(fate)
       if (became === 'lost') {
-        const { wentAt } = fate
+        const { discardedAt: wentAt } = fate
         const since = wentAt !== undefined && { lostAt: wentAt }
         return { ...row, told: 'acknowledged', fate: 'lost', words: strings.thenLost(), ...since }
       }
@@ -116,13 +119,13 @@ function rowOf(
 }
 
 /** Its client never learns of it; the observer does once nothing more can happen, if there are copies to look for. */
-function doubtText(fate: WriteFate | undefined, isOver: boolean, who: string): string {
+function doubtText(fate: WriteDurability | undefined, isOver: boolean, who: string): string {
   if (!fate || !isOver) return strings.unknownHint({ who })
   return fate.isGone ? strings.noLonger() : strings.noEffect()
 }
 
 function whereText(
-  { copies, of, on, aside, fate }: WriteFate,
+  { copies, targetCopies: of, liveOn: on, inactiveOn: aside, fate }: WriteDurability,
   does: OpSemantics | undefined,
   down: ReadonlySet<string>,
   name: (id: string) => string,

@@ -42,8 +42,8 @@ const standingOf = memoizeWeak((_facts: object, run: Run, moment: Moment): RunSt
   const gravity = ({ check }: Told) => (invariants.has(check) ? 0 : check === 'acked-writes-survive' ? 1 : 2)
   return {
     broken: verdicts.filter(({ holds }) => holds === false).toSorted((a, b) => gravity(a) - gravity(b)),
-    undecided: verdicts.filter(({ holds, isUntested }) => holds === null && !isUntested),
+    undecided: verdicts.filter(({ holds, isVacuous: isUntested }) => holds === null && !isUntested),
     holding: verdicts.filter(({ holds }) => holds === true),
-    untested: verdicts.filter(({ isUntested }) => isUntested),
+    untested: verdicts.filter(({ isVacuous: isUntested }) => isUntested),
   }
 })

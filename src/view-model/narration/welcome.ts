@@ -100,7 +100,7 @@ export function greetingAt(run: Run, moment: Moment): Greeting | undefined {
 
 function withTheFix(run: Run, moment: Moment): Greeting | undefined {
   if (recordsThatAre('lost', run, moment).length > 0) return undefined
-  const isOver = [...run.fatesAt(moment).values()].some(({ aside }) => aside.includes('n1'))
+  const isOver = [...run.fatesAt(moment).values()].some(({ inactiveOn: aside }) => aside.includes('n1'))
   return isOver
     ? { step: 'safe', text: says.safe(), detail: says.price(), count: 0 }
     : { step: 'again', text: says.again(), detail: says.waits(), count: 0 }
@@ -115,5 +115,5 @@ const isFirstCut = (cut: Parameters<typeof areParted>[2]): boolean =>
 
 function onlyOn(node: NodeId, run: Run, moment: Moment): number {
   const known = run.fatesAt(moment)
-  return recordsThatAre('atRisk', run, moment).filter(({ op }) => known.get(op.id)?.on.join() === node).length
+  return recordsThatAre('atRisk', run, moment).filter(({ op }) => known.get(op.id)?.liveOn.join() === node).length
 }

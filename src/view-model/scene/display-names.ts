@@ -61,11 +61,11 @@ export function timeText(at: Micros, { pace, protocol }: Timed, apart?: Micros):
 
 interface Broken {
   readonly at?: Micros
-  readonly brokeAt?: Micros
+  readonly violatedAt?: Micros
 }
 
 /** When a promise broke. Where only the state at the end speaks against it, no event has that time. */
-export const brokenText = ({ at = 0, brokeAt = at }: Broken, plan: Plan): string =>
+export const brokenText = ({ at = 0, violatedAt: brokeAt = at }: Broken, plan: Plan): string =>
   brokeAt >= plan.endsAt ? strings.theEnd() : timeText(brokeAt, plan)
 
 /** `stepDown` → `step down`. */

@@ -103,7 +103,7 @@ function weather({ protocol, weather: changeOf, checks = [], mayBeOpen, givenUp 
       events: simulation.steps,
       world,
       replay,
-      measure: (id: string) => judges.gauges.find((gauge) => gauge.id === id)?.read(facts) ?? Number.NaN,
+      measure: (id: string) => judges.metrics.find((gauge) => gauge.id === id)?.read(facts) ?? Number.NaN,
     },
     broken: told(broken),
     undecided: told(undecided),

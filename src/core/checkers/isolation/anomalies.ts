@@ -1,22 +1,22 @@
 import { groupBy } from '../../../lib/lists.ts'
-import type { Level } from './levels.ts'
+import type { IsolationLevel } from './levels.ts'
 
-/** What can be wrong with a set of transactions: Adya's phenomena (PhD 1999; ICDE 2000) under the names of Elle (VLDB 2020). */
+/** Transaction anomalies: Adya's phenomena (PhD thesis 1999; ICDE 2000), named as in Elle (VLDB 2020). */
 
 /**
- * Cycles of dependencies, the worse first in each family; one of a family implies those after it. Without `-item`: some
- * transaction looked for rows by a predicate and missed a write that changed which rows those are.
+ * Types of dependency cycle, grouped in families, most severe first. Each type implies the later ones in its family.
+ * `G-single`, `G-nonadjacent` and `G2` involve a predicate read that missed a write.
  */
-export const families = [
+export const cycleFamilies = [
   ['G0', 'G1c'],
   ['G-single-item', 'G-nonadjacent-item', 'G2-item'],
   ['G-single', 'G-nonadjacent', 'G2'],
 ] as const
-export type CycleName = (typeof families)[number][number]
+export type CycleName = (typeof cycleFamilies)[number][number]
 
-/** Plain: of what was read and written alone. The others are cycles only together with sessions, or with real time. */
-export type Suffix = '' | '-process' | '-realtime'
-export type CycleType = `${CycleName}${Suffix}`
+/** The extra edges that a cycle needs besides data dependencies: none, session order or real-time order. */
+export type CycleSuffix = '' | '-process' | '-realtime'
+export type CycleType = `${CycleName}${CycleSuffix}`
 
 export type AnomalyType =
   | CycleType
@@ -33,40 +33,42 @@ export type AnomalyType =
 
 export interface Anomaly {
   readonly type: AnomalyType
-  /** The words that students know, where there are such. */
+  /** The anomaly's textbook name, such as "write skew", if it has one. */
   readonly called?: string
-  /** Ids of calls; of a cycle in its order. */
+  /** The ids of the transactions involved, in cycle order if there is a cycle. */
   readonly transactions: readonly string[]
   readonly key?: string
-  /** The shortest cycle: each transaction must come before the next, and the last before the first. */
-  readonly cycle?: readonly Dependency[]
-  /** What `cycle` would be by itself, where it is told as a part of another anomaly. */
+  /** The shortest dependency cycle: each transaction must precede the next, and the last the first. */
+  readonly cycle?: readonly TxnDependency[]
+  /** The type of `cycle`, if the cycle is reported as part of another anomaly. */
   readonly cycleType?: CycleType
-  /** The weakest levels that it rules out, if these differ from the levels that forbid its type. */
-  readonly levels?: readonly Level[]
-  /** One sentence for people, cause first. */
+  /** The weakest isolation levels that this anomaly rules out, if they differ from the default for its type. */
+  readonly levels?: readonly IsolationLevel[]
+  /** A one-sentence explanation for the user. */
   readonly why: string
-  /** The place in the history (a call's `end`) at which it could first be known; left out where no end is known. */
+  /** The history position (a call's `end`) at which the anomaly first became detectable, if known. */
   readonly at?: number
 }
 
-/** `from` must come before `to` in any serial order. */
-export interface Dependency {
+/** A dependency between two transactions: `from` must precede `to` in any serial order. */
+export interface TxnDependency {
   readonly from: string
   readonly to: string
-  /** ww: overwrote · wr: read what was written · rw: missed what was written · one session's order · real time. */
+  /** Write-write, write-read or read-write (anti-)dependency, session order, or real-time order. */
   readonly kind: 'ww' | 'wr' | 'rw' | 'process' | 'realtime'
   readonly key?: string
   readonly why: string
 }
 
 /**
- * The weakest levels that forbid each anomaly. Sources: Adya for the PL levels; Cerone, Bernardi & Gotsman (CONCUR 2015) for
- * read-atomic and update-atomic; Bailis et al. (VLDB 2013) for lost update; Cerone & Gotsman (PODC 2016) for cycles without
- * adjacent anti-dependencies under snapshot isolation; Daudjee & Salem (ICDE 2004, VLDB 2006) for strong sessions. As in Elle,
- * what no history of Adya's can contain rules out even the weakest level; a value from nowhere was at least not committed.
+ * The weakest isolation levels that forbid each anomaly, most severe anomaly first.
+ *
+ * Sources: Adya for the PL levels; Cerone, Bernardi & Gotsman (CONCUR 2015) for read-atomic and update-atomic; Bailis
+ * et al. (VLDB 2013) for lost update; Cerone & Gotsman (PODC 2016) for G-nonadjacent; Daudjee & Salem (ICDE 2004, VLDB
+ * 2006) for strong sessions. As in Elle, an anomaly that Adya's model cannot express rules out even the weakest level.
+ * A garbage read counts as a read of uncommitted data.
  */
-export const forbiddenBy: Readonly<Record<AnomalyType, readonly Level[]>> = {
+export const levelsForbidding: Readonly<Record<AnomalyType, readonly IsolationLevel[]>> = {
   'duplicate-elements': ['read-uncommitted'],
   'cyclic-versions': ['read-uncommitted'],
   G0: ['read-uncommitted'],
@@ -103,26 +105,25 @@ export const forbiddenBy: Readonly<Record<AnomalyType, readonly Level[]>> = {
   'G2-realtime': ['strict-serializable'],
 }
 
-/** Left out where no end is known. */
-export const known = (at: number): { readonly at?: number } => (at < Infinity ? { at } : {})
+/** Returns `{ at }` to spread into an `Anomaly`, or `{}` if `at` is infinite. */
+export const detectedAt = (at: number): { readonly at?: number } => (at < Infinity ? { at } : {})
 
-/** In the order of `forbiddenBy`, the worst first; then as they came to light. */
-export function bySeverity(anomalies: readonly Anomaly[]): readonly Anomaly[] {
-  const ranks = new Map(Object.keys(forbiddenBy).map((type, rank) => [type, rank]))
+export function sortBySeverity(anomalies: readonly Anomaly[]): readonly Anomaly[] {
+  const ranks = new Map(Object.keys(levelsForbidding).map((type, rank) => [type, rank]))
   const rank = ({ type }: Anomaly): number => ranks.get(type) ?? 0
   const at = (anomaly: Anomaly): number => anomaly.at ?? Number.MAX_VALUE
   return anomalies.toSorted((a, b) => rank(a) - rank(b) || at(a) - at(b))
 }
 
-/** Those of one kind together, the worst kind first. */
-export const byKind = (anomalies: readonly Anomaly[]): readonly (readonly Anomaly[])[] => [
+/** Groups anomalies by type and textbook name, preserving their order. */
+export const groupAnomaliesByType = (anomalies: readonly Anomaly[]): readonly (readonly Anomaly[])[] => [
   ...groupBy(anomalies, ({ type, called = '' }) => `${type} ${called}`).values(),
 ]
 
-/** Every level that some anomaly forbids directly. */
-export function forbidden(anomalies: readonly Anomaly[]): readonly Level[] {
-  return anomalies.flatMap(({ type, cycleType, levels = forbiddenBy[type] }) => [
+/** Returns the isolation levels that the anomalies violate directly, without the stronger ones. */
+export function getViolatedLevels(anomalies: readonly Anomaly[]): readonly IsolationLevel[] {
+  return anomalies.flatMap(({ type, cycleType, levels = levelsForbidding[type] }) => [
     ...levels,
-    ...(cycleType === undefined ? [] : forbiddenBy[cycleType]),
+    ...(cycleType === undefined ? [] : levelsForbidding[cycleType]),
   ])
 }

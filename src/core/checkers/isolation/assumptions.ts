@@ -1,21 +1,27 @@
-import { counted } from '../strings.ts'
+import { countWithNoun } from '../strings.ts'
 import type { Anomaly } from './anomalies.ts'
-import { showValue } from './strings.ts'
-import type { Survey } from './survey.ts'
+import { formatTxnValue } from './strings.ts'
+import type { HistoryAnalysis } from './history-analysis.ts'
 
-/** Sentences that say how a result depends on initial values that the history does not state. `anomalies` has the worst first. */
-export function describeInitialAssumptions(anomalies: readonly Anomaly[], survey: Survey): readonly string[] {
-  const { isLists, looks, initial, writers } = survey
+/** Describes how the result depends on unstated initial values. `anomalies` must be sorted by severity. */
+export function describeInitialAssumptions(
+  anomalies: readonly Anomaly[],
+  analysis: HistoryAnalysis,
+): readonly string[] {
+  const { isListAppend, reads, initial, writes } = analysis
   const [worst] = anomalies
-  if (isLists) return worst?.type === 'unwritten-read' ? [`This assumes that ${worst.key} started empty.`] : []
-  const keys = worst ? keysOf(worst) : []
-  const [guessed, ...others] = [...new Set([...keys, ...survey.keys])].filter((key) => (initial(key) ?? null) !== null)
-  const more = others.length === 0 ? '' : ` The same applies to ${counted(others.length, 'other key')}.`
-  const readsOfWrites = (anomaly: Anomaly, own: readonly string[]) =>
-    own
-      .flatMap((key) => looks.get(key) ?? [])
-      .filter(({ txn, key, saw }) => anomaly.transactions.includes(txn.id) && writers.all(key, saw).length > 0)
-  // If a key has a guessed value, any other initial value adds a garbage read. Only a write cycle rules out more than that.
+  if (isListAppend) return worst?.type === 'unwritten-read' ? [`This assumes that ${worst.key} started empty.`] : []
+  const keys = worst ? getKeys(worst) : []
+  const [guessed, ...others] = [...new Set([...keys, ...analysis.keys])].filter(
+    (key) => (initial(key) ?? null) !== null,
+  )
+  const more = others.length === 0 ? '' : ` The same applies to ${countWithNoun(others.length, 'other key')}.`
+  const readsOfWrites = (anomaly: Anomaly, anomalyKeys: readonly string[]) =>
+    anomalyKeys
+      .flatMap((key) => reads.get(key) ?? [])
+      .filter(({ txn, key, output }) => anomaly.transactions.includes(txn.id) && writes.findAll(key, output).length > 0)
+  // If a key has a guessed initial value, any other one adds a garbage read. Only a write cycle rules out more
+  // isolation levels than a garbage read.
   const writeCycle = anomalies.find(({ type }) => type.startsWith('G0') || type === 'cyclic-versions')
   const [read] = [
     ...(worst && worst.type !== 'internal'
@@ -24,29 +30,32 @@ export function describeInitialAssumptions(anomalies: readonly Anomaly[], survey
           keys.filter((key) => initial(key) === undefined),
         )
       : []),
-    ...(writeCycle ? readsOfWrites(writeCycle, keysOf(writeCycle)) : []),
+    ...(writeCycle ? readsOfWrites(writeCycle, getKeys(writeCycle)) : []),
   ]
   return [
     ...(guessed === undefined
       ? []
       : [
-          `No transaction writes ${showValue(initial(guessed))} to ${guessed}, so it is taken as the initial value. With any other initial value, reading it is a garbage read.${more}`,
+          `No transaction writes ${formatTxnValue(initial(guessed))} to ${guessed}, so it is taken as the initial value. With any other initial value, reading it is a garbage read.${more}`,
         ]),
-    ...(read ? [`This assumes that ${read.key} did not start with ${showValue(read.saw)}.`] : []),
+    ...(read ? [`This assumes that ${read.key} did not start with ${formatTxnValue(read.output)}.`] : []),
   ]
 }
 
-/** A sentence for the first read that only a relative write explains. Exported runs have such writes, but other files may mean a literal. */
-export function describeIncrements({ sightings, writers, initial }: Survey): readonly string[] {
-  for (const { key, value, by } of sightings) {
-    const write = writers.increments.get(key)
-    if (write && typeof value === 'number' && value !== initial(key) && writers.all(key, value).length === 0)
+/**
+ * Returns a caveat about the first read that only an increment explains. In an exported run `['+', 1]` is an increment,
+ * but in other files it may be a literal value.
+ */
+export function describeIncrementCaveat({ observed, writes, initial }: HistoryAnalysis): readonly string[] {
+  for (const { key, value, read } of observed) {
+    const write = writes.increments.get(key)
+    if (write && typeof value === 'number' && value !== initial(key) && writes.findAll(key, value).length === 0)
       return [
-        `This assumes that ${write.txn.id}'s write of ${showValue(write.value)} to ${key} is an increment, as in an exported run, so ${by.txn.id}'s read of ${value} is not checked.`,
+        `This assumes that ${write.txn.id}'s write of ${formatTxnValue(write.value)} to ${key} is an increment, as in an exported run, so ${read.txn.id}'s read of ${value} is not checked.`,
       ]
   }
   return []
 }
 
-const keysOf = ({ key, cycle = [] }: Anomaly): readonly string[] =>
-  [key, ...cycle.map((edge) => edge.key)].filter((each) => each !== undefined)
+const getKeys = ({ key, cycle = [] }: Anomaly): readonly string[] =>
+  [key, ...cycle.map((edge) => edge.key)].filter((name) => name !== undefined)

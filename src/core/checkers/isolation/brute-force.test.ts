@@ -2,15 +2,15 @@ import fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import type { Value } from '../../engine/protocol.ts'
 import type { Call, History } from '../history.ts'
-import { allowsLevel, checkIsolation } from './check.ts'
+import { allowsIsolationLevel, checkIsolation } from './check.ts'
 import { hasSerialOrder } from './testing/brute-force.ts'
-import { played } from './testing/histories.ts'
-import type { Plan, Tampering } from './testing/histories.ts'
+import { generateTxnHistory } from './testing/random-histories.ts'
+import type { TxnPlan, ReadMutation } from './testing/random-histories.ts'
 
-/** Adya 1999, theorem 1: with the versions' order known, serializable is without cycles; here against every order there is. */
+/** Tests Adya 1999, theorem 1 (serializable if and only if acyclic) against a search of all serial orders. */
 
-const plan: fc.Arbitrary<Plan> = fc.record({
-  steps: fc.array(fc.record({ reads: fc.boolean(), key: fc.constantFrom('x', 'y') }), {
+const plan: fc.Arbitrary<TxnPlan> = fc.record({
+  steps: fc.array(fc.record({ isRead: fc.boolean(), key: fc.constantFrom('x', 'y') }), {
     minLength: 1,
     maxLength: 4,
   }),
@@ -19,68 +19,77 @@ const plan: fc.Arbitrary<Plan> = fc.record({
   start: fc.nat(20),
   length: fc.integer({ min: 1, max: 12 }),
 })
-const tampering: fc.Arbitrary<Tampering> = fc.record({ read: fc.nat(), by: fc.integer({ min: -2, max: 2 }) })
-const hidden = (model: 'list-append' | 'rw-register', each = plan) =>
+const mutation: fc.Arbitrary<ReadMutation> = fc.record({ read: fc.nat(), offset: fc.integer({ min: -2, max: 2 }) })
+const histories = (model: 'list-append' | 'rw-register', txnPlan = plan) =>
   fc
-    .tuple(fc.array(each, { minLength: 2, maxLength: 5 }), fc.array(tampering, { maxLength: 2 }))
-    .map(([plans, changes]) => played(model, plans, changes))
+    .tuple(fc.array(txnPlan, { minLength: 2, maxLength: 5 }), fc.array(mutation, { maxLength: 2 }))
+    .map(([plans, mutations]) => generateTxnHistory(model, plans, mutations))
 
-const inTime = (first: Call, second: Call): boolean => second.end > first.start
-const inSession = (first: Call, second: Call): boolean => second.process !== first.process || inTime(first, second)
+const respectsRealTime = (first: Call, second: Call): boolean => second.end > first.start
+const respectsSession = (first: Call, second: Call): boolean =>
+  second.process !== first.process || respectsRealTime(first, second)
 const runs = { numRuns: 500 }
 vi.setConfig({ testTimeout: 60_000 })
 
-describe('against every serial order', () => {
-  it('lists: what reads tell is enough', () => {
+describe('checkIsolation against brute force', () => {
+  it('agrees on list-append histories with inferred version orders', () => {
     fc.assert(
-      fc.property(hidden('list-append'), ({ history }) => {
+      fc.property(histories('list-append'), ({ history }) => {
         const isolation = checkIsolation(history)
-        expect(allowsLevel(isolation, 'serializable')).toBe(hasSerialOrder(history))
-        const strong = hasSerialOrder(history, { mayPrecede: inSession })
-        expect(allowsLevel(isolation, 'strong-session-serializable')).toBe(strong)
-        expect(allowsLevel(isolation, 'strict-serializable')).toBe(hasSerialOrder(history, { mayPrecede: inTime }))
+        expect(allowsIsolationLevel(isolation, 'serializable')).toBe(hasSerialOrder(history))
+        const strong = hasSerialOrder(history, { mayPrecede: respectsSession })
+        expect(allowsIsolationLevel(isolation, 'strong-session-serializable')).toBe(strong)
+        expect(allowsIsolationLevel(isolation, 'strict-serializable')).toBe(
+          hasSerialOrder(history, { mayPrecede: respectsRealTime }),
+        )
       }),
       runs,
     )
   })
 
-  it.each(['list-append', 'rw-register'] as const)('%s: where the versions are known', (model) => {
+  it.each(['list-append', 'rw-register'] as const)('agrees on %s histories with known version orders', (model) => {
     fc.assert(
-      fc.property(hidden(model), ({ history, versions }) => {
+      fc.property(histories(model), ({ history, versions }) => {
         const isolation = checkIsolation(history, { versions })
-        expect(allowsLevel(isolation, 'serializable')).toBe(hasSerialOrder(history, { versions }))
-        const strict = hasSerialOrder(history, { versions, mayPrecede: inTime })
-        expect(allowsLevel(isolation, 'strict-serializable')).toBe(strict)
+        expect(allowsIsolationLevel(isolation, 'serializable')).toBe(hasSerialOrder(history, { versions }))
+        const strict = hasSerialOrder(history, { versions, mayPrecede: respectsRealTime })
+        expect(allowsIsolationLevel(isolation, 'strict-serializable')).toBe(strict)
       }),
       runs,
     )
   })
 
-  it('registers: what reads tell is enough, though nobody saw the order of the writes', () => {
+  it('agrees on rw-register histories with unobserved write orders', () => {
     fc.assert(
-      fc.property(hidden('rw-register'), ({ history }) => {
+      fc.property(histories('rw-register'), ({ history }) => {
         const isolation = checkIsolation(history)
-        expect(allowsLevel(isolation, 'serializable')).toBe(hasSerialOrder(history))
-        const session = hasSerialOrder(history, { mayPrecede: inSession })
-        expect(allowsLevel(isolation, 'strong-session-serializable')).toBe(session)
-        expect(allowsLevel(isolation, 'strict-serializable')).toBe(hasSerialOrder(history, { mayPrecede: inTime }))
+        expect(allowsIsolationLevel(isolation, 'serializable')).toBe(hasSerialOrder(history))
+        const session = hasSerialOrder(history, { mayPrecede: respectsSession })
+        expect(allowsIsolationLevel(isolation, 'strong-session-serializable')).toBe(session)
+        expect(allowsIsolationLevel(isolation, 'strict-serializable')).toBe(
+          hasSerialOrder(history, { mayPrecede: respectsRealTime }),
+        )
       }),
       runs,
     )
   })
 
   it.each(['list-append', 'rw-register'] as const)(
-    '%s: what every order of the versions rules out is ruled out, and no more',
+    '%s: rules out a level exactly if every version order rules it out',
     (model) => {
-      const committed = plan.map((each): Plan => ({ ...each, outcome: 'ok' }))
+      const committed = plan.map((txn): TxnPlan => ({ ...txn, outcome: 'ok' }))
       fc.assert(
-        fc.property(hidden(model, committed), ({ history, versions }) => {
+        fc.property(histories(model, committed), ({ history, versions }) => {
           fc.pre([...versions.values()].every(({ length }) => length < 5))
           const isolation = checkIsolation(history)
-          const orders = ordersOf([...versions]).filter((order) => model === 'rw-register' || fits(history, order))
-          const judged = orders.map((order) => checkIsolation(history, { versions: order }))
+          const orders = allOrders([...versions]).filter(
+            (order) => model === 'rw-register' || matchesReads(history, order),
+          )
+          const results = orders.map((order) => checkIsolation(history, { versions: order }))
           for (const level of ['consistent-view', 'snapshot-isolation', 'repeatable-read'] as const)
-            expect(allowsLevel(isolation, level)).toBe(judged.some((one) => allowsLevel(one, level)))
+            expect(allowsIsolationLevel(isolation, level)).toBe(
+              results.some((result) => allowsIsolationLevel(result, level)),
+            )
         }),
         { numRuns: 200 },
       )
@@ -90,23 +99,22 @@ describe('against every serial order', () => {
 
 type Versions = ReadonlyMap<string, readonly Value[]>
 
-/** Each key's versions in every order, with every order of the other keys'. */
-function ordersOf([first, ...others]: readonly (readonly [string, readonly Value[]])[]): readonly Versions[] {
+function allOrders([first, ...others]: readonly (readonly [string, readonly Value[]])[]): readonly Versions[] {
   if (!first) return [new Map()]
   const [key, values] = first
-  return permutations(values).flatMap((order) => ordersOf(others).map((rest) => new Map([[key, order], ...rest])))
+  return permutations(values).flatMap((order) => allOrders(others).map((rest) => new Map([[key, order], ...rest])))
 }
 
 const permutations = (values: readonly Value[]): readonly (readonly Value[])[] =>
   values.length < 2
     ? [values]
-    : values.flatMap((value, place) => permutations(values.toSpliced(place, 1)).map((rest) => [value, ...rest]))
+    : values.flatMap((value, i) => permutations(values.toSpliced(i, 1)).map((rest) => [value, ...rest]))
 
-/** Every list that was read begins the order. */
-const fits = ({ calls }: History, versions: Versions): boolean =>
+/** Returns true if every list that was read is a prefix of its key's version order. */
+const matchesReads = ({ calls }: History, versions: Versions): boolean =>
   calls.every(({ output }) =>
     (output as readonly (readonly [string, string, Value])[]).every(
       ([does, key, value]) =>
-        does !== 'read' || (value as readonly Value[]).every((one, place) => versions.get(key)?.[place] === one),
+        does !== 'read' || (value as readonly Value[]).every((element, i) => versions.get(key)?.[i] === element),
     ),
   )

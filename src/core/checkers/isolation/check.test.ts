@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest'
 import type { Value } from '../../engine/protocol.ts'
 import type { History } from '../history.ts'
-import { allowsLevel, checkIsolation } from './check.ts'
-import { historyOf, inTurn } from './testing/notation.ts'
-import type { Told } from './testing/notation.ts'
+import { allowsIsolationLevel, checkIsolation } from './check.ts'
+import { parseTxnHistory, inOneSession } from './testing/elle-notation.ts'
+import type { TxnSpec } from './testing/elle-notation.ts'
 
 const typesOf = (history: History): readonly string[] => checkIsolation(history).anomalies.map(({ type }) => type)
-const lists = (...told: readonly (string | Told)[]) => historyOf('list-append', told)
-const registers = (...told: readonly (string | Told)[]) => historyOf('rw-register', told)
-/** Rows 1 and 2 of Hermitage: x is 1 and y is 2 at first. */
-const rows = (...told: readonly (string | Told)[]) => registers('wx1wy2', ...told)
+const lists = (...txns: readonly (string | TxnSpec)[]) => parseTxnHistory('list-append', txns)
+const registers = (...txns: readonly (string | TxnSpec)[]) => parseTxnHistory('rw-register', txns)
+/** A history that starts with two rows, as in Hermitage: x = 1 and y = 2. */
+const rows = (...txns: readonly (string | TxnSpec)[]) => registers('wx1wy2', ...txns)
 
-describe('Adya, Liskov & O’Neil (ICDE 2000): the phenomena', () => {
-  it('G0: write cycles', () => {
+describe('phenomena of Adya, Liskov & O’Neil (ICDE 2000)', () => {
+  it('detects G0 (write cycle)', () => {
     const isolation = checkIsolation(lists('ax1ay1', 'ax2ay2', 'rx12ry21'))
     expect(isolation).toMatchObject({
       holds: false,
@@ -32,26 +32,26 @@ describe('Adya, Liskov & O’Neil (ICDE 2000): the phenomena', () => {
     ])
   })
 
-  it('G1a: aborted reads, of a failed transaction alone', () => {
-    const wrote = (outcome: 'ok' | 'failed' | 'unknown') => lists({ ops: 'ax1', outcome }, 'rx1')
-    expect(checkIsolation(wrote('failed')).anomalies).toMatchObject([
+  it('detects G1a (aborted read) only if the writer failed', () => {
+    const withOutcome = (outcome: 'ok' | 'failed' | 'unknown') => lists({ ops: 'ax1', outcome }, 'rx1')
+    expect(checkIsolation(withOutcome('failed')).anomalies).toMatchObject([
       { type: 'G1a', why: 'T2 read 1 in x although T1, which wrote it, was rolled back.', at: 3 },
     ])
-    expect(typesOf(wrote('ok'))).toEqual([])
-    expect(typesOf(wrote('unknown'))).toEqual([])
+    expect(typesOf(withOutcome('ok'))).toEqual([])
+    expect(typesOf(withOutcome('unknown'))).toEqual([])
     expect(typesOf(registers({ ops: 'wx1', outcome: 'failed' }, 'rx1'))).toEqual(['G1a'])
   })
 
-  it('G1b: intermediate reads', () => {
+  it('detects G1b (intermediate read)', () => {
     expect(typesOf(registers('wx1wx2', 'rx1'))).toEqual(['G1b'])
     expect(typesOf(registers('wx1wx2', 'rx2'))).toEqual([])
     expect(typesOf(registers('wx1wx2ry1', 'rx1wy1'))).toEqual(['G1b'])
     expect(typesOf(lists('ax1ax2', 'rx1'))).toEqual(['G1b', 'G-single-item'])
-    // Of a list what lies below the top was final then, or is the writer's own.
+    // In a list, only the last element can be intermediate, and a transaction may read its own appends.
     expect(typesOf(lists('ax1ax2', 'rx12', 'ax3rx123ax4', 'rx1234'))).toEqual([])
   })
 
-  it('G1c: circular information flow', () => {
+  it('detects G1c (circular information flow)', () => {
     expect(checkIsolation(lists('ax1ry1', 'ay1rx1')).anomalies).toMatchObject([
       { type: 'G1c', called: 'circular information flow', cycle: [{ kind: 'wr' }, { kind: 'wr' }] },
     ])
@@ -59,34 +59,34 @@ describe('Adya, Liskov & O’Neil (ICDE 2000): the phenomena', () => {
     expect(typesOf(registers('wx1ry1', 'wy1rx1'))).toEqual(['G1c'])
   })
 
-  it('H_serial of section 4.4.2: the edges T1 → T2, T3; T2 → T3; T3 → T4 make no cycle', () => {
+  it('accepts the acyclic history H_serial of §4.4.2', () => {
     expect(typesOf(lists('az1ax1ay1', 'rx1ay2', 'ry12az3', 'rz13'))).toEqual([])
   })
 })
 
-describe('Hermitage, in registers', () => {
-  it('read skew: G-single-item, forbidden by snapshots', () => {
+describe('Hermitage cases on registers', () => {
+  it('reports read skew as G-single-item, which snapshot isolation forbids', () => {
     const history = rows('rx1ry4', 'rx1wx3ry2wy4')
     const isolation = checkIsolation(history)
     expect(isolation.anomalies).toMatchObject([{ type: 'G-single-item', called: 'read skew' }])
     expect(isolation.rulesOut).toEqual(['consistent-view', 'repeatable-read'])
-    expect(allowsLevel(isolation, 'read-committed')).toBe(true)
-    expect(allowsLevel(isolation, 'snapshot-isolation')).toBe(false)
+    expect(allowsIsolationLevel(isolation, 'read-committed')).toBe(true)
+    expect(allowsIsolationLevel(isolation, 'snapshot-isolation')).toBe(false)
     expect(isolation.why).toBe(
       "Read skew: T2 read y as 4, with T3's write; yet T2 read x as 1, without T3's write of 3: no order explains both. Ruled out: consistent-view, repeatable-read and everything stronger.",
     )
   })
 
-  it('write skew: G2-item, which snapshots allow', () => {
+  it('reports write skew as G2-item, which snapshot isolation allows', () => {
     const isolation = checkIsolation(rows('rx1ry2wx3', 'rx1ry2wy4'))
     expect(isolation.anomalies).toMatchObject([
       { type: 'G2-item', called: 'write skew', cycle: [{ kind: 'rw' }, { kind: 'rw' }] },
     ])
-    expect(allowsLevel(isolation, 'snapshot-isolation')).toBe(true)
-    expect(allowsLevel(isolation, 'serializable')).toBe(false)
+    expect(allowsIsolationLevel(isolation, 'snapshot-isolation')).toBe(true)
+    expect(allowsIsolationLevel(isolation, 'serializable')).toBe(false)
   })
 
-  it('lost update', () => {
+  it('detects a lost update', () => {
     const isolation = checkIsolation(rows('rx1wx3', 'rx1wx4'))
     expect(isolation.anomalies).toMatchObject([
       {
@@ -97,43 +97,43 @@ describe('Hermitage, in registers', () => {
       },
       { type: 'G2-item', called: 'lost update' },
     ])
-    expect(allowsLevel(isolation, 'cursor-stability')).toBe(false)
-    expect(allowsLevel(isolation, 'read-committed')).toBe(true)
+    expect(allowsIsolationLevel(isolation, 'cursor-stability')).toBe(false)
+    expect(allowsIsolationLevel(isolation, 'read-committed')).toBe(true)
   })
 
-  it('no update is lost where one came first, or failed, or where nobody knows', () => {
+  it('reports no lost update if the updates are serial, or one aborted or is indeterminate', () => {
     expect(typesOf(rows('rx1wx3', 'rx3wx4'))).toEqual([])
     expect(typesOf(rows('rx1wx3', { ops: 'rx1wx4', outcome: 'failed' }))).toEqual([])
     expect(typesOf(rows('rx1wx3', { ops: 'rx1wx4', outcome: 'unknown' }))).toEqual([])
-    // The second read was of its own write.
+    // T1 read its own append.
     expect(typesOf(lists('ax1rx1', 'rx1ax2'))).toEqual([])
   })
 
-  it('a non-repeatable read is read skew in one row', () => {
+  it('reports a non-repeatable read as internal and G-single-item', () => {
     const isolation = checkIsolation(rows('rx1rx3', 'rx1wx3'))
     expect(isolation.anomalies).toMatchObject([
       { type: 'internal', called: 'non-repeatable read' },
       { type: 'G-single-item' },
     ])
-    expect(allowsLevel(isolation, 'read-committed')).toBe(true)
-    expect(allowsLevel(isolation, 'repeatable-read')).toBe(false)
+    expect(allowsIsolationLevel(isolation, 'read-committed')).toBe(true)
+    expect(allowsIsolationLevel(isolation, 'repeatable-read')).toBe(false)
   })
 
-  it('a value that comes back: who sees it may have seen it at first or then', () => {
-    const given = new Map<string, Value>([['x', 8]])
+  it('accepts histories in which the initial value is written again', () => {
+    const initialValues = new Map<string, Value>([['x', 8]])
     const versions = new Map<string, readonly Value[]>([
       ['x', [9, 8]],
       ['y', [1]],
     ])
     const history = registers('rx8wx9', 'rx9wx8wy1', 'ry1rx8')
-    expect(checkIsolation(history, { given }).holds).toBe(true)
-    expect(checkIsolation(history, { given, versions }).holds).toBe(true)
-    expect(checkIsolation(registers('rx8', { ops: 'wx8', outcome: 'failed' }), { given }).holds).toBe(true)
-    expect(checkIsolation(registers('wx8wx9', 'rx8'), { given }).holds).toBe(true)
-    expect(checkIsolation(registers('rx8wx9', 'rx9wx8', 'rx8wx7'), { given }).holds).toBe(true)
+    expect(checkIsolation(history, { initialValues }).holds).toBe(true)
+    expect(checkIsolation(history, { initialValues, versions }).holds).toBe(true)
+    expect(checkIsolation(registers('rx8', { ops: 'wx8', outcome: 'failed' }), { initialValues }).holds).toBe(true)
+    expect(checkIsolation(registers('wx8wx9', 'rx8'), { initialValues }).holds).toBe(true)
+    expect(checkIsolation(registers('rx8wx9', 'rx9wx8', 'rx8wx7'), { initialValues }).holds).toBe(true)
   })
 
-  it('I4 with equal values: two who read 10 and write 11 lose an update, and who wrote which 11 cannot be told', () => {
+  it('I4 with duplicate values: detects a lost update, but is inconclusive without one', () => {
     const history = registers('wx8', 'rx8wx9', 'rx8wx9')
     expect(typesOf(history)).toEqual(['lost-update'])
     expect(checkIsolation(registers('wx9ry1', 'wx9', 'rx9wy1'))).toMatchObject({
@@ -144,21 +144,21 @@ describe('Hermitage, in registers', () => {
   })
 })
 
-describe('Elle (Kingsbury & Alvaro, VLDB 2020)', () => {
-  it('long fork: anti-dependencies that are not adjacent', () => {
+describe('anomalies of Elle (Kingsbury & Alvaro, VLDB 2020)', () => {
+  it('reports a long fork as G-nonadjacent-item', () => {
     const isolation = checkIsolation(lists('ax1', 'rx1ry', 'ay1', 'ry1rx'))
     expect(isolation.anomalies).toMatchObject([{ type: 'G-nonadjacent-item', called: 'long fork' }])
     expect(isolation.rulesOut).toEqual(['snapshot-isolation', 'repeatable-read'])
-    expect(allowsLevel(isolation, 'parallel-snapshot-isolation')).toBe(true)
+    expect(allowsIsolationLevel(isolation, 'parallel-snapshot-isolation')).toBe(true)
   })
 
-  it('what nobody has seen yet was appended last', () => {
+  it('orders unobserved appends after the longest read', () => {
     expect(typesOf(lists('ax0', 'rx0ax1', 'rx0ax2'))).toEqual(['lost-update', 'G2-item'])
     expect(typesOf(lists('ry1ax1', 'ay1ax2', 'rx1'))).toEqual(['G1c', 'G-single-item'])
     expect(typesOf(lists('ax1', 'ax2', 'rx'))).toEqual([])
   })
 
-  it('internal: own steps are forgotten, or others’ are seen among them', () => {
+  it('detects internal anomalies: reads that contradict their own transaction', () => {
     expect(typesOf(lists('ry56ax3rx123ax4rx1234'))).toEqual([])
     expect(typesOf(lists('rx12ax3rx12'))).toEqual(['internal'])
     expect(typesOf(lists('rx12ax3rx023'))).toEqual(['internal'])
@@ -171,37 +171,37 @@ describe('Elle (Kingsbury & Alvaro, VLDB 2020)', () => {
     expect(typesOf(registers('rx1wx2rx1'))).toEqual(['internal'])
   })
 
-  it('a cycle that only a contradictory read shows is told with it', () => {
+  it('merges a cycle into the internal anomaly that is its only evidence', () => {
     const { anomalies, rulesOut } = checkIsolation(lists('ax1ax2ax4', 'ax3rx1234'))
     expect(anomalies).toMatchObject([{ type: 'internal', cycleType: 'G0', cycle: [{}, {}] }])
     expect(rulesOut).toEqual(['read-uncommitted'])
   })
 
-  it('future reads', () => {
+  it('detects future reads', () => {
     expect(typesOf(lists('rx012ax1'))).toEqual(['future-read'])
     expect(typesOf(lists('ax1rx01ax0ax3'))).toEqual(['future-read'])
-    expect(typesOf(historyOf('rw-register', ['rx1wx1'], { value: null }))).toEqual(['future-read'])
-    expect(typesOf(historyOf('rw-register', ['rx1wx1'], { value: 1 }))).toEqual([])
+    expect(typesOf(parseTxnHistory('rw-register', ['rx1wx1'], { value: null }))).toEqual(['future-read'])
+    expect(typesOf(parseTxnHistory('rw-register', ['rx1wx1'], { value: 1 }))).toEqual([])
   })
 
-  it('incompatible orders, once for a list', () => {
+  it('reports an incompatible order once per list', () => {
     const { anomalies } = checkIsolation(lists('ax1', 'ax2', 'ax3', 'rx13', 'rx123', 'rx132'))
     expect(anomalies.filter(({ type }) => type === 'incompatible-order')).toMatchObject([
       { transactions: ['T4', 'T5'], key: 'x' },
     ])
     expect(typesOf(lists('ax1', 'ax2', 'ax3', 'rx1', 'rx123'))).toEqual([])
-    // T3's append was seen, but nobody can say before or after which others.
+    // T3's append was observed, but its position in the version order is unknown.
     expect(typesOf(lists('ax1', 'ax2', 'ax3ay1', 'ax4', 'rx13', 'rx124ry1'))).toEqual(['incompatible-order'])
   })
 
-  it('dirty update: on top of what was rolled back, whatever lies between', () => {
+  it('detects a dirty update, even with an indeterminate append in between', () => {
     const failed = { ops: 'ax1', outcome: 'failed' } as const
     expect(typesOf(lists(failed, { ops: 'ax2', outcome: 'unknown' }, 'ax3', 'rx123'))).toEqual(['G1a', 'dirty-update'])
     expect(typesOf(lists(failed, { ops: 'ax2', outcome: 'unknown' }, 'rx12'))).toEqual(['G1a'])
     expect(typesOf(registers({ ops: 'wx1', outcome: 'failed' }, 'rx1wx2'))).toEqual(['G1a', 'dirty-update'])
   })
 
-  it('duplicate elements', () => {
+  it('detects duplicate elements', () => {
     expect(checkIsolation(lists('ax1', 'ax2', 'rx121'))).toMatchObject({
       anomalies: [{ type: 'duplicate-elements', why: expect.stringContaining('[1, 2, 1]') as string }],
       rulesOut: ['read-uncommitted'],
@@ -209,77 +209,77 @@ describe('Elle (Kingsbury & Alvaro, VLDB 2020)', () => {
     expect(typesOf(lists('ax1', 'ax2', 'ax3', 'rx133', 'rx12'))).toContain('duplicate-elements')
   })
 
-  it('registers: writes follow reads; the initial state comes first', () => {
+  it('orders register versions by writes-follow-reads, with the initial state first', () => {
     expect(typesOf(registers('ry1wx1wy2', 'rx1ry1'))).toEqual(['G-single-item'])
     expect(typesOf(registers('rx_ry1', 'wy1wx2'))).toEqual(['G-single-item'])
     expect(typesOf(registers('wx1ry1wy2', 'rx1wx2wy1'))).toEqual(['G0'])
-    // Two blind writes: nobody can say which was first.
+    // The order of two blind writes is unknown.
     expect(typesOf(registers('wx1wy2', 'wx2wy1', 'rx2', 'ry2'))).toEqual([])
   })
 
-  it('versions in a cycle have no order, and are no reason to give up', () => {
+  it('reports cyclic versions and still finds other anomalies', () => {
     expect(typesOf(registers('rx1wx2', 'rx2wx1'))).toEqual(['cyclic-versions', 'G1c'])
   })
 
-  it('a value from nowhere, which Elle misses', () => {
-    const garbage = historyOf('rw-register', ['wx1', 'rx2'], { value: null })
+  it('detects a garbage read, which Elle misses', () => {
+    const garbage = parseTxnHistory('rw-register', ['wx1', 'rx2'], { value: null })
     expect(typesOf(garbage)).toEqual(['unwritten-read'])
-    expect(typesOf(historyOf('list-append', ['ax1', 'rx12'], 'any'))).toEqual(['unwritten-read'])
-    expect(typesOf(historyOf('list-append', ['ax2', 'rx12'], { value: [1] }))).toEqual([])
+    expect(typesOf(parseTxnHistory('list-append', ['ax1', 'rx12'], 'any'))).toEqual(['unwritten-read'])
+    expect(typesOf(parseTxnHistory('list-append', ['ax2', 'rx12'], { value: [1] }))).toEqual([])
   })
 
-  it('where nobody says what there was at first, the first read that can tell does', () => {
+  it('infers an unknown initial value from the earliest read', () => {
     expect(typesOf(registers('rx1', 'rx1wx2'))).toEqual([])
     expect(typesOf(registers('rx1', 'rx3'))).toEqual(['unwritten-read'])
     expect(typesOf(registers('rx', 'rx3'))).toEqual(['unwritten-read'])
-    expect(typesOf(registers(...inTurn('wx1', 'rx2')))).toContain('unwritten-read')
+    expect(typesOf(registers(...inOneSession('wx1', 'rx2')))).toContain('unwritten-read')
     expect(typesOf(lists('ax2', 'rx12', 'rx1'))).toEqual([])
     expect(typesOf(lists('rx', 'rx1'))).toEqual(['unwritten-read'])
   })
 })
 
-describe('sessions and real time', () => {
-  const stale = (process: string): Told => ({ ops: 'rx1', process, start: 4, end: 5 })
-  const writes: readonly Told[] = [
+describe('session and real-time order', () => {
+  const stale = (process: string): TxnSpec => ({ ops: 'rx1', process, start: 4, end: 5 })
+  const writes: readonly TxnSpec[] = [
     { ops: 'ax1', process: 'p1', start: 0, end: 1 },
     { ops: 'ax2', process: 'p2', start: 2, end: 3 },
   ]
-  const last: Told = { ops: 'rx12', process: 'p4', start: 6, end: 7 }
+  const last: TxnSpec = { ops: 'rx12', process: 'p4', start: 6, end: 7 }
 
-  it('a session that misses its own write: strong session snapshot isolation', () => {
+  it('a missed write of the same session violates strong session snapshot isolation', () => {
     const isolation = checkIsolation(lists(...writes, stale('p2'), last))
     expect(isolation).toMatchObject({
       anomalies: [{ type: 'G-single-item-process', called: 'stale read', at: 7 }],
       rulesOut: ['strong-session-snapshot-isolation'],
     })
-    expect(allowsLevel(isolation, 'serializable')).toBe(true)
+    expect(allowsIsolationLevel(isolation, 'serializable')).toBe(true)
   })
 
-  it('another’s finished write: only strong snapshot isolation', () => {
+  it('a missed write of another session violates only strong snapshot isolation', () => {
     const isolation = checkIsolation(lists(...writes, stale('p3'), last))
     expect(isolation).toMatchObject({
       anomalies: [{ type: 'G-single-item-realtime', cycle: [{ kind: 'realtime' }, { kind: 'rw', key: 'x' }] }],
       rulesOut: ['strong-snapshot-isolation'],
     })
-    expect(allowsLevel(isolation, 'strong-session-serializable')).toBe(true)
+    expect(allowsIsolationLevel(isolation, 'strong-session-serializable')).toBe(true)
   })
 
-  it('a stale read of a register whose writers read nothing', () => {
+  it('detects a stale read of a register with blind writes', () => {
     const [first, second] = [
       { ...writes[0], ops: 'wx1' },
       { ...writes[1], ops: 'wx2' },
-    ] as [Told, Told]
+    ] as [TxnSpec, TxnSpec]
     expect(typesOf(registers(first, second, stale('p3')))).toEqual(['G-single-item-realtime'])
     expect(typesOf(registers(first, { ...second, process: 'p1' }, stale('p1')))).toEqual(['G-single-item-process'])
     expect(typesOf(registers(first, { ...second, start: 0.5 }, stale('p3')))).toEqual([])
   })
 
-  it('an unknown outcome ends no session and never comes to pass in time', () => {
-    const [first, second] = writes as [Told, Told]
+  it('adds no session or real-time edge from an indeterminate transaction', () => {
+    const [first, second] = writes as [TxnSpec, TxnSpec]
     expect(typesOf(lists(first, { ...second, outcome: 'unknown' }, stale('p2'), last))).toEqual([])
   })
 
-  it('G1c-process: information that flows against the session (elle issue 21)', () => {
+  it('detects G1c-process: information flow against session order (Elle issue 21)', () => {
     const history = lists(
       { ops: 'rx1ay1', process: 'p1', start: 0, end: 1 },
       { ops: 'ry1', process: 'p2', start: 2, end: 3 },
@@ -291,25 +291,25 @@ describe('sessions and real time', () => {
     })
   })
 
-  it('are not told where they rule out nothing new', () => {
-    expect(typesOf(lists(...inTurn('ax1', 'rx1ry', 'ay1', 'ry1rx')))).toEqual(['G-nonadjacent-item'])
-    expect(typesOf(lists(...inTurn('rxay1', 'ryax1')))).toEqual(['G2-item', 'G-single-item-process'])
+  it('omits process and real-time cycles that rule out no further level', () => {
+    expect(typesOf(lists(...inOneSession('ax1', 'rx1ry', 'ay1', 'ry1rx')))).toEqual(['G-nonadjacent-item'])
+    expect(typesOf(lists(...inOneSession('rxay1', 'ryax1')))).toEqual(['G2-item', 'G-single-item-process'])
   })
 })
 
-describe('where the versions are known', () => {
-  const versions = (of: Readonly<Record<string, readonly Value[]>>) => ({
-    versions: new Map(Object.entries(of)),
+describe('known version orders', () => {
+  const versions = (orders: Readonly<Record<string, readonly Value[]>>) => ({
+    versions: new Map(Object.entries(orders)),
   })
 
-  it('blind writes have an order too', () => {
+  it('detects G0 between blind writes', () => {
     const history = registers('wx1wy2', 'wx2wy1')
     expect(checkIsolation(history).holds).toBe(true)
     expect(checkIsolation(history, versions({ x: [1, 2], y: [1, 2] })).anomalies).toMatchObject([{ type: 'G0' }])
     expect(checkIsolation(history, versions({ x: [1, 2], y: [2, 1] })).holds).toBe(true)
   })
 
-  it('an unknown transaction whose write is among them took effect', () => {
+  it('treats an indeterminate transaction as committed if its write is a version', () => {
     const history = registers({ ops: 'wx1wy1', outcome: 'unknown' }, 'rx_ry_wy2')
     expect(checkIsolation(history, versions({ x: [1], y: [1, 2] })).anomalies).toMatchObject([
       { type: 'G-single-item' },
@@ -318,8 +318,8 @@ describe('where the versions are known', () => {
   })
 })
 
-describe('the judgement', () => {
-  it('says so where nothing is wrong', () => {
+describe('checkIsolation result', () => {
+  it('reports that no anomaly was found', () => {
     expect(checkIsolation(lists('ax1', 'rx1'))).toEqual({
       holds: true,
       why: 'No anomaly: 2 transactions in an order that fits strict serializability, as far as the reads can tell.',
@@ -331,7 +331,7 @@ describe('the judgement', () => {
     )
   })
 
-  it('tells the worst first', () => {
+  it('lists the most severe anomaly first', () => {
     const { anomalies, why } = checkIsolation(
       lists('rxay1', 'ryax1', { ops: 'az1', outcome: 'failed' }, 'rz1', 'av1au1', 'av2au2', 'rv12ru21'),
     )
@@ -339,9 +339,9 @@ describe('the judgement', () => {
     expect(why).toMatch(/^Dirty write: /)
   })
 
-  it('of a long cycle tells the beginning', () => {
+  it('abbreviates the explanation of a long cycle', () => {
     const keys = 'abcdefghij'.split('')
-    const ring = keys.map((key, place) => `r${key}_a${keys[(place + 1) % keys.length]}1`)
+    const ring = keys.map((key, i) => `r${key}_a${keys[(i + 1) % keys.length]}1`)
     const { anomalies } = checkIsolation(lists(...ring))
     expect(anomalies).toMatchObject([
       { type: 'G2-item', why: expect.stringContaining('and so on, 5 more times; yet ') as string },
@@ -349,14 +349,14 @@ describe('the judgement', () => {
     expect(anomalies[0]?.cycle).toHaveLength(10)
   })
 
-  it('tells how far it is', () => {
-    const shares: number[] = []
-    checkIsolation(lists('rxay1', 'ryax1'), { onProgress: (share) => shares.push(share) })
-    expect(shares.length).toBeGreaterThan(0)
-    expect(shares.every((share) => share > 0 && share <= 1)).toBe(true)
+  it('reports progress', () => {
+    const fractions: number[] = []
+    checkIsolation(lists('rxay1', 'ryax1'), { onProgress: (fraction) => fractions.push(fraction) })
+    expect(fractions.length).toBeGreaterThan(0)
+    expect(fractions.every((fraction) => fraction > 0 && fraction <= 1)).toBe(true)
   })
 
-  it('refuses what it cannot read', () => {
+  it('throws on an unsupported model or a malformed transaction', () => {
     const history = lists('ax1')
     const withSteps = (input: Value): History => ({
       ...history,

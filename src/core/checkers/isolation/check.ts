@@ -1,59 +1,62 @@
 import type { Value } from '../../engine/protocol.ts'
 import type { History } from '../history.ts'
-import { bySeverity, forbidden } from './anomalies.ts'
+import { sortBySeverity, getViolatedLevels } from './anomalies.ts'
 import type { Anomaly } from './anomalies.ts'
-import { describeRewrittenInitial, hasSerialOrder, missingInitialElements } from './initial-values.ts'
-import { cycleAnomalies } from './cycle-anomalies.ts'
-import { dependenciesOf } from './dependencies.ts'
-import type { Versions } from './dependencies.ts'
-import { isRuledOut, weakest } from './levels.ts'
-import type { Level } from './levels.ts'
-import { orderAnomalies } from './order-anomalies.ts'
-import { readAnomalies } from './read-anomalies.ts'
-import type { Isolation } from './result.ts'
-import { allowForRollbacks } from './rollbacks.ts'
-import { surveyOf } from './survey.ts'
-import type { Survey } from './survey.ts'
-import { unorderedIn } from './unordered.ts'
-import { counted } from '../strings.ts'
-import { listed } from './strings.ts'
+import { describeRewrittenInitial, isStrictlySerializable, findMissingInitialElements } from './initial-values.ts'
+import { findCycleAnomalies } from './cycle-anomalies.ts'
+import { buildDependencyGraph } from './build-graph.ts'
+import type { VersionOrders } from './build-graph.ts'
+import { isLevelRuledOut, getWeakestLevels } from './levels.ts'
+import type { IsolationLevel } from './levels.ts'
+import { findOrderAnomalies } from './order-anomalies.ts'
+import { findReadAnomalies } from './read-anomalies.ts'
+import type { IsolationResult } from './result.ts'
+import { findAnomaliesWithRollbacks } from './rollbacks.ts'
+import { analyzeHistory } from './history-analysis.ts'
+import type { HistoryAnalysis } from './history-analysis.ts'
+import { findUnorderedVersions } from './unordered-versions.ts'
+import { countWithNoun } from '../strings.ts'
+import { formatShortList } from './strings.ts'
 
-export interface Options {
-  /** The true order of the versions, where a simulator knows it: then nothing is inferred. */
-  readonly versions?: Versions
-  /** What each key held at first, where a simulator knows it; the others held nothing. */
-  readonly given?: ReadonlyMap<string, Value>
-  /** The history's initial value is a guess: prefer the one that rules out least, and say how the result depends on it. */
+export interface IsolationOptions {
+  /** The true version order of each key, if a simulator provides it. Replaces inference from reads. */
+  readonly versions?: VersionOrders
+  /** The initial value of each key, if a simulator provides it. Other keys start empty. */
+  readonly initialValues?: ReadonlyMap<string, Value>
+  /** True if the initial value is a guess. The checker then picks the value that rules out the fewest levels. */
   readonly isInitialAssumed?: boolean
-  /** Returns further sentences for the result. Only files need them, so pages that check runs do not load that code. */
-  readonly describeAssumptions?: (anomalies: readonly Anomaly[], survey: Survey) => readonly string[]
-  /** Told the share that is done, from 0 to 1. */
-  readonly onProgress?: (share: number) => void
+  /** Returns extra sentences for the result. Injected so that only pages that check files load that code. */
+  readonly describeAssumptions?: (anomalies: readonly Anomaly[], analysis: HistoryAnalysis) => readonly string[]
+  readonly onProgress?: (fraction: number) => void
 }
 
 /**
- * Judges a list-append or rw-register history as Elle does (Kingsbury & Alvaro, VLDB 2020): from what the transactions read, the
- * order of each key's versions; from that, who depended on whom; and of the cycles in that the anomalies of Adya (1999).
- * Throws an error in words for a history that is none of these.
+ * Checks the isolation of a list-append or rw-register history like Elle (Kingsbury & Alvaro, VLDB 2020): infers
+ * version orders from reads, builds the dependency graph, and reports the anomalies of Adya (1999). Throws a
+ * user-facing error for any other history.
  */
-export function checkIsolation(history: History, options: Options = {}): Isolation {
-  const { versions, given, isInitialAssumed = false, onProgress } = options
-  const survey = surveyOf(history, given, isInitialAssumed)
-  const ambiguity = describeRewrittenInitial(survey, versions)
+export function checkIsolation(history: History, options: IsolationOptions = {}): IsolationResult {
+  const { versions, initialValues, isInitialAssumed = false, onProgress } = options
+  const analysis = analyzeHistory(history, initialValues, isInitialAssumed)
+  const ambiguity = describeRewrittenInitial(analysis, versions)
   // The order of a list is inferred from its elements, which must be unique.
-  if (ambiguity && survey.isLists) return { holds: null, why: ambiguity, anomalies: [], rulesOut: [] }
-  const findAnomalies = (each: History): readonly Anomaly[] => {
-    const own = each === history ? survey : surveyOf(each, given, isInitialAssumed)
-    const { graph, anomalies: cyclic } = dependenciesOf(own, versions)
-    const others = [...readAnomalies(own), ...orderAnomalies(own), ...cyclic]
-    if (history.initial !== 'any') others.push(...missingInitialElements(own))
-    return cycleAnomalies(graph, own, unorderedIn(own, versions), others, (share) => onProgress?.(share))
+  if (ambiguity && analysis.isListAppend) return { holds: null, why: ambiguity, anomalies: [], rulesOut: [] }
+  const findAnomalies = (variant: History): readonly Anomaly[] => {
+    const current = variant === history ? analysis : analyzeHistory(variant, initialValues, isInitialAssumed)
+    const { graph, anomalies: cyclic } = buildDependencyGraph(current, versions)
+    const others = [...findReadAnomalies(current), ...findOrderAnomalies(current), ...cyclic]
+    if (history.initial !== 'any') others.push(...findMissingInitialElements(current))
+    return findCycleAnomalies(graph, current, findUnorderedVersions(current, versions), others, (fraction) =>
+      onProgress?.(fraction),
+    )
   }
   // A known version order shows which transactions committed.
-  const anomalies = bySeverity(versions ? findAnomalies(history) : allowForRollbacks(history, findAnomalies))
-  const rulesOut = weakest(forbidden(anomalies))
-  const unclear = survey.writers.unclear()
-  if (ambiguity && anomalies.length === 0 && !hasSerialOrder(history, survey))
+  const anomalies = sortBySeverity(
+    versions ? findAnomalies(history) : findAnomaliesWithRollbacks(history, findAnomalies),
+  )
+  const rulesOut = getWeakestLevels(getViolatedLevels(anomalies))
+  const ambiguousKeys = analysis.writes.ambiguousKeys()
+  if (ambiguity && anomalies.length === 0 && !isStrictlySerializable(history, analysis))
     return {
       holds: null,
       why: `No anomaly was identified, but no strictly serializable order was found either. ${ambiguity}`,
@@ -61,44 +64,44 @@ export function checkIsolation(history: History, options: Options = {}): Isolati
       rulesOut,
     }
   // One anomaly rules out some levels. The weaker levels hold only if every read could be attributed to a write.
-  const whyIncomplete = ambiguity ?? describeAmbiguousRead(survey)
-  const assumptions = options.describeAssumptions?.(anomalies, survey) ?? []
+  const whyIncomplete = ambiguity ?? describeAmbiguousRead(analysis)
+  const assumptions = options.describeAssumptions?.(anomalies, analysis) ?? []
   return {
-    holds: anomalies.length > 0 ? false : unclear.length > 0 ? null : true,
-    why: [whyOf(anomalies, rulesOut, unclear, survey), ...assumptions].join(' '),
+    holds: anomalies.length > 0 ? false : ambiguousKeys.length > 0 ? null : true,
+    why: [describeResult(anomalies, rulesOut, ambiguousKeys, analysis), ...assumptions].join(' '),
     anomalies,
     rulesOut,
     ...(versions && whyIncomplete && anomalies.length > 0 && { whyIncomplete }),
   }
 }
 
-/** Does the history allow this level, as far as its reads can tell? */
-export const allowsLevel = ({ rulesOut }: Isolation, level: Level): boolean => !isRuledOut(level, rulesOut)
+export const allowsIsolationLevel = ({ rulesOut }: IsolationResult, level: IsolationLevel): boolean =>
+  !isLevelRuledOut(level, rulesOut)
 
-function whyOf(
+function describeResult(
   anomalies: readonly Anomaly[],
-  rulesOut: readonly Level[],
-  unclear: readonly string[],
-  { txns }: Survey,
+  rulesOut: readonly IsolationLevel[],
+  ambiguousKeys: readonly string[],
+  { txns }: HistoryAnalysis,
 ): string {
   const worst = anomalies[0]
   if (worst) {
     const name = worst.called ?? (worst.type.startsWith('G') ? worst.type : worst.type.replaceAll('-', ' '))
-    const stronger = listed([...rulesOut, 'everything stronger'])
-    return `${capital(name)}: ${worst.why} Ruled out: ${stronger}.`
+    const stronger = formatShortList([...rulesOut, 'everything stronger'])
+    return `${capitalize(name)}: ${worst.why} Ruled out: ${stronger}.`
   }
-  if (unclear.length > 0) {
-    return `No anomaly was found, but some value was written to ${listed(unclear)} more than once: which of the writes a read saw cannot be told.`
+  if (ambiguousKeys.length > 0) {
+    return `No anomaly was found, but some value was written to ${formatShortList(ambiguousKeys)} more than once: which of the writes a read saw cannot be told.`
   }
   const count = txns.filter(({ outcome }) => outcome === 'ok').length
   return count === 0
     ? 'No anomaly: no transaction is known to have committed.'
-    : `No anomaly: ${counted(count, 'transaction')} in an order that fits strict serializability, as far as the reads can tell.`
+    : `No anomaly: ${countWithNoun(count, 'transaction')} in an order that fits strict serializability, as far as the reads can tell.`
 }
 
-function describeAmbiguousRead({ sightings, writers }: Survey): string | undefined {
-  const read = sightings.find(({ key, value }) => writers.all(key, value).length > 1)
+function describeAmbiguousRead({ observed, writes }: HistoryAnalysis): string | undefined {
+  const read = observed.find(({ key, value }) => writes.findAll(key, value).length > 1)
   return read && `A value of ${read.key} was written more than once, so it is unknown which write a read saw.`
 }
 
-const capital = (text: string): string => `${text.slice(0, 1).toUpperCase()}${text.slice(1)}`
+const capitalize = (text: string): string => `${text.slice(0, 1).toUpperCase()}${text.slice(1)}`

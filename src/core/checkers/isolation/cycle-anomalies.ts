@@ -1,82 +1,88 @@
-import type { Anomaly, CycleName, CycleType, Suffix } from './anomalies.ts'
-import { families, forbidden, forbiddenBy } from './anomalies.ts'
-import { cycleAnomaly } from './cycle-story.ts'
-import type { Arc } from './cycles.ts'
-import { cycleIn, eitherOrder } from './either-order.ts'
-import { Cutter, kinds } from './graph.ts'
-import type { Graph } from './graph.ts'
-import { isRuledOut } from './levels.ts'
-import { extra, firstCycle } from './patterns.ts'
-import type { Txn } from './steps.ts'
-import type { Survey } from './survey.ts'
-import type { Version } from './unordered.ts'
-import { stronglyConnectedComponents } from './walks.ts'
+import type { Anomaly, CycleName, CycleType, CycleSuffix } from './anomalies.ts'
+import { cycleFamilies, getViolatedLevels, levelsForbidding } from './anomalies.ts'
+import { createCycleAnomaly } from './describe-cycle.ts'
+import type { CycleEdge } from './shortest-cycle.ts'
+import { findCycleAtLeastAsSevere, findUnavoidableCycle } from './unavoidable-cycles.ts'
+import { SubgraphExtractor, edgeKinds } from './graph.ts'
+import type { DependencyGraph } from './graph.ts'
+import { isLevelRuledOut } from './levels.ts'
+import { edgeKindsBySuffix, findFirstCycle } from './cycle-patterns.ts'
+import type { Txn } from './transactions.ts'
+import type { HistoryAnalysis } from './history-analysis.ts'
+import type { UnorderedVersion } from './unordered-versions.ts'
+import { stronglyConnectedComponents } from './traversal.ts'
 
-const suffixes: readonly Suffix[] = ['', '-process', '-realtime']
+const suffixes: readonly CycleSuffix[] = ['', '-process', '-realtime']
 
 /**
- * The shortest cycle of each sort in each knot of the graph, of a family only the worst: it implies the others. One with a suffix is
- * told only where it rules out a level that nothing else rules out; so no such cycle can do without the sessions, or the times.
+ * Returns `others` plus, for each strongly connected component and cycle family, the shortest cycle of the most severe
+ * type. A `-process` or `-realtime` cycle is reported only if it rules out a further level, so it always depends on
+ * session or real-time edges.
  */
-export function cycleAnomalies(
-  graph: Graph,
-  survey: Survey,
-  unordered: readonly (readonly Version[])[],
+export function findCycleAnomalies(
+  graph: DependencyGraph,
+  analysis: HistoryAnalysis,
+  unordered: readonly (readonly UnorderedVersion[])[],
   others: readonly Anomaly[],
-  onProgress: (share: number) => void,
+  onProgress: (fraction: number) => void,
 ): readonly Anomaly[] {
-  const cutter = new Cutter(graph)
+  const extractor = new SubgraphExtractor(graph)
   const found = [...others]
-  const strict = new Map<CycleName, boolean>()
-  /** An order of all writes that time allows, too, is one wherever time does not count. */
-  const hasOrder = (name: CycleName): boolean => {
-    const sort = { name, suffix: '-realtime' } as const
-    const known = strict.get(name) ?? (!cycleIn(graph, sort) && !eitherOrder(graph, survey, unordered, sort))
-    strict.set(name, known)
-    return known
+  const cache = new Map<CycleName, boolean>()
+  /** A version order that is valid with real-time edges is also valid without them. */
+  const hasRealtimeOrder = (name: CycleName): boolean => {
+    const spec = { name, suffix: '-realtime' } as const
+    const result =
+      cache.get(name) ??
+      (!findCycleAtLeastAsSevere(graph, spec) && !findUnavoidableCycle(graph, analysis, unordered, spec))
+    cache.set(name, result)
+    return result
   }
   for (const [stage, suffix] of suffixes.entries()) {
     const isNew = (name: CycleName): boolean => {
-      const ruledOut = forbidden(found)
-      return !forbiddenBy[`${name}${suffix}`].every((level) => isRuledOut(level, ruledOut))
+      const ruledOut = getViolatedLevels(found)
+      return !levelsForbidding[`${name}${suffix}`].every((level) => isLevelRuledOut(level, ruledOut))
     }
-    const wanted = families.map((family) => family.filter((name) => suffix === '' || isNew(name)))
+    const wanted = cycleFamilies.map((family) => family.filter((name) => suffix === '' || isNew(name)))
     if (wanted.flat().length === 0) continue
-    const { order, rw } = extra[suffix]
-    const tangled = stronglyConnectedComponents(graph, kinds.ww | kinds.wr | rw | kinds.rwByPredicate | order)
-    for (const [place, nodes] of tangled.entries()) {
-      const part = cutter.part(nodes)
+    const { order, rw } = edgeKindsBySuffix[suffix]
+    const components = stronglyConnectedComponents(
+      graph,
+      edgeKinds.ww | edgeKinds.wr | rw | edgeKinds.rwPredicate | order,
+    )
+    for (const [i, nodes] of components.entries()) {
+      const subgraph = extractor.extract(nodes)
       for (const family of wanted) {
-        const cycle = firstCycle(part, family, suffix)
-        if (cycle) tell(cycle.type, cycle.arcs, survey, found)
+        const cycle = findFirstCycle(subgraph, family, suffix)
+        if (cycle) reportCycle(cycle.type, cycle.edges, analysis, found)
       }
-      onProgress((stage + (place + 1) / tangled.length) / suffixes.length)
+      onProgress((stage + (i + 1) / components.length) / suffixes.length)
     }
-    for (const name of families[1]) {
-      if (!isNew(name) || hasOrder(name)) continue
-      const either = eitherOrder(graph, survey, unordered, { name, suffix })
-      if (either) found.push(either)
+    for (const name of cycleFamilies[1]) {
+      if (!isNew(name) || hasRealtimeOrder(name)) continue
+      const unavoidable = findUnavoidableCycle(graph, analysis, unordered, { name, suffix })
+      if (unavoidable) found.push(unavoidable)
     }
   }
   return found
 }
 
-/** A cycle that only a contradictory read shows is told as a part of that contradiction. */
-function tell(type: CycleType, arcs: readonly Arc[], survey: Survey, found: Anomaly[]): void {
-  const anomaly = cycleAnomaly(type, arcs, survey)
-  const [first, ...more] = new Set(arcs.map(({ fact }) => fact.only))
-  const reader = first === undefined || more.length > 0 ? undefined : survey.txns[first]
-  const place = reader === undefined ? -1 : found.findIndex((other) => isContradictionOf(reader, other))
-  const told = found[place]
-  if (told === undefined) found.push(anomaly)
+/** Adds a cycle to `found`. A cycle that rests only on an inconsistent read is merged into that read's anomaly. */
+function reportCycle(type: CycleType, edges: readonly CycleEdge[], analysis: HistoryAnalysis, found: Anomaly[]): void {
+  const anomaly = createCycleAnomaly(type, edges, analysis)
+  const [first, ...more] = new Set(edges.map(({ evidence }) => evidence.inconsistentReader))
+  const reader = first === undefined || more.length > 0 ? undefined : analysis.txns[first]
+  const index = reader === undefined ? -1 : found.findIndex((other) => isInconsistentReadBy(reader, other))
+  const existing = found[index]
+  if (existing === undefined) found.push(anomaly)
   else
-    found[place] = {
-      ...told,
+    found[index] = {
+      ...existing,
       cycle: anomaly.cycle,
-      why: `${told.why} With it, ${anomaly.why}`,
+      why: `${existing.why} With it, ${anomaly.why}`,
       cycleType: type,
     }
 }
 
-const isContradictionOf = (reader: Txn, { type, transactions, cycle }: Anomaly): boolean =>
+const isInconsistentReadBy = (reader: Txn, { type, transactions, cycle }: Anomaly): boolean =>
   (type === 'internal' || type === 'future-read') && transactions[0] === reader.id && cycle === undefined

@@ -2,16 +2,16 @@ import { expect } from 'vitest'
 import { testCases } from '../../../testing/test-cases.ts'
 import { readTestData } from '../../../testing/test-data.ts'
 import type { History } from '../history.ts'
-import { allowsLevel, checkIsolation } from './check.ts'
-import { levels } from './levels.ts'
-import type { Level } from './levels.ts'
-import { historyOf, inTurn } from './testing/notation.ts'
-import type { Told } from './testing/notation.ts'
+import { allowsIsolationLevel, checkIsolation } from './check.ts'
+import { isolationLevels } from './levels.ts'
+import type { IsolationLevel } from './levels.ts'
+import { parseTxnHistory, inOneSession } from './testing/elle-notation.ts'
+import type { TxnSpec } from './testing/elle-notation.ts'
 
 /**
- * The test histories of Elle. `seq` and `paired` cases tell no times: there the transactions are taken to have run at once, each
- * in a session of its own; `timed` cases have sessions and times, and only their expected sets bear a suffix. What a key held at
- * first is not told: some cases read values that nobody in them wrote.
+ * Runs Elle's test histories. `seq` and `paired` cases have no times, so their transactions count as concurrent and in
+ * separate sessions. Only `timed` cases expect `-process` or `-realtime` anomalies. Initial values are unknown, because
+ * some cases read values that they never write.
  */
 
 interface Case {
@@ -33,28 +33,28 @@ interface Case {
 
 const outcomes = { ok: 'ok', fail: 'failed', info: 'unknown' } as const
 
-function read({ datatype, txns }: Case): History {
-  const told = txns.map(({ ops, process, status, invoke, complete }) => ({
+function toHistory({ datatype, txns }: Case): History {
+  const specs = txns.map(({ ops, process, status, invoke, complete }) => ({
     ops,
     outcome: outcomes[status],
     ...(invoke !== null && complete !== null && { process: `p${process}`, start: invoke, end: complete }),
   }))
-  return historyOf(datatype, told)
+  return parseTxnHistory(datatype, specs)
 }
 
-/** Elle's own test says that it should see this and does not. */
+/** Anomalies that Elle should detect but does not, according to its own test. */
 const missedByElle: Readonly<Record<string, readonly string[]>> = { 'rw-elle-known-miss': ['unwritten-read'] }
 
 /**
- * rw-G2item names serializable, from a value that Elle's test defines and never compares; Adya's PL-2.99 forbids G2-item, as
- * la-G2item-b says of the same cycle. A read of a value that nobody wrote was at least no committed read.
+ * Cases where our levels differ from Elle's. For rw-G2item, Elle's test lists serializable but never asserts it; Adya's
+ * PL-2.99 forbids G2-item, as la-G2item-b confirms. A garbage read violates read committed.
  */
-const toldOtherwise: Readonly<Record<string, readonly string[]>> = {
+const levelOverrides: Readonly<Record<string, readonly string[]>> = {
   'rw-G2item': ['repeatable-read'],
   'rw-elle-known-miss': ['read-committed'],
 }
 
-const isLevel = (name: string): name is Level => levels.some((level) => level === name)
+const isLevel = (name: string): name is IsolationLevel => isolationLevels.some((level) => level === name)
 
 interface Expectation {
   readonly id: string
@@ -62,36 +62,36 @@ interface Expectation {
   readonly anomalies: readonly string[]
   /** The weakest levels that are ruled out, if the case lists them. */
   readonly rulesOut?: readonly string[] | undefined
-  readonly satisfies: readonly Level[]
-  readonly violates: readonly Level[]
+  readonly satisfies: readonly IsolationLevel[]
+  readonly violates: readonly IsolationLevel[]
 }
 
 function loadElle(): readonly Expectation[] {
   const cases: readonly Case[] = JSON.parse(readTestData('isolation/elle-cases.json')).cases
   expect(cases, 'cases in elle-cases.json').toHaveLength(23)
-  return cases.map((one) => {
+  return cases.map((testCase) => {
     // Some cases name an anomaly and no level.
-    const hasLevels = one.weakest_models_ruled_out.length > 0 || one.anomalies.length === 0
+    const hasLevels = testCase.weakest_models_ruled_out.length > 0 || testCase.anomalies.length === 0
     return {
-      id: one.id,
-      history: read(one),
-      anomalies: missedByElle[one.id] ?? one.anomalies,
-      rulesOut: toldOtherwise[one.id] ?? (hasLevels ? one.weakest_models_ruled_out : undefined),
-      satisfies: one.satisfies.filter(isLevel),
-      violates: one.violates.filter(isLevel),
+      id: testCase.id,
+      history: toHistory(testCase),
+      anomalies: missedByElle[testCase.id] ?? testCase.anomalies,
+      rulesOut: levelOverrides[testCase.id] ?? (hasLevels ? testCase.weakest_models_ruled_out : undefined),
+      satisfies: testCase.satisfies.filter(isLevel),
+      violates: testCase.violates.filter(isLevel),
     }
   })
 }
 
-const lists = (...txns: readonly (string | Told)[]) => historyOf('list-append', txns, { value: [] })
-const registers = (...txns: readonly (string | Told)[]) => historyOf('rw-register', txns, { value: null })
-const aborted = (ops: string): Told => ({ ops, outcome: 'failed' })
+const lists = (...txns: readonly (string | TxnSpec)[]) => parseTxnHistory('list-append', txns, { value: [] })
+const registers = (...txns: readonly (string | TxnSpec)[]) => parseTxnHistory('rw-register', txns, { value: null })
+const aborted = (ops: string): TxnSpec => ({ ops, outcome: 'failed' })
 
-/** A history, its anomalies, a level that allows it, and a level that forbids it (Adya 1999; Kingsbury & Alvaro 2020). */
+/** Name, history, anomalies, a level that allows it, one that forbids it (Adya 1999; Kingsbury & Alvaro 2020). */
 // oxfmt-ignore
-const own: readonly (readonly [string, History, readonly string[], Level | null, Level | null])[] = [
-  ['serial appends', lists(...inTurn('ay3rz', 'ry3ay4az5ry34', 'rz5ry34')), [], 'strict-serializable', null],
-  ['serial writes', registers(...inTurn('wy3', 'ry3wy4ry4', 'ry4')), [], 'strict-serializable', null],
+const localCases: readonly (readonly [string, History, readonly string[], IsolationLevel | null, IsolationLevel | null])[] = [
+  ['serial appends', lists(...inOneSession('ay3rz', 'ry3ay4az5ry34', 'rz5ry34')), [], 'strict-serializable', null],
+  ['serial writes', registers(...inOneSession('wy3', 'ry3wy4ry4', 'ry4')), [], 'strict-serializable', null],
   // T1 -ww-> T2 -ww-> T3 -ww-> T1
   ['write cycle', lists('ax1az2', 'ax2ay1', 'ay2az1', 'rx12ry12rz12'), ['G0'], null, 'read-uncommitted'],
   ['aborted read', registers(aborted('wy5'), 'ry5'), ['G1a'], 'read-uncommitted', 'read-committed'],
@@ -115,13 +115,13 @@ const own: readonly (readonly [string, History, readonly string[], Level | null,
   ['a read misses its own write', registers('wy3', 'wy4ry3'), ['internal'], null, 'read-atomic'],
   ['a read returns its own later append', lists('ry7ay7'), ['future-read'], null, 'read-committed'],
   ['a read returns a value that was never written', registers('wy3', 'ry9'), ['unwritten-read'], null, 'read-committed'],
-  ['a session misses its own append', lists(...inTurn('ay3', 'ry')), ['G-single-item-process'], 'serializable', 'strong-session-snapshot-isolation'],
-  ['a session reads its next append', lists(...inTurn('ry3', 'ay3')), ['G1c-process'], 'serializable', 'strong-session-read-committed'],
+  ['a session misses its own append', lists(...inOneSession('ay3', 'ry')), ['G-single-item-process'], 'serializable', 'strong-session-snapshot-isolation'],
+  ['a session reads its next append', lists(...inOneSession('ry3', 'ay3')), ['G1c-process'], 'serializable', 'strong-session-read-committed'],
 ]
 
 testCases<Expectation>(
   'anomalies and isolation levels',
-  own.map(([id, history, anomalies, allows, forbids]) => ({
+  localCases.map(([id, history, anomalies, allows, forbids]) => ({
     id,
     history,
     anomalies,
@@ -133,7 +133,7 @@ testCases<Expectation>(
     const isolation = checkIsolation(history)
     expect(new Set(isolation.anomalies.map(({ type }) => type))).toEqual(new Set(anomalies))
     expect(isolation.rulesOut.toSorted()).toEqual((rulesOut ?? isolation.rulesOut).toSorted())
-    expect(satisfies.filter((level) => !allowsLevel(isolation, level))).toEqual([])
-    expect(violates.filter((level) => allowsLevel(isolation, level))).toEqual([])
+    expect(satisfies.filter((level) => !allowsIsolationLevel(isolation, level))).toEqual([])
+    expect(violates.filter((level) => allowsIsolationLevel(isolation, level))).toEqual([])
   },
 )

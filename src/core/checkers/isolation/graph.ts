@@ -2,157 +2,152 @@ import { partitionPoint, groupBy } from '../../../lib/lists.ts'
 import type { Value } from '../../engine/protocol.ts'
 import type { RowPredicate } from '../../engine/row-predicate.ts'
 
-/** Adya's serialization graph: who must come before whom in any serial order, and why. */
+/** Adya's direct serialization graph: the nodes are transactions and the edges are their dependencies. */
 
-/** One bit each, so that a set of kinds is a number. Two are told only together with sessions, and with real time. */
-export const kinds = {
+/** Edge kinds as bit flags. `rwProcess` and `rwRealtime` are inferred from session and real-time order. */
+export const edgeKinds = {
   ww: 1,
   wr: 2,
   rw: 4,
   process: 8,
   realtime: 16,
-  rwInSession: 32,
-  rwInTime: 64,
-  rwByPredicate: 128,
+  rwProcess: 32,
+  rwRealtime: 64,
+  rwPredicate: 128,
 } as const
-export type Kind = (typeof kinds)[keyof typeof kinds]
+export type EdgeKind = (typeof edgeKinds)[keyof typeof edgeKinds]
 
-/** Anti-dependencies: what was missed. */
-export const missed = kinds.rw | kinds.rwInSession | kinds.rwInTime | kinds.rwByPredicate
+export const ANTI_DEPENDENCY_MASK = edgeKinds.rw | edgeKinds.rwProcess | edgeKinds.rwRealtime | edgeKinds.rwPredicate
 
-export interface Link {
+export interface DependencyEdge {
   readonly to: number
-  readonly kind: Kind
-  readonly fact: Fact
+  readonly kind: EdgeKind
+  readonly evidence: EdgeEvidence
 }
 
-/** What tells a dependency. */
-export interface Fact {
+/** The read or write that justifies a dependency edge. */
+export interface EdgeEvidence {
   readonly key?: string
-  /** Which rows were asked for, where it was not one alone; `seen` are those found. */
+  /** The predicate, if the edge comes from a predicate read. `seen` then holds the rows found. */
   readonly predicate?: RowPredicate
-  /** rw, wr: what was read. */
   readonly seen?: Value
-  /** ww: what was overwritten. */
-  readonly prior?: Value
-  /** What was written, by whoever overwrote, was seen or was missed. */
-  readonly wrote?: Value
-  /** When it could first be known. */
+  readonly overwritten?: Value
+  readonly written?: Value
+  /** The history position at which the edge first became detectable. */
   readonly at: number
-  /** Only a read of this transaction tells it, and that read contradicts the transaction itself. */
-  readonly only?: number
-  /** No read tells it, but the other way round there would be a cycle: which of those that were found out like that it is. */
-  readonly settled?: number
+  /** The index of the reading transaction, if only an internally inconsistent read supports the edge. */
+  readonly inconsistentReader?: number
+  /** The index of the forced version order that produced the edge (see `findUnavoidableCycle`). */
+  readonly forcedOrder?: number
 }
 
 /**
- * Many before many in little room: whoever enters a gate at a place comes before all members from that place on, itself
- * excepted. Without gates, 5,000 readers of one version and 5,000 writers over it were 25 million links.
+ * A compact form of many-to-many edges. A `HubEdge` leads to every target from its `offset` on, except its own source.
+ * Without hubs, 5,000 readers and 5,000 overwriters of one version need 25 million edges.
  */
-export interface Gate {
-  readonly kind: Kind
-  readonly members: readonly Member[]
+export interface EdgeHub {
+  readonly kind: EdgeKind
+  readonly targets: readonly HubTarget[]
 }
 
-export interface Member {
+export interface HubTarget {
   readonly to: number
-  readonly fact: Fact
+  readonly evidence: EdgeEvidence
 }
 
-export interface Entry {
-  readonly gate: number
-  readonly place: number
-  readonly fact: Fact
+export interface HubEdge {
+  readonly hub: number
+  readonly offset: number
+  readonly evidence: EdgeEvidence
 }
 
-export interface Graph {
-  /** Of each node what it is in the graph that this one is a part of. */
+export interface DependencyGraph {
+  /** The id of each node in the parent graph, if this is a subgraph. */
   readonly nodes: readonly number[]
-  readonly links: readonly (readonly Link[])[]
-  readonly entries: readonly (readonly Entry[])[]
-  readonly gates: readonly Gate[]
+  readonly edges: readonly (readonly DependencyEdge[])[]
+  readonly hubEdges: readonly (readonly HubEdge[])[]
+  readonly hubs: readonly EdgeHub[]
 }
 
-/** A graph in the making. */
-export class Drawing {
-  readonly #links: Link[][]
-  readonly #entries: Entry[][]
-  readonly #gates: Gate[] = []
+export class DependencyGraphBuilder {
+  readonly #edges: DependencyEdge[][]
+  readonly #hubEdges: HubEdge[][]
+  readonly #hubs: EdgeHub[] = []
 
   constructor(size: number) {
-    this.#links = Array.from({ length: size }, () => [])
-    this.#entries = Array.from({ length: size }, () => [])
+    this.#edges = Array.from({ length: size }, () => [])
+    this.#hubEdges = Array.from({ length: size }, () => [])
   }
 
-  link(from: number, to: number, kind: Kind, fact: Fact): void {
-    if (from !== to) this.#links[from]?.push({ to, kind, fact })
+  addEdge(from: number, to: number, kind: EdgeKind, evidence: EdgeEvidence): void {
+    if (from !== to) this.#edges[from]?.push({ to, kind, evidence })
   }
 
-  /** Returns the gate's number. */
-  gate(kind: Kind, members: readonly Member[]): number {
-    return this.#gates.push({ kind, members }) - 1
+  addHub(kind: EdgeKind, targets: readonly HubTarget[]): number {
+    return this.#hubs.push({ kind, targets }) - 1
   }
 
-  enter(from: number, gate: number, place: number, fact: Fact): void {
-    this.#entries[from]?.push({ gate, place, fact })
+  addHubEdge(from: number, hub: number, offset: number, evidence: EdgeEvidence): void {
+    this.#hubEdges[from]?.push({ hub, offset, evidence })
   }
 
-  done(): Graph {
-    return { nodes: [...this.#links.keys()], links: this.#links, entries: this.#entries, gates: this.#gates }
+  build(): DependencyGraph {
+    return { nodes: [...this.#edges.keys()], edges: this.#edges, hubEdges: this.#hubEdges, hubs: this.#hubs }
   }
 }
 
-/** Cuts parts out of a graph: each in time that its own size asks for. */
-export class Cutter {
-  readonly #graph: Graph
-  /** Of each node the gates in which it is a member, and where. */
-  readonly #seats: readonly (readonly Seat[])[]
+/** Extracts induced subgraphs, each in time proportional to its own size. */
+export class SubgraphExtractor {
+  readonly #graph: DependencyGraph
+  readonly #slots: readonly (readonly HubSlot[])[]
 
-  constructor(graph: Graph) {
+  constructor(graph: DependencyGraph) {
     this.#graph = graph
-    const seats: Seat[][] = graph.nodes.map(() => [])
-    for (const [gate, { members }] of graph.gates.entries()) {
-      for (const [place, { to }] of members.entries()) seats[to]?.push({ gate, place })
+    const slots: HubSlot[][] = graph.nodes.map(() => [])
+    for (const [hub, { targets }] of graph.hubs.entries()) {
+      for (const [offset, { to }] of targets.entries()) slots[to]?.push({ hub, offset })
     }
-    this.#seats = seats
+    this.#slots = slots
   }
 
-  /** What lies between these nodes, which are numbered anew. */
-  part(nodes: readonly number[]): Graph {
-    const renamed = new Map(nodes.map((node, at) => [node, at]))
-    const seats = groupBy(
-      nodes.flatMap((node) => this.#seats[node] ?? []),
-      ({ gate }) => gate,
+  /** Returns the subgraph induced by `nodes`, which are renumbered from 0. */
+  extract(nodes: readonly number[]): DependencyGraph {
+    const nodeIds = new Map(nodes.map((node, i) => [node, i]))
+    const slots = groupBy(
+      nodes.flatMap((node) => this.#slots[node] ?? []),
+      ({ hub }) => hub,
     )
-    const numbers = new Map([...seats.keys()].map((gate, at) => [gate, at]))
-    const places = new Map([...seats].map(([gate, own]) => [gate, own.map(({ place }) => place).sort((a, b) => a - b)]))
-    const rename = <T extends { readonly to: number }>(item: T): readonly T[] => {
-      const to = renamed.get(item.to)
+    const hubIds = new Map([...slots.keys()].map((hub, i) => [hub, i]))
+    const offsets = new Map(
+      [...slots].map(([hub, hubSlots]) => [hub, hubSlots.map(({ offset }) => offset).sort((a, b) => a - b)]),
+    )
+    const renumber = <T extends { readonly to: number }>(item: T): readonly T[] => {
+      const to = nodeIds.get(item.to)
       return to === undefined ? [] : [{ ...item, to }]
     }
     return {
       nodes,
-      links: nodes.map((node) => (this.#graph.links[node] ?? []).flatMap(rename)),
-      entries: nodes.map((node) =>
-        (this.#graph.entries[node] ?? []).flatMap((entry) => {
-          const gate = numbers.get(entry.gate)
-          const place = firstFrom(places.get(entry.gate) ?? [], entry.place)
-          return gate === undefined ? [] : [{ ...entry, gate, place }]
+      edges: nodes.map((node) => (this.#graph.edges[node] ?? []).flatMap(renumber)),
+      hubEdges: nodes.map((node) =>
+        (this.#graph.hubEdges[node] ?? []).flatMap((edge) => {
+          const hub = hubIds.get(edge.hub)
+          const offset = lowerBound(offsets.get(edge.hub) ?? [], edge.offset)
+          return hub === undefined ? [] : [{ ...edge, hub, offset }]
         }),
       ),
-      gates: [...places].map(([number, kept]) => {
-        const { kind, members } = this.#graph.gates[number] as Gate
-        return { kind, members: kept.flatMap((place) => rename(members[place] as Member)) }
+      hubs: [...offsets].map(([hub, hubOffsets]) => {
+        const { kind, targets } = this.#graph.hubs[hub] as EdgeHub
+        return { kind, targets: hubOffsets.flatMap((offset) => renumber(targets[offset] as HubTarget)) }
       }),
     }
   }
 }
 
-interface Seat {
-  readonly gate: number
-  readonly place: number
+interface HubSlot {
+  readonly hub: number
+  readonly offset: number
 }
 
-/** How many of the ascending numbers are less than `least`. */
-export const firstFrom = (ascending: readonly number[], least: number): number =>
-  partitionPoint(ascending, (each) => each < least)
+/** Returns the index of the first number that is at least `min`, or the length if there is none. */
+export const lowerBound = (ascending: readonly number[], min: number): number =>
+  partitionPoint(ascending, (value) => value < min)

@@ -1,57 +1,58 @@
 import { describe, expect, it } from 'vitest'
-import { families, forbiddenBy } from './anomalies.ts'
-import { isRuledOut, keeps, levels, weakest } from './levels.ts'
+import { cycleFamilies, levelsForbidding } from './anomalies.ts'
+import { isLevelRuledOut, impliesLevel, isolationLevels, getWeakestLevels } from './levels.ts'
 
-describe('the levels', () => {
-  it('the strict keep all, and all keep the weakest', () => {
-    expect(levels.filter((level) => !keeps('strict-serializable', level))).toEqual([])
-    expect(levels.filter((level) => !keeps(level, 'read-uncommitted'))).toEqual([])
+describe('isolation level hierarchy', () => {
+  it('strict serializability is the strongest level and read uncommitted the weakest', () => {
+    expect(isolationLevels.filter((level) => !impliesLevel('strict-serializable', level))).toEqual([])
+    expect(isolationLevels.filter((level) => !impliesLevel(level, 'read-uncommitted'))).toEqual([])
   })
 
-  it('no two keep each other', () => {
-    const equal = levels.flatMap((one) =>
-      levels.filter((other) => one !== other && keeps(one, other) && keeps(other, one)),
+  it('no two levels imply each other', () => {
+    const equal = isolationLevels.flatMap((level) =>
+      isolationLevels.filter((other) => level !== other && impliesLevel(level, other) && impliesLevel(other, level)),
     )
     expect(equal).toEqual([])
   })
 
-  it('snapshot isolation and repeatable read do not compare (Berenson et al. 1995)', () => {
-    expect(keeps('snapshot-isolation', 'repeatable-read')).toBe(false)
-    expect(keeps('repeatable-read', 'snapshot-isolation')).toBe(false)
-    expect(keeps('serializable', 'snapshot-isolation')).toBe(true)
-    expect(keeps('serializable', 'repeatable-read')).toBe(true)
+  it('snapshot isolation and repeatable read are incomparable (Berenson et al. 1995)', () => {
+    expect(impliesLevel('snapshot-isolation', 'repeatable-read')).toBe(false)
+    expect(impliesLevel('repeatable-read', 'snapshot-isolation')).toBe(false)
+    expect(impliesLevel('serializable', 'snapshot-isolation')).toBe(true)
+    expect(impliesLevel('serializable', 'repeatable-read')).toBe(true)
   })
 
-  it('what rules out a level rules out the stronger ones', () => {
-    expect(isRuledOut('strict-serializable', ['read-committed'])).toBe(true)
-    expect(isRuledOut('read-uncommitted', ['read-committed'])).toBe(false)
-    expect(weakest(['serializable', 'repeatable-read', 'read-atomic', 'repeatable-read'])).toEqual([
+  it('ruling out a level also rules out the stronger levels', () => {
+    expect(isLevelRuledOut('strict-serializable', ['read-committed'])).toBe(true)
+    expect(isLevelRuledOut('read-uncommitted', ['read-committed'])).toBe(false)
+    expect(getWeakestLevels(['serializable', 'repeatable-read', 'read-atomic', 'repeatable-read'])).toEqual([
       'read-atomic',
       'repeatable-read',
     ])
   })
 
-  it('each cycle with predicates is forbidden by no more than the one of single rows', () => {
-    const harder = (['G-single', 'G-nonadjacent', 'G2'] as const).filter(
-      (name) => !forbiddenBy[name].every((level) => isRuledOut(level, forbiddenBy[`${name}-item`])),
+  it('a level that forbids a predicate cycle also forbids the item cycle', () => {
+    const mismatches = (['G-single', 'G-nonadjacent', 'G2'] as const).filter(
+      (name) => !levelsForbidding[name].every((level) => isLevelRuledOut(level, levelsForbidding[`${name}-item`])),
     )
-    expect(harder).toEqual([])
-    expect(isRuledOut('repeatable-read', forbiddenBy.G2)).toBe(false)
+    expect(mismatches).toEqual([])
+    expect(isLevelRuledOut('repeatable-read', levelsForbidding.G2)).toBe(false)
   })
 
-  it('every anomaly is forbidden by the strictest, and each cycle by no less than its kin with sessions or times', () => {
-    const all = Object.values(forbiddenBy)
-    expect(all.filter((by) => !isRuledOut('strict-serializable', by))).toEqual([])
-    const weaker = families.flat().filter((name) => {
+  it('strict serializability forbids every anomaly; time-based cycles rule out fewer levels', () => {
+    const all = Object.values(levelsForbidding)
+    expect(all.filter((levels) => !isLevelRuledOut('strict-serializable', levels))).toEqual([])
+    const mismatches = cycleFamilies.flat().filter((name) => {
       const [plain, process, realtime] = [
-        forbiddenBy[name],
-        forbiddenBy[`${name}-process`],
-        forbiddenBy[`${name}-realtime`],
+        levelsForbidding[name],
+        levelsForbidding[`${name}-process`],
+        levelsForbidding[`${name}-realtime`],
       ]
       return (
-        !process.every((level) => isRuledOut(level, plain)) || !realtime.every((level) => isRuledOut(level, process))
+        !process.every((level) => isLevelRuledOut(level, plain)) ||
+        !realtime.every((level) => isLevelRuledOut(level, process))
       )
     })
-    expect(weaker).toEqual([])
+    expect(mismatches).toEqual([])
   })
 })

@@ -1,7 +1,6 @@
-/** The levels of isolation and which of them promise which others: Adya 1999, Bailis et al. 2013, Cerone et al. 2015, and Elle. */
+/** The hierarchy of isolation levels (Adya 1999, Bailis et al. 2013, Cerone et al. 2015, and Elle). */
 
-/** The levels directly below each: whoever keeps a level keeps these. From the weakest on. */
-const below = {
+const weakerLevels = {
   'read-uncommitted': [],
   'strong-session-read-uncommitted': ['read-uncommitted'],
   'strong-read-uncommitted': ['strong-session-read-uncommitted'],
@@ -29,30 +28,28 @@ const below = {
   'strict-serializable': ['strong-session-serializable', 'strong-snapshot-isolation'],
 } as const
 
-export type Level = keyof typeof below
+export type IsolationLevel = keyof typeof weakerLevels
 
-/** From the weakest on. */
-export const levels = Object.keys(below) as readonly Level[]
+/** All isolation levels. Each level is listed after the weaker levels that it implies. */
+export const isolationLevels = Object.keys(weakerLevels) as readonly IsolationLevel[]
 
-/** Does whoever keeps `level` keep `other` too? A level keeps itself. */
-export const keeps = (level: Level, other: Level): boolean =>
-  level === other || below[level].some((lower) => keeps(lower, other))
+/** Returns true if the isolation level `level` is at least as strong as `other`. */
+export const impliesLevel = (level: IsolationLevel, other: IsolationLevel): boolean =>
+  level === other || weakerLevels[level].some((lower) => impliesLevel(lower, other))
 
-/** Is `level` among those that are ruled out, or stronger than one of them? */
-export const isRuledOut = (level: Level, ruledOut: readonly Level[]): boolean =>
-  ruledOut.some((weaker) => keeps(level, weaker))
+export const isLevelRuledOut = (level: IsolationLevel, ruledOut: readonly IsolationLevel[]): boolean =>
+  ruledOut.some((weaker) => impliesLevel(level, weaker))
 
-/** The same without those that another rules out already; from the weakest on. */
-export const weakest = (ruledOut: readonly Level[]): readonly Level[] =>
-  levels.filter(
+export const getWeakestLevels = (ruledOut: readonly IsolationLevel[]): readonly IsolationLevel[] =>
+  isolationLevels.filter(
     (level) =>
       ruledOut.includes(level) &&
-      !isRuledOut(
+      !isLevelRuledOut(
         level,
         ruledOut.filter((other) => other !== level),
       ),
   )
 
-/** What goes with them, since it promises more. */
-export const strongerThan = (ruledOut: readonly Level[]): readonly Level[] =>
-  levels.filter((level) => !ruledOut.includes(level) && isRuledOut(level, ruledOut))
+/** Returns the isolation levels that are not in `ruledOut` but are stronger than a level in it. */
+export const getStrongerLevels = (ruledOut: readonly IsolationLevel[]): readonly IsolationLevel[] =>
+  isolationLevels.filter((level) => !ruledOut.includes(level) && isLevelRuledOut(level, ruledOut))

@@ -1,97 +1,98 @@
 import { groupBy } from '../../../lib/lists.ts'
-import { contrast } from '../operation-strings.ts'
-import { known } from './anomalies.ts'
+import { contrastValues } from '../operation-strings.ts'
+import { detectedAt } from './anomalies.ts'
 import type { Anomaly } from './anomalies.ts'
-import type { Column } from './column.ts'
-import type { Look } from './looks.ts'
-import { tokenOf } from './steps.ts'
-import type { Txn } from './steps.ts'
-import type { Survey } from './survey.ts'
-import { listed, showValue } from './strings.ts'
-import type { Written } from './writers.ts'
+import type { ListOrder } from './list-order.ts'
+import type { ObservedRead } from './observed-reads.ts'
+import { toValueToken } from './transactions.ts'
+import type { Txn } from './transactions.ts'
+import type { HistoryAnalysis } from './history-analysis.ts'
+import { formatShortList, formatTxnValue } from './strings.ts'
+import type { TxnWrite } from './write-index.ts'
 
-/** What is wrong with the order of a key's versions, or with how one came of another. */
-export function orderAnomalies(survey: Survey): readonly Anomaly[] {
+export function findOrderAnomalies(analysis: HistoryAnalysis): readonly Anomaly[] {
   return [
-    ...[...survey.columns.values()].flatMap((column) => [...incompatible(column), ...dirtyAppends(column, survey)]),
-    ...(survey.isLists ? [] : dirtyWrites(survey)),
-    ...lostUpdates(survey),
+    ...[...analysis.listOrders.values()].flatMap((order) => [
+      ...findIncompatibleOrder(order),
+      ...findDirtyAppends(order, analysis),
+    ]),
+    ...(analysis.isListAppend ? [] : findDirtyWrites(analysis)),
+    ...findLostUpdates(analysis),
   ]
 }
 
-/** No one order of appends shows both lists. Told once for a list. */
-function incompatible({ key, elements, agreeing, stray }: Column): readonly Anomaly[] {
-  const look = stray.filter(({ fits }) => fits).toSorted((a, b) => a.txn.end - b.txn.end)[0]
-  const other = agreeing.find((one) => one.place === elements.length - 1)?.look
-  if (look === undefined || other === undefined) return []
-  const [one, another] = contrast(look.saw, other.saw, showValue)
+/** Finds two reads of a list where neither is a prefix of the other. Reports at most one pair per list. */
+function findIncompatibleOrder({ key, elements, compatible, incompatible }: ListOrder): readonly Anomaly[] {
+  const read = incompatible.filter(({ isConsistent }) => isConsistent).toSorted((a, b) => a.txn.end - b.txn.end)[0]
+  const other = compatible.find((entry) => entry.index === elements.length - 1)?.read
+  if (read === undefined || other === undefined) return []
+  const [readText, otherText] = contrastValues(read.output, other.output, formatTxnValue)
   return [
     {
       type: 'incompatible-order',
-      transactions: [look.txn.id, other.txn.id],
+      transactions: [read.txn.id, other.txn.id],
       key,
-      why: `${look.txn.id} read ${key} as ${one} although ${other.txn.id} read it as ${another}: no one order of the appends shows both.`,
-      ...known(Math.max(look.txn.end, other.txn.end)),
+      why: `${read.txn.id} read ${key} as ${readText} although ${other.txn.id} read it as ${otherText}: no one order of the appends shows both.`,
+      ...detectedAt(Math.max(read.txn.end, other.txn.end)),
     },
   ]
 }
 
-/** A committed append on top of one that was rolled back; what lies between may be of unknown outcome. */
-function dirtyAppends({ key, elements, shownBy }: Column, { writers }: Survey): readonly Anomaly[] {
+/** Finds committed appends that follow an aborted one, ignoring indeterminate appends in between. */
+function findDirtyAppends({ key, elements, firstReads }: ListOrder, { writes }: HistoryAnalysis): readonly Anomaly[] {
   const found: Anomaly[] = []
-  let aborted: Written | undefined
-  for (const [place, value] of elements.entries()) {
-    const written = writers.sole(key, value)
-    if (written?.txn.outcome === 'failed') aborted ??= written
-    if (written?.txn.outcome !== 'ok') continue
-    if (aborted) found.push(dirtyUpdate(aborted, written, shownBy[place]?.txn.end ?? Infinity))
+  let aborted: TxnWrite | undefined
+  for (const [i, value] of elements.entries()) {
+    const write = writes.findUnique(key, value)
+    if (write?.txn.outcome === 'failed') aborted ??= write
+    if (write?.txn.outcome !== 'ok') continue
+    if (aborted) found.push(createDirtyUpdate(aborted, write, firstReads[i]?.txn.end ?? Infinity))
     aborted = undefined
   }
   return found
 }
 
-/** A committed write by someone who had read a value that was rolled back. */
-function dirtyWrites({ looks, writers }: Survey): readonly Anomaly[] {
-  return [...looks.values()].flat().flatMap(({ txn, key, saw, wrote }) => {
-    const aborted = writers.sole(key, saw)
-    if (aborted?.txn.outcome !== 'failed' || wrote) return []
-    const written = writers.lastOf(txn, key)
-    return written === undefined ? [] : [dirtyUpdate(aborted, written, txn.end)]
+function findDirtyWrites({ reads, writes }: HistoryAnalysis): readonly Anomaly[] {
+  return [...reads.values()].flat().flatMap(({ txn, key, output, followsOwnWrite }) => {
+    const aborted = writes.findUnique(key, output)
+    if (aborted?.txn.outcome !== 'failed' || followsOwnWrite) return []
+    const write = writes.findFinal(txn, key)
+    return write === undefined ? [] : [createDirtyUpdate(aborted, write, txn.end)]
   })
 }
 
-const dirtyUpdate = (aborted: Written, written: Written, at: number): Anomaly => ({
+const createDirtyUpdate = (aborted: TxnWrite, write: TxnWrite, at: number): Anomaly => ({
   type: 'dirty-update',
-  transactions: [aborted.txn.id, written.txn.id],
-  key: written.key,
-  why: `${written.txn.id} committed ${showValue(written.value)} in ${written.key} on top of ${showValue(aborted.value)} although ${aborted.txn.id}, which wrote that, was rolled back.`,
-  ...known(Math.max(at, aborted.txn.end)),
+  transactions: [aborted.txn.id, write.txn.id],
+  key: write.key,
+  why: `${write.txn.id} committed ${formatTxnValue(write.value)} in ${write.key} on top of ${formatTxnValue(aborted.value)} although ${aborted.txn.id}, which wrote that, was rolled back.`,
+  ...detectedAt(Math.max(at, aborted.txn.end)),
 })
 
-/** Bailis et al., VLDB 2013: several who committed read one version of a key, and each then wrote it. */
-function lostUpdates(survey: Survey): readonly Anomaly[] {
-  return [...survey.looks.keys()].flatMap((key) => {
-    const updaters = new Set((survey.writers.byKey.get(key) ?? []).map(({ txn }) => txn))
-    const updates = versionsSeen(key, survey).filter(
-      ({ look: { txn, fits, wrote } }) => fits && !wrote && updaters.has(txn),
+/** Finds committed transactions that read the same version of a key, then wrote it (Bailis et al., VLDB 2013). */
+function findLostUpdates(analysis: HistoryAnalysis): readonly Anomaly[] {
+  return [...analysis.reads.keys()].flatMap((key) => {
+    const updaters = new Set((analysis.writes.byKey.get(key) ?? []).map(({ txn }) => txn))
+    const updates = getVersionsRead(key, analysis).filter(
+      ({ read: { txn, isConsistent, followsOwnWrite } }) => isConsistent && !followsOwnWrite && updaters.has(txn),
     )
-    return [...groupBy(updates, ({ version }) => version).values()].flatMap((same) => {
-      const txns = [...new Set(same.map(({ look }) => look.txn))]
-      return same[0] === undefined || txns.length < 2 ? [] : [lostUpdate(same[0].look, txns)]
+    return [...groupBy(updates, ({ version }) => version).values()].flatMap((group) => {
+      const txns = [...new Set(group.map(({ read }) => read.txn))]
+      return group[0] === undefined || txns.length < 2 ? [] : [createLostUpdate(group[0].read, txns)]
     })
   })
 }
 
-/** The looks at a key, and what names the version that each saw, where that cannot be mistaken for another. */
-function versionsSeen(key: string, { columns, looks, writers }: Survey) {
-  const column = columns.get(key)
-  if (column) return column.agreeing.map(({ look, place }) => ({ look, version: place }))
-  return (looks.get(key) ?? [])
-    .filter(({ saw }) => writers.isClear(key, saw))
-    .map((look) => ({ look, version: tokenOf(look.saw) }))
+/** Returns the reads of `key` whose version is unambiguous, each with an identifier of that version. */
+function getVersionsRead(key: string, { listOrders, reads, writes }: HistoryAnalysis) {
+  const order = listOrders.get(key)
+  if (order) return order.compatible.map(({ read, index }) => ({ read, version: index }))
+  return (reads.get(key) ?? [])
+    .filter(({ output }) => writes.isUnambiguous(key, output))
+    .map((read) => ({ read, version: toValueToken(read.output) }))
 }
 
-function lostUpdate({ key, saw }: Look, txns: readonly Txn[]): Anomaly {
+function createLostUpdate({ key, output }: ObservedRead, txns: readonly Txn[]): Anomaly {
   const [, second = Infinity] = txns.map(({ end }) => end).sort((a, b) => a - b)
   const [all, unseen] =
     txns.length === 2 ? ['both', "neither having seen the other's write"] : ['all', "none having seen another's write"]
@@ -100,16 +101,15 @@ function lostUpdate({ key, saw }: Look, txns: readonly Txn[]): Anomaly {
     called: 'lost update',
     transactions: txns.map(({ id }) => id),
     key,
-    why: `${listed(txns.map(({ id }) => id))} ${all} read ${key} as ${showValue(saw)} and then wrote it, ${unseen}.`,
-    ...known(second),
+    why: `${formatShortList(txns.map(({ id }) => id))} ${all} read ${key} as ${formatTxnValue(output)} and then wrote it, ${unseen}.`,
+    ...detectedAt(second),
   }
 }
 
-/** Transactions of which each read what the one before it wrote, and overwrote it, in a cycle. */
-export const cyclicVersions = (key: string, txns: readonly Txn[]): Anomaly => ({
+export const createCyclicVersionsAnomaly = (key: string, txns: readonly Txn[]): Anomaly => ({
   type: 'cyclic-versions',
   transactions: txns.map(({ id }) => id),
   key,
-  why: `${listed(txns.map(({ id }) => id))} each overwrote in ${key} what another of them wrote, in a cycle: the versions of ${key} have no order.`,
-  ...known(Math.max(...txns.map(({ end }) => end))),
+  why: `${formatShortList(txns.map(({ id }) => id))} each overwrote in ${key} what another of them wrote, in a cycle: the versions of ${key} have no order.`,
+  ...detectedAt(Math.max(...txns.map(({ end }) => end))),
 })

@@ -1,126 +1,125 @@
 import type { Value } from '../../engine/protocol.ts'
-import { known } from './anomalies.ts'
+import { detectedAt } from './anomalies.ts'
 import type { Anomaly } from './anomalies.ts'
-import { listOf } from './column.ts'
-import type { Sighting } from './column.ts'
-import { endKnown } from './effects.ts'
-import type { Contradiction } from './looks.ts'
-import { tokenOf } from './steps.ts'
-import type { Survey } from './survey.ts'
-import { selected, showValue } from './strings.ts'
+import { getReadList } from './list-order.ts'
+import type { ObservedValue } from './list-order.ts'
+import { txnEndOrZero } from './committed-writes.ts'
+import type { InconsistentRead } from './observed-reads.ts'
+import { toValueToken } from './transactions.ts'
+import type { HistoryAnalysis } from './history-analysis.ts'
+import { describePredicateRead, formatTxnValue } from './strings.ts'
 
-/** What is wrong with single reads. Each value is told once, with the read that showed it first. */
-export function readAnomalies(survey: Survey): readonly Anomaly[] {
+/** Finds the anomalies that a single read shows. Each value is reported once, with its earliest read. */
+export function findReadAnomalies(analysis: HistoryAnalysis): readonly Anomaly[] {
   return [
-    ...survey.contradictions.map(contradiction),
-    ...abortedReads(survey),
-    ...intermediateReads(survey),
-    ...unwrittenReads(survey),
-    ...duplicates(survey),
+    ...analysis.inconsistentReads.map(toAnomaly),
+    ...findAbortedReads(analysis),
+    ...findIntermediateReads(analysis),
+    ...findGarbageReads(analysis),
+    ...findDuplicateElements(analysis),
   ]
 }
 
-function contradiction({ type, txn, key, saw, select, expected, wrote }: Contradiction): Anomaly {
+function toAnomaly({ type, txn, key, output, select, expected, followsOwnWrite }: InconsistentRead): Anomaly {
   const read = select
-    ? `${txn.id} ${selected(select.predicate, select.found)}`
-    : `${txn.id} read ${key} as ${showValue(saw)}`
+    ? `${txn.id} ${describePredicateRead(select.predicate, select.rows)}`
+    : `${txn.id} read ${key} as ${formatTxnValue(output)}`
   return {
     type,
-    ...(type === 'internal' && !wrote && { called: 'non-repeatable read' }),
+    ...(type === 'internal' && !followsOwnWrite && { called: 'non-repeatable read' }),
     transactions: [txn.id],
     key,
     why:
       type === 'internal'
-        ? `${read} although by its own earlier steps ${select ? key : 'it'} was ${showValue(expected)}.`
-        : `${read} although it was to write ${showValue(expected)} there itself only later.`,
-    ...known(txn.end),
+        ? `${read} although by its own earlier steps ${select ? key : 'it'} was ${formatTxnValue(expected)}.`
+        : `${read} although it was to write ${formatTxnValue(expected)} there itself only later.`,
+    ...detectedAt(txn.end),
   }
 }
 
-/** Adya's G1a: the value was written only by transactions that were rolled back. */
-function abortedReads({ sightings, writers }: Survey): readonly Anomaly[] {
-  return firsts(sightings).flatMap(({ key, value, by }) => {
-    const all = writers.all(key, value)
-    const writer = all[0]?.txn
-    if (writer === undefined || !all.every(({ txn }) => txn.outcome === 'failed')) return []
-    if (writers.mayBeFirst(key, value)) return []
+/** Finds G1a: a read of a value that only aborted transactions wrote. */
+function findAbortedReads({ observed, writes }: HistoryAnalysis): readonly Anomaly[] {
+  return earliestPerValue(observed).flatMap(({ key, value, read }) => {
+    const sources = writes.findAll(key, value)
+    const writer = sources[0]?.txn
+    if (writer === undefined || !sources.every(({ txn }) => txn.outcome === 'failed')) return []
+    if (writes.mayBeInitial(key, value)) return []
     return {
       type: 'G1a',
       called: 'dirty read',
-      transactions: [writer.id, by.txn.id],
+      transactions: [writer.id, read.txn.id],
       key,
-      why: `${by.txn.id} read ${showValue(value)} in ${key} although ${writer.id}, which wrote it, was rolled back.`,
-      ...known(Math.max(by.txn.end, writer.end)),
+      why: `${read.txn.id} read ${formatTxnValue(value)} in ${key} although ${writer.id}, which wrote it, was rolled back.`,
+      ...detectedAt(Math.max(read.txn.end, writer.end)),
     }
   })
 }
 
-/** Adya's G1b: the writer overwrote the value, or appended more, before it committed. */
-function intermediateReads({ isLists, looks, writers }: Survey): readonly Anomaly[] {
-  const tops = [...looks.values()].flat().flatMap((by) => {
-    const value = isLists ? listOf(by).at(-1) : by.saw
-    return value === undefined ? [] : [{ key: by.key, value, by }]
+/** Finds G1b: a read of a version that its writer later overwrote or extended in the same transaction. */
+function findIntermediateReads({ isListAppend, reads, writes }: HistoryAnalysis): readonly Anomaly[] {
+  const latest = [...reads.values()].flat().flatMap((read) => {
+    const value = isListAppend ? getReadList(read).at(-1) : read.output
+    return value === undefined ? [] : [{ key: read.key, value, read }]
   })
-  return firsts(tops).flatMap(({ key, value, by }) => {
-    const written = writers.sole(key, value)
-    if (written === undefined || written.isLast || written.txn === by.txn || written.txn.outcome === 'failed') return []
-    const last = writers.lastOf(written.txn, key)
+  return earliestPerValue(latest).flatMap(({ key, value, read }) => {
+    const write = writes.findUnique(key, value)
+    if (write === undefined || write.isFinal || write.txn === read.txn || write.txn.outcome === 'failed') return []
+    const last = writes.findFinal(write.txn, key)
     return {
       type: 'G1b',
       called: 'intermediate read',
-      transactions: [written.txn.id, by.txn.id],
+      transactions: [write.txn.id, read.txn.id],
       key,
-      why: `${by.txn.id} read ${key} as ${showValue(by.saw)} although ${written.txn.id}, which wrote ${showValue(value)}, went on to write ${showValue(last?.value)}.`,
-      ...known(Math.max(by.txn.end, endKnown(written.txn))),
+      why: `${read.txn.id} read ${key} as ${formatTxnValue(read.output)} although ${write.txn.id}, which wrote ${formatTxnValue(value)}, went on to write ${formatTxnValue(last?.value)}.`,
+      ...detectedAt(Math.max(read.txn.end, txnEndOrZero(write.txn))),
     }
   })
 }
 
-/** A value from nowhere, which Elle does not look for. A read that contradicts itself is told as that. */
-function unwrittenReads({ isLists, sightings, writers, initial }: Survey): readonly Anomaly[] {
-  const wasThere = (key: string, value: Value): boolean => {
-    const first = initial(key)
-    if (first === undefined) return false
-    const all = isLists ? (first as readonly Value[]) : [first]
-    return all.some((one) => tokenOf(one) === tokenOf(value))
+/** Finds reads of unwritten values, which Elle does not check. Skips reads already reported as inconsistent. */
+function findGarbageReads({ isListAppend, observed, writes, initial }: HistoryAnalysis): readonly Anomaly[] {
+  const isInitial = (key: string, value: Value): boolean => {
+    const initialValue = initial(key)
+    if (initialValue === undefined) return false
+    const initialValues = isListAppend ? (initialValue as readonly Value[]) : [initialValue]
+    return initialValues.some((element) => toValueToken(element) === toValueToken(value))
   }
-  return firsts(sightings.filter(({ by }) => by.fits)).flatMap(({ key, value, by }) => {
-    if (writers.mayHaveWritten(key, value) || wasThere(key, value)) return []
+  return earliestPerValue(observed.filter(({ read }) => read.isConsistent)).flatMap(({ key, value, read }) => {
+    if (writes.mayHaveWritten(key, value) || isInitial(key, value)) return []
     return {
       type: 'unwritten-read',
       called: 'garbage read',
-      transactions: [by.txn.id],
+      transactions: [read.txn.id],
       key,
-      why: `${by.txn.id} read ${showValue(value)} in ${key} although nobody wrote it.`,
-      ...known(by.txn.end),
+      why: `${read.txn.id} read ${formatTxnValue(value)} in ${key} although nobody wrote it.`,
+      ...detectedAt(read.txn.end),
     }
   })
 }
 
-/** Told once for a list. */
-function duplicates({ columns, writers }: Survey): readonly Anomaly[] {
-  return [...columns.values()].flatMap(({ key, repeated }) => {
-    if (repeated === undefined || writers.all(key, repeated.value).length > 1) return []
-    const { value, by } = repeated
-    const appended = writers.all(key, value).length === 0 ? 'never appended' : 'appended only once'
+/** Finds reads of a list that contain an element twice. Reports at most one per list. */
+function findDuplicateElements({ listOrders, writes }: HistoryAnalysis): readonly Anomaly[] {
+  return [...listOrders.values()].flatMap(({ key, duplicate }) => {
+    if (duplicate === undefined || writes.findAll(key, duplicate.value).length > 1) return []
+    const { value, read } = duplicate
+    const appended = writes.findAll(key, value).length === 0 ? 'never appended' : 'appended only once'
     return {
       type: 'duplicate-elements',
       called: 'duplicate effect',
-      transactions: [by.txn.id],
+      transactions: [read.txn.id],
       key,
-      why: `${by.txn.id} read ${key} as ${showValue(by.saw)} although ${showValue(value)} was ${appended}.`,
-      ...known(by.txn.end),
+      why: `${read.txn.id} read ${key} as ${formatTxnValue(read.output)} although ${formatTxnValue(value)} was ${appended}.`,
+      ...detectedAt(read.txn.end),
     }
   })
 }
 
-/** Of each value of a key the sighting that could be known first. */
-function firsts(sightings: readonly Sighting[]): readonly Sighting[] {
-  const first = new Map<string, Sighting>()
-  for (const sighting of sightings) {
-    const name = JSON.stringify([sighting.key, sighting.value])
-    const before = first.get(name)
-    if (before === undefined || sighting.by.txn.end < before.by.txn.end) first.set(name, sighting)
+function earliestPerValue(observed: readonly ObservedValue[]): readonly ObservedValue[] {
+  const earliest = new Map<string, ObservedValue>()
+  for (const entry of observed) {
+    const id = JSON.stringify([entry.key, entry.value])
+    const previous = earliest.get(id)
+    if (previous === undefined || entry.read.txn.end < previous.read.txn.end) earliest.set(id, entry)
   }
-  return [...first.values()]
+  return [...earliest.values()]
 }

@@ -1,16 +1,15 @@
 import type { Anomaly } from './anomalies.ts'
-import type { Level } from './levels.ts'
+import type { IsolationLevel } from './levels.ts'
 
-/** What is known of the isolation that a history's transactions had. Plain data. */
-export interface Isolation {
-  /** false: some anomaly was found · null: nothing was found, but something could not be looked at. */
+/** The result of an isolation check, as plain data. */
+export interface IsolationResult {
+  /** False if an anomaly was found. Null if none was found but the check was incomplete. */
   readonly holds: boolean | null
-  /** One sentence for people, and what it rules out. */
   readonly why: string
-  /** The worst first. */
+  /** The anomalies, most severe first. */
   readonly anomalies: readonly Anomaly[]
-  /** The weakest levels that the history rules out, and with them every stronger one. */
-  readonly rulesOut: readonly Level[]
+  /** The weakest isolation levels that the history violates. All stronger levels are violated too. */
+  readonly rulesOut: readonly IsolationLevel[]
   /** For a simulated run with anomalies: the reason why other anomalies may have been missed. */
   readonly whyIncomplete?: string
 }

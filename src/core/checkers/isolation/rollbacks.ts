@@ -1,38 +1,40 @@
 import type { History } from '../history.ts'
 import type { Anomaly } from './anomalies.ts'
-import type { Level } from './levels.ts'
+import type { IsolationLevel } from './levels.ts'
 
 /** The weakest level that forbids both an aborted read and each kind of write cycle. */
-const levelsIfEither: Readonly<Record<string, Level | undefined>> = {
+const sharedLevels: Readonly<Record<string, IsolationLevel | undefined>> = {
   G0: 'read-committed',
   'G0-process': 'strong-session-read-committed',
   'G0-realtime': 'strong-read-committed',
 }
 
-const levelOf = ({ type, cycleType }: Anomaly) => levelsIfEither[cycleType ?? type]
+const levelOf = ({ type, cycleType }: Anomaly) => sharedLevels[cycleType ?? type]
 
 /**
- * The dependency graph treats a transaction with an unknown outcome as committed once one of its writes is read. It may have been rolled
- * back instead, which makes that read a dirty read. A dirty read rules out every level that a cycle rules out, except for write cycles
- * (G0). So a write cycle through such a transaction proves only what both cases have in common.
+ * Finds anomalies, allowing for a transaction with an unknown outcome to have been rolled back.
+ *
+ * The graph treats such a transaction as committed once one of its writes is read. If it was rolled back, that read is
+ * a dirty read, which rules out every level that a cycle does, except for write cycles (G0). So a write cycle through
+ * it rules out only the levels that both cases rule out.
  */
-export function allowForRollbacks(
+export function findAnomaliesWithRollbacks(
   history: History,
   findAnomalies: (history: History) => readonly Anomaly[],
 ): readonly Anomaly[] {
   const found = findAnomalies(history)
   const unknown = new Set(history.calls.filter(({ outcome }) => outcome === 'unknown').map(({ id }) => id))
-  const doubtIn = ({ cycle }: Anomaly) => cycle?.find(({ from }) => unknown.has(from))?.from
-  const unproven = found.filter((anomaly) => levelOf(anomaly) && doubtIn(anomaly))
-  const dirty = new Set(unproven.filter((anomaly) => levelOf(anomaly) === 'read-committed').map(doubtIn))
+  const findIndeterminate = ({ cycle }: Anomaly) => cycle?.find(({ from }) => unknown.has(from))?.from
+  const unproven = found.filter((anomaly) => levelOf(anomaly) && findIndeterminate(anomaly))
+  const dirty = new Set(unproven.filter((anomaly) => levelOf(anomaly) === 'read-committed').map(findIndeterminate))
   const qualified = found.flatMap((anomaly): readonly Anomaly[] => {
-    const [id, level] = [doubtIn(anomaly), levelOf(anomaly)]
-    // The write cycles without such a transaction are found again below.
+    const [id, level] = [findIndeterminate(anomaly), levelOf(anomaly)]
+    // Write cycles without an indeterminate transaction are found again below.
     if (id === undefined) return level && unproven.length > 0 ? [] : [anomaly]
-    const doubt = `${id} has an unknown outcome, but one of its writes was read. If ${id} was rolled back, that read is a dirty read.`
-    if (!level) return dirty.has(id) ? [] : [{ ...anomaly, why: `${anomaly.why} ${doubt}` }]
+    const caveat = `${id} has an unknown outcome, but one of its writes was read. If ${id} was rolled back, that read is a dirty read.`
+    if (!level) return dirty.has(id) ? [] : [{ ...anomaly, why: `${anomaly.why} ${caveat}` }]
     const { cycleType: _, ...rest } = anomaly
-    const why = `${doubt} If ${id} committed, the writes form a cycle: ${anomaly.why}`
+    const why = `${caveat} If ${id} committed, the writes form a cycle: ${anomaly.why}`
     return [{ ...rest, type: 'G1a', called: 'dirty read', levels: [level], why }]
   })
   if (unproven.length === 0) return qualified

@@ -1,53 +1,56 @@
 import type { Value } from '../../engine/protocol.ts'
-import { jsonText } from '../literals.ts'
-import { clientText } from '../operation-strings.ts'
-import { listed as allListed } from '../strings.ts'
-import { kinds } from './graph.ts'
-import type { Link } from './graph.ts'
+import { toJsonWithEdn } from '../edn-literals.ts'
+import { describeClient } from '../operation-strings.ts'
+import { joinWithAnd } from '../strings.ts'
+import { edgeKinds } from './graph.ts'
+import type { DependencyEdge } from './graph.ts'
 import { describeRowPredicate } from '../../engine/row-predicate.ts'
 import type { RowPredicate } from '../../engine/row-predicate.ts'
-import type { Row, Txn } from './steps.ts'
+import type { SelectedRow, Txn } from './transactions.ts'
 
-/** How the sentences name things. Ids stay as they are; whoever shows them may put names there. */
+/** Text for isolation anomalies. Transactions appear by id, which the UI may replace with names. */
 
-/** Of a long list the end. */
-export function showValue(value: Value | undefined): string {
-  if (!Array.isArray(value)) return jsonText(value ?? null)
+export function formatTxnValue(value: Value | undefined): string {
+  if (!Array.isArray(value)) return toJsonWithEdn(value ?? null)
   const shown = value.length > 8 ? ['…', ...value.slice(-6)] : value
-  return `[${shown.map((one: Value) => (one === '…' ? one : showValue(one))).join(', ')}]`
+  return `[${shown.map((element: Value) => (element === '…' ? element : formatTxnValue(element))).join(', ')}]`
 }
 
-/** `T1 and T2`, `T1, T2 and T3`, `T1, T2 and 5 more`. */
-export function listed(names: readonly string[], most = 4): string {
-  const more = names.length - most + 1
-  return allListed(more > 1 ? [...names.slice(0, most - 1), `${more} more`] : names)
+/** Joins names and abbreviates a long list: `T1 and T2`, `T1, T2, T3 and 5 more`. */
+export function formatShortList(names: readonly string[], max = 4): string {
+  const more = names.length - max + 1
+  return joinWithAnd(more > 1 ? [...names.slice(0, max - 1), `${more} more`] : names)
 }
 
-/** Why `from` comes before `to`. */
-export function whyBefore(from: Txn, to: Txn, { kind, fact }: Pick<Link, 'kind' | 'fact'>, isLists: boolean): string {
-  const { key = '', predicate, seen, prior, wrote } = fact
-  const write = isLists ? 'append' : 'write'
-  const looked = (by: Txn): string =>
+export function describeDependency(
+  from: Txn,
+  to: Txn,
+  { kind, evidence }: Pick<DependencyEdge, 'kind' | 'evidence'>,
+  isListAppend: boolean,
+): string {
+  const { key = '', predicate, seen, overwritten, written } = evidence
+  const write = isListAppend ? 'append' : 'write'
+  const describeRead = (txn: Txn): string =>
     predicate === undefined
-      ? `${by.id} read ${key} as ${showValue(seen)}`
-      : `${by.id} ${selected(predicate, seen as readonly Row[])}`
-  const what = `${write} of ${showValue(wrote)}${predicate === undefined ? '' : ` to ${key}`}`
+      ? `${txn.id} read ${key} as ${formatTxnValue(seen)}`
+      : `${txn.id} ${describePredicateRead(predicate, seen as readonly SelectedRow[])}`
+  const writeText = `${write} of ${formatTxnValue(written)}${predicate === undefined ? '' : ` to ${key}`}`
   switch (kind) {
-    case kinds.process:
-      return `${clientText(from)} ran ${from.id} before ${to.id}`
-    case kinds.realtime:
+    case edgeKinds.process:
+      return `${describeClient(from)} ran ${from.id} before ${to.id}`
+    case edgeKinds.realtime:
       return `${from.id} was over before ${to.id} began`
-    case kinds.wr:
-      return `${looked(to)}, with ${from.id}'s ${isLists || predicate !== undefined ? what : write}`
-    case kinds.ww:
-      return `${to.id}'s ${write} of ${showValue(wrote)} to ${key} came after ${from.id}'s of ${showValue(prior)}`
+    case edgeKinds.wr:
+      return `${describeRead(to)}, with ${from.id}'s ${isListAppend || predicate !== undefined ? writeText : write}`
+    case edgeKinds.ww:
+      return `${to.id}'s ${write} of ${formatTxnValue(written)} to ${key} came after ${from.id}'s of ${formatTxnValue(overwritten)}`
     default:
-      return `${looked(from)}, without ${to.id}'s ${what}`
+      return `${describeRead(from)}, without ${to.id}'s ${writeText}`
   }
 }
 
-/** `selected rows with value 30 and found none`, `… and found x = 30 and y = 30`. */
-export function selected(predicate: RowPredicate, found: readonly Row[]): string {
-  const rows = found.map(([key, value]) => `${key} = ${showValue(value)}`)
-  return `selected ${describeRowPredicate(predicate)} and found ${rows.length === 0 ? 'none' : listed(rows)}`
+/** Describes a predicate read, such as `selected rows with value 30 and found x = 30 and y = 30`. */
+export function describePredicateRead(predicate: RowPredicate, rows: readonly SelectedRow[]): string {
+  const items = rows.map(([key, value]) => `${key} = ${formatTxnValue(value)}`)
+  return `selected ${describeRowPredicate(predicate)} and found ${items.length === 0 ? 'none' : formatShortList(items)}`
 }

@@ -1,109 +1,114 @@
-import { byKey } from '../history.ts'
-import type { Call, History, Initial, ModelName } from '../history.ts'
-import { explain } from './explain/explain.ts'
-import { firstRefuted, judgeBySearch, judgeByZones } from './judges.ts'
-import { objection, problemOf } from './problem.ts'
-import type { Problem } from './problem.ts'
-import type { Linearizability, Refuted } from './result.ts'
-import { counted } from '../strings.ts'
+import { groupCallsByKey } from '../history.ts'
+import type { Call, History, InitialValue, ModelName } from '../history.ts'
+import { buildViolationReport } from './explain/explain.ts'
+import { findFirstViolatingResponse, createSearchChecker, createZoneChecker } from './prefix-checkers.ts'
+import { whyNotCheckable, createLinearizabilityProblem } from './problem.ts'
+import type { LinearizabilityProblem } from './problem.ts'
+import type { LinearizabilityResult, LinearizabilityViolation } from './result.ts'
+import { countWithNoun } from '../strings.ts'
 
-export interface Options {
-  /** Configurations that the search may visit for each object before it is left undecided. */
+export interface LinearizabilityOptions {
+  /** The maximum number of configurations to visit per object before the result is inconclusive. */
   readonly limit?: number
-  /** Told now and then what share is done, from 0 to 1. */
-  readonly onProgress?: (share: number) => void
+  readonly onProgress?: (fraction: number) => void
 }
 
 const LIMIT = 500_000
 
 /**
- * Whether one order of the calls agrees with real time and explains every answer (Herlihy & Wing, TOPLAS 1990): key by key where
- * the model allows, since linearizability is local. Of several violations it tells the one that showed first.
+ * Checks whether a history is linearizable (Herlihy & Wing, TOPLAS 1990) and reports the earliest violation.
+ * Linearizability is a local property, so keys are checked separately, except in a multi-register.
  */
-export function judgeLinearizable(history: History, options: Options = {}): Linearizability {
+export function checkLinearizability(history: History, options: LinearizabilityOptions = {}): LinearizabilityResult {
   const { model, initial, calls } = history
-  const objects = model === 'multi-register' ? [calls] : [...byKey(calls).values()]
+  const objects = model === 'multi-register' ? [calls] : [...groupCallsByKey(calls).values()]
   let done = 0
-  const verdicts = objects.map((object) => {
-    const onProgress = (share: number): void => options.onProgress?.((done + share * object.length) / calls.length)
-    const verdict = settle(problemOf(model, initial, object), { ...options, onProgress })
+  const results = objects.map((object) => {
+    const onProgress = (fraction: number): void =>
+      options.onProgress?.((done + fraction * object.length) / calls.length)
+    const result = checkObject(createLinearizabilityProblem(model, initial, object), { ...options, onProgress })
     done += object.length
-    return verdict
+    return result
   })
-  return sum(verdicts)
+  return combineResults(results)
 }
 
-/** The same for the calls on one object. */
-export const judgeCalls = (
+export const checkObjectLinearizability = (
   model: ModelName,
-  initial: Initial,
+  initial: InitialValue,
   calls: readonly Call[],
-  options: Options = {},
-): Linearizability => sum([settle(problemOf(model, initial, calls), options)])
+  options: LinearizabilityOptions = {},
+): LinearizabilityResult => combineResults([checkObject(createLinearizabilityProblem(model, initial, calls), options)])
 
-/** Of several objects what failed first; else what is undecided; undefined where they all hold. */
-export function firstFailed(found: readonly Linearizability[], calls: readonly Call[]): Linearizability | undefined {
+/** Returns the earliest violation, or else the first inconclusive result, or undefined if all results hold. */
+export function findFirstFailure(
+  results: readonly LinearizabilityResult[],
+  calls: readonly Call[],
+): LinearizabilityResult | undefined {
   const ends = new Map(calls.map(({ id, end }) => [id, end]))
-  const endOf = ({ culprit }: Refuted) => ends.get(culprit) ?? Infinity
-  const refuted = found.filter((each) => each.holds === false)
-  return refuted.toSorted((a, b) => endOf(a) - endOf(b))[0] ?? found.find(({ holds }) => holds === null)
+  const endOf = ({ culprit }: LinearizabilityViolation) => ends.get(culprit) ?? Infinity
+  const violations = results.filter((result) => result.holds === false)
+  return violations.toSorted((a, b) => endOf(a) - endOf(b))[0] ?? results.find(({ holds }) => holds === null)
 }
 
-/** What is known of one object, before a violation is explained. */
-type Settled =
+/** The result for one object, before any violation is explained. */
+type ObjectResult =
   | { readonly holds: true; readonly order: readonly string[] }
   | {
       readonly holds: false
-      readonly problem: Problem
+      readonly problem: LinearizabilityProblem
       readonly culprit: Call
       readonly conflict: readonly Call[] | null
     }
   | { readonly holds: null; readonly why: string }
 
-function settle(problem: Problem, { limit = LIMIT, onProgress }: Options): Settled {
+function checkObject(
+  problem: LinearizabilityProblem,
+  { limit = LIMIT, onProgress }: LinearizabilityOptions,
+): ObjectResult {
   const { initial, model, calls } = problem
-  const doubt = objection(problem)
-  if (doubt !== null) return { holds: null, why: doubt }
+  const reason = whyNotCheckable(problem)
+  if (reason !== null) return { holds: null, why: reason }
   const bounds = { limit, onProgress }
-  const byZones = judgeByZones(problem)
-  let judge = byZones ?? judgeBySearch(problem, bounds)
-  let found = judge(Infinity)
-  // What was there at first may also be what somebody wrote later: that the zones do not see.
-  if (byZones !== null && found.holds === false && initial === 'any' && model !== 'set') {
-    judge = judgeBySearch(problem, bounds)
-    found = judge(Infinity)
+  const zoneChecker = createZoneChecker(problem)
+  let check = zoneChecker ?? createSearchChecker(problem, bounds)
+  let result = check(Infinity)
+  // An unknown initial value may equal a value written later. The zone test misses that case, so search.
+  if (zoneChecker !== null && result.holds === false && initial === 'any' && model !== 'set') {
+    check = createSearchChecker(problem, bounds)
+    result = check(Infinity)
   }
-  if (found.holds === null) return { holds: null, why: tooMany(problem, limit) }
-  if (found.holds) return { holds: true, order: found.order.map((place) => (calls[place] as Call).id) }
+  if (result.holds === null) return { holds: null, why: describeLimitExceeded(problem, limit) }
+  if (result.holds) return { holds: true, order: result.order.map((i) => (calls[i] as Call).id) }
   const ends = calls.map(({ end }) => end).filter((end) => end !== Infinity)
-  const first = firstRefuted(
-    judge,
-    found,
+  const first = findFirstViolatingResponse(
+    check,
+    result,
     ends.sort((a, b) => a - b),
   )
-  if (first === null) return { holds: null, why: tooMany(problem, limit) }
+  if (first === null) return { holds: null, why: describeLimitExceeded(problem, limit) }
   return {
     holds: false,
     problem,
     culprit: calls.find(({ end }) => end === first.at) as Call,
-    conflict: first.conflict?.map((place) => calls[place] as Call) ?? null,
+    conflict: first.conflict?.map((i) => calls[i] as Call) ?? null,
   }
 }
 
-function sum(verdicts: readonly Settled[]): Linearizability {
-  const violations = verdicts.filter((verdict) => verdict.holds === false)
+function combineResults(results: readonly ObjectResult[]): LinearizabilityResult {
+  const violations = results.filter((result) => result.holds === false)
   const earliest = violations.toSorted((a, b) => a.culprit.end - b.culprit.end)[0]
   if (earliest) {
-    return explain(earliest.problem, earliest.culprit, earliest.conflict)
+    return buildViolationReport(earliest.problem, earliest.culprit, earliest.conflict)
   }
-  const doubt = verdicts.find((verdict) => verdict.holds === null)
-  if (doubt) return doubt
-  const order = verdicts.flatMap((verdict) => (verdict.holds === true ? verdict.order : []))
-  const why = `One order of the ${counted(order.length, 'operation')} explains every answer and agrees with real time.`
+  const inconclusive = results.find((result) => result.holds === null)
+  if (inconclusive) return inconclusive
+  const order = results.flatMap((result) => (result.holds === true ? result.order : []))
+  const why = `One order of the ${countWithNoun(order.length, 'operation')} explains every answer and agrees with real time.`
   return { holds: true, why, order }
 }
 
-function tooMany({ calls }: Problem, limit: number): string {
+function describeLimitExceeded({ calls }: LinearizabilityProblem, limit: number): string {
   const key = calls[0]?.key ?? ''
   const where = key === '' ? '' : ` on ${key}`
   return `Too many orders of the ${calls.length} operations${where}: ${limit} configurations were not enough.`

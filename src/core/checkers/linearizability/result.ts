@@ -1,45 +1,45 @@
-import type { Initial, ModelName } from '../history.ts'
+import type { InitialValue, ModelName } from '../history.ts'
 
-/** What is known of a history's linearizability. `why` is one sentence for people in each case. Plain data. */
-export type Linearizability = Explained | Refuted | Undecided
+/** The result of a linearizability check, as plain data. `why` is a one-sentence explanation for the user. */
+export type LinearizabilityResult = Linearizable | LinearizabilityViolation | Inconclusive
 
-interface Explained {
+interface Linearizable {
   readonly holds: true
   readonly why: string
-  /** Ids in an order that explains every answer: key by key where the model allows, so only each key's own order counts. */
+  /** Call ids in linearization order. Keys are checked separately, so only the order within a key matters. */
   readonly order: readonly string[]
 }
 
-export interface Refuted {
+export interface LinearizabilityViolation {
   readonly holds: false
   readonly why: string
   readonly key: string
-  /** The call whose answer settled it: with that answer the history has no order any more. */
+  /** The id of the first call whose response makes the history non-linearizable. */
   readonly culprit: string
   /**
-   * The smallest part that fails by itself, the culprit included, in the order of starts: even if every other call might have
-   * happened at any time, or never, these calls have no order.
+   * The ids of a minimal counterexample, including the culprit, in invocation order. These calls cannot be linearized
+   * even if every other call may take effect at any time, or never.
    */
   readonly part: readonly string[]
-  /** The longest order of what was called by then on that key, without the culprit. */
+  /** The longest linearization of the key's calls up to the culprit's response, without the culprit. */
   readonly order: readonly string[]
-  /** Each place in `order` that was tried for the culprit, and why it is none. */
-  readonly places: readonly Place[]
-  /** The model was guessed, and the history is valid under this one. */
+  /** The positions in `order` at which the culprit was tried, each with the reason why it is illegal there. */
+  readonly places: readonly RejectedPosition[]
+  /** Another model under which the history is valid, if the model was guessed. */
   readonly holdsAs?: ModelName
 }
 
-export interface Place {
-  /** The call after which it would stand; null: before all. */
+export interface RejectedPosition {
+  /** The id of the call that the culprit would follow, or null for the first position. */
   readonly after: string | null
   readonly why: string
 }
 
-interface Undecided {
+interface Inconclusive {
   readonly holds: null
   readonly why: string
-  /** Nobody said what was there at first; if it was this, the history has an order. */
-  readonly holdsIf?: Initial
-  /** Nobody said what it is about; if it was that, the history has an order. */
+  /** An initial value that makes the history linearizable, if the history states none. */
+  readonly holdsIf?: InitialValue
+  /** A model under which the history is valid, if the history states none. */
   readonly holdsAs?: ModelName
 }

@@ -1,72 +1,72 @@
 import type { Value } from '../../engine/protocol.ts'
-import { byKey } from '../history.ts'
-import type { Call, History, Initial } from '../history.ts'
-import { jsonText, literal } from '../literals.ts'
-import { valueText } from '../operation-strings.ts'
-import { firstFailed, judgeCalls, judgeLinearizable } from './check.ts'
-import { casOf, isQueue, isRead, wasRefused } from './problem.ts'
-import type { Linearizability, Refuted } from './result.ts'
+import { groupCallsByKey } from '../history.ts'
+import type { Call, History, InitialValue } from '../history.ts'
+import { toJsonWithEdn, ednLiteral } from '../edn-literals.ts'
+import { abbreviateValue } from '../operation-strings.ts'
+import { findFirstFailure, checkObjectLinearizability, checkLinearizability } from './check.ts'
+import { getCasArgs, isQueueModel, isRead, callReturnedFalse } from './problem.ts'
+import type { LinearizabilityResult, LinearizabilityViolation } from './result.ts'
 
 /**
- * Reviews a violation that was found under a guessed initial value. A register can start with any value, so its violation stands only
- * if no initial value explains the history. The other objects start empty by convention, so their violation stands, and its
- * explanation names that assumption if it matters.
+ * Rechecks a violation that was found under a guessed initial value. A register can start with any value, so its
+ * violation is confirmed only if no initial value explains the history. Other objects start empty by convention, so
+ * their violation is kept, and its explanation states that assumption if it matters.
  */
-export function reviewGuessedInitial(history: History, refuted: Refuted): Linearizability {
+export function recheckGuessedInitial(history: History, violation: LinearizabilityViolation): LinearizabilityResult {
   const isRegister = history.calls.every(({ does }) => does === 'read' || does === 'write' || does === 'cas')
   return isRegister && ['register', 'cas-register', 'kv'].includes(history.model)
-    ? reviewRegisters(history, refuted)
-    : reviewCollection(history, refuted)
+    ? recheckRegisters(history, violation)
+    : recheckCollection(history, violation)
 }
 
-function reviewRegisters(history: History, refuted: Refuted): Linearizability {
+function recheckRegisters(history: History, violation: LinearizabilityViolation): LinearizabilityResult {
   const { model, initial, calls } = history
-  const starts = new Map<string, Value>()
-  const review = (key: string, own: readonly Call[]): Linearizability => {
-    const guessed = key === refuted.key ? refuted : judgeCalls(model, initial, own)
-    const { value, result } = findBestInitial(history, own, guessed)
+  const initialValues = new Map<string, Value>()
+  const recheck = (key: string, keyCalls: readonly Call[]): LinearizabilityResult => {
+    const guessed = key === violation.key ? violation : checkObjectLinearizability(model, initial, keyCalls)
+    const { value, result } = findBestInitial(history, keyCalls, guessed)
     if (value === undefined) return result
-    starts.set(key, value)
+    initialValues.set(key, value)
     if (result.holds !== false) return result
     return {
       ...result,
-      why: `${result.why} This takes ${valueText(value)} as the initial value. No other initial value explains more of the history.`,
+      why: `${result.why} This takes ${abbreviateValue(value)} as the initial value. No other initial value explains more of the history.`,
     }
   }
-  const objects = byKey(calls)
-  const first = review(refuted.key, objects.get(refuted.key) ?? [])
-  if (first === refuted) return refuted
-  const results = [...objects].map(([key, own]) => (key === refuted.key ? first : review(key, own)))
-  return firstFailed(results, calls) ?? dependingOn(history, starts)
+  const objects = groupCallsByKey(calls)
+  const first = recheck(violation.key, objects.get(violation.key) ?? [])
+  if (first === violation) return violation
+  const results = [...objects].map(([key, keyCalls]) => (key === violation.key ? first : recheck(key, keyCalls)))
+  return findFirstFailure(results, calls) ?? createInconclusiveResult(history, initialValues)
 }
 
-/** Stands for a read of null, which would otherwise match any value once the initial value is not null. */
-const NOTHING = literal('nothing')
-/** Differs from every value in the history. */
-const OTHER = literal('another value')
+/** A placeholder for a read of null, which would otherwise match any value once the initial value is not null. */
+const EXPLICIT_NULL = ednLiteral('nothing')
+/** A value that differs from every value in the history. */
+const OTHER = ednLiteral('another value')
 
-/** The initial value that explains the longest prefix of one register's calls. `value` is undefined if none beats the guess. */
+/** Finds the initial value that explains the longest prefix of the calls. Omits `value` if the guess is best. */
 function findBestInitial(
   { model }: History,
   calls: readonly Call[],
-  guessed: Linearizability,
-): { readonly value?: Value; readonly result: Linearizability } {
+  guessed: LinearizabilityResult,
+): { readonly value?: Value; readonly result: LinearizabilityResult } {
   const explicit = model === 'kv' ? calls : calls.map(withExplicitNull)
-  const failsAt = (result: Linearizability): number =>
+  const failsAt = (result: LinearizabilityResult): number =>
     result.holds === false ? (calls.find(({ id }) => id === result.culprit)?.end ?? Infinity) : Infinity
   // Only a call that starts before the first change has completed can observe the initial value.
   const changedAt = calls.reduce(
-    (at, call) => (call.outcome === 'ok' && !isRead(call) && !wasRefused(call) ? Math.min(at, call.end) : at),
+    (at, call) => (call.outcome === 'ok' && !isRead(call) && !callReturnedFalse(call) ? Math.min(at, call.end) : at),
     Infinity,
   )
   let best: ReturnType<typeof findBestInitial> = { result: guessed }
-  const tried = new Set([jsonText(NOTHING)])
+  const tried = new Set([toJsonWithEdn(EXPLICIT_NULL)])
   for (const call of explicit) {
     if (best.result.holds !== false || call.start > Math.min(changedAt, failsAt(best.result))) break
     const value = observedBy(call)
-    if (value === undefined || tried.has(jsonText(value))) continue
-    tried.add(jsonText(value))
-    const result = judgeCalls(model, { value }, explicit)
+    if (value === undefined || tried.has(toJsonWithEdn(value))) continue
+    tried.add(toJsonWithEdn(value))
+    const result = checkObjectLinearizability(model, { value }, explicit)
     if (failsAt(result) > failsAt(best.result)) best = { value, result }
   }
   return best
@@ -75,50 +75,55 @@ function findBestInitial(
 function observedBy(call: Call): Value | undefined {
   if (call.outcome === 'failed' || call.does === 'write') return undefined
   if (isRead(call)) return call.outcome === 'ok' ? call.output : undefined
-  return wasRefused(call) ? OTHER : casOf(call)[0]
+  return callReturnedFalse(call) ? OTHER : getCasArgs(call)[0]
 }
 
 function withExplicitNull(call: Call): Call {
-  if (isRead(call)) return { ...call, output: call.output ?? NOTHING }
-  const input = call.does === 'cas' ? casOf(call).map((value) => value ?? NOTHING) : (call.input ?? NOTHING)
+  if (isRead(call)) return { ...call, output: call.output ?? EXPLICIT_NULL }
+  const input =
+    call.does === 'cas' ? getCasArgs(call).map((value) => value ?? EXPLICIT_NULL) : (call.input ?? EXPLICIT_NULL)
   return { ...call, input }
 }
 
-function dependingOn(history: History, starts: ReadonlyMap<string, Value>): Linearizability {
-  const values = [...new Set(starts.values())]
+function createInconclusiveResult(history: History, initialValues: ReadonlyMap<string, Value>): LinearizabilityResult {
+  const values = [...new Set(initialValues.values())]
   const holdsIf = [
-    ...(values.length === 1 && values[0] !== OTHER ? values : []).map((value): Initial => ({ value })),
+    ...(values.length === 1 && values[0] !== OTHER ? values : []).map((value): InitialValue => ({ value })),
     'any' as const,
-  ].find((initial) => judgeLinearizable({ ...history, initial }).holds)
-  const [[key, value] = ['', null]] = starts
-  const others = starts.size - 1
+  ].find((initial) => checkLinearizability({ ...history, initial }).holds)
+  const [[key, value] = ['', null]] = initialValues
+  const others = initialValues.size - 1
   const more =
     others === 0
       ? ''
       : `, and ${others} more ${others === 1 ? 'key with a suitable value' : 'keys with suitable values'}`
   return {
     holds: null,
-    why: `The result depends on the initial value, which the file does not state. The history is not linearizable if ${key || 'the register'} started empty. It is linearizable if ${key || 'the register'} started with ${valueText(value)}${more}.`,
+    why: `The result depends on the initial value, which the file does not state. The history is not linearizable if ${key || 'the register'} started empty. It is linearizable if ${key || 'the register'} started with ${abbreviateValue(value)}${more}.`,
     ...(holdsIf && { holdsIf }),
   }
 }
 
-/** Search budget for the second look, in configurations. */
+/** Search budget for rechecking a collection, in configurations. */
 const LIMIT = 20_000
 
-function reviewCollection({ model, initial, calls }: History, refuted: Refuted): Linearizability {
-  if (initial === 'any') return refuted
-  const end = calls.find(({ id }) => id === refuted.culprit)?.end ?? Infinity
-  const own = calls.filter(({ key }) => key === refuted.key)
-  const judge = (first: Initial, all: readonly Call[]) => judgeCalls(model, first, all, { limit: LIMIT })
-  const isIndependent = (other: Linearizability): boolean =>
-    other.holds === false && own.some((call) => call.id === other.culprit && call.end <= end)
-  const assuming = (state: string): Refuted => ({
-    ...refuted,
-    why: `${refuted.why} This assumes that ${refuted.key || `the ${model === 'kv' ? 'string' : isQueue(model) ? 'queue' : model}`} started ${state}, which the file does not state.`,
+function recheckCollection(
+  { model, initial, calls }: History,
+  violation: LinearizabilityViolation,
+): LinearizabilityResult {
+  if (initial === 'any') return violation
+  const end = calls.find(({ id }) => id === violation.culprit)?.end ?? Infinity
+  const keyCalls = calls.filter(({ key }) => key === violation.key)
+  const check = (first: InitialValue, all: readonly Call[]) =>
+    checkObjectLinearizability(model, first, all, { limit: LIMIT })
+  const isIndependent = (other: LinearizabilityResult): boolean =>
+    other.holds === false && keyCalls.some((call) => call.id === other.culprit && call.end <= end)
+  const assuming = (state: string): LinearizabilityViolation => ({
+    ...violation,
+    why: `${violation.why} This assumes that ${violation.key || `the ${model === 'kv' ? 'string' : isQueueModel(model) ? 'queue' : model}`} started ${state}, which the file does not state.`,
   })
   if (model === 'mutex') {
-    const [first] = own as [Call]
+    const [first] = keyCalls as [Call]
     const start = first.start - 2
     const held: Call = {
       ...first,
@@ -129,16 +134,16 @@ function reviewCollection({ model, initial, calls }: History, refuted: Refuted):
       start,
       end: start + 1,
     }
-    return isIndependent(judge(initial, [held, ...own])) ? refuted : assuming('unlocked')
+    return isIndependent(check(initial, [held, ...keyCalls])) ? violation : assuming('unlocked')
   }
-  if (isQueue(model)) {
-    const culprit = own.find(({ id }) => id === refuted.culprit)
+  if (isQueueModel(model)) {
+    const culprit = keyCalls.find(({ id }) => id === violation.culprit)
     // More initial elements cannot explain an empty queue.
-    return culprit?.does === 'dequeue' && culprit.output === null ? refuted : assuming('empty')
+    return culprit?.does === 'dequeue' && culprit.output === null ? violation : assuming('empty')
   }
   // Under an unknown initial value a read of null matches anything, but here it means empty.
-  const explicit = own.map((call) =>
+  const explicit = keyCalls.map((call) =>
     isRead(call) && call.output === null && model !== 'counter' ? { ...call, output: initial.value } : call,
   )
-  return isIndependent(judge('any', explicit)) ? refuted : assuming(model === 'counter' ? 'at 0' : 'empty')
+  return isIndependent(check('any', explicit)) ? violation : assuming(model === 'counter' ? 'at 0' : 'empty')
 }

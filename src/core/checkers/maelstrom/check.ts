@@ -1,16 +1,22 @@
 import { groupBy } from '../../../lib/lists.ts'
-import { byKey, type Call, type History, type ModelName } from '../history.ts'
-import { numberOf } from '../linearizability/problem.ts'
-import { jsonText } from '../literals.ts'
-import { callText, contrast, valueText, whenAnswered, whenCalled } from '../operation-strings.ts'
-import { counted } from '../strings.ts'
+import { groupCallsByKey, type Call, type History, type ModelName } from '../history.ts'
+import { asNumber } from '../linearizability/problem.ts'
+import { toJsonWithEdn } from '../edn-literals.ts'
+import {
+  describeCall,
+  contrastValues,
+  abbreviateValue,
+  describeCompletionTime,
+  describeInvocationTime,
+} from '../operation-strings.ts'
+import { countWithNoun } from '../strings.ts'
 import { checkEventualCounter } from './counter.ts'
-import type { Finding, WorkloadResult } from './result.ts'
+import type { WorkloadFinding, WorkloadResult } from './result.ts'
 import { checkEventualSet } from './set.ts'
 
 interface Workload {
   readonly rule: string
-  readonly check: (calls: readonly Call[], initial: number) => Finding
+  readonly check: (calls: readonly Call[], initial: number) => WorkloadFinding
 }
 
 const eventualSet: Workload = {
@@ -23,7 +29,7 @@ const eventualCounter: Workload = {
   check: checkEventualCounter,
 }
 
-/** The workloads of Maelstrom (github.com/jepsen-io/maelstrom) that it checks for neither linearizability nor isolation. */
+/** The Maelstrom workloads (github.com/jepsen-io/maelstrom) that need neither linearizability nor isolation. */
 const workloads: Partial<Record<ModelName, Workload>> = {
   echo: { rule: 'Every echo request must get a response with the same payload.', check: checkEcho },
   'unique-ids': { rule: 'No two successful requests may return the same ID.', check: checkUniqueIds },
@@ -33,13 +39,13 @@ const workloads: Partial<Record<ModelName, Workload>> = {
   'pn-counter': eventualCounter,
 }
 
-/** Checks each key by Maelstrom's rule for the history's model. Undefined if the model is not one of these workloads. */
-export function checkWorkload({ model, initial, calls }: History): WorkloadResult | undefined {
+/** Checks each key by Maelstrom's rule for the history's model. Returns undefined for other models. */
+export function checkMaelstromWorkload({ model, initial, calls }: History): WorkloadResult | undefined {
   const workload = workloads[model]
   if (!workload) return undefined
-  const findings = [...byKey(calls)].map(([key, own]) => ({
+  const findings = [...groupCallsByKey(calls)].map(([key, keyCalls]) => ({
     key,
-    ...workload.check(own, initial === 'any' ? 0 : numberOf(initial.value)),
+    ...workload.check(keyCalls, initial === 'any' ? 0 : asNumber(initial.value)),
   }))
   const worst = findings.find(({ holds }) => holds === false) ?? findings.find(({ holds }) => holds === null)
   const { key, holds, why, operations } = worst ??
@@ -49,8 +55,10 @@ export function checkWorkload({ model, initial, calls }: History): WorkloadResul
 }
 
 /** Maelstrom also counts a request that failed or timed out as an error. */
-function checkEcho(calls: readonly Call[]): Finding {
-  const wrong = calls.filter(({ outcome, input, output }) => outcome !== 'ok' || jsonText(input) !== jsonText(output))
+function checkEcho(calls: readonly Call[]): WorkloadFinding {
+  const wrong = calls.filter(
+    ({ outcome, input, output }) => outcome !== 'ok' || toJsonWithEdn(input) !== toJsonWithEdn(output),
+  )
   const [first] = wrong
   if (!first)
     return {
@@ -58,19 +66,20 @@ function checkEcho(calls: readonly Call[]): Finding {
       why: `Every response has the payload of its request (${calls.length} checked).`,
       operations: [],
     }
-  const [sent, received] = contrast(first.input, first.output)
-  const result = first.outcome === 'ok' ? `returned ${received} ${whenAnswered(first)}` : 'got no successful response'
+  const [sent, received] = contrastValues(first.input, first.output)
+  const result =
+    first.outcome === 'ok' ? `returned ${received} ${describeCompletionTime(first)}` : 'got no successful response'
   return {
     holds: false,
-    why: `${callText(first)} sent ${sent} ${whenCalled(first)}, but ${result}. Errors: ${wrong.length} of ${counted(calls.length, 'request')}.`,
+    why: `${describeCall(first)} sent ${sent} ${describeInvocationTime(first)}, but ${result}. Errors: ${wrong.length} of ${countWithNoun(calls.length, 'request')}.`,
     operations: wrong.map(({ id }) => id),
   }
 }
 
-function checkUniqueIds(calls: readonly Call[]): Finding {
+function checkUniqueIds(calls: readonly Call[]): WorkloadFinding {
   const generated = calls.filter(({ outcome }) => outcome === 'ok')
   if (generated.length === 0) return { holds: null, why: 'No request returned an ID.', operations: [] }
-  const duplicates = [...groupBy(generated, ({ output }) => jsonText(output)).values()].filter(
+  const duplicates = [...groupBy(generated, ({ output }) => toJsonWithEdn(output)).values()].filter(
     ({ length }) => length > 1,
   )
   const [first, second] = duplicates[0] ?? []
@@ -79,7 +88,7 @@ function checkUniqueIds(calls: readonly Call[]): Finding {
   const more = duplicates.length > 1 ? ` ${duplicates.length} IDs are duplicated.` : ''
   return {
     holds: false,
-    why: `The ID ${valueText(first.output)} is a duplicate: ${callText(first)} returned it ${whenAnswered(first)}, and ${callText(second)} returned it ${whenAnswered(second)}.${more}`,
+    why: `The ID ${abbreviateValue(first.output)} is a duplicate: ${describeCall(first)} returned it ${describeCompletionTime(first)}, and ${describeCall(second)} returned it ${describeCompletionTime(second)}.${more}`,
     operations: [second.id, first.id],
   }
 }

@@ -1,35 +1,35 @@
 import type { Call } from '../history.ts'
-import { isRead, numberOf } from '../linearizability/problem.ts'
-import { answerText } from '../operation-strings.ts'
-import { counted } from '../strings.ts'
-import type { Finding } from './result.ts'
+import { isRead, asNumber } from '../linearizability/problem.ts'
+import { describeCompletion } from '../operation-strings.ts'
+import { countWithNoun } from '../strings.ts'
+import type { WorkloadFinding } from './result.ts'
 
-/** Inclusive bounds. */
+/** A range of integers with inclusive bounds. */
 type Range = readonly [from: number, to: number]
 
-/** The number of possible sums can grow exponentially with the number of unknown adds. */
+/** A limit on the ranges of possible sums, which can grow exponentially with the unknown adds. */
 const MAX_RANGES = 20_000
 
-/** Maelstrom's check for g-counter and pn-counter. */
-export function checkEventualCounter(calls: readonly Call[], initial: number): Finding {
+/** Checks Maelstrom's `g-counter` and `pn-counter` workloads: every final read must be a possible sum of the adds. */
+export function checkEventualCounter(calls: readonly Call[], initial: number): WorkloadFinding {
   const adds = calls.filter((call) => !isRead(call))
   const isMarked = calls.some(({ isFinal }) => isFinal)
-  const reads = (isMarked ? calls.filter(({ isFinal }) => isFinal) : lastReads(calls)).filter(
+  const reads = (isMarked ? calls.filter(({ isFinal }) => isFinal) : inferFinalReads(calls)).filter(
     (call) => isRead(call) && call.outcome === 'ok',
   )
-  const undecided = (why: string): Finding => ({ holds: null, why, operations: [] })
+  const undecided = (why: string): WorkloadFinding => ({ holds: null, why, operations: [] })
   if (reads.length === 0)
     return undecided(
       'No final read succeeded. The rule needs a read that is marked :final? or starts after the last add.',
     )
-  const sum = adds.reduce((total, add) => total + (add.outcome === 'ok' ? numberOf(add.input) : 0), initial)
-  const unknown = adds.filter(({ outcome }) => outcome === 'unknown').map(({ input }) => numberOf(input))
+  const sum = adds.reduce((total, add) => total + (add.outcome === 'ok' ? asNumber(add.input) : 0), initial)
+  const unknown = adds.filter(({ outcome }) => outcome === 'unknown').map(({ input }) => asNumber(input))
   const ranges = possibleSums(sum, unknown)
   if (!ranges) return undecided(`The ${unknown.length} adds with an unknown outcome have too many possible sums.`)
   const allowed =
     unknown.length === 0
       ? `the acknowledged adds sum to ${sum}`
-      : `the acknowledged adds sum to ${sum}, and with ${counted(unknown.length, 'add')} of unknown outcome the counter can be ${rangesText(ranges)}`
+      : `the acknowledged adds sum to ${sum}, and with ${countWithNoun(unknown.length, 'add')} of unknown outcome the counter can be ${rangesText(ranges)}`
   const inferred = isMarked
     ? ''
     : ' No read is marked :final?, so the last read of each process counts as final if it started after the last add.'
@@ -43,13 +43,13 @@ export function checkEventualCounter(calls: readonly Call[], initial: number): F
   }
   return {
     holds: false,
-    why: `A final read is wrong (${wrong.length} of ${reads.length}): ${answerText(first)}, but ${allowed}.${inferred}`,
+    why: `A final read is wrong (${wrong.length} of ${reads.length}): ${describeCompletion(first)}, but ${allowed}.${inferred}`,
     operations: wrong.map(({ id }) => id),
   }
 }
 
-/** The last read of each process, if it starts after every add has completed or, where its outcome is unknown, started. */
-export function lastReads<T extends Pick<Call, 'does' | 'process' | 'start' | 'end'>>(
+/** Returns each process's last read, if it starts after every add has completed (or started, if indeterminate). */
+export function inferFinalReads<T extends Pick<Call, 'does' | 'process' | 'start' | 'end'>>(
   calls: readonly T[],
 ): readonly T[] {
   const quietFrom = calls.reduce(
@@ -60,7 +60,7 @@ export function lastReads<T extends Pick<Call, 'does' | 'process' | 'start' | 'e
   return [...new Map(late.map((read) => [read.process, read])).values()]
 }
 
-/** `sum` plus any subset of `deltas`, in ascending order. Undefined if there are too many ranges. */
+/** Returns the ascending ranges of `sum` plus any subset of `deltas`, or undefined if there are too many. */
 function possibleSums(sum: number, deltas: readonly number[]): readonly Range[] | undefined {
   let ranges: readonly Range[] = [[sum, sum]]
   for (const delta of deltas) {

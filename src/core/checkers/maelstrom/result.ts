@@ -1,6 +1,6 @@
 /** The result of one of Maelstrom's workload checks. Plain data. */
 export interface WorkloadResult {
-  /** null: the history has too little data for the rule. */
+  /** `null` if the history has too little data for the rule. */
   readonly holds: boolean | null
   readonly why: string
   /** The rule that was applied, as a sentence. */
@@ -10,4 +10,4 @@ export interface WorkloadResult {
 }
 
 /** The result for the calls on one key. */
-export type Finding = Omit<WorkloadResult, 'rule'>
+export type WorkloadFinding = Omit<WorkloadResult, 'rule'>

@@ -1,16 +1,16 @@
 import type { Value } from '../../engine/protocol.ts'
 import type { Call } from '../history.ts'
-import { elementsOf, isRead } from '../linearizability/problem.ts'
-import { jsonText } from '../literals.ts'
-import { callText, valueText, whenAnswered, whenCalled } from '../operation-strings.ts'
-import { counted } from '../strings.ts'
-import type { Finding } from './result.ts'
+import { asList, isRead } from '../linearizability/problem.ts'
+import { toJsonWithEdn } from '../edn-literals.ts'
+import { describeCall, abbreviateValue, describeCompletionTime, describeInvocationTime } from '../operation-strings.ts'
+import { countWithNoun } from '../strings.ts'
+import type { WorkloadFinding } from './result.ts'
 
 interface Element {
   readonly add: Call
-  /** The first call whose completion showed that the element exists: its add, or a read. */
+  /** The first call whose completion proved that the element exists: its add, or a read. */
   known?: Call
-  /** The reads with the latest invocation that did and did not contain it. */
+  /** The last-invoked read that contained the element (`present`), and the last that did not (`absent`). */
   present?: Call
   absent?: Call
 }
@@ -19,7 +19,7 @@ interface Element {
  * Jepsen's `set-full` check, which Maelstrom uses for broadcast and g-set. An element is stable if the last read to start contains it.
  * It is lost if that read lacks it and started after the element was known to exist.
  */
-export function checkEventualSet(calls: readonly Call[]): Finding {
+export function checkEventualSet(calls: readonly Call[]): WorkloadFinding {
   const { elements, unexpected } = trackElements(calls)
   const startOf = (call: Call | undefined): number => call?.start ?? -Infinity
   const missed = elements.filter(({ known, absent }) => known && known.end < startOf(absent))
@@ -32,7 +32,7 @@ export function checkEventualSet(calls: readonly Call[]): Finding {
     const more = lost.length > 1 ? ` ${lost.length} of ${elements.length} elements are lost.` : ''
     return {
       holds: false,
-      why: `The element ${valueText(add.input)} is lost: ${callText(known)} ${evidence} ${whenAnswered(known)}, but the last read, ${callText(absent)} invoked ${whenCalled(absent)}, does not contain it.${more}`,
+      why: `The element ${abbreviateValue(add.input)} is lost: ${describeCall(known)} ${evidence} ${describeCompletionTime(known)}, but the last read, ${describeCall(absent)} invoked ${describeInvocationTime(absent)}, does not contain it.${more}`,
       operations: [...new Set([absent.id, add.id, known.id])],
     }
   }
@@ -44,12 +44,12 @@ export function checkEventualSet(calls: readonly Call[]): Finding {
   const unconfirmed = elements.length - stable.length
   const stale = missed.toSorted((a, b) => startOf(b.absent) - startOf(a.absent))[0]
   const sentences = [
-    `No element is lost: the last read contains ${stable.length} of ${counted(elements.length, 'element')}.`,
+    `No element is lost: the last read contains ${stable.length} of ${countWithNoun(elements.length, 'element')}.`,
     unconfirmed > 0 && 'The others were not acknowledged or read before that read started.',
     stale?.absent &&
-      `Stale reads missed ${counted(missed.length, 'element')}; for example, ${callText(stale.absent)} ${whenAnswered(stale.absent)} lacks ${valueText(stale.add.input)}. This rule allows stale reads, but linearizability does not.`,
+      `Stale reads missed ${countWithNoun(missed.length, 'element')}; for example, ${describeCall(stale.absent)} ${describeCompletionTime(stale.absent)} lacks ${abbreviateValue(stale.add.input)}. This rule allows stale reads, but linearizability does not.`,
     unexpected &&
-      `The rule ignores that ${callText(unexpected.read)} ${whenAnswered(unexpected.read)} contains ${valueText(unexpected.value)}, although no add of it had started or its add failed.`,
+      `The rule ignores that ${describeCall(unexpected.read)} ${describeCompletionTime(unexpected.read)} contains ${abbreviateValue(unexpected.value)}, although no add of it had started or its add failed.`,
   ]
   return { holds: true, why: sentences.filter(Boolean).join(' '), operations: [] }
 }
@@ -63,14 +63,14 @@ function trackElements(calls: readonly Call[]) {
   ])
   for (const { call, at } of events.sort((a, b) => a.at - b.at)) {
     if (!isRead(call)) {
-      const name = jsonText(call.input)
+      const name = toJsonWithEdn(call.input)
       const element = elements.get(name)
       if (element && at === call.end) element.known ??= call
       // Unlike in Jepsen, adding an element again does not erase what is known about it.
       else if (!element || element.add.outcome === 'failed') elements.set(name, { ...element, add: call })
       continue
     }
-    const seen = new Map(elementsOf(call.output).map((value) => [jsonText(value), value]))
+    const seen = new Map(asList(call.output).map((value) => [toJsonWithEdn(value), value]))
     for (const [name, value] of seen) {
       if ((elements.get(name)?.add.outcome ?? 'failed') === 'failed') unexpected ??= { read: call, value }
     }

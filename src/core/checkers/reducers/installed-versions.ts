@@ -1,33 +1,32 @@
 import type { ReplicaEntry, Reducer, Protocol } from '../../engine/protocol.ts'
-import type { ReplicaChanges } from './replica.ts'
+import type { ReplicaDiffer } from './replica-diff.ts'
 
-/** Which versions each key has had. */
-export interface Installed {
-  /** What some node brought when the run began. */
-  readonly given: ReadonlyMap<string, ReplicaEntry>
-  /** What came later, in the order in which it was first committed anywhere. */
+export interface InstalledVersions {
+  /** The version of each key at the start of the run. */
+  readonly initial: ReadonlyMap<string, ReplicaEntry>
+  /** The later versions of each key, in the order in which they were first committed on any node. */
   readonly versions: ReadonlyMap<string, readonly ReplicaEntry[]>
 }
 
-/** Adya's version order, which a history of reads and writes only hints at, and a simulator sees. */
-export function installedFold(protocol: Protocol, changeOf: ReplicaChanges): Reducer<Installed> {
+/** Creates a reducer that records Adya's version order, which a client history only implies. */
+export function createVersionOrderReducer(protocol: Protocol, diffReplica: ReplicaDiffer): Reducer<InstalledVersions> {
   return {
     id: 'checks/installed',
     start: (nodes) => ({
-      given: new Map(nodes.flatMap((node) => protocol.replica(node)).map((copy) => [copy.key, copy])),
+      initial: new Map(nodes.flatMap((node) => protocol.replica(node)).map((copy) => [copy.key, copy])),
       versions: new Map(),
     }),
-    step(h, _event, before, after) {
-      const change = changeOf(before, after)
-      if (change === undefined) return h
-      return change.fresh.reduce(withCopy, h)
+    step(installed, _event, before, after) {
+      const diff = diffReplica(before, after)
+      if (diff === undefined) return installed
+      return diff.added.reduce(withCopy, installed)
     },
   }
 }
 
-function withCopy(h: Installed, copy: ReplicaEntry): Installed {
-  const known = h.versions.get(copy.key) ?? []
+function withCopy(installed: InstalledVersions, copy: ReplicaEntry): InstalledVersions {
+  const known = installed.versions.get(copy.key) ?? []
   const isSame = (other?: ReplicaEntry): boolean => other?.op === copy.op && other?.value === copy.value
-  if (copy.state !== 'committed' || isSame(h.given.get(copy.key)) || known.some(isSame)) return h
-  return { ...h, versions: new Map(h.versions).set(copy.key, [...known, copy]) }
+  if (copy.state !== 'committed' || isSame(installed.initial.get(copy.key)) || known.some(isSame)) return installed
+  return { ...installed, versions: new Map(installed.versions).set(copy.key, [...known, copy]) }
 }

@@ -1,50 +1,49 @@
 import type { Violation, Reducer, Invariant, Micros } from '../../engine/protocol.ts'
 
-interface Found extends Violation {
+interface DetectedViolation extends Violation {
   readonly at: Micros
   readonly trace: number
-  /** It came with a message: `trace` is its delivery. */
+  /** True if a message triggered the violation. `trace` is then the delivery of that message. */
   readonly byMessage: boolean
 }
 
-export interface Watched {
-  readonly h: unknown
-  /** The first violation: it is not undone, though what it found may be over. */
-  readonly violation?: Found
-  /** Of all violations those that are not over, the newest last. */
-  readonly standing: readonly Found[]
-  /** When the last of them was over. */
+export interface InvariantMonitorState {
+  readonly state: unknown
+  /** The first violation. It stays recorded even after it is resolved. */
+  readonly violation?: DetectedViolation
+  readonly unresolved: readonly DetectedViolation[]
+  /** The time at which the last violation was resolved. */
   readonly until?: Micros
 }
 
-/** A protocol's invariant as a fold that keeps its first violation, and knows what of all that it found is still so. */
-// oxlint-disable-next-line no-explicit-any -- each invariant has a memory of its own type
-export function watch(invariant: Invariant<any>): Reducer<Watched> {
+/** Wraps an invariant in a reducer that records its first violation and tracks the unresolved ones. */
+// oxlint-disable-next-line no-explicit-any -- each invariant has its own state type
+export function monitorInvariant(invariant: Invariant<any>): Reducer<InvariantMonitorState> {
   return {
     id: `invariant/${invariant.id}`,
-    start: (nodes, config) => ({ h: invariant.start(nodes, config), standing: [] }),
-    step(watched, event, before, after, config) {
-      const { violation: first, standing } = watched
-      // Nothing more is to be learnt where the first cannot be over.
-      if (first !== undefined && !invariant.isResolved) return watched
-      const { state: h, violation } = invariant.step(watched.h, event, before, after, config)
-      const isLeft = (found: Found): boolean =>
-        !found.nodes.includes(after.id) || !invariant.isResolved?.(found, before, after, h)
-      const left = standing.every(isLeft) ? standing : standing.filter(isLeft)
-      if (violation !== undefined && !left.some(isOfSame(violation))) {
-        const { at, traceId: trace, from } = event
-        const found = { ...violation, at, trace, byMessage: from !== undefined }
-        return { h, violation: first ?? found, standing: [...left, found] }
+    start: (nodes, config) => ({ state: invariant.start(nodes, config), unresolved: [] }),
+    step(monitor, event, before, after, config) {
+      const { violation: first, unresolved } = monitor
+      // If violations cannot be resolved, the first one is final.
+      if (first !== undefined && !invariant.isResolved) return monitor
+      const { state, violation } = invariant.step(monitor.state, event, before, after, config)
+      const isUnresolved = (found: DetectedViolation): boolean =>
+        !found.nodes.includes(after.id) || !invariant.isResolved?.(found, before, after, state)
+      const remaining = unresolved.every(isUnresolved) ? unresolved : unresolved.filter(isUnresolved)
+      if (violation !== undefined && !remaining.some(isSameViolation(violation))) {
+        const { at, traceId, from } = event
+        const found = { ...violation, at, trace: traceId, byMessage: from !== undefined }
+        return { state, violation: first ?? found, unresolved: [...remaining, found] }
       }
-      if (h === watched.h && left === standing) return watched
-      const isOver = left.length === 0 && standing.length > 0
-      return { ...watched, h, standing: left, ...(isOver && { until: event.at }) }
+      if (state === monitor.state && remaining === unresolved) return monitor
+      const isOver = remaining.length === 0 && unresolved.length > 0
+      return { ...monitor, state, unresolved: remaining, ...(isOver && { until: event.at }) }
     },
   }
 }
 
-/** An invariant may find the same again with every step. */
-const isOfSame =
+/** Matches a repeat of a violation. An invariant may report the same violation on every step. */
+const isSameViolation =
   ({ nodes, entries }: Violation) =>
   (other: Violation): boolean =>
     other.nodes.join() === nodes.join() && other.entries?.join() === entries?.join()

@@ -2,38 +2,38 @@ import { emptyChunkedList, chunkedPush, type ChunkedList } from '../../engine/ch
 import type { ReplicaEntry, Reducer, Micros, NodeId, Protocol } from '../../engine/protocol.ts'
 import { isSameList } from '../../../lib/lists.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
-import { liveOp } from './replica.ts'
+import { liveOpId } from './replica-diff.ts'
 
-/** From then on a server holds the writes of these operations, in this order, and takes those in `sure` for committed. */
-export interface Held {
+/** A server's log from time `at` on, as operation ids in log order: all entries, and those it considers committed. */
+export interface LogSnapshot {
   readonly at: Micros
   readonly trace: number
   readonly node: NodeId
   readonly all: readonly string[]
-  readonly sure: readonly string[]
+  readonly committed: readonly string[]
 }
-export interface Logs {
-  readonly changes: ChunkedList<Held>
-  readonly latest: Readonly<Record<NodeId, Held>>
+export interface LogHistory {
+  readonly changes: ChunkedList<LogSnapshot>
+  readonly latest: Readonly<Record<NodeId, LogSnapshot>>
 }
 
-/** What a server has set aside is in its log no more. */
-export const opsIn = (copies: readonly ReplicaEntry[]): readonly string[] =>
-  copies.map(liveOp).filter((op) => op !== undefined)
+/** Returns the operation ids in a log, without rolled-back entries. */
+export const getLiveOpIds = (copies: readonly ReplicaEntry[]): readonly string[] =>
+  copies.map(liveOpId).filter((op) => op !== undefined)
 
-const heldIn = memoizeWeak((copies: readonly ReplicaEntry[]) => ({
-  all: opsIn(copies),
-  sure: opsIn(copies.filter(({ state: fate }) => fate === 'committed')),
+const summarizeLog = memoizeWeak((copies: readonly ReplicaEntry[]) => ({
+  all: getLiveOpIds(copies),
+  committed: getLiveOpIds(copies.filter(({ state }) => state === 'committed')),
 }))
 
-export const logsOf = memoizeWeak((protocol: Protocol): Reducer<Logs> => ({
+export const getLogReducer = memoizeWeak((protocol: Protocol): Reducer<LogHistory> => ({
   id: 'checks/logs',
   start: () => ({ changes: emptyChunkedList(), latest: {} }),
-  step(logs, { at, traceId: trace, node }, before, after) {
+  step(logs, { at, traceId, node }, before, after) {
     if (after.role === 'client' || before.context === after.context) return logs
-    const held = { at, trace, node, ...heldIn(protocol.replica(after)) }
-    const { all = [], sure = [] } = logs.latest[node] ?? {}
-    if (isSameList(all, held.all) && isSameList(sure, held.sure)) return logs
-    return { changes: chunkedPush(logs.changes, held), latest: { ...logs.latest, [node]: held } }
+    const snapshot = { at, trace: traceId, node, ...summarizeLog(protocol.replica(after)) }
+    const { all = [], committed = [] } = logs.latest[node] ?? {}
+    if (isSameList(all, snapshot.all) && isSameList(committed, snapshot.committed)) return logs
+    return { changes: chunkedPush(logs.changes, snapshot), latest: { ...logs.latest, [node]: snapshot } }
   },
 }))

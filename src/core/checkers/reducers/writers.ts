@@ -1,34 +1,34 @@
 import type { Reducer, Micros, NodeId, NodeState, Protocol } from '../../engine/protocol.ts'
 
-export interface Writers {
-  /** The running nodes that take writes now, in the order in which they began. */
+export interface ActiveWriters {
+  /** The running nodes that currently accept writes, in the order in which they started to. */
   readonly now: ReadonlyMap<NodeId, Writer>
-  /** There has been one. */
-  readonly hasBeen: boolean
-  /** The first time that there were two. */
-  readonly clash?: Clash
-  /** The last time, if that is another one. */
-  readonly again?: Clash
+  readonly hadWriter: boolean
+  /** The first conflict between two writers. */
+  readonly firstConflict?: WriterConflict
+  /** The latest conflict after the first. */
+  readonly again?: WriterConflict
 }
 
 interface Writer {
-  /** Of what; `true` of everything. */
-  readonly what: string | true
+  /** The data for which the node accepts writes, or `true` for all data. */
+  readonly scope: string | true
   readonly at: Micros
   readonly trace: number
 }
 
-export interface Clash {
+export interface WriterConflict {
   readonly nodes: readonly NodeId[]
   readonly at: Micros
-  /** When one of them was none any more. */
+  /** The time at which one of the nodes stopped accepting writes. */
   readonly until?: Micros
   readonly trace: number
 }
 
-/** Watches who takes writes on its own authority. */
-export function writersFold(protocol: Protocol): Reducer<Writers> {
-  const writtenBy = (node: NodeState): string | boolean => node.up === 'up' && (protocol.acceptsWrites?.(node) ?? false)
+/** Creates a reducer that tracks the nodes that accept writes on their own authority, to detect split brain. */
+export function createWritersReducer(protocol: Protocol): Reducer<ActiveWriters> {
+  const writeScopeOf = (node: NodeState): string | boolean =>
+    node.up === 'up' && (protocol.acceptsWrites?.(node) ?? false)
   const mayDiffer = (before: NodeState, after: NodeState): boolean =>
     before.up !== after.up || before.leaf !== after.leaf || before.context !== after.context
   return {
@@ -36,37 +36,39 @@ export function writersFold(protocol: Protocol): Reducer<Writers> {
     start(nodes) {
       const now = new Map(
         nodes.flatMap((node) => {
-          const what = writtenBy(node)
-          return what === false ? [] : [[node.id, { what, at: 0, trace: 0 }] as const]
+          const scope = writeScopeOf(node)
+          return scope === false ? [] : [[node.id, { scope, at: 0, trace: 0 }] as const]
         }),
       )
-      return { now, hasBeen: now.size > 0 }
+      return { now, hadWriter: now.size > 0 }
     },
-    step(h, { at, traceId: trace }, before, after) {
-      if (!mayDiffer(before, after)) return h
-      const what = writtenBy(after)
-      if ((h.now.get(after.id)?.what ?? false) === what) return h
-      const now = new Map(h.now)
+    step(state, { at, traceId }, before, after) {
+      if (!mayDiffer(before, after)) return state
+      const scope = writeScopeOf(after)
+      if ((state.now.get(after.id)?.scope ?? false) === scope) return state
+      const now = new Map(state.now)
       now.delete(after.id)
-      if (what !== false) now.set(after.id, { what, at, trace })
-      const next = { ...h, now, hasBeen: now.size > 0 || h.hasBeen }
-      const last = h.again ?? h.clash
+      if (scope !== false) now.set(after.id, { scope, at, trace: traceId })
+      const next = { ...state, now, hadWriter: now.size > 0 || state.hadWriter }
+      const last = state.again ?? state.firstConflict
       const isOpen = last !== undefined && last.until === undefined
       if (isOpen && !last.nodes.includes(after.id)) return next
-      const over = isOpen && { [h.again ? 'again' : 'clash']: { ...last, until: at } }
-      const clash = clashAmong(now)
-      return { ...next, ...over, ...(clash && { [last ? 'again' : 'clash']: clash }) }
+      const resolved = isOpen && { [state.again ? 'again' : 'firstConflict']: { ...last, until: at } }
+      const conflict = findConflict(now)
+      return { ...next, ...resolved, ...(conflict && { [last ? 'again' : 'firstConflict']: conflict }) }
     },
   }
 }
 
-/** Whoever was the last to write what others do, and these. */
-function clashAmong(now: Writers['now']): Clash | undefined {
-  for (const [id, { what, at, trace }] of [...now].toReversed()) {
-    const rivals = [...now].flatMap(([other, writer]) => (other !== id && areSame(writer.what, what) ? [other] : []))
+/** Returns the conflict between the newest writer whose scope overlaps with others' and those other writers. */
+function findConflict(now: ActiveWriters['now']): WriterConflict | undefined {
+  for (const [id, { scope, at, trace }] of [...now].toReversed()) {
+    const rivals = [...now].flatMap(([other, writer]) =>
+      other !== id && scopesOverlap(writer.scope, scope) ? [other] : [],
+    )
     if (rivals.length > 0) return { nodes: [...rivals, id], at, trace }
   }
   return undefined
 }
 
-const areSame = (one: string | true, other: string | true): boolean => one === true || other === true || one === other
+const scopesOverlap = (a: string | true, b: string | true): boolean => a === true || b === true || a === b

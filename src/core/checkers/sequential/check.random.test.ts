@@ -3,31 +3,31 @@ import { describe, expect, it } from 'vitest'
 import type { Value } from '../../engine/protocol.ts'
 import { sessionOf } from '../operation-strings.ts'
 import type { Call, History } from '../history.ts'
-import { judgeLinearizable } from '../linearizability/check.ts'
-import { answeredByOneCopy, asks, drawnHistory } from '../testing/random-history.ts'
-import { judgeSequential } from './check.ts'
+import { checkLinearizability } from '../linearizability/check.ts'
+import { withLinearizableOutputs, callTemplates, buildRandomHistory } from '../testing/random-history.ts'
+import { checkSequentialConsistency } from './check.ts'
 
-/** By what is tried only, whether or not it is linearizable. */
-const judge = (history: History) => judgeSequential(history, 100_000, { holds: null })
+/** Checks sequential consistency without the shortcut for linearizable histories. */
+const check = (history: History) => checkSequentialConsistency(history, 100_000, { holds: null })
 
-/** Every interleaving of the processes that keeps each client's own order, with every choice of the calls that were not answered. */
+/** Tries every interleaving that respects each client's order, with every subset of the indeterminate calls. */
 function bruteForce(history: History): boolean {
-  const lanes = new Map<string, Call[]>()
+  const processes = new Map<string, Call[]>()
   for (const call of history.calls) {
-    const counts = call.outcome === 'ok' || (call.outcome === 'unknown' && call.does !== 'read')
-    if (counts) lanes.set(call.process, [...(lanes.get(call.process) ?? []), call])
+    const isRelevant = call.outcome === 'ok' || (call.outcome === 'unknown' && call.does !== 'read')
+    if (isRelevant) processes.set(call.process, [...(processes.get(call.process) ?? []), call])
   }
-  const first = history.initial === 'any' ? null : history.initial.value
-  const isNext = (call: Call, left: readonly (readonly Call[])[]): boolean =>
-    left.flat().every((other) => sessionOf(other) !== sessionOf(call) || other.end > call.start)
-  const tryAll = (left: readonly (readonly Call[])[], state: ReadonlyMap<string, Value>): boolean =>
-    left.every(([next]) => next === undefined || next.outcome !== 'ok') ||
-    left.some(([next, ...rest], i) => {
-      if (next === undefined || !isNext(next, left)) return false
-      const after = apply(state.get(next.key) ?? first, next)
-      return after !== undefined && tryAll(left.with(i, rest), new Map([...state, [next.key, after]]))
+  const initialValue = history.initial === 'any' ? null : history.initial.value
+  const isNext = (call: Call, remaining: readonly (readonly Call[])[]): boolean =>
+    remaining.flat().every((other) => sessionOf(other) !== sessionOf(call) || other.end > call.start)
+  const tryAll = (remaining: readonly (readonly Call[])[], state: ReadonlyMap<string, Value>): boolean =>
+    remaining.every(([next]) => next === undefined || next.outcome !== 'ok') ||
+    remaining.some(([next, ...rest], i) => {
+      if (next === undefined || !isNext(next, remaining)) return false
+      const after = apply(state.get(next.key) ?? initialValue, next)
+      return after !== undefined && tryAll(remaining.with(i, rest), new Map([...state, [next.key, after]]))
     })
-  return tryAll([...lanes.values()], new Map())
+  return tryAll([...processes.values()], new Map())
 }
 
 function apply(state: Value, { does, input, output, outcome }: Call): Value | undefined {
@@ -55,7 +55,7 @@ function apply(state: Value, { does, input, output, outcome }: Call): Value | un
 }
 
 const keys = ['x', 'y']
-const reads = (outputs: readonly Value[]) => asks('read', [null], outputs, keys)
+const reads = (outputs: readonly Value[]) => callTemplates('read', [null], outputs, keys)
 const lists: readonly Value[] = [[], [1], [2], [1, 2], [2, 1], [3, 1], [1, 3], [1, 2, 3], 1, 2, 3]
 const sets: readonly Value[] = [[], [1], [2], [1, 2], [1, 3], [1, 2, 3]]
 
@@ -63,16 +63,20 @@ const kinds = {
   'registers, some values written once': [
     'register',
     null,
-    [reads([null, 1, 2, 3, 4, 5]), asks('write', [1, 2, 3, 4, 5], [null], keys)],
+    [reads([null, 1, 2, 3, 4, 5]), callTemplates('write', [1, 2, 3, 4, 5], [null], keys)],
   ],
-  'registers, values written again': ['register', 1, [reads([1, 2, 3]), asks('write', [1, 2, 3], [null], keys)]],
+  'registers, values written again': [
+    'register',
+    1,
+    [reads([1, 2, 3]), callTemplates('write', [1, 2, 3], [null], keys)],
+  ],
   'compare and set': [
     'cas-register',
     null,
     [
       reads([null, 1, 2]),
-      asks('write', [1, 2], [null], keys),
-      asks(
+      callTemplates('write', [1, 2], [null], keys),
+      callTemplates(
         'cas',
         [
           [1, 2],
@@ -84,20 +88,20 @@ const kinds = {
       ),
     ],
   ],
-  lists: ['list', [], [reads(lists), asks('append', [1, 2, 3], [null], keys)]],
-  sets: ['set', [], [reads(sets), asks('add', [1, 2, 3], [null], keys)]],
+  lists: ['list', [], [reads(lists), callTemplates('append', [1, 2, 3], [null], keys)]],
+  sets: ['set', [], [reads(sets), callTemplates('add', [1, 2, 3], [null], keys)]],
 } as const
 
-describe.each(Object.entries(kinds))('%s', (_, [model, initial, asked]) => {
+describe.each(Object.entries(kinds))('%s', (_, [model, initial, templates]) => {
   const histories = fc
     .array(fc.noBias(fc.nat()), { maxLength: 12, size: 'max' })
-    .map((draws) => drawnHistory(draws, asked, { model, initial: { value: initial } }))
+    .map((draws) => buildRandomHistory(draws, templates, { model, initial: { value: initial } }))
 
-  it('agrees with brute force, both ways', () => {
+  it('agrees with brute force on valid and invalid histories', () => {
     const seen = { true: 0, false: 0, null: 0 }
     fc.assert(
       fc.property(histories, (history) => {
-        const { holds } = judge(history)
+        const { holds } = check(history)
         seen[`${holds}`]++
         expect(holds).toBe(bruteForce(history))
       }),
@@ -107,12 +111,12 @@ describe.each(Object.entries(kinds))('%s', (_, [model, initial, asked]) => {
     expect(seen.false).toBeGreaterThan(50)
   })
 
-  it('the answer that it names leaves no order, whatever becomes of later ones; the evidence is enough by itself', () => {
+  it('reports the first violating response and a sufficient set of operations', () => {
     fc.assert(
       fc.property(histories, (history) => {
-        const judged = judge(history)
-        fc.pre(judged.holds === false)
-        const { culprit, operations } = judged
+        const result = check(history)
+        fc.pre(result.holds === false)
+        const { culprit, operations } = result
         const onlyKnown = (isKnown: (call: Call) => boolean): History => ({
           ...history,
           calls: history.calls.flatMap((call) => {
@@ -120,20 +124,20 @@ describe.each(Object.entries(kinds))('%s', (_, [model, initial, asked]) => {
             return call.does === 'read' ? [] : [{ ...call, outcome: 'unknown', end: Infinity, output: null }]
           }),
         })
-        expect(judge(onlyKnown(({ end }) => end <= culprit.end)).holds).toBe(false)
-        expect(judge(onlyKnown(({ end }) => end < culprit.end)).holds).toBe(true)
-        expect(judge(onlyKnown(({ id }) => operations.includes(id))).holds).toBe(false)
+        expect(check(onlyKnown(({ end }) => end <= culprit.end)).holds).toBe(false)
+        expect(check(onlyKnown(({ end }) => end < culprit.end)).holds).toBe(true)
+        expect(check(onlyKnown(({ id }) => operations.includes(id))).holds).toBe(false)
       }),
       { numRuns: 2000, maxSkipsPerRun: 1000 },
     )
   })
 
-  it('what is linearizable is sequential (Lamport 1979, Herlihy & Wing 1990)', () => {
+  it('linearizability implies sequential consistency (Lamport 1979, Herlihy & Wing 1990)', () => {
     const effects = [0.2, 0.4, 0.7, 0.9]
     fc.assert(
-      fc.property(histories, fc.boolean(), (random, isOneCopy) => {
-        const history = isOneCopy ? answeredByOneCopy(random, effects) : random
-        expect(!judgeLinearizable(history).holds || judge(history).holds).toBe(true)
+      fc.property(histories, fc.boolean(), (random, isLinearizable) => {
+        const history = isLinearizable ? withLinearizableOutputs(random, effects) : random
+        expect(!checkLinearizability(history).holds || check(history).holds).toBe(true)
       }),
       { numRuns: 500 },
     )

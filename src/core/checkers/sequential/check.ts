@@ -1,153 +1,155 @@
-import { readText, callText, clientText, valueText } from '../operation-strings.ts'
+import { describeRead, describeCall, describeClient, abbreviateValue } from '../operation-strings.ts'
 import type { Call, History } from '../history.ts'
-import type { Broken, CheckResult } from '../history-result.ts'
-import { judgeLinearizable } from '../linearizability/check.ts'
-import type { Linearizability } from '../linearizability/result.ts'
-import { listed } from '../strings.ts'
-import { infer } from './infer.ts'
-import type { Edge } from './precedence.ts'
-import { hasOrder } from './search.ts'
-import { taskOf, targetsOf } from './task.ts'
-import type { Step, Target } from './task.ts'
+import type { ConsistencyViolation, ConsistencyResult } from '../history-result.ts'
+import { checkLinearizability } from '../linearizability/check.ts'
+import type { LinearizabilityResult } from '../linearizability/result.ts'
+import { joinWithAnd } from '../strings.ts'
+import { inferPrecedence } from './infer-precedence.ts'
+import type { PrecedenceEdge } from './precedence.ts'
+import { hasSequentialOrder } from './search.ts'
+import { buildSequentialProblem, buildSequentialObjects } from './problem.ts'
+import type { SequentialStep, SequentialObject } from './problem.ts'
 
 const LIMIT = 200_000
 
-const fine: CheckResult = {
+const CONSISTENT: ConsistencyResult = {
   holds: true,
   why: 'One order of the operations explains every answer and keeps each client’s own.',
 }
 
 /**
- * Whether one order of all calls, on all keys, keeps each process's own and explains every answer (Lamport, IEEE Trans. Computers
- * 1979). It cannot be judged key by key. What is linearizable is sequential too: `linearizable` says whether that is known.
- * `limit` counts the configurations that the search may visit before it gives up.
+ * Checks whether a history is sequentially consistent (Lamport, IEEE Trans. Computers 1979). The property is not local,
+ * so all keys are checked together. Linearizability implies it; pass `linearizable` if that result is known. `limit` is
+ * the search budget in configurations.
  */
-export function judgeSequential(
+export function checkSequentialConsistency(
   history: History,
   limit = LIMIT,
-  linearizable: Pick<Linearizability, 'holds'> = judgeLinearizable(history, { limit }),
-): CheckResult {
-  if (linearizable.holds) return fine
-  const targets = targetsOf(history)
-  if (typeof targets === 'string') return { holds: null, why: targets }
-  const found = tryWith(targets, () => true, limit)
-  if (found === 'order') return fine
-  if (found === 'unknown')
+  linearizable: Pick<LinearizabilityResult, 'holds'> = checkLinearizability(history, { limit }),
+): ConsistencyResult {
+  if (linearizable.holds) return CONSISTENT
+  const objects = buildSequentialObjects(history)
+  if (typeof objects === 'string') return { holds: null, why: objects }
+  const result = checkResponses(objects, () => true, limit)
+  if (result === 'order') return CONSISTENT
+  if (result === 'unknown')
     return { holds: null, why: `Too many orders of the operations: ${limit} configurations were not enough.` }
-  return firstBroken(targets, found, limit)
+  return findFirstViolation(objects, result, limit)
 }
 
-/** What stands in the way: a read of what nobody wrote, a contradiction with its grounds, or only that no order was found. */
-type Obstacle =
-  | { readonly ghost: Step }
-  | { readonly circle: readonly Edge[]; readonly grounds: readonly Edge[] }
+/** The proof of a violation: a garbage read, a cycle of constraints, or an exhausted search. */
+type Evidence =
+  | { readonly garbageRead: SequentialStep }
+  | { readonly cycle: readonly PrecedenceEdge[]; readonly premises: readonly PrecedenceEdge[] }
   | 'no order'
 
-/** Only the answers to the calls that `isKnown` names are to be explained. */
-function tryWith(
-  targets: readonly Target[],
-  isKnown: (call: Call) => boolean,
+/** Checks only the responses of the calls that match `isChecked`. The other calls count as pending. */
+function checkResponses(
+  objects: readonly SequentialObject[],
+  isChecked: (call: Call) => boolean,
   limit: number,
-): 'order' | 'unknown' | Obstacle {
-  const task = taskOf(targets, isKnown)
-  const { precedence, ghost } = infer(task)
-  if (ghost) return { ghost }
-  if (precedence.isContradiction) {
-    const circle = precedence.circle()
-    return { circle, grounds: precedence.grounds(circle) }
+): 'order' | 'unknown' | Evidence {
+  const problem = buildSequentialProblem(objects, isChecked)
+  const { precedence, garbageRead } = inferPrecedence(problem)
+  if (garbageRead) return { garbageRead }
+  if (precedence.hasCycle) {
+    const cycle = precedence.getCycle()
+    return { cycle, premises: precedence.withPremises(cycle) }
   }
-  const found = hasOrder(task, precedence.before, limit)
-  return found === null ? 'unknown' : found ? 'order' : 'no order'
+  const result = hasSequentialOrder(problem, precedence.clocks, limit)
+  return result === null ? 'unknown' : result ? 'order' : 'no order'
 }
 
-const isObstacle = (found: ReturnType<typeof tryWith>): found is Obstacle => found !== 'order' && found !== 'unknown'
+const isViolation = (result: ReturnType<typeof checkResponses>): result is Evidence =>
+  result !== 'order' && result !== 'unknown'
 
 /**
- * The first answer that leaves no order, found by halving: the answers up to it cannot be explained, whatever all others may be. It
- * would not do to look at the calls up to a moment only, since an order may show what was called later.
+ * Finds by bisection the first response that breaks sequential consistency. Later calls stay in as pending, because
+ * without real-time order a read may observe a write that was invoked after it.
  */
-function firstBroken(targets: readonly Target[], last: Obstacle, limit: number): Broken {
-  const answered = targets
+function findFirstViolation(objects: readonly SequentialObject[], last: Evidence, limit: number): ConsistencyViolation {
+  const completed = objects
     .flatMap(({ calls }) => calls.filter(({ outcome }) => outcome === 'ok'))
     .sort((a, b) => a.end - b.end)
-  let obstacle = last
+  let evidence = last
   let low = 0
-  let high = answered.length - 1
-  // Right where the obstacle was complete, just before that, then in the middle.
-  const guesses = [() => lastOf(obstacle, answered), () => high - 1, () => (low + high) >>> 1]
-  for (let turn = 0; low < high; turn++) {
-    const guess = Math.min(Math.max(low, (guesses[turn % 3] as () => number)()), high - 1)
-    const { end } = answered[guess] as Call
-    const found = tryWith(targets, (call) => call.end <= end, limit)
-    if (isObstacle(found)) [high, obstacle] = [guess, found]
+  let high = completed.length - 1
+  // Guess in rotation: the last call in the evidence, the call just before the upper bound, the midpoint.
+  const guesses = [() => lastIndexIn(evidence, completed), () => high - 1, () => (low + high) >>> 1]
+  for (let round = 0; low < high; round++) {
+    const guess = Math.min(Math.max(low, (guesses[round % 3] as () => number)()), high - 1)
+    const { end } = completed[guess] as Call
+    const result = checkResponses(objects, (call) => call.end <= end, limit)
+    if (isViolation(result)) [high, evidence] = [guess, result]
     else low = guess + 1
   }
-  const culprit = answered[high] as Call
-  if (obstacle !== 'no order') return { holds: false, culprit, ...explained(obstacle, culprit) }
-  const part = smallestPart(targets, answered.slice(0, high + 1), limit)
-  const named = part.length > MOST_NAMED ? [culprit] : part
-  const why = `No order of all calls that keeps each client’s own explains ${listed(named.map(nameOf))}.`
-  return { holds: false, culprit, why, operations: part.map(({ id }) => id) }
+  const culprit = completed[high] as Call
+  if (evidence !== 'no order') return { holds: false, culprit, ...describeEvidence(evidence, culprit) }
+  const subset = shrinkCalls(objects, completed.slice(0, high + 1), limit)
+  const named = subset.length > MAX_NAMED_CALLS ? [culprit] : subset
+  const why = `No order of all calls that keeps each client’s own explains ${joinWithAnd(named.map(formatCall))}.`
+  return { holds: false, culprit, why, operations: subset.map(({ id }) => id) }
 }
 
-function explained(obstacle: Exclude<Obstacle, string>, culprit: Call): Pick<Broken, 'why' | 'operations'> {
-  if ('ghost' in obstacle) {
-    const { call } = obstacle.ghost
-    return { why: `${readText(call)}, which nobody wrote.`, operations: [call.id] }
+function describeEvidence(
+  evidence: Exclude<Evidence, string>,
+  culprit: Call,
+): Pick<ConsistencyViolation, 'why' | 'operations'> {
+  if ('garbageRead' in evidence) {
+    const { call } = evidence.garbageRead
+    return { why: `${describeRead(call)}, which nobody wrote.`, operations: [call.id] }
   }
   return {
-    why: `No order of all calls keeps each client’s own: ${circleText(obstacle.circle)}.`,
-    operations: [...new Set([...callsOf(obstacle), culprit])].sort(byStart).map(({ id }) => id),
+    why: `No order of all calls keeps each client’s own: ${describeCycle(evidence.cycle)}.`,
+    operations: [...new Set([...callsOf(evidence), culprit])].sort(byStart).map(({ id }) => id),
   }
 }
 
 const byStart = (a: Call, b: Call): number => a.start - b.start
 
-function callsOf(obstacle: Obstacle): readonly Call[] {
-  if (obstacle === 'no order') return []
-  if ('ghost' in obstacle) return [obstacle.ghost.call]
-  return obstacle.grounds.flatMap(({ from, to, because = to }) => [from.call, to.call, because.call])
+function callsOf(evidence: Evidence): readonly Call[] {
+  if (evidence === 'no order') return []
+  if ('garbageRead' in evidence) return [evidence.garbageRead.call]
+  return evidence.premises.flatMap(({ from, to, witness = to }) => [from.call, to.call, witness.call])
 }
 
-/** The place of the last answer that the obstacle rests on. */
-function lastOf(obstacle: Obstacle, answered: readonly Call[]): number {
-  const calls = new Set(callsOf(obstacle))
-  const last = answered.findLastIndex((call) => calls.has(call))
-  return last < 0 ? answered.length : last
+/** Returns the index of the last completed call in the evidence, or `completed.length` if there is none. */
+function lastIndexIn(evidence: Evidence, completed: readonly Call[]): number {
+  const calls = new Set(callsOf(evidence))
+  const last = completed.findLastIndex((call) => calls.has(call))
+  return last < 0 ? completed.length : last
 }
 
-/** More than these are not looked at one by one, and not named one by one. */
-const MOST_TRIED = 40
-const MOST_NAMED = 4
+const MAX_SHRINK_CALLS = 40
+const MAX_NAMED_CALLS = 4
 
-/** Those without which the rest could be explained. The last of `calls` is the culprit. */
-function smallestPart(targets: readonly Target[], calls: readonly Call[], limit: number): readonly Call[] {
-  if (calls.length > MOST_TRIED) return calls.slice(-1)
-  return calls.reduce<readonly Call[]>((part, call) => {
-    const rest = part.filter((each) => each !== call)
-    return isObstacle(tryWith(targets, (each) => rest.includes(each), limit)) ? rest : part
+/** Removes every call whose response the violation does not need. The last of `calls` is the culprit. */
+function shrinkCalls(objects: readonly SequentialObject[], calls: readonly Call[], limit: number): readonly Call[] {
+  if (calls.length > MAX_SHRINK_CALLS) return calls.slice(-1)
+  return calls.reduce<readonly Call[]>((subset, call) => {
+    const rest = subset.filter((other) => other !== call)
+    return isViolation(checkResponses(objects, (other) => rest.includes(other), limit)) ? rest : subset
   }, calls)
 }
 
-/** `c1's read of x = 1`. */
-function nameOf(call: Call): string {
-  // In the words of its golden run.
+function formatCall(call: Call): string {
+  // This wording is fixed by a golden file.
   if (call.does === 'cas')
-    return `${clientText(call)}'s cas of ${valueText(call.input)}${call.key === '' ? '' : ` to ${call.key}`}`
-  if (call.does !== 'read') return callText(call)
-  return `${clientText(call)}'s read of ${call.key === '' ? '' : `${call.key} = `}${valueText(call.output)}`
+    return `${describeClient(call)}'s cas of ${abbreviateValue(call.input)}${call.key === '' ? '' : ` to ${call.key}`}`
+  if (call.does !== 'read') return describeCall(call)
+  return `${describeClient(call)}'s read of ${call.key === '' ? '' : `${call.key} = `}${abbreviateValue(call.output)}`
 }
 
-/** Once around: `c1's read of y = nothing comes before c2's write of 1 to y, that before c2's read of x = nothing, …`. */
-function circleText(circle: readonly Edge[]): string {
-  const within = new Set(circle.flatMap(({ from, to }) => [from, to]))
-  const first = circle[0]?.from
-  const hops = circle.flatMap(({ from, to, because }, i) => {
-    const shown = because && !within.has(because) ? `, as ${nameOf(because.call)} shows` : ''
-    const next = circle[(i + 1) % circle.length]?.from
+/** Describes a cycle: `c1's read of y = nothing comes before c2's write of 1 to y, that before …`. */
+function describeCycle(cycle: readonly PrecedenceEdge[]): string {
+  const onCycle = new Set(cycle.flatMap(({ from, to }) => [from, to]))
+  const first = cycle[0]?.from
+  const hops = cycle.flatMap(({ from, to, witness }, i) => {
+    const witnessText = witness && !onCycle.has(witness) ? `, as ${formatCall(witness.call)} shows` : ''
+    const next = cycle[(i + 1) % cycle.length]?.from
     return [
-      `${from === first ? `${nameOf(from.call)} comes` : 'that'} before ${nameOf(to.call)}${shown}`,
-      ...(next && next !== to ? [`that before ${nameOf(next.call)}`] : []),
+      `${from === first ? `${formatCall(from.call)} comes` : 'that'} before ${formatCall(to.call)}${witnessText}`,
+      ...(next && next !== to ? [`that before ${formatCall(next.call)}`] : []),
     ]
   })
   return hops.join(', ')

@@ -1,116 +1,117 @@
-import type { Step, Task } from './task.ts'
+import type { SequentialStep, SequentialProblem } from './problem.ts'
 
-/** `from` comes before `to` in every order. */
-export interface Edge {
-  readonly from: Step
-  readonly to: Step
-  /** The read that shows it, where it is neither of the two. */
-  readonly because?: Step
-  /** It follows from these two being in this order. */
-  readonly given?: readonly [earlier: Step, later: Step]
+/** An ordering constraint: `from` precedes `to` in every sequentially consistent order. */
+export interface PrecedenceEdge {
+  readonly from: SequentialStep
+  readonly to: SequentialStep
+  /** The read that proves the constraint, if it is neither `from` nor `to`. */
+  readonly witness?: SequentialStep
+  /** The ordered pair from which the constraint was derived. */
+  readonly premise?: readonly [earlier: SequentialStep, later: SequentialStep]
 }
 
 /**
- * What must come before what, whichever order is chosen: in each lane its own order, and what is added. For each step it is known
- * how many of each lane come before it.
+ * The constraints on any sequentially consistent order: program order plus added edges. Each step has a vector clock
+ * that counts the steps of each process that must precede it.
  */
-export class Precedence {
-  readonly before: readonly Int32Array[]
-  readonly #lanes: Task['lanes']
-  readonly #steps: Task['steps']
-  readonly #into: Edge[][]
-  readonly #outOf: Edge[][]
-  readonly #places = new Map<Edge, number>()
-  /** A step that must come before itself, once there is one, and how many edges it took. */
-  #knot: { readonly step: Step; readonly edges: number } | undefined
+export class PrecedenceGraph {
+  readonly clocks: readonly Int32Array[]
+  readonly #processes: SequentialProblem['processes']
+  readonly #steps: SequentialProblem['steps']
+  readonly #incoming: PrecedenceEdge[][]
+  readonly #outgoing: PrecedenceEdge[][]
+  readonly #edgeIndexes = new Map<PrecedenceEdge, number>()
+  /** The first step found to precede itself, and the number of edges at that time. */
+  #cycle: { readonly step: SequentialStep; readonly edgeCount: number } | undefined
 
-  constructor({ lanes, steps }: Task) {
-    this.#lanes = lanes
+  constructor({ processes, steps }: SequentialProblem) {
+    this.#processes = processes
     this.#steps = steps
-    this.#into = steps.map(() => [])
-    this.#outOf = steps.map(() => [])
-    this.before = steps.map(({ lane, place }) => {
-      const before = new Int32Array(lanes.length)
-      before[lane] = place
-      return before
+    this.#incoming = steps.map(() => [])
+    this.#outgoing = steps.map(() => [])
+    this.clocks = steps.map(({ process, index }) => {
+      const clock = new Int32Array(processes.length)
+      clock[process] = index
+      return clock
     })
   }
 
-  /** True if that was not known yet. */
-  add(edge: Edge): boolean {
+  /** Adds a constraint. Returns false if it was already implied. */
+  add(edge: PrecedenceEdge): boolean {
     const { from, to } = edge
-    const before = this.before[to.id] as Int32Array
-    if ((before[from.lane] as number) > from.place) return false
-    this.#places.set(edge, this.#places.size)
-    this.#into[to.id]?.push(edge)
-    this.#outOf[from.id]?.push(edge)
-    this.#follow(from, to)
+    const clock = this.clocks[to.id] as Int32Array
+    if ((clock[from.process] as number) > from.index) return false
+    this.#edgeIndexes.set(edge, this.#edgeIndexes.size)
+    this.#incoming[to.id]?.push(edge)
+    this.#outgoing[from.id]?.push(edge)
+    this.#merge(from, to)
     return true
   }
 
-  /** Carries everything on to where it leads, once around; true if something was not known yet. */
-  carryOn(): boolean {
-    let isNews = false
+  /** Propagates the vector clocks along all edges once. Returns true if any clock changed. */
+  propagate(): boolean {
+    let changed = false
     for (const step of this.#steps) {
-      const previous = this.#lanes[step.lane]?.[step.place - 1]
-      if (previous && this.#follow(previous, step)) isNews = true
-      for (const { from } of this.#into[step.id] ?? []) if (this.#follow(from, step)) isNews = true
+      const previous = this.#processes[step.process]?.[step.index - 1]
+      if (previous && this.#merge(previous, step)) changed = true
+      for (const { from } of this.#incoming[step.id] ?? []) if (this.#merge(from, step)) changed = true
     }
-    return isNews
+    return changed
   }
 
-  #follow(from: Step, to: Step): boolean {
-    const earlier = this.before[from.id] as Int32Array
-    const before = this.before[to.id] as Int32Array
-    let isNews = (before[from.lane] as number) <= from.place
-    if (isNews) before[from.lane] = from.place + 1
-    for (let lane = 0; lane < earlier.length; lane++) {
-      if ((earlier[lane] as number) <= (before[lane] as number)) continue
-      before[lane] = earlier[lane] as number
-      isNews = true
+  #merge(from: SequentialStep, to: SequentialStep): boolean {
+    const earlier = this.clocks[from.id] as Int32Array
+    const clock = this.clocks[to.id] as Int32Array
+    let changed = (clock[from.process] as number) <= from.index
+    if (changed) clock[from.process] = from.index + 1
+    for (let process = 0; process < earlier.length; process++) {
+      if ((earlier[process] as number) <= (clock[process] as number)) continue
+      clock[process] = earlier[process] as number
+      changed = true
     }
-    if ((before[to.lane] as number) > to.place) this.#knot ??= { step: to, edges: this.#places.size }
-    return isNews
+    if ((clock[to.process] as number) > to.index) this.#cycle ??= { step: to, edgeCount: this.#edgeIndexes.size }
+    return changed
   }
 
-  get isContradiction(): boolean {
-    return this.#knot !== undefined
+  get hasCycle(): boolean {
+    return this.#cycle !== undefined
   }
 
-  /** The contradiction with the fewest added edges through some step; between one edge and the next lies a lane's own order. */
-  circle(): readonly Edge[] {
-    const { step, edges } = this.#knot ?? {}
-    return step === undefined ? [] : this.#path(step, step, edges ?? 0)
+  /** Returns the fewest added edges that form the detected cycle. Program order links consecutive edges. */
+  getCycle(): readonly PrecedenceEdge[] {
+    const { step, edgeCount } = this.#cycle ?? {}
+    return step === undefined ? [] : this.#findPath(step, step, edgeCount ?? 0)
   }
 
-  /** These edges, and all that they follow from. */
-  grounds(edges: readonly Edge[]): readonly Edge[] {
+  withPremises(edges: readonly PrecedenceEdge[]): readonly PrecedenceEdge[] {
     const found = new Set(edges)
     for (const edge of found) {
-      if (edge.given === undefined) continue
-      const [earlier, later] = edge.given
-      for (const each of this.#path(earlier, later, this.#places.get(edge) ?? 0)) found.add(each)
+      if (edge.premise === undefined) continue
+      const [earlier, later] = edge.premise
+      for (const support of this.#findPath(earlier, later, this.#edgeIndexes.get(edge) ?? 0)) found.add(support)
     }
     return [...found]
   }
 
-  /** The fewest of the first `count` edges that lead from one step to another, or to one before it in its lane. */
-  #path(from: Step, to: Step, count: number): readonly Edge[] {
-    if (from !== to && from.lane === to.lane && from.place < to.place) return []
-    const reached = this.#lanes.map(() => Infinity)
-    const queue: { readonly at: Step; readonly edges: readonly Edge[] }[] = [{ at: from, edges: [] }]
+  /** Returns the shortest path from `from` to `to` that uses only program order and the first `count` edges. */
+  #findPath(from: SequentialStep, to: SequentialStep, count: number): readonly PrecedenceEdge[] {
+    if (from !== to && from.process === to.process && from.index < to.index) return []
+    const reached = this.#processes.map(() => Infinity)
+    const queue: { readonly at: SequentialStep; readonly edges: readonly PrecedenceEdge[] }[] = [
+      { at: from, edges: [] },
+    ]
     for (const { at, edges } of queue) {
-      const lane = this.#lanes[at.lane] ?? []
-      const end = Math.min(reached[at.lane] as number, lane.length)
-      for (const step of lane.slice(at.place, end)) {
-        for (const edge of this.#outOf[step.id] ?? []) {
-          if ((this.#places.get(edge) as number) >= count) continue
+      const sequence = this.#processes[at.process] ?? []
+      const end = Math.min(reached[at.process] as number, sequence.length)
+      for (const step of sequence.slice(at.index, end)) {
+        for (const edge of this.#outgoing[step.id] ?? []) {
+          if ((this.#edgeIndexes.get(edge) as number) >= count) continue
           const path = [...edges, edge]
-          if (edge.to.lane === to.lane && edge.to.place <= to.place) return path
+          if (edge.to.process === to.process && edge.to.index <= to.index) return path
           queue.push({ at: edge.to, edges: path })
         }
       }
-      reached[at.lane] = Math.min(reached[at.lane] as number, at.place)
+      reached[at.process] = Math.min(reached[at.process] as number, at.index)
     }
     return []
   }

@@ -1,43 +1,46 @@
-import { clientText, deedText, readText, sessionOf } from '../operation-strings.ts'
+import { describeClient, describeOpKind, describeRead, sessionOf } from '../operation-strings.ts'
 import type { Call, History } from '../history.ts'
-import type { Broken, CheckResult } from '../history-result.ts'
-import { firstOutOfOrder, soleWriters } from './effects.ts'
-import type { Effect } from './effects.ts'
-import { judgeObjects } from './judge-objects.ts'
-import { writtenBy } from './objects.ts'
-import type { ObjectHistory } from './objects.ts'
-import { nameOf } from './whole-reads.ts'
+import type { ConsistencyViolation, ConsistencyResult } from '../history-result.ts'
+import { findOrderViolation, getUniqueWriters } from './write-order.ts'
+import type { ObservedWrite } from './write-order.ts'
+import { checkPerKey } from './check-per-key.ts'
+import { getWrittenValue } from './object-history.ts'
+import type { ObjectHistory } from './object-history.ts'
+import { toComparable } from './collection-reads.ts'
 
 /**
- * Terry et al., PDIS 1994, §3.4: whoever has a write has the earlier ones of its session too, and has them before it. Only a read
- * of a whole list or set shows two writes at once.
+ * Checks that any read that shows a write also shows its session's earlier writes before it (Terry et al., PDIS 1994,
+ * §3.4). Only reads of a whole list or set can reveal a violation.
  */
-export const judgeMonotonicWrites = (history: History): CheckResult =>
-  judgeObjects(history, 'No answer shows two writes of one client in the wrong order.', (object) =>
-    firstOutOfOrder(object, { required: earlierWrites, judge }),
+export const checkMonotonicWrites = (history: History): ConsistencyResult =>
+  checkPerKey(history, 'No answer shows two writes of one client in the wrong order.', (object) =>
+    findOrderViolation(object, { required: earlierWrites, check }),
   )
 
-/** The acknowledged ones, back to one whose effect can be told: that has its own in front of it. */
+/**
+ * Maps each write to its session's earlier acknowledged writes, back to the last one with a unique value. That write's
+ * own predecessors are checked when it is observed.
+ */
 function earlierWrites(object: ObjectHistory): ReadonlyMap<Call, readonly Call[]> {
-  const writers = soleWriters(object)
-  const found = new Map<Call, readonly Call[]>()
+  const writers = getUniqueWriters(object)
+  const predecessors = new Map<Call, readonly Call[]>()
   const last = new Map<string, readonly Call[]>()
-  for (const write of object.changes) {
+  for (const write of object.updates) {
     const earlier = last.get(sessionOf(write)) ?? []
-    found.set(write, earlier)
-    const isSole = writers.get(nameOf(writtenBy(write))) === write
-    if (write.outcome === 'ok') last.set(sessionOf(write), isSole ? [write] : [...earlier, write])
+    predecessors.set(write, earlier)
+    const isUniqueWriter = writers.get(toComparable(getWrittenValue(write))) === write
+    if (write.outcome === 'ok') last.set(sessionOf(write), isUniqueWriter ? [write] : [...earlier, write])
   }
-  return found
+  return predecessors
 }
 
-function judge({ write, read, place, reads }: Effect, earlier: Call): Broken | undefined {
-  const found = reads.placeOf(writtenBy(earlier), read)
-  if (found >= 0 && found <= place) return undefined
-  const how = found < 0 ? 'is there without' : 'stands before'
+function check({ write, read, index, reads }: ObservedWrite, earlier: Call): ConsistencyViolation | undefined {
+  const earlierIndex = reads.indexOf(getWrittenValue(earlier), read)
+  if (earlierIndex >= 0 && earlierIndex <= index) return undefined
+  const how = earlierIndex < 0 ? 'is there without' : 'stands before'
   return {
     holds: false,
-    why: `${readText(read)}: ${clientText(write)}'s ${deedText(write)} ${how} the ${deedText(earlier)}, acknowledged before it was asked for.`,
+    why: `${describeRead(read)}: ${describeClient(write)}'s ${describeOpKind(write)} ${how} the ${describeOpKind(earlier)}, acknowledged before it was asked for.`,
     culprit: read,
     operations: [earlier.id, write.id, read.id],
   }

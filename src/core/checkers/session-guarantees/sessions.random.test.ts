@@ -3,76 +3,77 @@ import { describe, expect, it } from 'vitest'
 import type { Value } from '../../engine/protocol.ts'
 import { sessionOf } from '../operation-strings.ts'
 import type { Call, History } from '../history.ts'
-import { judgeSequential } from '../sequential/check.ts'
-import { answeredByOneCopy, asks, drawnHistory } from '../testing/random-history.ts'
-import { judgeMonotonicReads, judgeReadYourWrites } from './own-past.ts'
-import { judgeMonotonicWrites } from './monotonic-writes.ts'
-import { judgeWritesFollowReads } from './writes-follow-reads.ts'
+import { checkSequentialConsistency } from '../sequential/check.ts'
+import { withLinearizableOutputs, callTemplates, buildRandomHistory } from '../testing/random-history.ts'
+import { checkMonotonicReads, checkReadYourWrites } from './read-guarantees.ts'
+import { checkMonotonicWrites } from './monotonic-writes.ts'
+import { checkWritesFollowReads } from './writes-follow-reads.ts'
 
-const all = [judgeReadYourWrites, judgeMonotonicReads, judgeWritesFollowReads, judgeMonotonicWrites]
+const checks = [checkReadYourWrites, checkMonotonicReads, checkWritesFollowReads, checkMonotonicWrites]
 const values = [1, 2, 3, 4]
 const lists: readonly Value[] = [null, [], [1], [2], [1, 2], [2, 1], [3, 1], [1, 3], [1, 2, 3], [3, 2, 1]]
 
-/** What happens, and to whom, up to so many calls. */
-const draws = (mostCalls: number) => fc.array(fc.noBias(fc.nat()), { maxLength: 2 * mostCalls, size: 'max' })
+/** Generates the random draws for a history of up to about `maxCalls` calls. */
+const draws = (maxCalls: number) => fc.array(fc.noBias(fc.nat()), { maxLength: 2 * maxCalls, size: 'max' })
 
-describe('one copy that carries out one call at a time keeps all four', () => {
-  const shares = fc.array(fc.double({ min: 0.1, max: 0.9, noNaN: true }), { minLength: 1, maxLength: 12 })
+describe('a linearizable history satisfies all four session guarantees', () => {
+  const fractions = fc.array(fc.double({ min: 0.1, max: 0.9, noNaN: true }), { minLength: 1, maxLength: 12 })
   it.each([
-    ['registers', 'register', [asks('read', [null]), asks('write', values)]],
+    ['registers', 'register', [callTemplates('read', [null]), callTemplates('write', values)]],
     [
       'compare and set',
       'cas-register',
       [
-        asks('read', [null]),
-        asks('write', values),
-        asks('cas', [
+        callTemplates('read', [null]),
+        callTemplates('write', values),
+        callTemplates('cas', [
           [1, 2],
           [null, 1],
         ]),
       ],
     ],
-    ['lists', 'list', [asks('read', [null]), asks('append', values)]],
-    ['sets', 'set', [asks('read', [null]), asks('add', values)]],
+    ['lists', 'list', [callTemplates('read', [null]), callTemplates('append', values)]],
+    ['sets', 'set', [callTemplates('read', [null]), callTemplates('add', values)]],
   ] as const)('%s', (_, model, kinds) => {
     fc.assert(
-      fc.property(draws(12), shares, (drawn, effects) => {
-        const history = answeredByOneCopy(drawnHistory(drawn, kinds, { model }), effects)
-        for (const judge of all) expect(judge(history).holds).toBe(true)
+      fc.property(draws(12), fractions, (drawn, points) => {
+        const history = withLinearizableOutputs(buildRandomHistory(drawn, kinds, { model }), points)
+        for (const check of checks) expect(check(history).holds).toBe(true)
       }),
       { numRuns: 300 },
     )
   })
 })
 
-/** The definitions, of lists and sets and of one key, word for word. */
-function plainly(history: History, isList: boolean): readonly boolean[] {
+/** Evaluates the four session guarantees directly from their definitions, for one list or set. */
+function checkByDefinition(history: History, isList: boolean): readonly boolean[] {
   const { calls } = history
   const elements = ({ output }: Call): readonly Value[] => (output ?? []) as readonly Value[]
   const reads = calls.filter(({ does, outcome }) => does === 'read' && outcome === 'ok')
   const writes = calls.filter(({ does, outcome }) => does !== 'read' && outcome !== 'failed')
   const acked = writes.filter(({ outcome }) => outcome === 'ok')
   const before = (a: Call, b: Call): boolean => sessionOf(a) === sessionOf(b) && a.end < b.start
-  const sole = writes.filter(({ input }) => writes.filter((other) => other.input === input).length === 1)
-  const place = (read: Call, value: Value): number => elements(read).indexOf(value)
+  const uniqueWrites = writes.filter(({ input }) => writes.filter((other) => other.input === input).length === 1)
+  const indexIn = (read: Call, value: Value): number => elements(read).indexOf(value)
   const isIn = (read: Call, value: Value, limit: number): boolean =>
-    place(read, value) >= 0 && (!isList || place(read, value) <= limit)
-  const holdsBehind = (earlier: Call, later: Call): boolean =>
+    indexIn(read, value) >= 0 && (!isList || indexIn(read, value) <= limit)
+  const isContainedIn = (earlier: Call, later: Call): boolean =>
     elements(earlier).every((value, i) => (isList ? elements(later)[i] === value : elements(later).includes(value)))
   const none = (violations: readonly boolean[]): boolean => !violations.includes(true)
-  const pairs = <A, B>(as: readonly A[], bs: readonly B[], judge: (a: A, b: B) => boolean): boolean =>
-    none(as.flatMap((a) => bs.map((b) => judge(a, b))))
-  const shown = (read: Call) => sole.filter(({ input }) => elements(read).includes(input))
+  const pairs = <A, B>(as: readonly A[], bs: readonly B[], violates: (a: A, b: B) => boolean): boolean =>
+    none(as.flatMap((a) => bs.map((b) => violates(a, b))))
+  const shown = (read: Call) => uniqueWrites.filter(({ input }) => elements(read).includes(input))
   return [
     pairs(reads, acked, (read, write) => before(write, read) && !elements(read).includes(write.input)),
-    pairs(reads, reads, (read, earlier) => before(earlier, read) && !holdsBehind(earlier, read)),
+    pairs(reads, reads, (read, earlier) => before(earlier, read) && !isContainedIn(earlier, read)),
     pairs(reads, reads, (read, seen) =>
       shown(read).some(
-        (write) => before(seen, write) && elements(seen).some((value) => !isIn(read, value, place(read, write.input))),
+        (write) =>
+          before(seen, write) && elements(seen).some((value) => !isIn(read, value, indexIn(read, write.input))),
       ),
     ),
     pairs(reads, acked, (read, earlier) =>
-      shown(read).some((write) => before(earlier, write) && !isIn(read, earlier.input, place(read, write.input))),
+      shown(read).some((write) => before(earlier, write) && !isIn(read, earlier.input, indexIn(read, write.input))),
     ),
   ]
 }
@@ -80,16 +81,16 @@ function plainly(history: History, isList: boolean): readonly boolean[] {
 describe.each([
   ['lists', 'list', 'append', true],
   ['sets', 'set', 'add', false],
-] as const)('random answers: %s', (_, model, does, isList) => {
-  it('all four agree with their definitions, both ways', () => {
-    const kinds = [asks('read', [null], lists), asks(does, values)]
+] as const)('random responses: %s', (_, model, does, isList) => {
+  it('all four checks agree with their definitions, on valid and invalid histories', () => {
+    const kinds = [callTemplates('read', [null], lists), callTemplates(does, values)]
     const seen = new Set<string>()
     fc.assert(
       fc.property(draws(6), (drawn) => {
-        const history = drawnHistory(drawn, kinds, { model, clients: ['a', 'b'] })
-        const said = all.map((judge) => judge(history).holds)
-        said.forEach((holds, i) => seen.add(`${i} ${holds}`))
-        expect(said).toEqual(plainly(history, isList))
+        const history = buildRandomHistory(drawn, kinds, { model, clients: ['a', 'b'] })
+        const results = checks.map((check) => check(history).holds)
+        results.forEach((holds, i) => seen.add(`${i} ${holds}`))
+        expect(results).toEqual(checkByDefinition(history, isList))
       }),
       { numRuns: 4000 },
     )
@@ -97,8 +98,8 @@ describe.each([
   })
 })
 
-/** Whether one order of all versions agrees with what every session did and saw, where each value has one writer. */
-function hasOneOrder({ calls }: History): boolean {
+/** Returns true if some version order agrees with every session's writes and reads. Assumes unique values. */
+function hasVersionOrder({ calls }: History): boolean {
   const writes = calls.filter(({ does, outcome }) => does === 'write' && outcome !== 'failed')
   const reads = calls.filter(({ does, outcome }) => does === 'read' && outcome === 'ok')
   const before = (a: Call, b: Call): boolean => sessionOf(a) === sessionOf(b) && a.end < b.start
@@ -118,8 +119,8 @@ const permutations = <T>(items: readonly T[]): readonly (readonly T[])[] =>
     ? [[]]
     : items.flatMap((item, i) => permutations(items.toSpliced(i, 1)).map((rest) => [item, ...rest]))
 
-/** No value was written twice, and none was read before somebody had asked for it. */
-function isPlain({ calls }: History): boolean {
+/** Returns true if no value was written twice or read before its write was invoked. */
+function hasUniqueValidValues({ calls }: History): boolean {
   const writes = calls.filter(({ does, outcome }) => does === 'write' && outcome !== 'failed')
   const isWritten = ({ output, end }: Call): boolean =>
     output === null || writes.some(({ input, start }) => input === output && start < end)
@@ -129,18 +130,18 @@ function isPlain({ calls }: History): boolean {
   )
 }
 
-describe('random answers: registers', () => {
-  const read = asks('read', [null], [null, 1, 2, 3])
-  const kinds = [read, read, asks('write', [1, 2, 3])]
-  it('one of them is broken just where no order of the versions agrees with what every session did and saw', () => {
+describe('random responses: registers', () => {
+  const read = callTemplates('read', [null], [null, 1, 2, 3])
+  const kinds = [read, read, callTemplates('write', [1, 2, 3])]
+  it('all four guarantees hold exactly if some version order fits every session', () => {
     const seen = { true: 0, false: 0 }
     fc.assert(
       fc.property(draws(7), (drawn) => {
-        const history = drawnHistory(drawn, kinds, { model: 'register', clients: ['a', 'b'] })
-        fc.pre(isPlain(history))
-        const isKept = all.every((judge) => judge(history).holds)
-        seen[`${isKept}`]++
-        expect(isKept).toBe(hasOneOrder(history))
+        const history = buildRandomHistory(drawn, kinds, { model: 'register', clients: ['a', 'b'] })
+        fc.pre(hasUniqueValidValues(history))
+        const allHold = checks.every((check) => check(history).holds)
+        seen[`${allHold}`]++
+        expect(allHold).toBe(hasVersionOrder(history))
       }),
       { numRuns: 1000 },
     )
@@ -148,27 +149,35 @@ describe('random answers: registers', () => {
   })
 })
 
-describe('what is sequentially consistent breaks none of them', () => {
+describe('a sequentially consistent history violates no session guarantee', () => {
   const keys = ['x', 'y']
-  const cas = asks('cas', [[1, 2], [null, 1]], [null, false], keys) // prettier-ignore
+  const cas = callTemplates('cas', [[1, 2], [null, 1]], [null, false], keys) // prettier-ignore
   it.each([
-    ['registers', 'register', [asks('read', [null], [null, 1, 2, 3], keys), asks('write', [1, 2, 3], [null], keys)]],
+    [
+      'registers',
+      'register',
+      [callTemplates('read', [null], [null, 1, 2, 3], keys), callTemplates('write', [1, 2, 3], [null], keys)],
+    ],
     [
       'compare and set',
       'cas-register',
-      [asks('read', [null], [null, 1, 2], keys), asks('write', [1, 2], [null], keys), cas],
+      [callTemplates('read', [null], [null, 1, 2], keys), callTemplates('write', [1, 2], [null], keys), cas],
     ],
-    ['lists', 'list', [asks('read', [null], [...lists, 1, 2, 3], keys), asks('append', values, [null], keys)]],
-    ['sets', 'set', [asks('read', [null], lists, keys), asks('add', values, [null], keys)]],
+    [
+      'lists',
+      'list',
+      [callTemplates('read', [null], [...lists, 1, 2, 3], keys), callTemplates('append', values, [null], keys)],
+    ],
+    ['sets', 'set', [callTemplates('read', [null], lists, keys), callTemplates('add', values, [null], keys)]],
   ] as const)('%s', (_, model, kinds) => {
     const seen = { true: 0, false: 0 }
     fc.assert(
       fc.property(draws(7), (drawn) => {
-        const history = drawnHistory(drawn, kinds, { model, clients: ['a', 'b'] })
-        const isBroken = all.some((judge) => judge(history).holds === false)
-        const isSequential = judgeSequential(history, 100_000, { holds: null }).holds === true
+        const history = buildRandomHistory(drawn, kinds, { model, clients: ['a', 'b'] })
+        const isViolated = checks.some((check) => check(history).holds === false)
+        const isSequential = checkSequentialConsistency(history, 100_000, { holds: null }).holds === true
         seen[`${isSequential}`]++
-        expect(isBroken && isSequential).toBe(false)
+        expect(isViolated && isSequential).toBe(false)
       }),
       { numRuns: 500 },
     )

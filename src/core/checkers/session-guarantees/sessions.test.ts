@@ -1,32 +1,36 @@
 import { describe, expect, it } from 'vitest'
-import { judgeSequential } from '../sequential/check.ts'
-import { client, failed, telling, unanswered } from '../testing/telling.ts'
-import { judgeMonotonicReads, judgeReadYourWrites } from './own-past.ts'
-import { judgeMonotonicWrites } from './monotonic-writes.ts'
-import { judgeWritesFollowReads } from './writes-follow-reads.ts'
+import { checkSequentialConsistency } from '../sequential/check.ts'
+import { clientCalls, asFailed, buildTestHistory, asIndeterminate } from '../testing/history-builder.ts'
+import { checkMonotonicReads, checkReadYourWrites } from './read-guarantees.ts'
+import { checkMonotonicWrites } from './monotonic-writes.ts'
+import { checkWritesFollowReads } from './writes-follow-reads.ts'
 
-// Terry, Demers, Petersen, Spreitzer, Theimer, Welch: Session Guarantees for Weakly Consistent Replicated Data, PDIS 1994.
+// Section numbers refer to Terry et al., Session Guarantees for Weakly Consistent Replicated Data (1994).
 
-const [ana, ben, chi] = [client('ana'), client('ben'), client('chi')]
+const [ana, ben, chi] = [clientCalls('ana'), clientCalls('ben'), clientCalls('chi')]
 
-describe('a post and three refreshes, from followers that lag', () => {
-  const rotating = telling([
+describe('a post followed by reads from lagging followers', () => {
+  const rotating = buildTestHistory([
     ana.appends('wall', 'post'),
     ana.reads('wall', ['post']),
     ana.reads('wall', []),
     ana.reads('wall', ['post']),
   ])
-  const sticky = telling([ana.appends('wall', 'post'), ana.reads('wall', []), ana.reads('wall', ['post'])])
-  const byToken = telling([ana.appends('wall', 'post'), ana.reads('wall', ['post']), ana.reads('wall', ['post'])])
+  const sticky = buildTestHistory([ana.appends('wall', 'post'), ana.reads('wall', []), ana.reads('wall', ['post'])])
+  const byToken = buildTestHistory([
+    ana.appends('wall', 'post'),
+    ana.reads('wall', ['post']),
+    ana.reads('wall', ['post']),
+  ])
 
-  it('rotating: it appears, disappears, appears', () => {
-    expect(judgeReadYourWrites(rotating)).toMatchObject({
+  it('rotating between followers violates read your writes and monotonic reads', () => {
+    expect(checkReadYourWrites(rotating)).toMatchObject({
       holds: false,
       why: "ana read wall = [] at 350 ms although ana's own append of post had been acknowledged at 150 ms.",
       culprit: { id: '3' },
       operations: ['1', '3'],
     })
-    expect(judgeMonotonicReads(rotating)).toMatchObject({
+    expect(checkMonotonicReads(rotating)).toMatchObject({
       holds: false,
       why: 'ana read wall = [] at 350 ms, older than the ["post"] that ana had read at 250 ms.',
       culprit: { id: '3' },
@@ -34,264 +38,279 @@ describe('a post and three refreshes, from followers that lag', () => {
     })
   })
 
-  it('a follower of her own: it appears late and stays', () => {
-    expect(judgeMonotonicReads(sticky).holds).toBe(true)
-    expect(judgeReadYourWrites(sticky)).toMatchObject({ holds: false, culprit: { id: '2' } })
+  it('a sticky follower gives monotonic reads but not read your writes', () => {
+    expect(checkMonotonicReads(sticky).holds).toBe(true)
+    expect(checkReadYourWrites(sticky)).toMatchObject({ holds: false, culprit: { id: '2' } })
   })
 
-  it('a token of her write: the first refresh waits for it', () => {
-    expect([judgeReadYourWrites(byToken), judgeMonotonicReads(byToken)].map(({ holds }) => holds)).toEqual([true, true])
+  it('a session token gives both guarantees', () => {
+    expect([checkReadYourWrites(byToken), checkMonotonicReads(byToken)].map(({ holds }) => holds)).toEqual([true, true])
   })
 })
 
 describe('§3.1 Read Your Writes', () => {
-  it('a register that shows what one had read before one’s own write', () => {
-    const told = telling([ben.writes('x', 1), ana.reads('x', 1), ana.writes('x', 2), ana.reads('x', 1)])
-    expect(judgeReadYourWrites(told)).toMatchObject({
+  it('rejects a read of a value that the session saw before its own write', () => {
+    const history = buildTestHistory([ben.writes('x', 1), ana.reads('x', 1), ana.writes('x', 2), ana.reads('x', 1)])
+    expect(checkReadYourWrites(history)).toMatchObject({
       holds: false,
       why: "ana read x = 1 at 450 ms although ana's own write of 2 had been acknowledged at 350 ms.",
     })
-    expect(judgeReadYourWrites(telling([ana.writes('x', 2), ana.reads('x', null)])).holds).toBe(false)
+    expect(checkReadYourWrites(buildTestHistory([ana.writes('x', 2), ana.reads('x', null)])).holds).toBe(false)
   })
 
-  it('one’s own write may have been replaced, whenever the other was asked for', () => {
-    for (const told of [
-      telling([[ana.writes('x', 2), ben.writes('x', 1)], ana.reads('x', 1)]),
-      telling([ben.writes('x', 1), ana.writes('x', 2), ana.reads('x', 1)]),
+  it('allows another client’s write to win, regardless of real time', () => {
+    for (const history of [
+      buildTestHistory([[ana.writes('x', 2), ben.writes('x', 1)], ana.reads('x', 1)]),
+      buildTestHistory([ben.writes('x', 1), ana.writes('x', 2), ana.reads('x', 1)]),
     ]) {
-      expect(judgeReadYourWrites(told).holds).toBe(true)
-      expect(judgeSequential(told).holds).toBe(true)
+      expect(checkReadYourWrites(history).holds).toBe(true)
+      expect(checkSequentialConsistency(history).holds).toBe(true)
     }
   })
 
-  it('what another client was shown tells which of two writes is the older', () => {
-    const told = telling([
+  it('infers the version order from another client’s reads', () => {
+    const history = buildTestHistory([
       [ana.writes('x', 2), ben.writes('x', 1)],
       chi.reads('x', 1),
       chi.reads('x', 2),
       ana.reads('x', 1),
     ])
-    expect(judgeReadYourWrites(told)).toMatchObject({ holds: false, culprit: { id: '5' } })
+    expect(checkReadYourWrites(history)).toMatchObject({ holds: false, culprit: { id: '5' } })
   })
 
-  it('a write that was not acknowledged promises nothing, nor does another’s', () => {
-    expect(judgeReadYourWrites(telling([unanswered(ana.writes('x', 2)), ana.reads('x', null)])).holds).toBe(true)
-    expect(judgeReadYourWrites(telling([failed(ana.writes('x', 2)), ana.reads('x', null)])).holds).toBe(true)
-    expect(judgeReadYourWrites(telling([ben.writes('x', 2), ana.reads('x', null)])).holds).toBe(true)
-    expect(judgeReadYourWrites(telling([ana.cas('x', [1, 2], false), ana.reads('x', null)])).holds).toBe(true)
+  it('ignores writes that are unacknowledged, without effect, or by another client', () => {
+    expect(
+      checkReadYourWrites(buildTestHistory([asIndeterminate(ana.writes('x', 2)), ana.reads('x', null)])).holds,
+    ).toBe(true)
+    expect(checkReadYourWrites(buildTestHistory([asFailed(ana.writes('x', 2)), ana.reads('x', null)])).holds).toBe(true)
+    expect(checkReadYourWrites(buildTestHistory([ben.writes('x', 2), ana.reads('x', null)])).holds).toBe(true)
+    expect(checkReadYourWrites(buildTestHistory([ana.cas('x', [1, 2], false), ana.reads('x', null)])).holds).toBe(true)
   })
 
-  it('after an unknown outcome the client goes on as another process, in the same session', () => {
-    const told = telling([ana.writes('x', 1), unanswered(ana.writes('y', 1)), client('ana (2)').reads('x', null)])
-    expect(judgeReadYourWrites(told)).toMatchObject({ holds: false, operations: ['1', '3'] })
+  it('keeps the session when a client continues as a new process', () => {
+    const history = buildTestHistory([
+      ana.writes('x', 1),
+      asIndeterminate(ana.writes('y', 1)),
+      clientCalls('ana (2)').reads('x', null),
+    ])
+    expect(checkReadYourWrites(history)).toMatchObject({ holds: false, operations: ['1', '3'] })
   })
 
-  it('a value that was also written later may be that one', () => {
-    const told = telling([
+  it('allows an old value that was written again later', () => {
+    const history = buildTestHistory([
       ben.writes('x', 1),
       ana.writes('x', 2),
       [ben.writes('x', 1), ana.reads('x', 1)],
       ana.reads('x', 1),
     ])
-    expect(judgeReadYourWrites(told).holds).toBe(true)
+    expect(checkReadYourWrites(history).holds).toBe(true)
   })
 
-  it('a value that two wrote may be of the one who is not done', () => {
-    const dee = client('dee')
-    for (const other of [dee.writes('x', 1), unanswered(dee.writes('x', 1))]) {
-      const told = telling([
-        [unanswered(ben.writes('x', 1)), other],
+  it('allows a value with two writers if either write may be newer', () => {
+    const dee = clientCalls('dee')
+    for (const other of [dee.writes('x', 1), asIndeterminate(dee.writes('x', 1))]) {
+      const history = buildTestHistory([
+        [asIndeterminate(ben.writes('x', 1)), other],
         chi.reads('x', 1),
         ana.writes('x', 2),
         ana.reads('x', 1),
       ])
-      expect(judgeReadYourWrites(told).holds).toBe(true)
+      expect(checkReadYourWrites(history).holds).toBe(true)
     }
   })
 
-  it('a set, a text, a list that is read by its last element', () => {
-    expect(judgeReadYourWrites(telling([ana.adds('s', 1), ana.reads('s', [2])])).holds).toBe(false)
-    const text = telling([ana.appends('t', 'a'), ana.reads('t', 'b')], {
+  it('detects violations in a set, a string, and a list read by its last element', () => {
+    expect(checkReadYourWrites(buildTestHistory([ana.adds('s', 1), ana.reads('s', [2])])).holds).toBe(false)
+    const text = buildTestHistory([ana.appends('t', 'a'), ana.reads('t', 'b')], {
       model: 'kv',
       initial: { value: '' },
     })
-    expect(judgeReadYourWrites(text).holds).toBe(false)
-    const last = telling([ana.appends('l', 1), ana.appends('l', 2), ana.reads('l', 1)], { model: 'list' })
-    expect(judgeReadYourWrites(last).holds).toBe(false)
+    expect(checkReadYourWrites(text).holds).toBe(false)
+    const last = buildTestHistory([ana.appends('l', 1), ana.appends('l', 2), ana.reads('l', 1)], { model: 'list' })
+    expect(checkReadYourWrites(last).holds).toBe(false)
   })
 })
 
 describe('§3.2 Monotonic Reads', () => {
-  it('a register that goes back', () => {
-    const told = telling([ben.writes('x', 1), ben.writes('x', 2), ana.reads('x', 2), ana.reads('x', 1)])
-    expect(judgeMonotonicReads(told)).toMatchObject({
+  it('rejects a register read that returns an older version', () => {
+    const history = buildTestHistory([ben.writes('x', 1), ben.writes('x', 2), ana.reads('x', 2), ana.reads('x', 1)])
+    expect(checkMonotonicReads(history)).toMatchObject({
       holds: false,
       why: 'ana read x = 1 at 450 ms, older than the 2 that ana had read at 350 ms.',
       operations: ['3', '4'],
     })
   })
 
-  it('a register that shows a version again after another one', () => {
-    const told = telling([
+  it('rejects a version that reappears after another', () => {
+    const history = buildTestHistory([
       [ben.writes('x', 1), chi.writes('x', 2)],
       ana.reads('x', 2),
       ana.reads('x', 1),
       ana.reads('x', 2),
     ])
-    expect(judgeMonotonicReads(told)).toMatchObject({ holds: false, operations: ['4', '5'] })
+    expect(checkMonotonicReads(history)).toMatchObject({ holds: false, operations: ['4', '5'] })
   })
 
-  it('two people may see two versions', () => {
-    const told = telling([ben.writes('x', 1), ben.writes('x', 2), ana.reads('x', 2), chi.reads('x', 1)])
-    expect(judgeMonotonicReads(told).holds).toBe(true)
+  it('allows two clients to see different versions', () => {
+    const history = buildTestHistory([ben.writes('x', 1), ben.writes('x', 2), ana.reads('x', 2), chi.reads('x', 1)])
+    expect(checkMonotonicReads(history).holds).toBe(true)
   })
 
-  it('of two writes that overlap either may be the newer', () => {
-    const told = telling([[ben.writes('x', 1), chi.writes('x', 2)], ana.reads('x', 2), ana.reads('x', 1)])
-    expect(judgeMonotonicReads(told).holds).toBe(true)
+  it('allows either of two concurrent writes to be newer', () => {
+    const history = buildTestHistory([[ben.writes('x', 1), chi.writes('x', 2)], ana.reads('x', 2), ana.reads('x', 1)])
+    expect(checkMonotonicReads(history).holds).toBe(true)
   })
 
-  it('a write that was seen is older than one that was called afterwards, though it never returned', () => {
-    const told = telling([
-      unanswered(ben.writes('x', 1)),
+  it('orders an observed indeterminate write before the observer’s next write', () => {
+    const history = buildTestHistory([
+      asIndeterminate(ben.writes('x', 1)),
       chi.reads('x', 1),
       chi.writes('x', 2),
       ana.reads('x', 2),
       ana.reads('x', 1),
     ])
-    expect(judgeMonotonicReads(told)).toMatchObject({ holds: false, culprit: { id: '5' } })
+    expect(checkMonotonicReads(history)).toMatchObject({ holds: false, culprit: { id: '5' } })
   })
 
-  it('compares with the newest that was read, not the last', () => {
-    const told = telling([
-      [ben.writes('x', 1), unanswered(chi.writes('x', 2))],
+  it('compares with the newest version read, not the last', () => {
+    const history = buildTestHistory([
+      [ben.writes('x', 1), asIndeterminate(chi.writes('x', 2))],
       ben.writes('x', 3),
       ana.reads('x', 3),
       ana.reads('x', 2),
       ana.reads('x', 1),
     ])
-    expect(judgeMonotonicReads(told)).toMatchObject({ holds: false, operations: ['4', '6'] })
+    expect(checkMonotonicReads(history)).toMatchObject({ holds: false, operations: ['4', '6'] })
   })
 
-  it('a list that lost an element, or has another in its place', () => {
+  it('rejects a list that loses or reorders elements', () => {
     const reads = (...lists: number[][]) =>
-      judgeMonotonicReads(telling([ben.appends('l', 1), ...lists.map((list) => ana.reads('l', list))])).holds
+      checkMonotonicReads(buildTestHistory([ben.appends('l', 1), ...lists.map((list) => ana.reads('l', list))])).holds
     expect(reads([1], [1, 2])).toBe(true)
     expect(reads([1, 2], [1])).toBe(false)
     expect(reads([1, 2], [1, 3, 2])).toBe(false)
     expect(reads([1, 2, 3], [1, 3, 2], [1, 2, 3])).toBe(false)
   })
 
-  it('a set has no order', () => {
+  it('ignores the order of a set, but rejects a lost element', () => {
     const reads = (...sets: number[][]) =>
-      judgeMonotonicReads(telling([ben.adds('s', 1), ...sets.map((set) => ana.reads('s', set))])).holds
+      checkMonotonicReads(buildTestHistory([ben.adds('s', 1), ...sets.map((set) => ana.reads('s', set))])).holds
     expect(reads([1, 2], [2, 3, 1])).toBe(true)
     expect(reads([1, 2], [2, 3])).toBe(false)
   })
 })
 
 describe('§3.3 Writes Follow Reads', () => {
-  it('an answer without the question', () => {
-    const told = telling([
+  it('rejects a reply that is visible without the question it follows', () => {
+    const history = buildTestHistory([
       ana.appends('l', 'question?'),
       ben.reads('l', ['question?']),
       ben.appends('l', 'answer!'),
       chi.reads('l', ['answer!']),
     ])
-    expect(judgeWritesFollowReads(told)).toMatchObject({
+    expect(checkWritesFollowReads(history)).toMatchObject({
       holds: false,
       why: 'chi read l = ["answer!"] at 450 ms: ben\'s append of answer! is there without question?, which ben had read at 250 ms.',
       operations: ['2', '3', '4'],
     })
   })
 
-  it('an answer above the question', () => {
-    const told = telling([
+  it('rejects a reply that is ordered before its question', () => {
+    const history = buildTestHistory([
       ana.appends('l', 'question?'),
       ben.reads('l', ['question?']),
       ben.appends('l', 'answer!'),
       chi.reads('l', ['answer!', 'question?']),
     ])
-    expect(judgeWritesFollowReads(told)).toMatchObject({ holds: false, why: /stands before question\?/ })
+    expect(checkWritesFollowReads(history)).toMatchObject({ holds: false, why: /stands before question\?/ })
   })
 
-  it('a set shows what is missing, not what is out of order', () => {
+  it('checks a set for missing elements, but not for order', () => {
     const read = (set: readonly string[]) =>
-      judgeWritesFollowReads(
-        telling([ana.adds('s', 'q'), ben.reads('s', ['q']), ben.adds('s', 'a'), chi.reads('s', set)]),
+      checkWritesFollowReads(
+        buildTestHistory([ana.adds('s', 'q'), ben.reads('s', ['q']), ben.adds('s', 'a'), chi.reads('s', set)]),
       ).holds
     expect([read(['a', 'q']), read(['q']), read(['a'])]).toEqual([true, true, false])
   })
 
-  it('what was read after the write, or by another, does not bind it', () => {
-    const told = telling([
+  it('ignores reads made after the write or by another client', () => {
+    const history = buildTestHistory([
       ana.appends('l', 1),
       ben.appends('l', 2),
       ben.reads('l', [1]),
       chi.reads('l', [1]),
       chi.reads('l', [2, 1]),
     ])
-    expect(judgeWritesFollowReads(told).holds).toBe(true)
+    expect(checkWritesFollowReads(history).holds).toBe(true)
   })
 })
 
 describe('§3.4 Monotonic Writes', () => {
-  it('the second without the first', () => {
-    const told = telling([ana.appends('l', 1), ana.appends('l', 2), ben.reads('l', [2])])
-    expect(judgeMonotonicWrites(told)).toMatchObject({
+  it('rejects a session’s second write without its first', () => {
+    const history = buildTestHistory([ana.appends('l', 1), ana.appends('l', 2), ben.reads('l', [2])])
+    expect(checkMonotonicWrites(history)).toMatchObject({
       holds: false,
       why: "ben read l = [2] at 350 ms: ana's append of 2 is there without the append of 1, acknowledged before it was asked for.",
       operations: ['1', '2', '3'],
     })
   })
 
-  it('the second before the first', () => {
-    const told = telling([ana.appends('l', 1), ana.appends('l', 2), ben.reads('l', [2, 1])])
-    expect(judgeMonotonicWrites(told)).toMatchObject({ holds: false, why: /stands before the append of 1/ })
+  it('rejects a session’s second write before its first', () => {
+    const history = buildTestHistory([ana.appends('l', 1), ana.appends('l', 2), ben.reads('l', [2, 1])])
+    expect(checkMonotonicWrites(history)).toMatchObject({ holds: false, why: /stands before the append of 1/ })
   })
 
-  it('a set that shrinks loses the first, whatever was shown before', () => {
-    const told = telling([ana.adds('s', 1), ana.adds('s', 2), ben.reads('s', [2, 1]), ben.reads('s', [2])])
-    expect(judgeMonotonicWrites(told)).toMatchObject({ holds: false, culprit: { id: '4' } })
+  it('rejects a set that loses the first write after showing both', () => {
+    const history = buildTestHistory([ana.adds('s', 1), ana.adds('s', 2), ben.reads('s', [2, 1]), ben.reads('s', [2])])
+    expect(checkMonotonicWrites(history)).toMatchObject({ holds: false, culprit: { id: '4' } })
   })
 
-  it('a write that was not acknowledged, or of another, may come late or never', () => {
-    const told = (first: Parameters<typeof telling>[0][number]) =>
-      judgeMonotonicWrites(telling([first, ana.appends('l', 2), ben.reads('l', [2])])).holds
-    expect(told(unanswered(ana.appends('l', 1)))).toBe(true)
-    expect(told(ben.appends('l', 1))).toBe(true)
+  it('does not require an unacknowledged write or another client’s write', () => {
+    const holdsAfter = (first: Parameters<typeof buildTestHistory>[0][number]) =>
+      checkMonotonicWrites(buildTestHistory([first, ana.appends('l', 2), ben.reads('l', [2])])).holds
+    expect(holdsAfter(asIndeterminate(ana.appends('l', 1)))).toBe(true)
+    expect(holdsAfter(ben.appends('l', 1))).toBe(true)
   })
 
-  it('a value that two wrote is nobody’s', () => {
-    const told = telling([ana.appends('l', 1), [ana.appends('l', 2), chi.appends('l', 2)], ben.reads('l', [2])])
-    expect(judgeMonotonicWrites(told).holds).toBe(true)
+  it('ignores a value that has two writers', () => {
+    const history = buildTestHistory([
+      ana.appends('l', 1),
+      [ana.appends('l', 2), chi.appends('l', 2)],
+      ben.reads('l', [2]),
+    ])
+    expect(checkMonotonicWrites(history).holds).toBe(true)
   })
 })
 
-describe('each of the four', () => {
-  const all = [judgeReadYourWrites, judgeMonotonicReads, judgeWritesFollowReads, judgeMonotonicWrites]
+describe('all four session guarantees', () => {
+  const checks = [checkReadYourWrites, checkMonotonicReads, checkWritesFollowReads, checkMonotonicWrites]
 
-  it('is undecided where what a read shows cannot be told', () => {
-    const told = telling([ana.writes('x', 1), ana.appends('x', 2), ana.reads('x', 2)])
-    for (const judge of all) {
-      expect(judge(told)).toEqual({
+  it('are undecided for a key that mixes data types', () => {
+    const history = buildTestHistory([ana.writes('x', 1), ana.appends('x', 2), ana.reads('x', 2)])
+    for (const check of checks) {
+      expect(check(history)).toEqual({
         holds: null,
         why: 'x is used by write and append at once: which version a read shows cannot be told.',
       })
     }
   })
 
-  it('tells of the violation that showed first, whichever key it was on', () => {
-    const told = telling([ana.writes('x', 1), ana.writes('y', 1), ana.reads('y', null), ana.reads('x', null)])
-    expect(judgeReadYourWrites(told)).toMatchObject({ holds: false, culprit: { key: 'y' } })
+  it('report the earliest violation across keys', () => {
+    const history = buildTestHistory([
+      ana.writes('x', 1),
+      ana.writes('y', 1),
+      ana.reads('y', null),
+      ana.reads('x', null),
+    ])
+    expect(checkReadYourWrites(history)).toMatchObject({ holds: false, culprit: { key: 'y' } })
   })
 
-  it('where nobody says what was there at first, null tells nothing', () => {
-    const told = telling([ana.writes('x', 1), ana.reads('x', null)], { initial: 'any' })
-    for (const judge of all) expect(judge(told).holds).toBe(true)
+  it('ignore a read of null if the initial value is unknown', () => {
+    const history = buildTestHistory([ana.writes('x', 1), ana.reads('x', null)], { initial: 'any' })
+    for (const check of checks) expect(check(history).holds).toBe(true)
   })
 
-  it('a history without calls breaks nothing', () => {
-    for (const judge of all) expect(judge(telling([])).holds).toBe(true)
+  it('hold for an empty history', () => {
+    for (const check of checks) expect(check(buildTestHistory([])).holds).toBe(true)
   })
 })

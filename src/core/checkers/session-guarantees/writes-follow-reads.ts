@@ -1,48 +1,55 @@
-import { clientText, deedText, readText, sessionOf, valueText, whenAnswered } from '../operation-strings.ts'
+import {
+  describeClient,
+  describeOpKind,
+  describeRead,
+  sessionOf,
+  abbreviateValue,
+  describeCompletionTime,
+} from '../operation-strings.ts'
 import type { Call, History } from '../history.ts'
-import type { Broken, CheckResult } from '../history-result.ts'
+import type { ConsistencyViolation, ConsistencyResult } from '../history-result.ts'
 import { isRead } from '../linearizability/problem.ts'
-import { firstOutOfOrder } from './effects.ts'
-import type { Effect } from './effects.ts'
-import { judgeObjects } from './judge-objects.ts'
-import type { ObjectHistory } from './objects.ts'
-import { elementsOf, isWhole } from './whole-reads.ts'
-import type { WholeReads } from './whole-reads.ts'
+import { findOrderViolation } from './write-order.ts'
+import type { ObservedWrite } from './write-order.ts'
+import { checkPerKey } from './check-per-key.ts'
+import type { ObjectHistory } from './object-history.ts'
+import { getReadElements, isCollectionRead } from './collection-reads.ts'
+import type { CollectionReads } from './collection-reads.ts'
 
 /**
- * Terry et al., PDIS 1994, §3.3: whoever has a write has what its session had read before it, and has that first. Only a read of a
- * whole list or set shows two writes at once.
+ * Checks that any read that shows a write also shows, before it, everything that the write's session had read (Terry et
+ * al., PDIS 1994, §3.3). Only reads of a whole list or set can reveal a violation.
  */
-export const judgeWritesFollowReads = (history: History): CheckResult =>
-  judgeObjects(history, 'No answer shows a write without what its client had read before.', (object) =>
-    firstOutOfOrder(object, { required: earlierReads, judge }),
+export const checkWritesFollowReads = (history: History): ConsistencyResult =>
+  checkPerKey(history, 'No answer shows a write without what its client had read before.', (object) =>
+    findOrderViolation(object, { required: earlierReads, check }),
   )
 
-/** Less those that a later one contains. */
-function earlierReads(object: ObjectHistory, whole: WholeReads): ReadonlyMap<Call, readonly Call[]> {
-  const found = new Map<Call, readonly Call[]>()
+/** Maps each write to its session's earlier reads, omitting those that a later read contains. */
+function earlierReads(object: ObjectHistory, reads: CollectionReads): ReadonlyMap<Call, readonly Call[]> {
+  const predecessors = new Map<Call, readonly Call[]>()
   const seen = new Map<string, readonly Call[]>()
-  const inOrder = [...object.changes, ...object.reads.filter(isWhole)].sort((a, b) => a.start - b.start)
+  const inOrder = [...object.updates, ...object.reads.filter(isCollectionRead)].sort((a, b) => a.start - b.start)
   for (const call of inOrder) {
     const earlier = seen.get(sessionOf(call)) ?? []
-    if (!isRead(call)) found.set(call, earlier)
-    else seen.set(sessionOf(call), [...earlier.filter((read) => !whole.isPart(read, call)), call])
+    if (!isRead(call)) predecessors.set(call, earlier)
+    else seen.set(sessionOf(call), [...earlier.filter((read) => !reads.isContainedIn(read, call)), call])
   }
-  return found
+  return predecessors
 }
 
-function judge({ write, read, place, reads }: Effect, seen: Call): Broken | undefined {
-  const elements = elementsOf(seen)
-  if (elements.length <= Math.min(reads.agreed(seen), reads.agreed(read), place)) return undefined
+function check({ write, read, index, reads }: ObservedWrite, seen: Call): ConsistencyViolation | undefined {
+  const elements = getReadElements(seen)
+  if (elements.length <= Math.min(reads.prefixLength(seen), reads.prefixLength(read), index)) return undefined
   const missing = elements.find((value) => {
-    const found = reads.placeOf(value, read)
-    return found < 0 || found > place
+    const position = reads.indexOf(value, read)
+    return position < 0 || position > index
   })
   if (missing === undefined) return undefined
-  const how = reads.placeOf(missing, read) < 0 ? 'is there without' : 'stands before'
+  const how = reads.indexOf(missing, read) < 0 ? 'is there without' : 'stands before'
   return {
     holds: false,
-    why: `${readText(read)}: ${clientText(write)}'s ${deedText(write)} ${how} ${valueText(missing)}, which ${clientText(seen)} had read ${whenAnswered(seen)}.`,
+    why: `${describeRead(read)}: ${describeClient(write)}'s ${describeOpKind(write)} ${how} ${abbreviateValue(missing)}, which ${describeClient(seen)} had read ${describeCompletionTime(seen)}.`,
     culprit: read,
     operations: [seen.id, write.id, read.id],
   }

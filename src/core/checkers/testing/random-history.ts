@@ -1,77 +1,78 @@
 import { msToMicros } from '../../engine/protocol.ts'
 import type { Value } from '../../engine/protocol.ts'
-import type { Call, History, Initial, ModelName } from '../history.ts'
+import type { Call, History, InitialValue, ModelName } from '../history.ts'
 
-export type Asked = Pick<Call, 'does' | 'key' | 'input' | 'output'>
+export type CallTemplate = Pick<Call, 'does' | 'key' | 'input' | 'output'>
 
-interface Shape {
+interface HistoryOptions {
   readonly model: ModelName
-  readonly initial?: Initial
+  readonly initial?: InitialValue
   readonly clients?: readonly string[]
 }
 
-/** Everything of one kind that may be asked and answered. */
-export const asks = (
+/** Returns every combination of key, input and output for one kind of operation. */
+export const callTemplates = (
   does: Call['does'],
   inputs: readonly Value[],
   outputs: readonly Value[] = [null],
   keys: readonly string[] = ['x'],
-): readonly Asked[] =>
+): readonly CallTemplate[] =>
   keys.flatMap((key) => inputs.flatMap((input) => outputs.map((output) => ({ does, key, input, output }))))
 
 const outcomes: readonly Call['outcome'][] = ['ok', 'ok', 'ok', 'ok', 'ok', 'unknown', 'failed']
 
 /**
- * Clients that ask one call at a time, in any interleaving; after an unknown outcome they go on as another process. Each draw, a
- * large natural number, makes one of them ask, or if they have asked already hear the outcome. `kinds` are equally likely.
+ * Builds a history from random numbers. Each draw, a large natural number, picks a client that then invokes a call or
+ * completes its pending one. After an indeterminate call, the client continues as a new process. `kinds` are equally
+ * likely.
  */
-export function drawnHistory(
+export function buildRandomHistory(
   draws: readonly number[],
-  kinds: readonly (readonly Asked[])[],
-  { model, initial = { value: null }, clients = ['a', 'b', 'c'] }: Shape,
+  kinds: readonly (readonly CallTemplate[])[],
+  { model, initial = { value: null }, clients = ['a', 'b', 'c'] }: HistoryOptions,
 ): History {
-  const asking = new Map<string, { readonly asked: Asked; readonly start: number }>()
+  const pending = new Map<string, { readonly template: CallTemplate; readonly start: number }>()
   const processes = new Map<string, number>()
   const calls: Call[] = []
-  const end = (who: string, outcome: Call['outcome'], at: number): void => {
-    const { asked, start } = asking.get(who) as { asked: Asked; start: number }
-    const process = processes.get(who) ?? 1
-    calls.push(callOf({ ...asked, process: process === 1 ? who : `${who} (${process})` }, start, outcome, at))
-    asking.delete(who)
-    if (outcome === 'unknown') processes.set(who, process + 1)
+  const complete = (client: string, outcome: Call['outcome'], at: number): void => {
+    const { template, start } = pending.get(client) as { template: CallTemplate; start: number }
+    const process = processes.get(client) ?? 1
+    calls.push(toCall({ ...template, process: process === 1 ? client : `${client} (${process})` }, start, outcome, at))
+    pending.delete(client)
+    if (outcome === 'unknown') processes.set(client, process + 1)
   }
-  for (const [moment, draw] of draws.entries()) {
-    const pick = picker(draw)
-    const who = pick(clients)
-    if (asking.has(who)) end(who, pick(outcomes), moment)
-    else asking.set(who, { asked: pick(pick(kinds)), start: moment })
+  for (const [time, draw] of draws.entries()) {
+    const pick = createPicker(draw)
+    const client = pick(clients)
+    if (pending.has(client)) complete(client, pick(outcomes), time)
+    else pending.set(client, { template: pick(pick(kinds)), start: time })
   }
-  for (const who of asking.keys()) end(who, 'unknown', Infinity)
+  for (const client of pending.keys()) complete(client, 'unknown', Infinity)
   return { model, initial, calls: calls.sort((a, b) => a.start - b.start), faults: [] }
 }
 
-/** One choice after another, all from one number. */
-function picker(draw: number): <T>(choices: readonly T[]) => T {
-  let left = draw
+/** Returns a function that derives successive choices from one random number. */
+function createPicker(draw: number): <T>(choices: readonly T[]) => T {
+  let rest = draw
   return (choices) => {
-    const choice = choices[left % choices.length]
-    left = Math.floor(left / choices.length)
+    const choice = choices[rest % choices.length]
+    rest = Math.floor(rest / choices.length)
     return choice as (typeof choices)[number]
   }
 }
 
-function callOf(
-  asked: Asked & { readonly process: string },
+function toCall(
+  template: CallTemplate & { readonly process: string },
   start: number,
   outcome: Call['outcome'],
   end: number,
 ): Call {
   const isKnown = outcome !== 'unknown'
   return {
-    ...asked,
+    ...template,
     id: `${start}`,
     outcome,
-    output: outcome === 'ok' ? asked.output : null,
+    output: outcome === 'ok' ? template.output : null,
     start,
     end: isKnown ? end : Infinity,
     when: { unit: 'us', start: msToMicros(start), ...(isKnown && { end: msToMicros(end) }) },
@@ -79,26 +80,26 @@ function callOf(
 }
 
 /**
- * The same calls as one copy answers them that carries out one at a time, at some moment between call and answer: `effects` tells
- * at which share of the time. A failed call is not carried out, an unknown one may be.
+ * Replaces the outputs with those of a single copy that applies each call atomically. `fractions` place the
+ * linearization points between invocation and completion. Failed calls are not applied; indeterminate ones may be.
  */
-export function answeredByOneCopy(history: History, effects: readonly number[]): History {
+export function withLinearizableOutputs(history: History, fractions: readonly number[]): History {
   const points = history.calls
-    .map((call, place) => {
-      const share = effects[place % effects.length] ?? 0.5
+    .map((call, index) => {
+      const fraction = fractions[index % fractions.length] ?? 0.5
       const end = call.end === Infinity ? call.start + 5 : call.end
       return {
         call,
-        at: call.start + share * (end - call.start),
-        isDone: call.outcome === 'ok' || share < 0.5,
+        at: call.start + fraction * (end - call.start),
+        isApplied: call.outcome === 'ok' || fraction < 0.5,
       }
     })
-    .filter(({ call, isDone }) => isDone && call.outcome !== 'failed')
+    .filter(({ call, isApplied }) => isApplied && call.outcome !== 'failed')
     .sort((a, b) => a.at - b.at)
   const state = new Map<string, Value>()
   const outputs = new Map<Call, Value>()
   for (const { call } of points) {
-    const [after, output] = carryOut(call, state.get(call.key) ?? null)
+    const [after, output] = applyCall(call, state.get(call.key) ?? null)
     state.set(call.key, after)
     outputs.set(call, output)
   }
@@ -108,7 +109,7 @@ export function answeredByOneCopy(history: History, effects: readonly number[]):
   }
 }
 
-function carryOut({ does, input }: Call, state: Value): readonly [after: Value, output: Value] {
+function applyCall({ does, input }: Call, state: Value): readonly [after: Value, output: Value] {
   const list = Array.isArray(state) ? (state as readonly Value[]) : []
   switch (does) {
     case 'read':

@@ -23,7 +23,7 @@ export function rowsOf({ broken, measured }: CounterfactualDiff, plan: Plan, isO
     text:
       verdict.holds === false
         ? strings.brokenAt({ time: brokenText(verdict, plan) })
-        : verdict.isUntested
+        : verdict.isVacuous
           ? strings.notJudged()
           : verdict.holds === null
             ? strings[isOver ? 'neverDecided' : 'undecided']()

@@ -1,4 +1,4 @@
-import type { WriteFate } from '../../../core/checkers/write-status.ts'
+import type { WriteDurability } from '../../../core/checkers/write-status.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { hiddenAt } from '../../../runtime/player/spoilers.ts'
 import type { Collection, ItemState } from '../../../core/engine/visuals.ts'
@@ -16,7 +16,7 @@ export interface Span {
   readonly op: string
   readonly ops: readonly string[]
   readonly text: string
-  readonly fate: WriteFate['fate']
+  readonly fate: WriteDurability['fate']
 }
 
 export interface Holder {
@@ -58,12 +58,12 @@ export function holdingsAt(player: Player): Holdings | undefined {
   const spans: Building[] = []
   for (const { op, calledAt } of player.world().operations) {
     const of = fates.get(op.id)
-    if (!of || of.on.length + of.aside.length === 0) continue
+    if (!of || of.liveOn.length + of.inactiveOn.length === 0) continue
     // Who has it lies on the stage; that it is in danger may be what is asked.
     const fate = of.fate === 'atRisk' && isAsking(player) ? 'kept' : of.fate
     const has = logs.map(({ node, states }): ItemState | undefined => {
-      if (!of.on.includes(node.id) && !of.aside.includes(node.id)) return undefined
-      return states.get(op.id) ?? (of.on.includes(node.id) || node.up === 'down' ? 'plain' : 'out')
+      if (!of.liveOn.includes(node.id) && !of.inactiveOn.includes(node.id)) return undefined
+      return states.get(op.id) ?? (of.liveOn.includes(node.id) || node.up === 'down' ? 'plain' : 'out')
     })
     const alike = (isInParts ? spans : spans.slice(-1)).find(
       (span) => span.fate === fate && span.has.join() === has.join(),

@@ -46,7 +46,7 @@ export function beliefsOf(player: Player, id: NodeId): readonly Belief[] {
 
   if (isAsking(player)) return beliefs
   const alone = [...run.fatesAt(player.getState().moment).values()].filter(
-    ({ fate, on }) => fate === 'atRisk' && on.length === 1 && on[0] === id,
+    ({ fate, liveOn: on }) => fate === 'atRisk' && on.length === 1 && on[0] === id,
   ).length
   if (alone > 0) {
     beliefs.push({ belief: strings.promised({ count: alone }), truth: strings.onlyHere(), isWrong: true })

@@ -1,5 +1,5 @@
 import type { Expectation, GoalSpec } from '../../../core/engine/scenario.ts'
-import type { Result } from '../../../core/checkers/expectations.ts'
+import type { RunResult } from '../../../core/checkers/expectations.ts'
 import type { Protocol } from '../../../core/engine/protocol.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { measureText } from '../../../view-model/narration/measures.ts'
@@ -37,7 +37,7 @@ export function expectationOf(wish: Wish): Expectation {
 }
 
 /** What can be said of a run: by it a goal is chosen. */
-export type Judges = Result & { readonly protocol: Protocol }
+export type Judges = RunResult & { readonly protocol: Protocol }
 
 const measured = { exactly: strings.measureExactly, least: strings.measureLeast, most: strings.measureMost }
 

@@ -85,7 +85,7 @@ export function Guarantees({ pair: [a, b] }: { pair: readonly [RunEntry, RunEntr
 
 function Standing({ verdict, plan }: { verdict: Verdict | undefined; plan: Plan }) {
   if (!verdict) return strings.unknown()
-  const { holds, at = Infinity, brokeAt = at, isUntested } = verdict
+  const { holds, at = Infinity, violatedAt: brokeAt = at, isVacuous: isUntested } = verdict
   if (isUntested) return <span className="text-muted">{strings.untested()}</span>
   if (holds === null) return <span className="text-muted">… {strings.undecided()}</span>
   if (holds) {

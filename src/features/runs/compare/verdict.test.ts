@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { endangeredAt } from '../../../ui/state/at-risk-writes.ts'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
-import { readerOf } from '../../../core/checkers/operations.ts'
+import { createOpKindLookup } from '../../../core/checkers/operations.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { finish, type Finished } from '../../../runtime/verdicts.ts'
@@ -85,7 +85,7 @@ test.each(mended)('%s: verdicts and price are true of both runs', async (id) => 
 const timesOf = ({ plan, world }: Finished, measure: string): ReadonlySet<number> =>
   new Set(
     world.operations.flatMap((record) => {
-      const isRead = readerOf(plan.protocol)(record) === 'read'
+      const isRead = createOpKindLookup(plan.protocol)(record) === 'read'
       const { calledAt, returnedAt = calledAt, outcome } = record
       return outcome === 'ok' && isRead === (measure === 'readLatencyMs') ? [returnedAt - calledAt] : []
     }),

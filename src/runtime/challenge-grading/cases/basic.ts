@@ -1,5 +1,5 @@
-import { answered, textOf } from '../../../core/checkers/answers.ts'
-import { listIn, sumOf } from '../../../core/checkers/liveness.ts'
+import { getOkOperations, toValueKey } from '../../../core/checkers/response-checkers.ts'
+import { getResultList, sumAmounts } from '../../../core/checkers/eventual-consistency.ts'
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import { buildRandomFault, getOtherNodes } from '../../../core/engine/random-faults.ts'
 import type { OperationRecord } from '../../../core/engine/world.ts'
@@ -147,8 +147,8 @@ function learnsAll(troupe: TestContext, to: NodeId, key: string): boolean {
 }
 
 function isBehind(record: OperationRecord | undefined, { rung, director }: TestContext): boolean {
-  const changes = answered(director.world, rung.requests)
-  if (rung.requests === 'add') return Number(record?.value) < sumOf(changes)
-  const known = listIn(record ?? {}).map(textOf)
-  return rung.requests === 'broadcast' && changes.some(({ op }) => !known.includes(textOf(op.value)))
+  const changes = getOkOperations(director.world, rung.requests)
+  if (rung.requests === 'add') return Number(record?.value) < sumAmounts(changes)
+  const known = getResultList(record ?? {}).map(toValueKey)
+  return rung.requests === 'broadcast' && changes.some(({ op }) => !known.includes(toValueKey(op.value)))
 }

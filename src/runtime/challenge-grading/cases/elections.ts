@@ -1,4 +1,4 @@
-import { STEADY } from '../../../core/checkers/leader-liveness.ts'
+import { MIN_LEADER_TENURE } from '../../../core/checkers/leader-liveness.ts'
 import { microsToMs, type NodeId } from '../../../core/engine/protocol.ts'
 import { BEAT_MS, HOP_MS, ROUND_MS } from '../servers.ts'
 import { castOfFive, level, slow, type TestCase, type TestContext } from './test-case.ts'
@@ -113,7 +113,7 @@ export const lastCaptain: TestCase = (troupe) => {
 
 /** Until one of them has led alone for a while, or the checks can blame the program. */
 function awaitSteady({ director, servers, rung }: TestContext, group: readonly NodeId[]): void {
-  const steadyMs = microsToMs(STEADY) + 5
+  const steadyMs = microsToMs(MIN_LEADER_TENURE) + 5
   const endMs = director.nextMs + rung.patienceMs + steadyMs
   const leaders = () => servers.views(group).flatMap(({ kind, id }) => (kind === 'leader' ? [id] : []))
   while (director.nowMs < endMs && director.until(() => leaders().length === 1, endMs - director.nowMs)) {

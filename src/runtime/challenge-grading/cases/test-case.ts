@@ -1,5 +1,5 @@
-import { opsIn } from '../../../core/checkers/reducers/logs.ts'
-import { confirmedIn } from '../../../core/checkers/logs.ts'
+import { getLiveOpIds } from '../../../core/checkers/reducers/logs.ts'
+import { filterToAcked } from '../../../core/checkers/replicated-log.ts'
 import { msToMicros, type NodeId, type Protocol } from '../../../core/engine/protocol.ts'
 import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
 import { isSameList } from '../../../lib/lists.ts'
@@ -44,7 +44,7 @@ export function slow({ director }: TestContext, from: NodeId, others: readonly N
 /** The ids of the writes that a server holds. */
 export function logOf({ director, protocol }: TestContext, server: NodeId): readonly string[] {
   const node = director.states.find(({ id }) => id === server)
-  return node ? opsIn(protocol.replica(node)) : []
+  return node ? getLiveOpIds(protocol.replica(node)) : []
 }
 
 /** All have just heard from their leader and hold the same log: any of them could win an election, and none is about to stand. */
@@ -78,8 +78,8 @@ export function levelByWrite(troupe: TestContext, key: string): void {
 export function catchUp({ director, protocol, rung }: TestContext): void {
   director.until(() => {
     const { nodes, operations } = director.world
-    const logs = nodes.filter(({ client }) => !client).map(({ state: now }) => opsIn(protocol.replica(now)))
-    const [first = [], ...others] = confirmedIn(
+    const logs = nodes.filter(({ client }) => !client).map(({ state: now }) => getLiveOpIds(protocol.replica(now)))
+    const [first = [], ...others] = filterToAcked(
       logs,
       operations.filter(({ outcome }) => outcome === 'ok'),
     )

@@ -1,6 +1,6 @@
 import { memo } from 'react'
 import type { Call } from '../../../core/checkers/history.ts'
-import type { Linearizability } from '../../../core/checkers/linearizability/result.ts'
+import type { LinearizabilityResult } from '../../../core/checkers/linearizability/result.ts'
 import { Icon } from '../../components/Icon.tsx'
 import type { drawn, DrawnBar, LateOf } from './chart.ts'
 import { roleOf, type Point } from './points.ts'
@@ -13,7 +13,7 @@ interface CallRowProps {
   readonly drawn: ReturnType<typeof drawn>
   readonly textOf: (call: Call) => string
   readonly x: (place: number) => number
-  readonly result: Linearizability | undefined
+  readonly result: LinearizabilityResult | undefined
   readonly points: ReadonlyMap<string, Point>
   readonly accused: readonly string[]
   readonly waiting: readonly string[]

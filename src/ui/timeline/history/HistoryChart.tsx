@@ -1,6 +1,6 @@
 import { useEffect, useMemo, type CSSProperties } from 'react'
 import type { Call, History } from '../../../core/checkers/history.ts'
-import type { Linearizability } from '../../../core/checkers/linearizability/result.ts'
+import type { LinearizabilityResult } from '../../../core/checkers/linearizability/result.ts'
 import { useStableCallback } from '../../hooks/useStableCallback.ts'
 import { useLargeType } from '../../state/useLargeType.ts'
 import { bandLines, headOf, large, usual, type Extent } from '../pane/axis.ts'
@@ -19,7 +19,7 @@ interface HistoryChartProps {
   /** The chart's accessible name. */
   readonly label: string
   /** Points where it holds, the evidence where it does not. */
-  readonly result?: Linearizability | undefined
+  readonly result?: LinearizabilityResult | undefined
   /** A call's id. */
   readonly selected?: string | undefined
   readonly onSelect: (call: Call) => void

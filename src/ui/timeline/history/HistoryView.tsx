@@ -1,6 +1,6 @@
 import { useCallback, useMemo } from 'react'
 import { sessionOf } from '../../../core/checkers/operation-strings.ts'
-import { callsOf } from '../../../core/checkers/run-to-history.ts'
+import { recordsToCalls } from '../../../core/checkers/run-to-history.ts'
 import type { Call } from '../../../core/checkers/history.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { nameOf, timeText } from '../../../view-model/scene/display-names.ts'
@@ -25,7 +25,7 @@ export function HistoryView({ isWhole }: { isWhole: boolean }) {
     const frontier = frontierOf(player)
     const { history: judged, result: found } = linearizationAt(run, frontier)
     // Nobody judges a page that came, and people look for it all the same.
-    const calls = callsOf(operationsOf(player), plan.protocol)
+    const calls = recordsToCalls(operationsOf(player), plan.protocol)
     return { history: { ...judged, calls, faults: bandsOf(run, frontier) }, result: found }
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- only what has changed since makes another history
   }, [player, run, seen.calls, seen.answers, seen.faults])

@@ -1,11 +1,11 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { Linearizability } from '../../../core/checkers/linearizability/result.ts'
+import type { LinearizabilityResult } from '../../../core/checkers/linearizability/result.ts'
 import { endOf, startOf } from './chart.ts'
 import { pointsOf, roleOf } from './points.ts'
 import { call, historyWith } from './testing/calls.ts'
 
-const explained = (order: readonly string[]): Linearizability => ({ holds: true, why: '', order })
+const explained = (order: readonly string[]): LinearizabilityResult => ({ holds: true, why: '', order })
 
 test('each point lies within its call and none before the one before it, whatever order explains the history', () => {
   // Points first, then calls around them: so there is an order.
@@ -39,7 +39,7 @@ test('each key is counted by itself', () => {
 
 test('undecided has no points; refuted has those of the longest order, a culprit and a part', () => {
   const calls = [call('a', 'p', 1, 2), call('b', 'p', 3, 4), call('c', 'p', 5, 6)]
-  const refuted: Linearizability = {
+  const refuted: LinearizabilityResult = {
     holds: false,
     why: '',
     key: 'x',

@@ -1,6 +1,6 @@
 import { groupBy } from '../../../lib/lists.ts'
 import type { Call, History } from '../../../core/checkers/history.ts'
-import type { Linearizability } from '../../../core/checkers/linearizability/result.ts'
+import type { LinearizabilityResult } from '../../../core/checkers/linearizability/result.ts'
 import { endOf, startOf } from './chart.ts'
 
 /** The instant at which a call seems to happen, and its number among the calls on its key. */
@@ -12,7 +12,7 @@ export interface Point {
 /** How a call stands to what was found: out of every order, part of the smallest failure, or of no concern to it. */
 export type Role = 'culprit' | 'part' | 'aside' | 'plain'
 
-export function roleOf(id: string, result: Linearizability | undefined): Role {
+export function roleOf(id: string, result: LinearizabilityResult | undefined): Role {
   if (result?.holds !== false) return 'plain'
   if (id === result.culprit) return 'culprit'
   return result.part.includes(id) ? 'part' : 'aside'
@@ -24,7 +24,7 @@ export function roleOf(id: string, result: Linearizability | undefined): Role {
  */
 export function pointsOf(
   { calls }: History,
-  result: Linearizability | undefined,
+  result: LinearizabilityResult | undefined,
   last: number,
 ): ReadonlyMap<string, Point> {
   if (!result || result.holds === null) return new Map()

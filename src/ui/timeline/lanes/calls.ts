@@ -1,5 +1,5 @@
-import type { WriteFates } from '../../../core/checkers/write-status.ts'
-import { readerOf, showsState } from '../../../core/checkers/operations.ts'
+import type { DurabilityByWrite } from '../../../core/checkers/write-status.ts'
+import { createOpKindLookup, observesState } from '../../../core/checkers/operations.ts'
 import type { Evidence, Verdict } from '../../../core/checkers/verdict.ts'
 import type { OpSemantics, Micros } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
@@ -20,7 +20,7 @@ export interface Call {
 }
 
 interface Known {
-  readonly fates: WriteFates
+  readonly fates: DurabilityByWrite
   readonly broken: readonly Pick<Verdict, 'evidence'>[]
   /** Nothing is red before the first question of a story is answered. */
   readonly isVeiled: boolean
@@ -28,10 +28,10 @@ interface Known {
 
 /** Of every client, in the order in which they were answered. An answer that came late is there beside the wait that was given up. */
 export function callsOf(plan: Plan, { at, operations }: World, known: Known): ReadonlyMap<string, readonly Call[]> {
-  const doesOf = readerOf(plan.protocol)
+  const doesOf = createOpKindLookup(plan.protocol)
   // A write has the time that a copy needs there and back before it counts as kept by one server alone.
   const settledBefore = at - 2 * hopOf(plan)
-  const answers = operations.filter((record) => !known.fates.has(record.op.id) || showsState(doesOf(record)))
+  const answers = operations.filter((record) => !known.fates.has(record.op.id) || observesState(doesOf(record)))
   const untrue = new Set(known.broken.flatMap(({ evidence }) => untrueIn(evidence, answers)))
   const isBad = ({ op, returnedAt = at }: OperationRecord): boolean => {
     if (known.isVeiled) return false

@@ -1,4 +1,4 @@
-import type { WriteFates } from '../../../core/checkers/write-status.ts'
+import type { DurabilityByWrite } from '../../../core/checkers/write-status.ts'
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
 import type { World } from '../../../core/engine/world.ts'
@@ -17,7 +17,7 @@ interface Seen {
   readonly broken: readonly Told[]
   readonly trace: readonly TraceEvent[]
   readonly world: World
-  readonly fates: WriteFates
+  readonly fates: DurabilityByWrite
   readonly bands: ReadonlyMap<NodeId, readonly Band[]>
 }
 

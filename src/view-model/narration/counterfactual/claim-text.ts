@@ -1,4 +1,4 @@
-import { readerOf } from '../../../core/checkers/operations.ts'
+import { createOpKindLookup } from '../../../core/checkers/operations.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import { calledOf } from '../../scene/display-names.ts'
 import { forPeople } from '../../scene/narrate.ts'
@@ -218,7 +218,7 @@ function fateText({ fate, writes }: ClaimOf<'writes'>, what: string): string {
 
 function toldText(claim: ClaimOf<'answer'>, { plan, said = [] }: Telling): string {
   const { client, op, answer } = claim
-  const does = readerOf(plan.protocol)({ op })
+  const does = createOpKindLookup(plan.protocol)({ op })
   if (answer.outcome === 'ok' && does === 'read') {
     const [who, key] = [calledOf(plan, client), op.key ?? '']
     return isNothing(answer.value)

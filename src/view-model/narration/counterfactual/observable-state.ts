@@ -1,4 +1,4 @@
-import type { WriteFates } from '../../../core/checkers/write-status.ts'
+import type { DurabilityByWrite } from '../../../core/checkers/write-status.ts'
 import type { Micros } from '../../../core/engine/protocol.ts'
 import { getLeadershipIntervals, getRoleChanges, type LeadershipInterval } from '../../../core/engine/role-history.ts'
 import type { ImpactMetric } from '../../../core/engine/impact-metric.ts'
@@ -16,7 +16,7 @@ export interface ObservableState {
   readonly since: Micros
   readonly world: World
   readonly stake: number | null
-  readonly fates: WriteFates
+  readonly fates: DurabilityByWrite
   /** Acknowledged, and nobody can bring it back. */
   readonly lost: readonly OperationRecord[]
   /** Acknowledged, and out of reach. */

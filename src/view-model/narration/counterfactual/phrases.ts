@@ -1,4 +1,4 @@
-import { readerOf } from '../../../core/checkers/operations.ts'
+import { createOpKindLookup } from '../../../core/checkers/operations.ts'
 import type { OpSemantics, NodeId, Op, Value } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import { listOf, calledOf } from '../../scene/display-names.ts'
@@ -40,7 +40,7 @@ export function requestOf(client: NodeId, op: Op, plan: Plan): string {
 
 export function writeText({ client, op }: Write, plan: Plan): string {
   const name = calledOf(plan, client)
-  const does = readerOf(plan.protocol)({ op })
+  const does = createOpKindLookup(plan.protocol)({ op })
   if (typeof op.value === 'string' && op.value.includes(name)) return strings.ownWriteOf({ name })
   // What is appended has a name of its own: Ana’s “x”.
   const isRow = does === 'write' && isNumber(op.key ?? '')

@@ -81,7 +81,7 @@ export const showingOf = topic(
 /** Both were told OK for it, and running servers have it, but not as many: all that are alike with the one that fewest have. */
 export const copiesOf = topic(
   (run, without) => {
-    const on = (account: ObservableState, id: string): readonly string[] => account.fates.get(id)?.on ?? []
+    const on = (account: ObservableState, id: string): readonly string[] => account.fates.get(id)?.liveOn ?? []
     const okThere = new Set(without.world.operations.flatMap((each) => (each.outcome === 'ok' ? each.op.id : [])))
     const copied = run.world.operations.flatMap(({ client, op, outcome }) => {
       const [here, there] = [on(run, op.id), on(without, op.id)]
@@ -94,5 +94,5 @@ export const copiesOf = topic(
     const [worst] = copied.toSorted((a, b) => a.least - b.least)
     return worst && copied.filter(({ places }) => places === worst.places).map(({ write }) => write)
   },
-  ({ fates }, writes): Claim => ({ is: 'copies', writes, on: fates.get(writes[0]?.op.id ?? '')?.on ?? [] }),
+  ({ fates }, writes): Claim => ({ is: 'copies', writes, on: fates.get(writes[0]?.op.id ?? '')?.liveOn ?? [] }),
 )

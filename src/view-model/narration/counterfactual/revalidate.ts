@@ -56,7 +56,7 @@ function toldAgain(claim: Claim, account: ObservableState): Claim | undefined {
     case 'holds':
       return heldIn(account, claim)
     case 'copies': {
-      const on = claim.writes.map(({ op }) => account.fates.get(op.id)?.on ?? [])
+      const on = claim.writes.map(({ op }) => account.fates.get(op.id)?.liveOn ?? [])
       return { ...claim, on: on.find((each) => !isSame(each, claim.on)) ?? claim.on }
     }
     default:

@@ -74,7 +74,7 @@ export function promiseIn({ run, moment }: ObservableState, promise: string): Cl
 
 /** What must always hold in this protocol, and was broken by now. */
 export const brokenIn = ({ run, moment }: ObservableState): readonly string[] =>
-  run.suite.invariants.flatMap(({ id, watched }) =>
+  run.suite.invariants.flatMap(({ id, monitor: watched }) =>
     run.timeline.reducerStateAt(watched, moment).violation === undefined ? [] : [id],
   )
 

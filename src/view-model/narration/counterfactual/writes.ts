@@ -1,4 +1,4 @@
-import { divergedWrites } from '../../../core/checkers/write-status.ts'
+import { findDivergedWrites } from '../../../core/checkers/write-status.ts'
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { OperationRecord } from '../../../core/engine/world.ts'
 import { getWriteStatus, type WriteStatus } from '../../../lib/write-status.ts'
@@ -59,7 +59,7 @@ export const goneOf = topic(
     const whose = others.length === 0 ? client : undefined
     const { moment, run } = account
     // At the end no further fault can lose a write, but diverged replicas still can.
-    const canBeLost = moment.at < run.plan.endsAt || divergedWrites(account.fates).some((op) => ids.has(op))
+    const canBeLost = moment.at < run.plan.endsAt || findDivergedWrites(account.fates).some((op) => ids.has(op))
     const dangers = canBeLost ? (['outOfReach', 'atRisk'] as const) : (['outOfReach'] as const)
     const found = [...(of === 'lost' ? (['lost'] as const) : []), ...dangers]
       .map((fate) => writesThatAre(fate, account, whose))

@@ -1,4 +1,4 @@
-import { effortOf } from '../../../core/checkers/learner-changes.ts'
+import { countChanges } from '../../../core/checkers/learner-changes.ts'
 import { isJsonEqual } from '../../../core/engine/user-edits.ts'
 import { msToMicros, microsToMs, type Protocol } from '../../../core/engine/protocol.ts'
 import { createPlan, type Plan } from '../../../core/engine/plan.ts'
@@ -89,7 +89,7 @@ export function triedText(
 }
 
 function headlineOf(scenario: Scenario, promise: string): string {
-  const { faults } = effortOf(scenario, { ...scenario, script: [] })
+  const { faults } = countChanges(scenario, { ...scenario, script: [] })
   if (faults > 0) return strings.breaks({ count: faults, promise })
   if (hasChance(scenario)) return strings.breaksOnItsNetwork({ promise })
   return strings[actsIn(scenario) > 0 ? 'breaksByOperator' : 'breaksByItself']({ promise })

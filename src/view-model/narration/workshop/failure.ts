@@ -1,5 +1,5 @@
-import { quoted } from '../../../core/checkers/answers.ts'
-import { isFault } from '../../../core/checkers/learner-changes.ts'
+import { quoteValue } from '../../../core/checkers/response-checkers.ts'
+import { startsFault } from '../../../core/checkers/learner-changes.ts'
 import type { Verdict } from '../../../core/checkers/verdict.ts'
 import { msToMicros, type Micros, type Protocol } from '../../../core/engine/protocol.ts'
 import { ignoreScenarioError } from '../../../core/engine/errors.ts'
@@ -111,7 +111,7 @@ const faultsIn = (plan: Plan): readonly Untimed[] =>
     .map((line) => ({
       at: msToMicros(line.atMs),
       what: describeIntervention(line, plan),
-      kind: isFault(line) || line.do === 'remove' ? 'fault' : 'mending',
+      kind: startsFault(line) || line.do === 'remove' ? 'fault' : 'mending',
     }))
 
 function stepsOf(
@@ -124,7 +124,7 @@ function stepsOf(
   const asksForValue =
     op.op === 'read' || plan.protocol.operations.some((each) => each.op === op.op && each.changes === false)
   const isTold = asksForValue || (value !== undefined && value !== null)
-  const ok = isTold ? strings.told({ client, value: quoted(value) }) : strings.confirmed({ client })
+  const ok = isTold ? strings.told({ client, value: quoteValue(value) }) : strings.confirmed({ client })
   const end = outcome === 'ok' ? ok : strings[outcome === 'failed' ? 'refused' : 'givesUp']({ client })
   return [
     { at: calledAt, what: asks, kind: 'request' },
@@ -133,7 +133,7 @@ function stepsOf(
 }
 
 function sizeOf(scenario: Scenario, requests: number): string {
-  const count = scenario.script.filter((line) => isFault(line) || line.do === 'remove').length
+  const count = scenario.script.filter((line) => startsFault(line) || line.do === 'remove').length
   const faults = count === 0 ? strings.noFault() : strings.faults({ count })
   return strings.size({
     faults: hasChance(scenario) ? strings.byChance({ faults }) : faults,
@@ -146,7 +146,7 @@ function headlineOf({ check, title, evidence }: Verdict, operations: readonly Op
   const about = {
     client: nameOf(plan, first?.client ?? ''),
     op: first?.op.op ?? '',
-    value: quoted(first?.op.value),
+    value: quoteValue(first?.op.value),
   }
   const headlines: Readonly<Record<string, (values: typeof about) => string>> = {
     [NO_ERRORS_INVARIANT_ID]: strings.mistake,
@@ -154,7 +154,7 @@ function headlineOf({ check, title, evidence }: Verdict, operations: readonly Op
     'answers-say-what-was-asked': strings.notListening,
     'answers-differ': strings.sameTicket,
     'all-know-in-the-end': () =>
-      second ? strings.keptNews({ ...about, value: quoted(second.op.value) }) : strings.inventedNews(about),
+      second ? strings.keptNews({ ...about, value: quoteValue(second.op.value) }) : strings.inventedNews(about),
     'counts-add-up': strings.miscounted,
     'acked-writes-survive': strings.lost,
     'seen-writes-survive': strings.lostSeen,

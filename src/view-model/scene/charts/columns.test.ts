@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { loadScenario } from '../../../content/scenario-registry.ts'
 import { loadProtocol } from '../../../content/protocol-registry.ts'
-import { availability } from '../../../core/checkers/service-metrics.ts'
+import { getAvailability } from '../../../core/checkers/service-metrics.ts'
 import { Run } from '../../../runtime/run.ts'
 import { answersBetween, availabilityUpTo, columnsOf, presentColumn, spreadsOf } from './columns.ts'
 import { tallyOf } from './time-bins.ts'
@@ -89,7 +89,7 @@ for (const id of ['E1', 'E3', 'F1', 'F2', 'F3']) {
     const tally = tallyOf(timeline, timeline.frontier, 100_000)
     for (let share = 0; share <= 20; share++) {
       const moment = timeline.momentAt((run.plan.endsAt / 20) * share)
-      expect(availabilityUpTo(tally, moment.at)).toBe(availability(run.factsAt(moment)))
+      expect(availabilityUpTo(tally, moment.at)).toBe(getAvailability(run.factsAt(moment)))
     }
   })
 }

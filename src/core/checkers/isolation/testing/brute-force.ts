@@ -2,31 +2,29 @@ import type { Value } from '../../../engine/protocol.ts'
 import type { Call, History } from '../../history.ts'
 import { matchesRowPredicate } from '../../../engine/row-predicate.ts'
 import type { RowPredicate } from '../../../engine/row-predicate.ts'
-import type { Row } from '../steps.ts'
+import type { SelectedRow } from '../transactions.ts'
 
-/** Tries every serial order of a handful of transactions. */
+/** A brute-force serializability oracle for tests: tries every serial order of a few transactions. */
 
-type Steps = readonly (readonly [string, string, Value] | readonly ['select', RowPredicate, readonly Row[]])[]
+type Steps = readonly (readonly [string, string, Value] | readonly ['select', RowPredicate, readonly SelectedRow[]])[]
 
-export interface Demands {
-  /** May `first` stand before `second`? */
+export interface OrderConstraints {
   readonly mayPrecede?: (first: Call, second: Call) => boolean
-  /** What each key's versions must have been in the end: the elements of a list, the last writes of the transactions. */
+  /** The required version order of each key: list elements, or each transaction's final register write. */
   readonly versions?: ReadonlyMap<string, readonly Value[]>
-  /** What some keys held at first. */
-  readonly given?: ReadonlyMap<string, Value>
+  readonly initialValues?: ReadonlyMap<string, Value>
 }
 
-/** Is there an order of the committed transactions, and of some of the unknown ones, in which every read is right? */
-export function hasSerialOrder({ model, calls, initial }: History, demands: Demands = {}): boolean {
-  const isLists = model === 'list-append'
+/** Returns true if a serial order of the committed and some indeterminate transactions explains every read. */
+export function hasSerialOrder({ model, calls, initial }: History, constraints: OrderConstraints = {}): boolean {
+  const isListAppend = model === 'list-append'
   const start = initial === 'any' ? null : initial.value
-  const mayPrecede = demands.mayPrecede ?? (() => true)
+  const mayPrecede = constraints.mayPrecede ?? (() => true)
 
-  const extend = (placed: readonly Call[], left: readonly Call[], states: ReadonlyMap<string, State>): boolean => {
-    if (left.every(({ outcome }) => outcome === 'unknown') && isAsDemanded(states)) return true
-    return left.some((next) => {
-      const others = left.filter((call) => call !== next)
+  const extend = (placed: readonly Call[], remaining: readonly Call[], states: ReadonlyMap<string, State>): boolean => {
+    if (remaining.every(({ outcome }) => outcome === 'unknown') && hasRequiredVersions(states)) return true
+    return remaining.some((next) => {
+      const others = remaining.filter((call) => call !== next)
       if (!others.every((other) => other.outcome === 'unknown' || mayPrecede(next, other))) return false
       if (!placed.every((before) => mayPrecede(before, next))) return false
       const after = run(next, states)
@@ -34,48 +32,48 @@ export function hasSerialOrder({ model, calls, initial }: History, demands: Dema
     })
   }
   const run = ({ outcome, input, output }: Call, states: ReadonlyMap<string, State>) => {
-    const now = new Map([...states].map(([key, state]) => [key, state.value]))
+    const data = new Map([...states].map(([key, state]) => [key, state.value]))
     const steps = (outcome === 'ok' ? output : input) as unknown as Steps
     const written = new Map<string, readonly Value[]>()
     for (const step of steps) {
       if (isSelect(step)) {
-        if (outcome === 'ok' && inOrder(step[2]) !== inOrder(rowsOf(now, step[1]))) return undefined
+        if (outcome === 'ok' && canonicalize(step[2]) !== canonicalize(selectRows(data, step[1]))) return undefined
         continue
       }
       const [does, key, value] = step
-      const held = now.get(key) ?? (isLists ? (start ?? []) : start)
+      const current = data.get(key) ?? (isListAppend ? (start ?? []) : start)
       if (does === 'read') {
-        if (outcome === 'ok' && JSON.stringify(held) !== JSON.stringify(value)) return undefined
+        if (outcome === 'ok' && JSON.stringify(current) !== JSON.stringify(value)) return undefined
       } else {
-        now.set(key, isLists ? [...(held as readonly Value[]), value] : value)
-        written.set(key, isLists ? [...(written.get(key) ?? []), value] : [value])
+        data.set(key, isListAppend ? [...(current as readonly Value[]), value] : value)
+        written.set(key, isListAppend ? [...(written.get(key) ?? []), value] : [value])
       }
     }
     const after = new Map(states)
     for (const [key, values] of written) {
       const versions = [...(states.get(key)?.versions ?? []), ...values]
-      after.set(key, { value: now.get(key) ?? null, versions })
+      after.set(key, { value: data.get(key) ?? null, versions })
     }
     return after
   }
-  const isAsDemanded = (states: ReadonlyMap<string, State>): boolean =>
-    [...(demands.versions ?? [])].every(
+  const hasRequiredVersions = (states: ReadonlyMap<string, State>): boolean =>
+    [...(constraints.versions ?? [])].every(
       ([key, versions]) => JSON.stringify(states.get(key)?.versions ?? []) === JSON.stringify(versions),
     )
   return extend(
     [],
     calls.filter(({ outcome }) => outcome !== 'failed'),
-    new Map([...(demands.given ?? [])].map(([key, value]) => [key, { value, versions: [] }])),
+    new Map([...(constraints.initialValues ?? [])].map(([key, value]) => [key, { value, versions: [] }])),
   )
 }
 
 const isSelect = (step: Steps[number]): step is Extract<Steps[number], readonly ['select', ...unknown[]]> =>
   step[0] === 'select'
 
-const rowsOf = (now: ReadonlyMap<string, Value>, predicate: RowPredicate): readonly Row[] =>
-  [...now].filter(([, value]) => matchesRowPredicate(predicate, value))
+const selectRows = (values: ReadonlyMap<string, Value>, predicate: RowPredicate): readonly SelectedRow[] =>
+  [...values].filter(([, value]) => matchesRowPredicate(predicate, value))
 
-const inOrder = (rows: readonly Row[]): string =>
+const canonicalize = (rows: readonly SelectedRow[]): string =>
   rows
     .map((row) => JSON.stringify(row))
     .sort()

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import type { Value } from '../../../engine/protocol.ts'
-import type { Call, Initial, ModelName } from '../../history.ts'
-import { judgeCalls } from '../check.ts'
+import type { Call, InitialValue, ModelName } from '../../history.ts'
+import { checkObjectLinearizability } from '../check.ts'
 
-type Said = readonly [
+type CallSpec = readonly [
   process: string,
   does: Call['does'],
   input: Value,
@@ -12,9 +12,9 @@ type Said = readonly [
   endMs: number | null,
 ]
 
-const told = (model: ModelName, initial: Initial, said: readonly Said[]) => {
-  const calls = said.map(([process, does, input, output, start, end], place): Call => ({
-    id: `${place}`,
+const getViolation = (model: ModelName, initial: InitialValue, specs: readonly CallSpec[]) => {
+  const calls = specs.map(([process, does, input, output, start, end], i): Call => ({
+    id: `${i}`,
     process,
     does,
     key: 'x',
@@ -25,15 +25,15 @@ const told = (model: ModelName, initial: Initial, said: readonly Said[]) => {
     end: end ?? Infinity,
     when: { unit: 'us', start: start * 1000, ...(end !== null && { end: end * 1000 }) },
   }))
-  const found = judgeCalls(model, initial, calls)
-  if (found.holds !== false) throw new Error(found.why)
-  return found
+  const result = checkObjectLinearizability(model, initial, calls)
+  if (result.holds !== false) throw new Error(result.why)
+  return result
 }
 
-const absent: Initial = { value: null }
+const absent: InitialValue = { value: null }
 
-describe('one sentence, the cause first', () => {
-  it.each<readonly [ModelName, readonly Said[], why: string, part: string]>([
+describe('explanation and counterexample of a violation', () => {
+  it.each<readonly [ModelName, readonly CallSpec[], why: string, counterexample: string]>([
     [
       'fifo-queue',
       [
@@ -92,7 +92,7 @@ describe('one sentence, the cause first', () => {
       "process 1's read of x answered 7 at 70 ms, but nobody ever wrote 7 to x.",
       '1',
     ],
-    // A client that goes on after an unknown outcome is the same to whoever knows it.
+    // A client keeps its name when it continues as a new process after an indeterminate call.
     [
       'register',
       [
@@ -252,16 +252,16 @@ describe('one sentence, the cause first', () => {
       "c2's transaction answered x is 1, y is nothing at 30 ms, but nothing that the others asked could bring that about; put last in the longest order there is, y is 1 there, not nothing.",
       '1',
     ],
-  ])('%s %#', (model, said, why, part) => {
-    const found = told(model, absent, said)
-    expect(found.why).toBe(why)
-    expect(found.part.join('')).toBe(part)
+  ])('%s %#', (model, specs, why, counterexample) => {
+    const result = getViolation(model, absent, specs)
+    expect(result.why).toBe(why)
+    expect(result.part.join('')).toBe(counterexample)
   })
 })
 
-describe('the part keeps the context without which it would look fine', () => {
-  it('an earlier write of the same value stays in, what came between does not', () => {
-    const found = told('register', absent, [
+describe('counterexample shrinking', () => {
+  it('keeps every write of the stale value and drops unrelated calls', () => {
+    const result = getViolation('register', absent, [
       ['c1', 'write', 1, null, 0, 1],
       ['c1', 'write', 3, null, 2, 3],
       ['c1', 'write', 1, null, 4, 5],
@@ -270,37 +270,37 @@ describe('the part keeps the context without which it would look fine', () => {
       ['c2', 'read', null, 4, 8.5, 10],
       ['c2', 'read', null, 1, 11, 12],
     ])
-    expect(found.culprit).toBe('6')
-    // Any newer write that had returned would do in place of the last.
-    expect(found.part).toHaveLength(4)
-    expect(found.part).toEqual(expect.arrayContaining(['0', '2', '6']))
+    expect(result.culprit).toBe('6')
+    // Any newer completed write could be the fourth call.
+    expect(result.part).toHaveLength(4)
+    expect(result.part).toEqual(expect.arrayContaining(['0', '2', '6']))
   })
 })
 
-describe('places', () => {
-  it('the longest order without the culprit, and why it stands nowhere in it', () => {
-    const found = told('register', absent, [
+describe('rejected positions of the culprit', () => {
+  it('explains why the culprit fits nowhere in the longest linearization', () => {
+    const result = getViolation('register', absent, [
       ['c1', 'write', 1, null, 0, 10],
       ['c1', 'write', 2, null, 20, 30],
       ['c3', 'write', 3, null, 25, 90],
       ['c3', 'read', null, 3, 35, 50],
       ['c2', 'read', null, 1, 40, 60],
     ])
-    expect(found.order).toEqual(['0', '1', '2', '3'])
-    expect(found.places).toEqual([
+    expect(result.order).toEqual(['0', '1', '2', '3'])
+    expect(result.places).toEqual([
       { after: null, why: "c1's write of 2 had returned before it was called at 40 ms" },
       { after: '1', why: 'x is 2 there, not 1' },
       { after: '2', why: 'x is 3 there, not 1' },
     ])
   })
 
-  it('what fits by itself may leave no place for what comes next', () => {
-    const found = told('cas-register', absent, [
+  it('explains a position at which the culprit makes a later call illegal', () => {
+    const result = getViolation('cas-register', absent, [
       ['c1', 'write', 1, null, 0, 10],
       ['c2', 'cas', [1, 2], true, 20, 30],
       ['c3', 'cas', [1, 3], true, 25, 40],
     ])
-    expect(found.places).toEqual([
+    expect(result.places).toEqual([
       { after: null, why: "c1's write of 1 had returned before it was called at 25 ms" },
       { after: '0', why: "then c2's compare-and-set does not fit: x is 3 there, not 1" },
       { after: '1', why: 'x is 2 there, not 1' },

@@ -1,35 +1,42 @@
 import type { Call } from '../../history.ts'
-import { judgeBySearch, judgeByZones } from '../judges.ts'
-import { isRead, type Problem } from '../problem.ts'
-import type { Refuted, Place } from '../result.ts'
-import { failingPart } from './part.ts'
-import { reasonOf } from './reasons.ts'
+import { createSearchChecker, createZoneChecker } from '../prefix-checkers.ts'
+import { isRead, type LinearizabilityProblem } from '../problem.ts'
+import type { LinearizabilityViolation, RejectedPosition } from '../result.ts'
+import { findCounterexample } from './counterexample.ts'
+import { describeLinearizabilityViolation } from './describe-violation.ts'
 import type { Value } from '../../../engine/protocol.ts'
-import { after, firstState, misfit } from './states.ts'
-import { briefText, whenCalled } from '../../operation-strings.ts'
+import { applyCallToState, getInitialModelState, explainIllegalCall } from './replay.ts'
+import { describeCallWithoutKey, describeInvocationTime } from '../../operation-strings.ts'
 
-/** Configurations for the longest order. */
+/** Search budget for the longest linearization, in configurations. */
 const LIMIT = 100_000
 
-/** Why the calls have no order any more once the culprit has answered. `hint`: calls that cannot all be explained, if known. */
-export function explain(whole: Problem, culprit: Call, hint: readonly Call[] | null): Refuted {
-  const known = asOf(whole, culprit.end)
-  const part = failingPart(known, culprit, hint && known.calls.filter(({ id }) => hint.some((call) => call.id === id)))
-  const order = longestOrder({ ...known, calls: known.calls.filter((call) => call !== culprit) })
-  const places = placesOf(known, order, culprit)
+/** Builds the report of a linearizability violation at the culprit's response. `hint` is a known conflict. */
+export function buildViolationReport(
+  full: LinearizabilityProblem,
+  culprit: Call,
+  hint: readonly Call[] | null,
+): LinearizabilityViolation {
+  const prefix = getPrefix(full, culprit.end)
+  const counterexample = findCounterexample(
+    prefix,
+    culprit,
+    hint && prefix.calls.filter(({ id }) => hint.some((call) => call.id === id)),
+  )
+  const order = findLongestOrder({ ...prefix, calls: prefix.calls.filter((call) => call !== culprit) })
+  const positions = explainPositions(prefix, order, culprit)
   return {
     holds: false,
-    why: reasonOf({ whole, known, culprit, part, places }),
+    why: describeLinearizabilityViolation({ full, prefix, culprit, counterexample, positions }),
     key: culprit.key,
     culprit: culprit.id,
-    part: part.map(({ id }) => id),
+    part: counterexample.map(({ id }) => id),
     order: order.map(({ id }) => id),
-    places,
+    places: positions,
   }
 }
 
-/** As it stood at `until`: what had not answered by then is unknown. */
-const asOf = (problem: Problem, until: number): Problem => ({
+const getPrefix = (problem: LinearizabilityProblem, until: number): LinearizabilityProblem => ({
   ...problem,
   calls: problem.calls
     .filter(({ start }) => start < until)
@@ -37,52 +44,51 @@ const asOf = (problem: Problem, until: number): Problem => ({
     .filter((call) => call.outcome === 'ok' || !isRead(call)),
 })
 
-function longestOrder(problem: Problem): readonly Call[] {
-  const byZones = problem.initial === 'any' ? null : judgeByZones(problem)?.(Infinity)
-  const found = byZones?.holds === true ? byZones : judgeBySearch(problem, { limit: LIMIT })(Infinity)
-  return (found.order ?? []).map((place) => problem.calls[place] as Call)
+function findLongestOrder(problem: LinearizabilityProblem): readonly Call[] {
+  const byZones = problem.initial === 'any' ? null : createZoneChecker(problem)?.(Infinity)
+  const result = byZones?.holds === true ? byZones : createSearchChecker(problem, { limit: LIMIT })(Infinity)
+  return (result.order ?? []).map((i) => problem.calls[i] as Call)
 }
 
-/** More than anybody reads. */
-const MOST = 40
+const MAX_POSITIONS = 40
 
-/**
- * For each place between two neighbours of `order`, why the culprit cannot stand there; neighbouring places with the same reason
- * are told once.
- */
-function placesOf(problem: Problem, order: readonly Call[], culprit: Call): readonly Place[] {
+/** Explains why the culprit fits at no position in `order`. Adjacent positions with the same reason are merged. */
+function explainPositions(
+  problem: LinearizabilityProblem,
+  order: readonly Call[],
+  culprit: Call,
+): readonly RejectedPosition[] {
   const { model } = problem
-  const states: Value[] = [firstState(problem, order)]
-  for (const call of order) states.push(after(model, states.at(-1) as Value, call))
+  const states: Value[] = [getInitialModelState(problem, order)]
+  for (const call of order) states.push(applyCallToState(model, states.at(-1) as Value, call))
 
-  // The last that had returned before it was called: it can stand at no place before that.
+  // The culprit cannot precede a call that returned before the culprit was invoked.
   const last = order.findLastIndex(({ end }) => end < culprit.start)
-  const places: Place[] = []
+  const positions: RejectedPosition[] = []
   if (last !== -1) {
     const returned = order[last] as Call
-    places.push({
+    positions.push({
       after: null,
-      why: `${briefText(returned)} had returned before it was called ${whenCalled(culprit)}`,
+      why: `${describeCallWithoutKey(returned)} had returned before it was called ${describeInvocationTime(culprit)}`,
     })
   }
-  for (let place = last + 1; place <= order.length && places.length < MOST; place++) {
-    const state = states[place] as Value
+  for (let i = last + 1; i <= order.length && positions.length < MAX_POSITIONS; i++) {
+    const state = states[i] as Value
     const why =
-      misfit(problem, state, culprit) ??
-      sequel(problem, after(model, state, culprit), order.slice(place)) ??
+      explainIllegalCall(problem, state, culprit) ??
+      explainLaterConflict(problem, applyCallToState(model, state, culprit), order.slice(i)) ??
       'it fits there, but then others have no place'
-    if (places.at(-1)?.why !== why) places.push({ after: order[place - 1]?.id ?? null, why })
+    if (positions.at(-1)?.why !== why) positions.push({ after: order[i - 1]?.id ?? null, why })
   }
-  return places
+  return positions
 }
 
-/** The first of the following calls that no longer fits. */
-function sequel(problem: Problem, state: Value, rest: readonly Call[]): string | null {
-  let now = state
+function explainLaterConflict(problem: LinearizabilityProblem, state: Value, rest: readonly Call[]): string | null {
+  let current = state
   for (const call of rest) {
-    const why = misfit(problem, now, call)
-    if (why !== null) return `then ${briefText(call)} does not fit: ${why}`
-    now = after(problem.model, now, call)
+    const why = explainIllegalCall(problem, current, call)
+    if (why !== null) return `then ${describeCallWithoutKey(call)} does not fit: ${why}`
+    current = applyCallToState(problem.model, current, call)
   }
   return null
 }

@@ -1,23 +1,22 @@
-import { isRead, numberOf, tells } from '../problem.ts'
-import type { Problem } from '../problem.ts'
-import { Values } from '../values.ts'
-import { IMPOSSIBLE, NOTHING, Ops, remembered } from './model.ts'
+import { isRead, asNumber, isInformativeRead } from '../problem.ts'
+import type { LinearizabilityProblem } from '../problem.ts'
+import { ValueInterner } from '../value-interner.ts'
+import { INCONSISTENT_STATE, NO_OP, OpTable, memoizeTransition } from './model.ts'
 import type { SequentialModel } from './model.ts'
 
 const READ = 0
 const READ_ANY = 1
 const ADD = 2
 
-/** Nobody says what was there at first, and nobody has read it yet. */
+/** The state before the first read, if the initial value is unknown. */
 const UNKNOWN = 0
-/** Past everything that anybody reads: only further additions come after it. */
-const GONE = 1
-const NUMBERED = 2
+/** The state once a monotonic counter has passed every value that was read. */
+const OUT_OF_RANGE = 1
+const STATE_OFFSET = 2
 
-/** A state is the number that it holds. */
-export function counterMachine(problem: Problem): SequentialModel {
+export function createCounterModel(problem: LinearizabilityProblem): SequentialModel {
   const { initial, calls } = problem
-  const ids = new Values()
+  const ids = new ValueInterner()
   const numbers: number[] = []
   const idOf = (number: number): number => {
     const id = ids.idOf(number)
@@ -26,50 +25,50 @@ export function counterMachine(problem: Problem): SequentialModel {
   }
   const numberAt = (id: number): number => numbers[id] as number
 
-  const added = calls.filter((call) => !isRead(call)).map(({ input }) => numberOf(input))
-  // Where it only grows it never comes back to a number that it has passed, and the other way round.
-  const isRising = added.every((number) => number >= 0)
-  const isFalling = added.every((number) => number <= 0)
-  let least = Infinity
-  let most = -Infinity
+  const added = calls.filter((call) => !isRead(call)).map(({ input }) => asNumber(input))
+  // A monotonic counter never returns to a value that it has passed.
+  const neverFalls = added.every((number) => number >= 0)
+  const neverRises = added.every((number) => number <= 0)
+  let min = Infinity
+  let max = -Infinity
   for (const call of calls) {
-    if (!isRead(call) || !tells(problem, call.output)) continue
-    least = Math.min(least, numberOf(call.output))
-    most = Math.max(most, numberOf(call.output))
+    if (!isRead(call) || !isInformativeRead(problem, call.output)) continue
+    min = Math.min(min, asNumber(call.output))
+    max = Math.max(max, asNumber(call.output))
   }
   const stateOf = (number: number): number => {
-    const isPast = (isRising && number > most) || (isFalling && number < least)
-    return isPast ? GONE : idOf(number) + NUMBERED
+    const isPast = (neverFalls && number > max) || (neverRises && number < min)
+    return isPast ? OUT_OF_RANGE : idOf(number) + STATE_OFFSET
   }
-  const ops = new Ops()
+  const ops = new OpTable()
 
   return {
-    roots: [initial === 'any' ? UNKNOWN : stateOf(numberOf(initial.value))],
-    answered(call) {
-      if (!isRead(call)) return ops.idOf(ADD, idOf(numberOf(call.input)))
-      return tells(problem, call.output) ? ops.idOf(READ, idOf(numberOf(call.output))) : ops.idOf(READ_ANY)
+    initialStates: [initial === 'any' ? UNKNOWN : stateOf(asNumber(initial.value))],
+    completedOp(call) {
+      if (!isRead(call)) return ops.idOf(ADD, idOf(asNumber(call.input)))
+      return isInformativeRead(problem, call.output) ? ops.idOf(READ, idOf(asNumber(call.output))) : ops.idOf(READ_ANY)
     },
-    open: (call) => (isRead(call) ? NOTHING : ops.idOf(ADD, idOf(numberOf(call.input)))),
-    step: remembered((state, op) => {
-      const operand = ops.first[op] as number
+    pendingOp: (call) => (isRead(call) ? NO_OP : ops.idOf(ADD, idOf(asNumber(call.input)))),
+    step: memoizeTransition((state, op) => {
+      const operand = ops.arg1[op] as number
       switch (ops.kinds[op]) {
         case READ:
-          return state === UNKNOWN || state === operand + NUMBERED ? operand + NUMBERED : IMPOSSIBLE
+          return state === UNKNOWN || state === operand + STATE_OFFSET ? operand + STATE_OFFSET : INCONSISTENT_STATE
         case ADD:
-          return state < NUMBERED ? state : stateOf(numberAt(state - NUMBERED) + numberAt(operand))
+          return state < STATE_OFFSET ? state : stateOf(numberAt(state - STATE_OFFSET) + numberAt(operand))
         default:
           return state
       }
     }),
-    // The first read of an unknown counter tells its number: then it does more than observe.
-    observes: (op) => ops.kinds[op] === READ_ANY || (ops.kinds[op] === READ && initial !== 'any'),
-    mayFit(state, op) {
+    // If the initial value is unknown, the first read fixes it and so changes the state.
+    isReadOnly: (op) => ops.kinds[op] === READ_ANY || (ops.kinds[op] === READ && initial !== 'any'),
+    mayEnable(state, op) {
       if (ops.kinds[op] !== READ || state === UNKNOWN) return true
-      if (state === GONE) return false
-      const missing = numberAt(ops.first[op] as number) - numberAt(state - NUMBERED)
-      return missing === 0 || (missing > 0 ? !isFalling : !isRising)
+      if (state === OUT_OF_RANGE) return false
+      const missing = numberAt(ops.arg1[op] as number) - numberAt(state - STATE_OFFSET)
+      return missing === 0 || (missing > 0 ? !neverRises : !neverFalls)
     },
-    startersOf: () => [],
-    isDull: (state) => state === GONE,
+    enablersOf: () => [],
+    isUnobserved: (state) => state === OUT_OF_RANGE,
   }
 }

@@ -1,60 +1,57 @@
 import type { Call } from '../../history.ts'
 
 /**
- * A sequential object whose states and operations are small integers, made for a given list of calls: states that none of them
- * can tell apart are one.
+ * The sequential specification of an object (a model, as in Knossos), with integers as states and operations. A model
+ * is built for a given list of calls, and merges the states that those calls cannot distinguish.
  */
 export interface SequentialModel {
-  /** What it may begin as: one state, or every one that matters where nobody says. */
-  readonly roots: readonly number[]
-  /** What the call did, given its answer. */
-  answered(call: Call): number
-  /** What the call may have done while nobody knows an answer; NOTHING if no answer of another can depend on it. */
-  open(call: Call): number
-  /** The state afterwards, or IMPOSSIBLE. */
+  /** The initial state, or every relevant state if the initial value is unknown. */
+  readonly initialStates: readonly number[]
+  completedOp(call: Call): number
+  /** Returns the operation for a call without a response, or `NO_OP` if no other call can observe it. */
+  pendingOp(call: Call): number
+  /** Returns the next state, or `INCONSISTENT_STATE` if `op` is illegal in `state`. */
   step(state: number, op: number): number
-  /** The operation leaves every state as it is. */
-  observes(op: number): boolean
-  /** Whether `state` fits what the operation needs, or might still come to fit as it goes on from here, without a new start. */
-  mayFit(state: number, op: number): boolean
-  /** The operations that may make such a start, whatever was there before. */
-  startersOf(op: number): readonly number[]
-  /** No answer fits the state, nor depends on it: a place to pass through, not to aim at. */
-  isDull(state: number): boolean
+  isReadOnly(op: number): boolean
+  /** Returns true if `op` is legal in `state`, or may become legal without any of `enablersOf(op)`. */
+  mayEnable(state: number, op: number): boolean
+  /** Returns the operations that can make `op` legal where `mayEnable` is false, such as a write for a read. */
+  enablersOf(op: number): readonly number[]
+  /** Returns true if no response matches or depends on `state`. The search tries such states last. */
+  isUnobserved(state: number): boolean
 }
 
-export const NOTHING = -1
-export const IMPOSSIBLE = -1
+export const NO_OP = -1
+export const INCONSISTENT_STATE = -1
 
-/** Small integers for operations: a kind with up to two operands. */
-export class Ops {
+/** Assigns integer ids to operations, each a kind with up to two arguments. */
+export class OpTable {
   readonly kinds: number[] = []
-  readonly first: number[] = []
-  readonly second: number[] = []
-  readonly #known = new Map<number, number>()
+  readonly arg1: number[] = []
+  readonly arg2: number[] = []
+  readonly #ids = new Map<number, number>()
 
-  idOf(kind: number, first = 0, second = 0): number {
-    const name = (second * 33_554_432 + first) * 8 + kind
-    const known = this.#known.get(name)
+  idOf(kind: number, arg1 = 0, arg2 = 0): number {
+    const key = (arg2 * 33_554_432 + arg1) * 8 + kind
+    const known = this.#ids.get(key)
     if (known !== undefined) return known
     const id = this.kinds.length
     this.kinds.push(kind)
-    this.first.push(first)
-    this.second.push(second)
-    this.#known.set(name, id)
+    this.arg1.push(arg1)
+    this.arg2.push(arg2)
+    this.#ids.set(key, id)
     return id
   }
 }
 
-/** Remembers what `step` said: for objects whose states are costly to make. */
-export function remembered(step: (state: number, op: number) => number): typeof step {
-  const known = new Map<number, number>()
+export function memoizeTransition(step: (state: number, op: number) => number): typeof step {
+  const cache = new Map<number, number>()
   return (state, op) => {
-    const name = state * 67_108_864 + op
-    let next = known.get(name)
+    const key = state * 67_108_864 + op
+    let next = cache.get(key)
     if (next === undefined) {
       next = step(state, op)
-      known.set(name, next)
+      cache.set(key, next)
     }
     return next
   }

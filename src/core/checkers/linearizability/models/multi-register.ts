@@ -1,72 +1,72 @@
 import type { Value } from '../../../engine/protocol.ts'
-import { firstValues, tells, txnSteps } from '../problem.ts'
-import type { Problem, Step } from '../problem.ts'
-import { Values } from '../values.ts'
-import { IMPOSSIBLE, NOTHING, remembered } from './model.ts'
+import { pairsToMap, isInformativeRead, getTxnOps } from '../problem.ts'
+import type { LinearizabilityProblem, TxnOp } from '../problem.ts'
+import { ValueInterner } from '../value-interner.ts'
+import { INCONSISTENT_STATE, NO_OP, memoizeTransition } from './model.ts'
 import type { SequentialModel } from './model.ts'
 
-/** Every value that nobody reads, and one that the first read tells. */
+/** Value ids: `OTHER` for any value that is never read, `ANY` for an unknown value that the first read fixes. */
 const OTHER = 0
 const ANY = 1
 
-/** Several keys that one transaction reads and writes at once. A state is what each key holds, as far as somebody reads it. */
-export function multiRegisterMachine(problem: Problem): SequentialModel {
+export function createMultiRegisterModel(problem: LinearizabilityProblem): SequentialModel {
   const { initial, calls } = problem
-  const first = initial === 'any' ? 'any' : firstValues(initial.value)
-  const steps = calls.flatMap((call) => txnSteps(call))
-  const keys = new Values()
-  for (const { key } of steps) keys.idOf(key)
-  const isTold = ({ key, value }: Step): boolean => tells(problem, value, key)
-  const read = new Values()
-  for (const step of steps) if (step.isRead && isTold(step)) read.idOf([step.key, step.value])
-  const holds = (key: string, value: Value): number => (read.find([key, value]) ?? OTHER - 2) + 2
+  const initialValues = initial === 'any' ? 'any' : pairsToMap(initial.value)
+  const allOps = calls.flatMap((call) => getTxnOps(call))
+  const keys = new ValueInterner()
+  for (const { key } of allOps) keys.idOf(key)
+  const isInformative = ({ key, value }: TxnOp): boolean => isInformativeRead(problem, value, key)
+  const valuesRead = new ValueInterner()
+  for (const op of allOps) if (op.isRead && isInformative(op)) valuesRead.idOf([op.key, op.value])
+  const valueIdOf = (key: string, value: Value): number => (valuesRead.find([key, value]) ?? OTHER - 2) + 2
 
   const states = new Map<string, number>()
   const cells: (readonly number[])[] = []
-  const stateOf = (held: readonly number[]): number => {
-    const name = held.join()
-    const known = states.get(name)
+  const stateOf = (valueIds: readonly number[]): number => {
+    const id = valueIds.join()
+    const known = states.get(id)
     if (known !== undefined) return known
-    states.set(name, cells.length)
-    return cells.push(held) - 1
+    states.set(id, cells.length)
+    return cells.push(valueIds) - 1
   }
-  const atFirst: number[] = []
-  for (const { key } of steps) {
-    atFirst[keys.idOf(key)] = first === 'any' ? ANY : holds(key, first.get(key) ?? null)
+  const initialIds: number[] = []
+  for (const { key } of allOps) {
+    initialIds[keys.idOf(key)] = initialValues === 'any' ? ANY : valueIdOf(key, initialValues.get(key) ?? null)
   }
 
   const ops = new Map<string, number>()
   const effects: (readonly (readonly [isRead: boolean, key: number, value: number])[])[] = []
-  const opOf = (all: readonly Step[]): number => {
-    const effect = all
-      .filter((step) => !step.isRead || isTold(step))
-      .map(({ isRead, key, value }) => [isRead, keys.idOf(key), holds(key, value)] as const)
-    const name = JSON.stringify(effect)
-    const known = ops.get(name)
+  const opOf = (txnOps: readonly TxnOp[]): number => {
+    const effect = txnOps
+      .filter((txnOp) => !txnOp.isRead || isInformative(txnOp))
+      .map(({ isRead, key, value }) => [isRead, keys.idOf(key), valueIdOf(key, value)] as const)
+    const id = JSON.stringify(effect)
+    const known = ops.get(id)
     if (known !== undefined) return known
-    ops.set(name, effects.length)
+    ops.set(id, effects.length)
     return effects.push(effect) - 1
   }
 
   return {
-    roots: [stateOf(atFirst)],
-    answered: (call) => opOf(txnSteps(call)),
-    open(call) {
-      const writes = txnSteps({ ...call, outcome: 'unknown' })
-      return writes.length === 0 ? NOTHING : opOf(writes)
+    initialStates: [stateOf(initialIds)],
+    completedOp: (call) => opOf(getTxnOps(call)),
+    pendingOp(call) {
+      const writes = getTxnOps({ ...call, outcome: 'unknown' })
+      return writes.length === 0 ? NO_OP : opOf(writes)
     },
-    step: remembered((state, op) => {
-      const held = [...(cells[state] as readonly number[])]
+    step: memoizeTransition((state, op) => {
+      const valueIds = [...(cells[state] as readonly number[])]
       for (const [isRead, key, value] of effects[op] ?? []) {
-        if (isRead && held[key] !== value && held[key] !== ANY) return IMPOSSIBLE
-        held[key] = value
+        if (isRead && valueIds[key] !== value && valueIds[key] !== ANY) return INCONSISTENT_STATE
+        valueIds[key] = value
       }
-      return stateOf(held)
+      return stateOf(valueIds)
     }),
-    // What nobody says is settled by the first read.
-    observes: (op) => effects[op]?.length === 0 || (first !== 'any' && (effects[op] ?? []).every(([isRead]) => isRead)),
-    mayFit: () => true,
-    startersOf: () => [],
-    isDull: () => false,
+    // If the initial values are unknown, the first read fixes them and so changes the state.
+    isReadOnly: (op) =>
+      effects[op]?.length === 0 || (initialValues !== 'any' && (effects[op] ?? []).every(([isRead]) => isRead)),
+    mayEnable: () => true,
+    enablersOf: () => [],
+    isUnobserved: () => false,
   }
 }

@@ -1,5 +1,5 @@
-import { wasRefused } from '../problem.ts'
-import { IMPOSSIBLE } from './model.ts'
+import { callReturnedFalse } from '../problem.ts'
+import { INCONSISTENT_STATE } from './model.ts'
 import type { SequentialModel } from './model.ts'
 
 const FREE = 0
@@ -7,24 +7,24 @@ const HELD = 1
 
 const ACQUIRE = 0
 const RELEASE = 1
-const FOUND_HELD = 2
-const FOUND_FREE = 3
+const FAILED_ACQUIRE = 2
+const FAILED_RELEASE = 3
 
-/** A lock that is free at first. Who holds it does not matter, only that somebody does. */
-export const mutexMachine = (): SequentialModel => ({
-  roots: [FREE],
-  answered(call) {
-    if (call.does === 'acquire') return wasRefused(call) ? FOUND_HELD : ACQUIRE
-    return wasRefused(call) ? FOUND_FREE : RELEASE
+/** Creates the model of a lock that starts free. The model does not track which process holds the lock. */
+export const createMutexModel = (): SequentialModel => ({
+  initialStates: [FREE],
+  completedOp(call) {
+    if (call.does === 'acquire') return callReturnedFalse(call) ? FAILED_ACQUIRE : ACQUIRE
+    return callReturnedFalse(call) ? FAILED_RELEASE : RELEASE
   },
-  open: ({ does }) => (does === 'acquire' ? ACQUIRE : RELEASE),
+  pendingOp: ({ does }) => (does === 'acquire' ? ACQUIRE : RELEASE),
   step(state, op) {
-    const before = op === ACQUIRE || op === FOUND_FREE ? FREE : HELD
-    if (state !== before) return IMPOSSIBLE
+    const required = op === ACQUIRE || op === FAILED_RELEASE ? FREE : HELD
+    if (state !== required) return INCONSISTENT_STATE
     return op === ACQUIRE ? HELD : op === RELEASE ? FREE : state
   },
-  observes: (op) => op >= FOUND_HELD,
-  mayFit: () => true,
-  startersOf: () => [],
-  isDull: () => false,
+  isReadOnly: (op) => op >= FAILED_ACQUIRE,
+  mayEnable: () => true,
+  enablersOf: () => [],
+  isUnobserved: () => false,
 })

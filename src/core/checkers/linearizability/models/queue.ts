@@ -1,64 +1,63 @@
-import { elementsOf } from '../problem.ts'
-import type { Problem } from '../problem.ts'
-import { Values } from '../values.ts'
-import { IMPOSSIBLE, NOTHING, Ops, remembered } from './model.ts'
+import { asList } from '../problem.ts'
+import type { LinearizabilityProblem } from '../problem.ts'
+import { ValueInterner } from '../value-interner.ts'
+import { INCONSISTENT_STATE, NO_OP, OpTable, memoizeTransition } from './model.ts'
 import type { SequentialModel } from './model.ts'
 
-const FIND_EMPTY = 0
+const DEQUEUE_EMPTY = 0
 const ENQUEUE = 1
 const DEQUEUE = 2
-/** Nobody knows what came out. */
 const DEQUEUE_ANY = 3
 
-/** A state is what is in it. Where order does not matter it is kept sorted, so that what holds the same is the same. */
-export function queueMachine({ model, initial, calls }: Problem): SequentialModel {
+/** Creates the model of a FIFO or unordered queue. An unordered queue's state is its sorted contents. */
+export function createQueueModel({ model, initial, calls }: LinearizabilityProblem): SequentialModel {
   const isOrdered = model === 'fifo-queue'
-  const values = new Values()
-  const taken = new Set(calls.flatMap(({ does, output }) => (does === 'dequeue' ? [values.idOf(output)] : [])))
+  const values = new ValueInterner()
+  const dequeued = new Set(calls.flatMap(({ does, output }) => (does === 'dequeue' ? [values.idOf(output)] : [])))
   const states = new Map<string, number>()
   const contents: (readonly number[])[] = []
-  const stateOf = (held: readonly number[]): number => {
-    const all = isOrdered ? held : held.toSorted((a, b) => a - b)
-    const name = all.join()
-    const known = states.get(name)
+  const stateOf = (items: readonly number[]): number => {
+    const normalized = isOrdered ? items : items.toSorted((a, b) => a - b)
+    const key = normalized.join()
+    const known = states.get(key)
     if (known !== undefined) return known
-    states.set(name, contents.length)
-    return contents.push(all) - 1
+    states.set(key, contents.length)
+    return contents.push(normalized) - 1
   }
-  const ops = new Ops()
-  const root = stateOf(initial === 'any' ? [] : elementsOf(initial.value).map((each) => values.idOf(each)))
+  const ops = new OpTable()
+  const root = stateOf(initial === 'any' ? [] : asList(initial.value).map((value) => values.idOf(value)))
 
   return {
-    roots: [root],
-    answered({ does, input, output }) {
+    initialStates: [root],
+    completedOp({ does, input, output }) {
       if (does === 'enqueue') return ops.idOf(ENQUEUE, values.idOf(input))
-      return output === null ? ops.idOf(FIND_EMPTY) : ops.idOf(DEQUEUE, values.idOf(output))
+      return output === null ? ops.idOf(DEQUEUE_EMPTY) : ops.idOf(DEQUEUE, values.idOf(output))
     },
-    open({ does, input }) {
+    pendingOp({ does, input }) {
       if (does === 'dequeue') return ops.idOf(DEQUEUE_ANY)
       const id = values.idOf(input)
-      return taken.has(id) ? ops.idOf(ENQUEUE, id) : NOTHING
+      return dequeued.has(id) ? ops.idOf(ENQUEUE, id) : NO_OP
     },
-    step: remembered((state, op) => {
-      const held = contents[state] ?? []
-      const value = ops.first[op] as number
+    step: memoizeTransition((state, op) => {
+      const items = contents[state] ?? []
+      const value = ops.arg1[op] as number
       switch (ops.kinds[op]) {
         case ENQUEUE:
-          return stateOf([...held, value])
+          return stateOf([...items, value])
         case DEQUEUE: {
-          const place = held.indexOf(value)
-          return place < 0 || (isOrdered && place > 0) ? IMPOSSIBLE : stateOf(held.toSpliced(place, 1))
+          const index = items.indexOf(value)
+          return index < 0 || (isOrdered && index > 0) ? INCONSISTENT_STATE : stateOf(items.toSpliced(index, 1))
         }
         case DEQUEUE_ANY:
-          // Without order it matters only to whoever finds nothing more, and then all of it must go.
-          return stateOf(held.slice(1))
+          // In an unordered queue this matters only for a later empty dequeue, so any element will do.
+          return stateOf(items.slice(1))
         default:
-          return held.length === 0 ? state : IMPOSSIBLE
+          return items.length === 0 ? state : INCONSISTENT_STATE
       }
     }),
-    observes: (op) => ops.kinds[op] === FIND_EMPTY,
-    mayFit: (state, op) => ops.kinds[op] !== DEQUEUE || (contents[state] ?? []).includes(ops.first[op] as number),
-    startersOf: (op) => (ops.kinds[op] === DEQUEUE ? [ops.idOf(ENQUEUE, ops.first[op])] : []),
-    isDull: () => false,
+    isReadOnly: (op) => ops.kinds[op] === DEQUEUE_EMPTY,
+    mayEnable: (state, op) => ops.kinds[op] !== DEQUEUE || (contents[state] ?? []).includes(ops.arg1[op] as number),
+    enablersOf: (op) => (ops.kinds[op] === DEQUEUE ? [ops.idOf(ENQUEUE, ops.arg1[op])] : []),
+    isUnobserved: () => false,
   }
 }

@@ -1,72 +1,74 @@
 import type { Value } from '../../../engine/protocol.ts'
 import type { Call } from '../../history.ts'
-import { casOf, isRead, tells, wasRefused } from '../problem.ts'
-import type { Problem } from '../problem.ts'
-import { Values } from '../values.ts'
-import { IMPOSSIBLE, NOTHING, Ops } from './model.ts'
+import { getCasArgs, isRead, isInformativeRead, callReturnedFalse } from '../problem.ts'
+import type { LinearizabilityProblem } from '../problem.ts'
+import { ValueInterner } from '../value-interner.ts'
+import { INCONSISTENT_STATE, NO_OP, OpTable } from './model.ts'
 import type { SequentialModel } from './model.ts'
 
 const READ = 0
 const WRITE = 1
 const CAS = 2
-const FIND_OTHER = 3
-const FIND_ANY = 4
+const FAILED_CAS = 3
+const READ_ANY = 4
 
-/** Every value that nobody looks for. */
+/** The state for all values that no call reads or expects. */
 const OTHER = 0
 
-/** A state is the value that it holds, as far as some call reads or expects it. */
-export function registerMachine(problem: Problem): SequentialModel {
+export function createRegisterModel(problem: LinearizabilityProblem): SequentialModel {
   const { initial, calls } = problem
-  const looked = new Values()
+  const observed = new ValueInterner()
   for (const call of calls) {
-    if (call.does === 'cas') looked.idOf(casOf(call)[0])
-    else if (isRead(call) && tells(problem, call.output)) looked.idOf(call.output)
+    if (call.does === 'cas') observed.idOf(getCasArgs(call)[0])
+    else if (isRead(call) && isInformativeRead(problem, call.output)) observed.idOf(call.output)
   }
-  const stateOf = (value: Value): number => (looked.find(value) ?? -1) + 1
-  // What nobody looks for still matters to a compare-and-set that was refused: it found something else.
-  const isOtherSeen = calls.some((call) => call.does === 'cas' && wasRefused(call))
-  const ops = new Ops()
-  /** Of each state the operations that lead to it. */
-  const makers = new Map<number, number[]>()
-  const change = (call: Call): number => {
-    const [expected, next] = call.does === 'cas' ? casOf(call) : [null, call.input]
-    const made = stateOf(next)
-    const op = call.does === 'cas' ? ops.idOf(CAS, stateOf(expected), made) : ops.idOf(WRITE, made)
-    const same = makers.get(made)
-    if (same === undefined) makers.set(made, [op])
-    else if (!same.includes(op)) same.push(op)
+  const stateOf = (value: Value): number => (observed.find(value) ?? -1) + 1
+  // A failed compare-and-set can observe `OTHER`, because it found something other than the expected value.
+  const hasFailedCas = calls.some((call) => call.does === 'cas' && callReturnedFalse(call))
+  const ops = new OpTable()
+  const opsByResult = new Map<number, number[]>()
+  const updateOp = (call: Call): number => {
+    const [expected, next] = call.does === 'cas' ? getCasArgs(call) : [null, call.input]
+    const result = stateOf(next)
+    const op = call.does === 'cas' ? ops.idOf(CAS, stateOf(expected), result) : ops.idOf(WRITE, result)
+    const known = opsByResult.get(result)
+    if (known === undefined) opsByResult.set(result, [op])
+    else if (!known.includes(op)) known.push(op)
     return op
   }
 
   return {
-    roots: initial === 'any' ? Array.from({ length: looked.size + 1 }, (_, id) => id) : [stateOf(initial.value)],
-    answered(call) {
-      if (isRead(call)) return tells(problem, call.output) ? ops.idOf(READ, stateOf(call.output)) : ops.idOf(FIND_ANY)
-      return wasRefused(call) && call.does === 'cas' ? ops.idOf(FIND_OTHER, stateOf(casOf(call)[0])) : change(call)
+    initialStates:
+      initial === 'any' ? Array.from({ length: observed.size + 1 }, (_, id) => id) : [stateOf(initial.value)],
+    completedOp(call) {
+      if (isRead(call))
+        return isInformativeRead(problem, call.output) ? ops.idOf(READ, stateOf(call.output)) : ops.idOf(READ_ANY)
+      return callReturnedFalse(call) && call.does === 'cas'
+        ? ops.idOf(FAILED_CAS, stateOf(getCasArgs(call)[0]))
+        : updateOp(call)
     },
-    open(call) {
-      const next = isRead(call) ? OTHER : stateOf(call.does === 'cas' ? casOf(call)[1] : call.input)
-      return isRead(call) || (next === OTHER && !isOtherSeen) ? NOTHING : change(call)
+    pendingOp(call) {
+      const next = isRead(call) ? OTHER : stateOf(call.does === 'cas' ? getCasArgs(call)[1] : call.input)
+      return isRead(call) || (next === OTHER && !hasFailedCas) ? NO_OP : updateOp(call)
     },
     step(state, op) {
-      const first = ops.first[op] as number
+      const arg = ops.arg1[op] as number
       switch (ops.kinds[op]) {
         case READ:
-          return state === first ? state : IMPOSSIBLE
+          return state === arg ? state : INCONSISTENT_STATE
         case WRITE:
-          return first
+          return arg
         case CAS:
-          return state === first ? (ops.second[op] as number) : IMPOSSIBLE
-        case FIND_OTHER:
-          return state === first ? IMPOSSIBLE : state
+          return state === arg ? (ops.arg2[op] as number) : INCONSISTENT_STATE
+        case FAILED_CAS:
+          return state === arg ? INCONSISTENT_STATE : state
         default:
           return state
       }
     },
-    observes: (op) => ops.kinds[op] !== WRITE && ops.kinds[op] !== CAS,
-    mayFit: (state, op) => (ops.kinds[op] !== READ && ops.kinds[op] !== CAS) || state === ops.first[op],
-    startersOf: (op) => makers.get(ops.first[op] as number) ?? [],
-    isDull: (state) => state === OTHER && !isOtherSeen,
+    isReadOnly: (op) => ops.kinds[op] !== WRITE && ops.kinds[op] !== CAS,
+    mayEnable: (state, op) => (ops.kinds[op] !== READ && ops.kinds[op] !== CAS) || state === ops.arg1[op],
+    enablersOf: (op) => opsByResult.get(ops.arg1[op] as number) ?? [],
+    isUnobserved: (state) => state === OTHER && !hasFailedCas,
   }
 }

@@ -1,160 +1,160 @@
-import { IMPOSSIBLE } from '../models/model.ts'
-import { Configurations } from './configurations.ts'
-import { Hope } from './hope.ts'
-import { Taken } from './taken.ts'
-import type { Kind, Task } from './task.ts'
+import { INCONSISTENT_STATE } from '../models/model.ts'
+import { ConfigurationCache } from './configuration-cache.ts'
+import { DeadEndDetector } from './dead-end-detector.ts'
+import { PendingCounts } from './pending-counts.ts'
+import type { PendingCallGroup, SearchInput } from './search-input.ts'
 
-/** What became of a search. Calls are told by their places in the list that the task was made of. */
-export type Found = {
-  /** The longest that was put in order; if it holds, one that explains all. */
+/** The result of a linearization search. Calls are identified by their index in the problem. */
+export type LinearizationSearchResult = {
+  /** A full linearization if `holds` is true, otherwise the longest partial one. */
   readonly order: readonly number[]
-  /** How many configurations it took. */
   readonly visited: number
 } & (
   | { readonly holds: true | null }
   | {
       readonly holds: false
-      /** No order gets past the end of this call. */
+      /** The first call whose response cannot be explained by any linearization. */
       readonly stuckAt: number
     }
 )
 
-export interface Bounds {
-  /** Configurations that may be visited. */
+export interface LinearizationBounds {
   readonly limit: number
-  /** Told now and then what share of the calls was put in order at best. */
-  readonly onProgress?: ((share: number) => void) | undefined
+  /** Called periodically with the largest fraction of calls linearized so far. */
+  readonly onProgress?: ((fraction: number) => void) | undefined
 }
 
-/** Integers that the memory of configurations may hold: 128 MiB. */
+/** The maximum number of integers in the configuration cache (128 MiB). */
 const STORE_LIMIT = 33_554_432
 const PROGRESS_EVERY = 4096
-/** Comparisons that take about as long as a visit. */
+/** The number of cache comparisons that cost about as much as visiting one configuration. */
 const COMPARISONS_PER_STEP = 16
-/** How many calls that may not come next yet are asked whether they still can be explained. */
+/** The number of calls beyond the current candidates that are checked for dead ends. */
 const LOOK_AHEAD = 8
 
-/** A move is a finished call, or for kind k of the unfinished ones: -2 - k. NO_CALL is the beginning, or what is free. */
+/** The move for a root or a free operation. Other moves are a completed call's index, or `-2 - g` for pending group g. */
 const NO_CALL = -1
 
 /**
- * Is there an order that real time allows and the machine accepts? The search of Wing & Gong (JPDC 1993), depth first, the call
- * that ends soonest first, with a memory of configurations. Three things keep it short: what only observes is put in as soon as it
- * fits, since it then fits nowhere better; of calls that do the same the one that ends soonest goes first, of unfinished ones the
- * one that started first; and what leads where nobody looks is tried last.
+ * Searches depth-first for a linearization (Wing & Gong, JPDC 1993), with a cache of visited configurations.
+ *
+ * Three rules keep the search short:
+ * - A read-only call is linearized as soon as it is legal, because delaying it never helps.
+ * - Among equivalent calls, only the first to end is tried (the first to start, if pending).
+ * - Other moves are tried earliest end first, and those that lead to an unobserved state last.
  */
-export function search(task: Task, bounds: Bounds): Found {
-  return new Search(task).run(bounds)
+export function findLinearization(input: SearchInput, bounds: LinearizationBounds): LinearizationSearchResult {
+  return new Search(input).run(bounds)
 }
 
 class Search {
-  readonly #task: Task
-  readonly #taken: Taken
-  readonly #configurations: Configurations
-  readonly #hope: Hope
-  /** Pairs of a configuration and a move from it that is still to be tried. */
+  readonly #input: SearchInput
+  readonly #pendingCounts: PendingCounts
+  readonly #configurations: ConfigurationCache
+  readonly #deadEnds: DeadEndDetector
+  /** Flattened pairs of a configuration and an untried move from it. */
   readonly #stack: number[] = []
-  /** The finished calls that may come next, ascending: `#candidateCount` of them. Every one before `#top` is a gap. */
+  /** The completed calls that may be linearized next, ascending. Candidates before `#top` were skipped (gaps). */
   #candidates = new Int32Array(64)
   #candidateCount = 0
   #top = 0
-  /** The first finished call that may not come next, nor is in: it starts too late. */
-  #reach = 0
+  /** The first completed call that starts too late to be a candidate. */
+  #frontier = 0
   #deadline = Infinity
   #deadlineCall = -1
   #longest = -1
   #longestLength = -1
-  #latest = -Infinity
+  #maxDeadline = -Infinity
   #stuckAt = -1
 
-  constructor(task: Task) {
-    this.#task = task
-    this.#taken = new Taken(task.kinds.length)
-    this.#configurations = new Configurations((a, b) => this.#taken.isAtMost(a, b))
-    this.#hope = new Hope(task)
+  constructor(input: SearchInput) {
+    this.#input = input
+    this.#pendingCounts = new PendingCounts(input.pending.length)
+    this.#configurations = new ConfigurationCache((a, b) => this.#pendingCounts.isAtMost(a, b))
+    this.#deadEnds = new DeadEndDetector(input)
   }
 
-  run({ limit, onProgress }: Bounds): Found {
-    const { machine, finished } = this.#task
-    const count = finished.calls.length
-    for (const root of machine.roots.toReversed()) {
+  run({ limit, onProgress }: LinearizationBounds): LinearizationSearchResult {
+    const { model, completed } = this.#input
+    const count = completed.calls.length
+    for (const root of model.initialStates.toReversed()) {
       this.#candidateCount = 0
       this.#top = 0
-      const at = this.#enter(-1, NO_CALL, 0, root)
-      if (at !== -1 && this.#isComplete()) return this.#found(true, at)
+      const ref = this.#visit(-1, NO_CALL, 0, root)
+      if (ref !== -1 && this.#isComplete()) return this.#result(true, ref)
     }
     while (this.#stack.length > 0) {
       const move = this.#stack.pop() as number
-      const at = this.#follow(this.#stack.pop() as number, move)
-      if (at === -1) continue
-      if (this.#isComplete()) return this.#found(true, at)
+      const ref = this.#applyMove(this.#stack.pop() as number, move)
+      if (ref === -1) continue
+      if (this.#isComplete()) return this.#result(true, ref)
       const work = this.#configurations.count + this.#configurations.comparisons / COMPARISONS_PER_STEP
       if (work > limit || this.#configurations.size > STORE_LIMIT) {
-        return this.#found(null, this.#longest)
+        return this.#result(null, this.#longest)
       }
       if (onProgress && this.#configurations.count % PROGRESS_EVERY === 0) onProgress(this.#longestLength / count)
     }
-    const stuckAt = finished.calls[this.#stuckAt] as number
-    return { ...this.#found(null, this.#longest), holds: false, stuckAt }
+    const stuckAt = completed.calls[this.#stuckAt] as number
+    return { ...this.#result(null, this.#longest), holds: false, stuckAt }
   }
 
-  #found<H extends true | null>(holds: H, at: number) {
-    return { holds, order: this.#orderTo(at), visited: this.#configurations.count }
+  #result<H extends true | null>(holds: H, ref: number) {
+    return { holds, order: this.#orderTo(ref), visited: this.#configurations.count }
   }
 
   #isComplete(): boolean {
-    return this.#top === this.#task.finished.calls.length && this.#candidateCount === 0
+    return this.#top === this.#input.completed.calls.length && this.#candidateCount === 0
   }
 
-  /** Where the move leads; -1 if that was known already. */
-  #follow(from: number, move: number): number {
-    const { machine, finished, kinds, free } = this.#task
+  /** Returns the configuration that the move leads to, or -1 if it was already visited. */
+  #applyMove(from: number, move: number): number {
+    const { model, completed, pending, freeOps } = this.#input
     const configurations = this.#configurations
     const state = configurations.state(from)
-    const taken = configurations.taken(from)
+    const countsId = configurations.pending(from)
     this.#top = configurations.top(from)
     this.#candidateCount = 0
     for (let i = 0; i < configurations.gapCount(from); i++) this.#push(configurations.gap(from, i))
     if (move >= 0) {
       while (this.#top <= move) this.#push(this.#top++)
       this.#remove(move)
-      return this.#enter(from, move, taken, machine.step(state, finished.ops[move] as number))
+      return this.#visit(from, move, countsId, model.step(state, completed.ops[move] as number))
     }
-    const kind = -2 - move
-    if (kind < kinds.length) {
-      const { op } = kinds[kind] as Kind
-      return this.#enter(from, move, this.#taken.withOneMore(taken, kind), machine.step(state, op))
+    const group = -2 - move
+    if (group < pending.length) {
+      const { op } = pending[group] as PendingCallGroup
+      return this.#visit(from, move, this.#pendingCounts.increment(countsId, group), model.step(state, op))
     }
-    const op = free[kind - kinds.length] as number
-    return this.#enter(from, NO_CALL, taken, machine.step(state, op))
+    const op = freeOps[group - pending.length] as number
+    return this.#visit(from, NO_CALL, countsId, model.step(state, op))
   }
 
-  /** Puts in what only observes and fits, keeps the configuration if it is new, and plans the moves from it. */
-  #enter(from: number, move: number, taken: number, state: number): number {
-    this.#settle(state)
+  /** Linearizes the legal reads and, if the resulting configuration is new, stores it and pushes its moves. */
+  #visit(from: number, move: number, countsId: number, state: number): number {
+    this.#linearizeReads(state)
     let gapCount = this.#candidateCount
     while (gapCount > 0 && (this.#candidates[gapCount - 1] as number) >= this.#top) gapCount--
-    const at = this.#configurations.add(from, move, taken, state, this.#top, this.#candidates, gapCount)
-    if (at === -1) return -1
+    const ref = this.#configurations.add(from, move, countsId, state, this.#top, this.#candidates, gapCount)
+    if (ref === -1) return -1
     const length = this.#top - gapCount
     if (length > this.#longestLength) {
       this.#longestLength = length
-      this.#longest = at
+      this.#longest = ref
     }
-    if (this.#deadline > this.#latest) {
-      this.#latest = this.#deadline
+    if (this.#deadline > this.#maxDeadline) {
+      this.#maxDeadline = this.#deadline
       this.#stuckAt = this.#deadlineCall
     }
-    if (!this.#isLost(taken, state)) this.#plan(at, taken, state)
-    return at
+    if (!this.#isDeadEnd(countsId, state)) this.#pushMoves(ref, countsId, state)
+    return ref
   }
 
-  #settle(state: number): void {
-    const { machine, finished } = this.#task
-    const { ops, starts } = finished
+  #linearizeReads(state: number): void {
+    const { model, completed } = this.#input
+    const { ops, starts } = completed
     const fits = (call: number): boolean => {
       const op = ops[call] as number
-      return machine.observes(op) && machine.step(state, op) === state
+      return model.isReadOnly(op) && model.step(state, op) === state
     }
     const gaps = this.#candidateCount
     this.#candidateCount = 0
@@ -162,66 +162,66 @@ class Search {
     this.#deadlineCall = -1
     for (let i = 0; i < gaps; i++) {
       const call = this.#candidates[i] as number
-      if (!fits(call)) this.#keep(call)
+      if (!fits(call)) this.#addCandidate(call)
     }
     let call = this.#top
     for (; call < ops.length && (starts[call] as number) < this.#deadline; call++) {
       if (fits(call)) this.#top = call + 1
-      else this.#keep(call)
+      else this.#addCandidate(call)
     }
-    this.#reach = call
+    this.#frontier = call
   }
 
-  #isLost(taken: number, state: number): boolean {
-    const counts = this.#taken.counts(taken)
-    const until = Math.min(this.#reach + LOOK_AHEAD, this.#task.finished.calls.length)
-    const isLost = (call: number): boolean =>
-      this.#hope.isLost(call, state, this.#candidates, this.#candidateCount, this.#reach, counts)
-    for (let i = 0; i < this.#candidateCount; i++) if (isLost(this.#candidates[i] as number)) return true
-    for (let call = this.#reach; call < until; call++) if (isLost(call)) return true
+  #isDeadEnd(countsId: number, state: number): boolean {
+    const counts = this.#pendingCounts.counts(countsId)
+    const until = Math.min(this.#frontier + LOOK_AHEAD, this.#input.completed.calls.length)
+    const isStuck = (call: number): boolean =>
+      this.#deadEnds.isDeadEnd(call, state, this.#candidates, this.#candidateCount, this.#frontier, counts)
+    for (let i = 0; i < this.#candidateCount; i++) if (isStuck(this.#candidates[i] as number)) return true
+    for (let call = this.#frontier; call < until; call++) if (isStuck(call)) return true
     return false
   }
 
-  #keep(call: number): void {
+  #addCandidate(call: number): void {
     this.#push(call)
-    const end = this.#task.finished.ends[call] as number
+    const end = this.#input.completed.ends[call] as number
     if (end < this.#deadline) {
       this.#deadline = end
       this.#deadlineCall = call
     }
   }
 
-  /** The most promising last: that is where the stack goes on. */
-  #plan(at: number, taken: number, state: number): void {
-    const { machine, finished, kinds, free } = this.#task
-    for (const [i, op] of free.entries()) {
-      if (leadsOn(machine.step(state, op), state)) this.#stack.push(at, -2 - kinds.length - i)
+  /** Pushes the legal moves onto the stack, the most promising one last so that it is tried first. */
+  #pushMoves(ref: number, countsId: number, state: number): void {
+    const { model, completed, pending, freeOps } = this.#input
+    for (const [i, op] of freeOps.entries()) {
+      if (changesState(model.step(state, op), state)) this.#stack.push(ref, -2 - pending.length - i)
     }
-    this.#planUnfinished(at, taken, state)
+    this.#pushPendingMoves(ref, countsId, state)
     const moves: Move[] = []
     for (let i = 0; i < this.#candidateCount; i++) {
       const call = this.#candidates[i] as number
-      const op = finished.ops[call] as number
-      if (machine.observes(op)) continue
-      const next = machine.step(state, op)
-      if (next === IMPOSSIBLE) continue
-      const move = { call, op, isDull: machine.isDull(next), end: finished.ends[call] as number }
-      const twin = moves.findIndex((other) => other.op === op)
-      if (twin === -1) moves.push(move)
-      else if ((moves[twin] as Move).end > move.end) moves[twin] = move
+      const op = completed.ops[call] as number
+      if (model.isReadOnly(op)) continue
+      const next = model.step(state, op)
+      if (next === INCONSISTENT_STATE) continue
+      const move = { call, op, isUnobserved: model.isUnobserved(next), end: completed.ends[call] as number }
+      const duplicate = moves.findIndex((other) => other.op === op)
+      if (duplicate === -1) moves.push(move)
+      else if ((moves[duplicate] as Move).end > move.end) moves[duplicate] = move
     }
-    moves.sort((a, b) => Number(b.isDull) - Number(a.isDull) || b.end - a.end)
-    for (const { call } of moves) this.#stack.push(at, call)
+    moves.sort((a, b) => Number(b.isUnobserved) - Number(a.isUnobserved) || b.end - a.end)
+    for (const { call } of moves) this.#stack.push(ref, call)
   }
 
-  #planUnfinished(at: number, taken: number, state: number): void {
-    const { machine, kinds } = this.#task
-    const counts = this.#taken.counts(taken)
-    for (const [kind, { op, starts }] of kinds.entries()) {
-      const start = starts[counts[kind] as number]
+  #pushPendingMoves(ref: number, countsId: number, state: number): void {
+    const { model, pending } = this.#input
+    const counts = this.#pendingCounts.counts(countsId)
+    for (const [group, { op, starts }] of pending.entries()) {
+      const start = starts[counts[group] as number]
       if (start === undefined || start >= this.#deadline) continue
-      const next = machine.step(state, op)
-      if (leadsOn(next, state) && !machine.isDull(next)) this.#stack.push(at, -2 - kind)
+      const next = model.step(state, op)
+      if (changesState(next, state) && !model.isUnobserved(next)) this.#stack.push(ref, -2 - group)
     }
   }
 
@@ -235,33 +235,34 @@ class Search {
   }
 
   #remove(call: number): void {
-    const place = this.#candidates.indexOf(call)
-    this.#candidates.copyWithin(place, place + 1, this.#candidateCount--)
+    const index = this.#candidates.indexOf(call)
+    this.#candidates.copyWithin(index, index + 1, this.#candidateCount--)
   }
 
-  /** The calls in the order in which they were put, from the root to this configuration. */
-  #orderTo(at: number): readonly number[] {
+  #orderTo(ref: number): readonly number[] {
     const path: number[] = []
-    for (let each = at; each !== -1; each = this.#configurations.parent(each)) path.push(each)
-    const { finished, kinds } = this.#task
+    for (let node = ref; node !== -1; node = this.#configurations.parent(node)) path.push(node)
+    const { completed, pending } = this.#input
     const order: number[] = []
-    let before: ReadonlySet<number> = new Set()
+    let previousGaps: ReadonlySet<number> = new Set()
     let top = 0
-    for (const each of path.toReversed()) {
-      const move = this.#configurations.move(each)
-      if (move >= 0) order.push(finished.calls[move] as number)
+    for (const node of path.toReversed()) {
+      const move = this.#configurations.move(node)
+      if (move >= 0) order.push(completed.calls[move] as number)
       else if (move <= -2) {
-        const { calls } = kinds[-2 - move] as Kind
-        order.push(calls[(this.#taken.counts(this.#configurations.taken(each))[-2 - move] as number) - 1] as number)
+        const { calls } = pending[-2 - move] as PendingCallGroup
+        order.push(
+          calls[(this.#pendingCounts.counts(this.#configurations.pending(node))[-2 - move] as number) - 1] as number,
+        )
       }
       const gaps = new Set<number>()
-      for (let i = 0; i < this.#configurations.gapCount(each); i++) gaps.add(this.#configurations.gap(each, i))
-      for (const gap of before) if (gap !== move && !gaps.has(gap)) order.push(finished.calls[gap] as number)
-      const nextTop = this.#configurations.top(each)
+      for (let i = 0; i < this.#configurations.gapCount(node); i++) gaps.add(this.#configurations.gap(node, i))
+      for (const gap of previousGaps) if (gap !== move && !gaps.has(gap)) order.push(completed.calls[gap] as number)
+      const nextTop = this.#configurations.top(node)
       for (let call = top; call < nextTop; call++) {
-        if (call !== move && !gaps.has(call)) order.push(finished.calls[call] as number)
+        if (call !== move && !gaps.has(call)) order.push(completed.calls[call] as number)
       }
-      before = gaps
+      previousGaps = gaps
       top = nextTop
     }
     return order
@@ -271,9 +272,9 @@ class Search {
 interface Move {
   readonly call: number
   readonly op: number
-  readonly isDull: boolean
+  readonly isUnobserved: boolean
   readonly end: number
 }
 
-/** Without an effect it may as well not have happened. */
-const leadsOn = (next: number, state: number): boolean => next !== IMPOSSIBLE && next !== state
+/** A pending call that leaves the state unchanged can be skipped, since it may never have happened. */
+const changesState = (next: number, state: number): boolean => next !== INCONSISTENT_STATE && next !== state

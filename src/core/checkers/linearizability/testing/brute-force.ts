@@ -1,20 +1,24 @@
 import type { Value } from '../../../engine/protocol.ts'
-import type { Call, Initial, ModelName } from '../../history.ts'
+import type { Call, InitialValue, ModelName } from '../../history.ts'
 
-export interface BruteObject {
+export interface BruteForceObject {
   readonly model: ModelName
-  readonly initial: Initial
-  /** Where somebody wrote null, so that it can be read; a lone object is ''. */
-  readonly nulls: ReadonlySet<string>
+  readonly initial: InitialValue
+  /** The keys to which some call writes null. The key is `''` for every model except the multi-register. */
+  readonly keysWithNullWrites: ReadonlySet<string>
 }
 
-export const bruteObject = (model: ModelName, initial: Initial, calls: readonly Call[]): BruteObject => ({
+export const createBruteForceObject = (
+  model: ModelName,
+  initial: InitialValue,
+  calls: readonly Call[],
+): BruteForceObject => ({
   model,
   initial,
-  nulls: new Set(calls.filter(({ outcome }) => outcome !== 'failed').flatMap(nullsOf)),
+  keysWithNullWrites: new Set(calls.filter(({ outcome }) => outcome !== 'failed').flatMap(getNullWriteKeys)),
 })
 
-function nullsOf({ does, input }: Call): readonly string[] {
+function getNullWriteKeys({ does, input }: Call): readonly string[] {
   const parts = (input ?? []) as readonly Value[]
   if (does === 'cas') return parts[1] === null ? [''] : []
   if (does !== 'txn') return does === 'write' && input === null ? [''] : []
@@ -22,14 +26,14 @@ function nullsOf({ does, input }: Call): readonly string[] {
   return steps.filter(([kind, , value]) => kind === 'w' && value === null).map(([, key]) => key)
 }
 
-/** The plainest judge: every order of every choice of the unfinished calls, from every state that it may have begun in. */
-export function hasOrder(object: BruteObject, calls: readonly Call[]): boolean {
-  const left = calls.filter(({ outcome }) => outcome !== 'failed')
-  return firstStates(object).some((state) => canFinish(object, left, state))
+/** A test oracle that tries every order, every subset of the pending calls and every initial state. */
+export function isLinearizableByBruteForce(object: BruteForceObject, calls: readonly Call[]): boolean {
+  const remaining = calls.filter(({ outcome }) => outcome !== 'failed')
+  return getInitialStates(object).some((state) => canFinish(object, remaining, state))
 }
 
-/** The calls as they stood at `end`: an answer that came later is not known yet. */
-export const until = (calls: readonly Call[], end: number): readonly Call[] =>
+/** Returns the calls as of position `end`. Calls that complete later get an unknown outcome. */
+export const truncateCalls = (calls: readonly Call[], end: number): readonly Call[] =>
   calls
     .filter(({ start }) => start < end)
     .map((call) =>
@@ -38,30 +42,36 @@ export const until = (calls: readonly Call[], end: number): readonly Call[] =>
         : { ...call, outcome: 'unknown', output: null, end: Infinity },
     )
 
-/** Whether this order of calls agrees with real time, leaves out none that was answered, and explains every answer. */
-export function isWitness(object: BruteObject, calls: readonly Call[], order: readonly string[]): boolean {
+/** Returns true if `order` respects real time, includes every completed call and explains every response. */
+export function isValidLinearization(
+  object: BruteForceObject,
+  calls: readonly Call[],
+  order: readonly string[],
+): boolean {
   const byId = new Map(calls.map((call) => [call.id, call]))
-  const inOrder = order.map((id) => byId.get(id) as Call)
+  const ordered = order.map((id) => byId.get(id) as Call)
   const isComplete =
     new Set(order).size === order.length &&
     calls.every(({ id, outcome }) => outcome !== 'ok' || order.includes(id)) &&
-    inOrder.every(({ outcome }) => outcome !== 'failed')
-  const agrees = inOrder.every((call, place) => inOrder.slice(place).every(({ end }) => end >= call.start))
-  return isComplete && agrees && firstStates(object).some((first) => replays(object, inOrder, first))
+    ordered.every(({ outcome }) => outcome !== 'failed')
+  const respectsRealTime = ordered.every((call, i) => ordered.slice(i).every(({ end }) => end >= call.start))
+  return (
+    isComplete && respectsRealTime && getInitialStates(object).some((first) => isLegalSequence(object, ordered, first))
+  )
 }
 
-function replays(object: BruteObject, order: readonly Call[], first: Value): boolean {
+function isLegalSequence(object: BruteForceObject, order: readonly Call[], first: Value): boolean {
   let state: Value | undefined = first
   for (const call of order) if (state !== undefined) state = apply(object, state, call)
   return state !== undefined
 }
 
-function canFinish(object: BruteObject, left: readonly Call[], state: Value): boolean {
-  if (left.every(({ end }) => end === Infinity)) return true
-  return left.some((next) => {
-    if (left.some((other) => other.end < next.start)) return false
+function canFinish(object: BruteForceObject, remaining: readonly Call[], state: Value): boolean {
+  if (remaining.every(({ end }) => end === Infinity)) return true
+  return remaining.some((next) => {
+    if (remaining.some((other) => other.end < next.start)) return false
     const after = apply(object, state, next)
-    const rest = left.filter((other) => other !== next)
+    const rest = remaining.filter((other) => other !== next)
     return after !== undefined && canFinish(object, rest, after)
   })
 }
@@ -82,54 +92,57 @@ const lists: readonly Value[] = [
   [9, 1, 2],
 ]
 
-function firstStates({ model, initial }: BruteObject): readonly Value[] {
+function getInitialStates({ model, initial }: BruteForceObject): readonly Value[] {
   const isAny = initial === 'any'
-  const given = isAny ? null : initial.value
+  const initialValue = isAny ? null : initial.value
   switch (model) {
     case 'kv':
-      return isAny ? ['', 'a', 'b', 'c', 'ab', 'ba', 'aa', 'bc', 'abc', 'z', 'za'] : [given ?? '']
+      return isAny ? ['', 'a', 'b', 'c', 'ab', 'ba', 'aa', 'bc', 'abc', 'z', 'za'] : [initialValue ?? '']
     case 'fifo-queue':
     case 'unordered-queue':
     case 'list':
     case 'set':
-      return isAny ? lists : [given ?? []]
+      return isAny ? lists : [initialValue ?? []]
     case 'counter':
-      return isAny ? Array.from({ length: 30 }, (_, i) => i - 15) : [given ?? 0]
+      return isAny ? Array.from({ length: 30 }, (_, i) => i - 15) : [initialValue ?? 0]
     case 'mutex':
       return [false]
     case 'multi-register':
-      return isAny ? values.flatMap((x) => values.map((y) => [x, y])) : [['x', 'y'].map((key) => firstOf(given, key))]
+      return isAny
+        ? values.flatMap((x) => values.map((y) => [x, y]))
+        : [['x', 'y'].map((key) => getInitialValue(initialValue, key))]
     default:
-      return isAny ? values : [given]
+      return isAny ? values : [initialValue]
   }
 }
 
 const values: readonly Value[] = [null, 0, 1, 2, 3, 4, 99]
 
 function apply(
-  { model, initial, nulls }: BruteObject,
+  { model, initial, keysWithNullWrites }: BruteForceObject,
   state: Value,
   { does, input, output, outcome }: Call,
 ): Value | undefined {
-  const given = initial === 'any' ? null : initial.value
-  const isOpen = (key: string, first: Value): boolean => initial === 'any' || (first !== null && !nulls.has(key))
-  const isAnything = output === null && isOpen('', given)
+  const initialValue = initial === 'any' ? null : initial.value
+  const isNullWildcard = (key: string, first: Value): boolean =>
+    initial === 'any' || (first !== null && !keysWithNullWrites.has(key))
+  const matchesAny = output === null && isNullWildcard('', initialValue)
   const list = Array.isArray(state) ? (state as readonly Value[]) : []
-  const answer = outcome === 'ok' ? output : null
+  const response = outcome === 'ok' ? output : null
   switch (`${model} ${does}`) {
     case 'register read':
     case 'cas-register read':
-      return isAnything || same(state, output) ? state : undefined
+      return matchesAny || isEqual(state, output) ? state : undefined
     case 'kv read':
-      return isAnything || state === (output ?? '') ? state : undefined
+      return matchesAny || state === (output ?? '') ? state : undefined
     case 'register write':
     case 'cas-register write':
     case 'kv write':
       return input ?? (model === 'kv' ? '' : null)
     case 'cas-register cas': {
       const [expected, next] = input as readonly [Value, Value]
-      if (answer === false) return same(state, expected) ? undefined : state
-      return same(state, expected) ? next : undefined
+      if (response === false) return isEqual(state, expected) ? undefined : state
+      return isEqual(state, expected) ? next : undefined
     }
     case 'kv append':
       return `${String(state)}${String(input)}`
@@ -137,13 +150,13 @@ function apply(
       return [...list, input]
     case 'list read':
       if (initial === 'any' && output === null) return state
-      if (output === null || Array.isArray(output)) return same(list, output ?? []) ? state : undefined
-      return list.length > 0 && same(list.at(-1) as Value, output) ? state : undefined
+      if (output === null || Array.isArray(output)) return isEqual(list, output ?? []) ? state : undefined
+      return list.length > 0 && isEqual(list.at(-1) as Value, output) ? state : undefined
     case 'set add':
       return list.includes(input) ? list : [...list, input]
     case 'set read':
       if (initial === 'any' && output === null) return state
-      return same(inOrder(list), inOrder((output ?? []) as readonly Value[])) ? state : undefined
+      return isEqual(toSortedSet(list), toSortedSet((output ?? []) as readonly Value[])) ? state : undefined
     case 'counter add':
       return Number(state) + Number(input)
     case 'counter read':
@@ -153,37 +166,37 @@ function apply(
       return [...list, input]
     case 'fifo-queue dequeue':
     case 'unordered-queue dequeue': {
-      // Of what nobody answered anything may have come out; what is only weakened still took what it took.
+      // A pending dequeue removes the first element. If it has an output, it removes that element instead.
       if (outcome === 'unknown' && output === null) return list.slice(1)
       if (output === null) return list.length === 0 ? list : undefined
-      const place = list.findIndex((each) => same(each, output))
-      return place < 0 || (place > 0 && model === 'fifo-queue') ? undefined : list.toSpliced(place, 1)
+      const i = list.findIndex((item) => isEqual(item, output))
+      return i < 0 || (i > 0 && model === 'fifo-queue') ? undefined : list.toSpliced(i, 1)
     }
     case 'mutex acquire':
-      return state === (answer === false) ? true : undefined
+      return state === (response === false) ? true : undefined
     case 'mutex release':
-      return state === (answer !== false) ? false : undefined
+      return state === (response !== false) ? false : undefined
     case 'multi-register txn': {
-      const held = [...list]
+      const registers = [...list]
       const steps = (outcome === 'ok' ? output : input) as readonly (readonly [string, string, Value])[]
       for (const [kind, key, value] of steps) {
-        const place = key === 'x' ? 0 : 1
+        const i = key === 'x' ? 0 : 1
         const isWrite = kind === 'write' || kind === 'w'
-        if (isWrite) held[place] = value
-        else if (outcome === 'ok' && !(value === null && isOpen(key, firstOf(given, key)))) {
-          if (!same(held[place] as Value, value)) return undefined
+        if (isWrite) registers[i] = value
+        else if (outcome === 'ok' && !(value === null && isNullWildcard(key, getInitialValue(initialValue, key)))) {
+          if (!isEqual(registers[i] as Value, value)) return undefined
         }
       }
-      return held
+      return registers
     }
     default:
       throw new RangeError(`${model} ${does}`)
   }
 }
 
-const firstOf = (pairs: Value, key: string): Value =>
+const getInitialValue = (pairs: Value, key: string): Value =>
   new Map((pairs ?? []) as readonly (readonly [string, Value])[]).get(key) ?? null
 
-const same = (a: Value, b: Value): boolean => JSON.stringify(a) === JSON.stringify(b)
+const isEqual = (a: Value, b: Value): boolean => JSON.stringify(a) === JSON.stringify(b)
 
-const inOrder = (list: readonly Value[]): Value => [...new Set(list)].sort((a, b) => Number(a) - Number(b))
+const toSortedSet = (list: readonly Value[]): Value => [...new Set(list)].sort((a, b) => Number(a) - Number(b))

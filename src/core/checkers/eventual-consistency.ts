@@ -1,0 +1,163 @@
+import type { Micros, Value } from '../engine/protocol.ts'
+import type { CheckedOperations } from '../engine/optional-checks.ts'
+import type { OperationRecord } from '../engine/world.ts'
+import {
+  getOkOperations,
+  violationByOperation,
+  quoteValue,
+  toValueKey,
+  vacuousUnlessAnswered,
+} from './response-checkers.ts'
+import type { Checker, CheckInput } from './checker.ts'
+import { missingDataFinding } from './missing-data.ts'
+import { lastServerMessageReducer } from './reducers/last-message.ts'
+import { intervalContains, getFullyConnectedIntervals, type StableIntervals } from './stable-intervals.ts'
+import { formatAtMs, countWithNoun, describeOperationRecord } from './strings.ts'
+
+/** Checkers of eventual consistency as clients see it: a read may be stale, but not after the grace period. */
+
+/** Returns the operation's key. All key-value protocols default to `x`. */
+const keyOf = ({ op }: OperationRecord): string => op.key ?? 'x'
+
+/** Returns the operations named `op` on the read's key that may have taken effect before the read returned. */
+const getPossiblyVisible = (
+  read: OperationRecord,
+  { operations }: CheckInput,
+  op?: string,
+): readonly OperationRecord[] =>
+  operations.filter(
+    (record) =>
+      record.op.op === op &&
+      keyOf(record) === keyOf(read) &&
+      record.outcome !== 'failed' &&
+      record.callId < (read.returnId ?? Infinity),
+  )
+
+/** Returns the operations that the read must see: acknowledged at least one fault-free grace period before it. */
+function getRequiredVisible(read: OperationRecord, possible: readonly OperationRecord[], stable: StableIntervals) {
+  const since = read.calledAt - stable.gracePeriod
+  const isStable = getFullyConnectedIntervals(stable).some((interval) =>
+    intervalContains(interval, since, read.returnedAt ?? Infinity),
+  )
+  return possible.filter(({ outcome, returnedAt = Infinity }) => isStable && outcome === 'ok' && returnedAt <= since)
+}
+
+const valuesOf = (records: readonly OperationRecord[]): ReadonlySet<string> =>
+  new Set(records.map(({ op }) => toValueKey(op.value)))
+
+const targetOf = ({ op }: OperationRecord): string => op.to ?? 'a server'
+
+export const getResultList = ({ value }: Pick<OperationRecord, 'value'>): readonly Value[] =>
+  Array.isArray(value) ? value : []
+
+/** Checks Maelstrom's `broadcast` workload: reads eventually list every value that was not removed. */
+export const broadcastChecker = (requests: CheckedOperations, stable: StableIntervals): Checker => ({
+  id: 'all-know-in-the-end',
+  title: 'In the end all know',
+  whyVacuous: vacuousUnlessAnswered(requests.read),
+  check(input) {
+    for (const read of getOkOperations(input, requests.read)) {
+      const added = getPossiblyVisible(read, input, requests.change)
+      const [addedValues, removedValues] = [valuesOf(added), valuesOf(getPossiblyVisible(read, input, requests.undo))]
+      const garbage = getResultList(read).find((value) => !addedValues.has(toValueKey(value)))
+      if (garbage !== undefined)
+        return violationByOperation(
+          `${targetOf(read)} told ${read.client} ${quoteValue(garbage)}, which nobody had said.`,
+          read,
+        )
+      const excused = new Set([...getResultList(read).map(toValueKey), ...removedValues])
+      const missing = getRequiredVisible(read, added, stable).find(({ op }) => !excused.has(toValueKey(op.value)))
+      if (!missing) continue
+      const how = Array.isArray(read.value)
+        ? 'did not know it'
+        : `answered with ${quoteValue(read.value)}, which is no list,`
+      const why = `${missing.client} told ${targetOf(missing)} ${quoteValue(missing.op.value)}. ${targetOf(read)} ${how} when ${read.client} asked, after ${formatAtMs(stable.gracePeriod)} or more in which all servers ran and no line was cut.`
+      return violationByOperation(why, read, missing)
+    }
+    // A missing value counts as an empty list.
+    const other = getOkOperations(input, requests.read).find(({ value }) => !Array.isArray(value ?? []))
+    if (other)
+      return missingDataFinding(
+        `${targetOf(other)} answered ${describeOperationRecord(other)} with ${quoteValue(other.value)}. This check needs a list.`,
+      )
+    return { holds: true, why: 'No read lacked what its server had had the time to learn.' }
+  },
+})
+
+export const sumAmounts = (adds: readonly OperationRecord[]): number =>
+  adds.reduce((sum, { op }) => sum + Number(op.value ?? 1), 0)
+
+/** Checks Maelstrom's `g-counter` and `pn-counter` workloads. An indeterminate update may or may not count. */
+export const counterChecker = (requests: CheckedOperations, stable: StableIntervals): Checker => ({
+  id: 'counts-add-up',
+  title: 'The counts add up',
+  whyVacuous: vacuousUnlessAnswered(requests.read),
+  check(input) {
+    const stableText = `for ${formatAtMs(stable.gracePeriod)} or more all servers had run and no line was cut`
+    for (const read of getOkOperations(input, requests.read)) {
+      const readText = `${targetOf(read)} told ${read.client} ${quoteValue(read.value)}`
+      if (typeof read.value !== 'number') return violationByOperation(`${readText}, which is no number.`, read)
+      const [added, subtracted] = [
+        getPossiblyVisible(read, input, requests.change),
+        getPossiblyVisible(read, input, requests.undo),
+      ]
+      const other = [...added, ...subtracted].find((change) => Number.isNaN(sumAmounts([change])))
+      if (other)
+        return missingDataFinding(
+          `The amount in ${describeOperationRecord(other)} is not a number. This check needs numbers.`,
+        )
+      const max = sumAmounts(added) - sumAmounts(getRequiredVisible(read, subtracted, stable))
+      const min = sumAmounts(getRequiredVisible(read, added, stable)) - sumAmounts(subtracted)
+      const net = subtracted.length > 0 ? ', less what was taken away' : ''
+      if (read.value > max)
+        return violationByOperation(`${readText}, though no more than ${max} had been added${net}.`, read)
+      if (read.value < min)
+        return violationByOperation(`${readText}, though ${min} had been added${net}, and ${stableText}.`, read)
+    }
+    return {
+      holds: true,
+      why: 'No count was too high, and none too low once its server had had the time to learn.',
+    }
+  },
+})
+
+/** The limit on in-flight messages for five servers. Exceeding it means that messages are multiplying. */
+export const MAX_IN_FLIGHT = 600
+
+/** Returns the time of the last request or fault, or the current time if a fault is active. */
+const idleSince = ({ at, operations }: CheckInput, stable: StableIntervals): Micros =>
+  operations.reduce(
+    (latest, { calledAt }) => Math.max(latest, calledAt),
+    getFullyConnectedIntervals(stable).find((interval) => intervalContains(interval, at, at))?.from ?? at,
+  )
+
+/**
+ * Checks that the servers eventually stop sending messages. Without `stable`, checks only that the number of in-flight
+ * messages stays bounded. Requires `lastServerMessageReducer`.
+ */
+export const quiescenceChecker = (stable?: StableIntervals): Checker => ({
+  id: 'falls-silent',
+  title: 'The servers fall silent',
+  whyVacuous: (input) =>
+    stable && input.at - idleSince(input, stable) <= stable.gracePeriod
+      ? `The last request or fault was no more than ${formatAtMs(stable.gracePeriod)} ago.`
+      : undefined,
+  check(input) {
+    const { at, nodes, inFlight, stateOf } = input
+    if (inFlight.length > MAX_IN_FLIGHT * Math.max(1, (nodes.length * nodes.length) / 25))
+      return {
+        holds: false,
+        at,
+        why: `At ${formatAtMs(at)}, ${countWithNoun(inFlight.length, 'message')} are under way at once.`,
+      }
+    const lastMessageAt = stateOf(lastServerMessageReducer).at
+    const since = stable ? idleSince(input, stable) : at
+    if (lastMessageAt <= since + (stable?.gracePeriod ?? 0))
+      return { holds: true, why: 'They did not go on talking for longer than they may.' }
+    return {
+      holds: false,
+      at: lastMessageAt,
+      why: `${formatAtMs(lastMessageAt - since)} after the last request, the servers still send each other messages.`,
+    }
+  },
+})

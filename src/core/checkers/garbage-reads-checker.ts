@@ -1,0 +1,62 @@
+import { memoizeWeak } from '../../lib/memoize.ts'
+import type { ReplicaEntry, Reducer } from '../engine/protocol.ts'
+import type { Checker, CheckInput, Finding } from './checker.ts'
+import { isLiveCopy } from './reducers/replica-diff.ts'
+import { checkNoGarbageReads } from './garbage-reads.ts'
+import { createHistoryChecker } from './history-checker.ts'
+import type { History } from './history.ts'
+import { toComparable } from './session-guarantees/collection-reads.ts'
+import { hasFailedWrite } from './vacuity.ts'
+import { describeOperationRecord, describeValue } from './strings.ts'
+
+const id = 'no-ghosts'
+const title = 'Nothing comes from nowhere'
+
+/** Checks that every value read was written, and that no running server ends up with a failed write. */
+export function createGarbageReadsChecker(
+  historyAt: (input: CheckInput) => History,
+  initialData: Reducer<readonly ReplicaEntry[]>,
+): Checker {
+  const valuesOf = memoizeWeak(
+    (copies: readonly ReplicaEntry[]) => new Set(copies.map(({ value }) => toComparable(value))),
+  )
+  const reads = createHistoryChecker(id, title, historyAt, (history, input) =>
+    checkNoGarbageReads(history, valuesOf(input.stateOf(initialData))),
+  )
+  return {
+    id,
+    title,
+    check(input) {
+      const verdict = reads.check(input)
+      if (!verdict.holds || input.at < input.endsAt) return verdict
+      const garbage = findGarbageCopy(input, input.stateOf(initialData))
+      if (garbage || !hasFailedWrite(input)) return garbage ?? verdict
+      return { ...verdict, why: `${verdict.why} No running server holds what had failed.` }
+    },
+  }
+}
+
+function findGarbageCopy(input: CheckInput, initialData: readonly ReplicaEntry[]): Finding | undefined {
+  const { nodes, operations, protocol } = input
+  const recordsById = new Map(operations.map((record) => [record.op.id, record]))
+  const initialOps = new Set(initialData.map(({ op }) => op))
+  for (const node of nodes) {
+    for (const copy of protocol.replica(node)) {
+      if (copy.op === undefined || initialOps.has(copy.op) || !isLiveCopy(node, copy)) continue
+      const record = recordsById.get(copy.op)
+      if (record !== undefined && record.outcome !== 'failed') continue
+      const held = `${node.id} holds ${copy.key} = ${describeValue(copy.value)}`
+      const why = record
+        ? `${held} at the end, though ${describeOperationRecord(record)} had failed.`
+        : `${held} at the end, and nobody asked for it.`
+      const evidence = {
+        ...(record && { operations: [copy.op] }),
+        nodes: [node.id],
+        entries: [`${copy.key} = ${describeValue(copy.value)}`],
+        ...(record && { trace: record.returnId ?? record.callId }),
+      }
+      return { holds: false, at: input.endsAt, why, evidence }
+    }
+  }
+  return undefined
+}

@@ -1,0 +1,127 @@
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { checkNoGarbageReads } from './garbage-reads.ts'
+import { withLinearizableOutputs, callTemplates, buildRandomHistory } from './testing/random-history.ts'
+import { fakeCopy, FakeRun, fakeProtocol } from './testing/fake-run.ts'
+import { clientCalls, asFailed, buildTestHistory, asIndeterminate } from './testing/history-builder.ts'
+
+const [ana, ben] = [clientCalls('ana'), clientCalls('ben')]
+
+describe('checkNoGarbageReads', () => {
+  it('rejects a value that was never written to the key', () => {
+    expect(checkNoGarbageReads(buildTestHistory([ben.writes('x', 1), ana.reads('x', 2)]))).toMatchObject({
+      holds: false,
+      why: 'ana read x = 2 at 250 ms, but nobody wrote 2.',
+      operations: ['2'],
+    })
+    expect(checkNoGarbageReads(buildTestHistory([ben.writes('x', 1), ana.reads('x', 1)])).holds).toBe(true)
+    expect(checkNoGarbageReads(buildTestHistory([asIndeterminate(ben.writes('x', 1)), ana.reads('x', 1)])).holds).toBe(
+      true,
+    )
+    expect(checkNoGarbageReads(buildTestHistory([ben.writes('y', 1), ana.reads('x', 1)])).holds).toBe(false)
+  })
+
+  it('rejects a value that only a failed operation wrote', () => {
+    expect(checkNoGarbageReads(buildTestHistory([asFailed(ben.writes('x', 2)), ana.reads('x', 2)]))).toMatchObject({
+      holds: false,
+      why: "ana read x = 2 at 250 ms, but only ben's write of 2 to x asked for that, and it failed.",
+      operations: ['1', '2'],
+    })
+    const refused = buildTestHistory([ben.cas('x', [1, 2], false), ana.reads('x', 2)])
+    expect(checkNoGarbageReads(refused)).toMatchObject({ holds: false, operations: ['1', '2'] })
+    const both = buildTestHistory([asFailed(ben.writes('x', 2)), ben.writes('x', 2), ana.reads('x', 2)])
+    expect(checkNoGarbageReads(both).holds).toBe(true)
+  })
+
+  it('rejects a value that was written only after the read returned', () => {
+    expect(checkNoGarbageReads(buildTestHistory([ana.reads('x', 2), ben.writes('x', 2)]))).toMatchObject({
+      holds: false,
+      why: "ana read x = 2 at 150 ms, but ben's write of 2 to x was asked for only later.",
+    })
+    expect(checkNoGarbageReads(buildTestHistory([[ana.reads('x', 2), ben.writes('x', 2)]])).holds).toBe(true)
+  })
+
+  it('accepts the initial value', () => {
+    expect(checkNoGarbageReads(buildTestHistory([ana.reads('x', 0)], { initial: { value: 0 } })).holds).toBe(true)
+    expect(checkNoGarbageReads(buildTestHistory([ana.reads('x', 1)], { initial: { value: 0 } })).holds).toBe(false)
+    expect(checkNoGarbageReads(buildTestHistory([ana.reads('x', 0)], { initial: 'any' })).holds).toBe(true)
+    const two = buildTestHistory([ana.reads('x', 0), ana.reads('x', 1)], { initial: 'any' })
+    expect(checkNoGarbageReads(two)).toMatchObject({ holds: false, operations: ['2'] })
+  })
+
+  it('checks lists and sets element by element and reports the first garbage read', () => {
+    const steps = [
+      ben.appends('l', 1),
+      ana.reads('l', [1]),
+      ana.reads('l', [1, 2]),
+      ben.appends('l', 2),
+      ana.reads('l', [3, 2]),
+    ]
+    expect(checkNoGarbageReads(buildTestHistory(steps, { model: 'list', initial: { value: [] } }))).toMatchObject({
+      holds: false,
+      why: "ana read l = [1,2] at 350 ms, but ben's append of 2 to l was asked for only later.",
+      culprit: { id: '3' },
+    })
+    expect(checkNoGarbageReads(buildTestHistory([ben.adds('s', 1), ana.reads('s', [1, 2])])).holds).toBe(false)
+  })
+
+  it('is undecided for appended strings and transactions', () => {
+    const text = buildTestHistory([ben.appends('t', 'a'), ana.reads('t', 'b')], { model: 'kv' })
+    expect(checkNoGarbageReads(text).holds).toBe(null)
+    const txn = buildTestHistory([{ ...ana.reads('', null), does: 'txn' }], { model: 'rw-register' })
+    expect(checkNoGarbageReads(txn).holds).toBe(null)
+  })
+
+  it('accepts any linearizable history, and rejects it after one read is corrupted', () => {
+    const kinds = [callTemplates('read', [null]), callTemplates('append', [1, 2, 3, 4])]
+    const draws = fc.array(fc.noBias(fc.nat()), { maxLength: 16, size: 'max' })
+    fc.assert(
+      fc.property(draws, (drawn) => {
+        const history = withLinearizableOutputs(buildRandomHistory(drawn, kinds, { model: 'list' }), [0.3, 0.6, 0.8])
+        expect(checkNoGarbageReads(history).holds).toBe(true)
+        const last = history.calls.findLast(({ does, outcome }) => does === 'read' && outcome === 'ok')
+        const corrupted = history.calls.map((call) => (call === last ? { ...call, output: [5] } : call))
+        expect(checkNoGarbageReads({ ...history, calls: corrupted }).holds).toBe(last === undefined)
+      }),
+    )
+  })
+})
+
+describe('garbage in replicas at the end of a run', () => {
+  const getVerdict = (run: FakeRun, atMs = 5000) => run.verdict('no-ghosts', run.inputAt(atMs, 5000))
+
+  it('rejects a live copy of a failed write', () => {
+    const run = new FakeRun(['n1', 'n2'])
+    run.addOperation({ id: 'w1', value: 1, from: 5, to: 15, outcome: 'failed' })
+    run.setCopies(10, 'n2', [fakeCopy('w1')])
+    expect(getVerdict(run, 4000).holds).toBe(true)
+    expect(getVerdict(run)).toEqual({
+      check: 'no-ghosts',
+      title: 'Nothing comes from nowhere',
+      holds: false,
+      at: 5_000_000,
+      why: "n2 holds k = w1 at the end, though c1's append of 1 to k had failed.",
+      evidence: { operations: ['w1'], nodes: ['n2'], entries: ['k = w1'], trace: 1 },
+    })
+    run.setCopies(20, 'n2', [fakeCopy('w1', 'undone')])
+    expect(getVerdict(run).holds).toBe(true)
+  })
+
+  it('rejects a copy that no client wrote, unless it is initial data', () => {
+    const run = new FakeRun(['n1'])
+    run.setCopies(10, 'n1', [fakeCopy('w9')])
+    expect(getVerdict(run)).toMatchObject({
+      holds: false,
+      why: 'n1 holds k = w9 at the end, and nobody asked for it.',
+    })
+    const preloaded = new FakeRun(['n1'], { ...fakeProtocol, replica: () => [fakeCopy('old')] })
+    preloaded.addOperation({ id: 'r1', op: 'read', from: 40, to: 50, response: 'old' })
+    expect(getVerdict(preloaded).holds).toBe(true)
+    preloaded.addOperation({ id: 'r2', op: 'read', from: 60, to: 70, response: 'new' })
+    expect(getVerdict(preloaded)).toMatchObject({
+      holds: false,
+      at: 70_000,
+      evidence: { operations: ['r2'], trace: 3 },
+    })
+  })
+})

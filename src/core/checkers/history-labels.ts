@@ -1,0 +1,79 @@
+import type { Value } from '../engine/protocol.ts'
+import type { Call, History } from './history.ts'
+import { isPlainString, toJsonWithEdn, ednLiteral, getEdnLiteralText, escapeEdnString } from './edn-literals.ts'
+
+/**
+ * Labels an imported history for explanations: the key 0 becomes `key 0` and strings get quotes. Preserves equality.
+ * Checkers print keys and values verbatim, so a key could otherwise look like a value, and `4` like `"4"`.
+ */
+export function labelHistory(history: History): {
+  readonly labelled: History
+  /** Returns the original key for a label. */
+  readonly keyOf: (label: string) => string
+} {
+  const { model, initial, calls } = history
+  const keys = new Map<string, string>()
+  const labelKey = (key: string): string => {
+    const label = `key ${/^\S+$|^["[{#]/.test(key) ? key : JSON.stringify(key)}`
+    keys.set(label, key)
+    return label
+  }
+  // The kv model concatenates its strings, and the isolation checker adds quotes itself.
+  const labelValue = ['kv', 'list-append', 'rw-register'].includes(model) ? (value: Value) => value : quote
+  const labelInitial = (value: Value): Value =>
+    model === 'multi-register' ? mapRows(value, labelKey, labelValue) : labelValue(value)
+  return {
+    labelled: {
+      ...history,
+      initial: initial === 'any' ? initial : { value: labelInitial(initial.value) },
+      calls: calls.map((call) => mapCall(call, labelKey, labelValue)),
+    },
+    keyOf: (label) => keys.get(label) ?? label,
+  }
+}
+
+function quote(value: Value): Value {
+  if (Array.isArray(value)) return value.map(quote)
+  return isPlainString(value) ? ednLiteral(JSON.stringify(value)) : value
+}
+
+/** Returns the original of a value in a labelled history. */
+export function unlabelValue(value: Value): Value {
+  if (Array.isArray(value)) return value.map(unlabelValue)
+  const text = getEdnLiteralText(value)
+  return text?.startsWith('"') ? escapeEdnString(JSON.parse(text) as string) : value
+}
+
+/** Formats an imported call for display: values as exact text, and keys such as 0 as `key 0`. */
+export const toDisplayCall = (call: Call): Call =>
+  mapCall(
+    call,
+    (key) => (/^\p{L}/u.test(key) ? key : `key ${key}`),
+    (value) => (value === null || typeof value === 'boolean' ? value : toJsonWithEdn(value, ', ')),
+  )
+
+type MapKey = (key: string) => string
+type MapValue = (value: Value) => Value
+
+function mapCall(call: Call, mapKey: MapKey, mapValue: MapValue): Call {
+  const mapStep = (step: Value): Value => {
+    const [kind = null, key = null, value = null] = step as readonly Value[]
+    if (kind === 'select') return [kind, key, value === null ? null : mapRows(value, mapKey, mapValue)]
+    return [kind, typeof key === 'string' ? mapKey(key) : key, mapValue(value)]
+  }
+  const mapPart = call.does === 'txn' ? mapStep : call.does === 'cas' ? mapValue : undefined
+  const mapContent = (value: Value): Value => (mapPart && Array.isArray(value) ? value.map(mapPart) : mapValue(value))
+  return {
+    ...call,
+    key: call.key === '' ? '' : mapKey(call.key),
+    input: mapContent(call.input),
+    output: mapContent(call.output),
+  }
+}
+
+/** Maps a list of `[key, value]` pairs. */
+const mapRows = (rows: Value, mapKey: MapKey, mapValue: MapValue): Value =>
+  (Array.isArray(rows) ? (rows as readonly Value[]) : []).map((row) => {
+    const [key = null, value = null] = Array.isArray(row) ? (row as readonly Value[]) : []
+    return [mapKey(String(key)), mapValue(value)]
+  })

@@ -1,0 +1,35 @@
+import type { Checker } from './checker.ts'
+import type { CheckerSuite } from './checker-suite.ts'
+import { formatAtMs } from './strings.ts'
+
+/** Restricts a checker to runs in which a client requests the operation `of`. Undefined means no restriction. */
+export const appliesIfOpUsed = (of: string | undefined): Pick<Checker, 'appliesTo'> =>
+  of === undefined ? {} : { appliesTo: ({ operations }) => operations.some(({ op }) => op.op === of) }
+
+export function createInvariantChecker(invariant: CheckerSuite['invariants'][number]): Checker {
+  const { id, title, of, monitor, reportsLatest, whyOpen, whyVacuous } = invariant
+  return {
+    id,
+    title,
+    ...appliesIfOpUsed(of),
+    ...(whyVacuous && { whyVacuous: (input) => whyVacuous(input.stateOf(monitor).state) }),
+    check(input) {
+      const { state, violation, unresolved, until } = input.stateOf(monitor)
+      if (violation === undefined) {
+        const open = whyOpen?.(state)
+        if (open !== undefined) return { holds: null, why: open }
+        return { holds: true, why: `It held after every event up to ${formatAtMs(input.at)}.` }
+      }
+      const { why, nodes, entries, at, trace, byMessage } = violation
+      const last = unresolved.includes(violation) ? undefined : unresolved.at(-1)
+      return {
+        holds: false,
+        at,
+        ...(until !== undefined && { until }),
+        ...(last && { again: { at: last.at, nodes: last.nodes } }),
+        why: last && reportsLatest ? `${why} ${last.why}` : why,
+        evidence: { nodes, ...(entries && { entries }), ...(byMessage && { messages: [trace] }), trace },
+      }
+    },
+  }
+}

@@ -1,0 +1,56 @@
+import type { CycleName, CycleType, CycleSuffix } from './anomalies.ts'
+import { findShortestCycle } from './shortest-cycle.ts'
+import type { CycleEdge, CyclePattern } from './shortest-cycle.ts'
+import { edgeKinds } from './graph.ts'
+import type { DependencyGraph } from './graph.ts'
+
+/** Bit masks of the time-order edges and anti-dependencies in plain, `-process` and `-realtime` cycles. */
+export const edgeKindsBySuffix: Readonly<Record<CycleSuffix, { readonly order: number; readonly rw: number }>> = {
+  '': { order: 0, rw: edgeKinds.rw },
+  '-process': { order: edgeKinds.process, rw: edgeKinds.rw | edgeKinds.rwProcess },
+  '-realtime': {
+    order: edgeKinds.process | edgeKinds.realtime,
+    rw: edgeKinds.rw | edgeKinds.rwProcess | edgeKinds.rwRealtime,
+  },
+}
+
+/**
+ * Returns the pattern of a cycle type (Adya; Cerone & Gotsman, PODC 2016, for G-nonadjacent). Each pattern assumes that
+ * the earlier types in its family are absent.
+ */
+function getPattern(name: CycleName, suffix: CycleSuffix): CyclePattern {
+  const { order, rw } = edgeKindsBySuffix[suffix]
+  const { ww, wr, rwPredicate } = edgeKinds
+  const follow = (mask: number, nonadjacentRw = false): CyclePattern['rules'] => ({
+    kinds: mask | order,
+    nonadjacentRw,
+  })
+  if (name === 'G0') return { firstKinds: ww, rules: follow(ww) }
+  if (name === 'G1c') return { firstKinds: wr, rules: follow(ww | wr) }
+  const isItem = name.endsWith('-item')
+  const firstKinds = isItem ? rw : rwPredicate
+  if (name.startsWith('G-single')) return { firstKinds, rules: follow(ww | wr) }
+  return { firstKinds, rules: follow(ww | wr | rw | firstKinds, name.startsWith('G-nonadjacent')) }
+}
+
+/** Returns the shortest cycle of the first type in `names` that occurs, with the parent graph's node ids. */
+export function findFirstCycle(
+  subgraph: DependencyGraph,
+  names: readonly CycleName[],
+  suffix: CycleSuffix,
+): { readonly type: CycleType; readonly edges: readonly CycleEdge[] } | undefined {
+  for (const name of names) {
+    const edges = findShortestCycle(subgraph, getPattern(name, suffix))
+    if (edges === undefined || !isSimple(edges)) continue
+    const mapped = [...edges.slice(1), ...edges.slice(0, 1)].map((edge) => ({
+      ...edge,
+      from: subgraph.nodes[edge.from] as number,
+      to: subgraph.nodes[edge.to] as number,
+    }))
+    return { type: `${name}${suffix}`, edges: mapped }
+  }
+  return undefined
+}
+
+/** Returns true if no transaction occurs twice. Two cycles that share one are not a G-nonadjacent cycle. */
+const isSimple = (edges: readonly CycleEdge[]): boolean => new Set(edges.map(({ from }) => from)).size === edges.length

@@ -1,0 +1,66 @@
+import { detectedAt } from './anomalies.ts'
+import type { Anomaly, CycleType, TxnDependency } from './anomalies.ts'
+import type { CycleEdge } from './shortest-cycle.ts'
+import { edgeKinds, ANTI_DEPENDENCY_MASK } from './graph.ts'
+import type { Txn } from './transactions.ts'
+import type { HistoryAnalysis } from './history-analysis.ts'
+import { describeDependency } from './strings.ts'
+
+interface CycleAnomaly extends Anomaly {
+  readonly type: CycleType
+  readonly cycle: readonly TxnDependency[]
+}
+
+/** Turns a dependency cycle into an explained anomaly. `describeProof` justifies edges that no read reveals. */
+export function createCycleAnomaly(
+  type: CycleType,
+  edges: readonly CycleEdge[],
+  { txns, isListAppend }: HistoryAnalysis,
+  describeProof: (edge: CycleEdge) => string = () => '',
+): CycleAnomaly {
+  const cycle = edges.map((edge): TxnDependency => {
+    const [from, to] = [txns[edge.from], txns[edge.to]] as [Txn, Txn]
+    const { key } = edge.evidence
+    return {
+      from: from.id,
+      to: to.id,
+      kind: getDependencyKind(edge),
+      ...(key !== undefined && { key }),
+      why: `${describeDependency(from, to, edge, isListAppend)}${describeProof(edge)}`,
+    }
+  })
+  const reasons = cycle.map(({ why }) => why)
+  const called = getCommonName(type, cycle)
+  return {
+    type,
+    ...(called !== undefined && { called }),
+    transactions: cycle.map(({ from }) => from),
+    cycle,
+    why: `${abbreviate(reasons.slice(0, -1))}; yet ${reasons.at(-1)}: no order explains ${reasons.length === 2 ? 'both' : 'all of it'}.`,
+    ...detectedAt(Math.max(...edges.map(({ evidence }) => evidence.at))),
+  }
+}
+
+const abbreviate = (reasons: readonly string[]): string =>
+  reasons.length <= 6
+    ? reasons.join('; ')
+    : `${reasons.slice(0, 4).join('; ')}; and so on, ${reasons.length - 4} more times`
+
+function getDependencyKind({ kind }: CycleEdge): TxnDependency['kind'] {
+  if ((kind & ANTI_DEPENDENCY_MASK) !== 0) return 'rw'
+  if (kind === edgeKinds.ww) return 'ww'
+  if (kind === edgeKinds.wr) return 'wr'
+  return kind === edgeKinds.process ? 'process' : 'realtime'
+}
+
+function getCommonName(type: CycleType, cycle: readonly TxnDependency[]): string | undefined {
+  const keys = new Set(cycle.map(({ key }) => key))
+  if (type === 'G0') return 'dirty write'
+  if (type === 'G1c') return 'circular information flow'
+  if (type === 'G-single-item') return 'read skew'
+  if (type === 'G-nonadjacent-item') return 'long fork'
+  if (type === 'G2-item') return keys.size === 1 ? 'lost update' : 'write skew'
+  if (type === 'G-single' || type === 'G2') return 'phantom'
+  if (type === 'G-nonadjacent') return 'long fork'
+  return type.startsWith('G-single-') ? 'stale read' : undefined
+}

@@ -1,0 +1,139 @@
+import type { Value } from '../../engine/protocol.ts'
+import { matchesRowPredicate } from '../../engine/row-predicate.ts'
+import { toValueToken } from './transactions.ts'
+import type { PredicateRead, Txn } from './transactions.ts'
+
+export interface ObservedRead {
+  readonly txn: Txn
+  readonly key: string
+  readonly output: Value
+  readonly isConsistent: boolean
+  readonly followsOwnWrite: boolean
+}
+
+/** A read that contradicts an earlier or later operation of its own transaction. */
+export interface InconsistentRead {
+  readonly type: 'internal' | 'future-read'
+  readonly txn: Txn
+  readonly key: string
+  readonly output: Value
+  /** The predicate read that should have returned `key` but did not. `output` then holds its rows. */
+  readonly select?: PredicateRead
+  /** The value that earlier operations imply (`internal`), or that is written only later (`future-read`). */
+  readonly expected: Value
+  readonly followsOwnWrite: boolean
+}
+
+export interface ObservedSelect extends PredicateRead {
+  readonly txn: Txn
+  /** The keys that the select returned, or that its transaction already knew do not match the predicate. */
+  readonly knownKeys: ReadonlySet<string>
+}
+
+interface TxnReads {
+  readonly reads: readonly ObservedRead[]
+  readonly selects: readonly ObservedSelect[]
+  readonly inconsistentReads: readonly InconsistentRead[]
+}
+
+/**
+ * Collects a transaction's register reads and checks the INT axiom (Cerone, Bernardi & Gotsman, CONCUR 2015): a read
+ * returns the transaction's own latest write or read of that key.
+ */
+export function getRegisterReads(txn: Txn, isSoleWriter: (key: string, value: Value) => boolean): TxnReads {
+  const reads: ObservedRead[] = []
+  const selects: ObservedSelect[] = []
+  const inconsistentReads: InconsistentRead[] = []
+  const known = new Map<string, { readonly value: Value; readonly followsOwnWrite: boolean }>()
+
+  const addRead = (index: number, key: string, value: Value): void => {
+    const before = known.get(key)
+    if (before !== undefined && toValueToken(before.value) === toValueToken(value)) return
+    const followsOwnWrite = before?.followsOwnWrite ?? false
+    known.set(key, { value, followsOwnWrite })
+    const isFuture = getLaterWrites(txn, index, key).includes(toValueToken(value)) && isSoleWriter(key, value)
+    const base = { txn, key, output: value, followsOwnWrite }
+    if (before !== undefined) inconsistentReads.push({ ...base, type: 'internal', expected: before.value })
+    else if (isFuture) inconsistentReads.push({ ...base, type: 'future-read', expected: value })
+    reads.push({ txn, key, output: value, isConsistent: before === undefined && !isFuture, followsOwnWrite })
+  }
+  const addSelect = (index: number, op: PredicateRead): void => {
+    const { predicate, rows } = op
+    for (const [key, value] of rows) addRead(index, key, value)
+    const knownKeys = new Set(rows.map(([key]) => key))
+    for (const [key, { value, followsOwnWrite }] of known) {
+      if (knownKeys.has(key) || !matchesRowPredicate(predicate, value)) knownKeys.add(key)
+      else
+        inconsistentReads.push({
+          type: 'internal',
+          txn,
+          key,
+          output: rows,
+          select: op,
+          expected: value,
+          followsOwnWrite,
+        })
+    }
+    selects.push({ ...op, txn, knownKeys })
+  }
+
+  for (const [index, op] of txn.ops.entries()) {
+    if (op.does === 'write') known.set(op.key, { value: op.value, followsOwnWrite: true })
+    else if (op.does === 'read') addRead(index, op.key, op.value)
+    else addSelect(index, op)
+  }
+  return { reads, selects, inconsistentReads }
+}
+
+export function getListReads(txn: Txn): TxnReads {
+  const reads: ObservedRead[] = []
+  const inconsistentReads: InconsistentRead[] = []
+  const known = new Map<string, KnownList>()
+  for (const [index, op] of txn.ops.entries()) {
+    if (op.does === 'select') continue
+    const { does, key, value } = op
+    const before = known.get(key) ?? { suffix: [], isComplete: false, followsOwnWrite: false }
+    if (does === 'write') {
+      known.set(key, { ...before, suffix: [...before.suffix, value], followsOwnWrite: true })
+      continue
+    }
+    const list = value as readonly Value[]
+    const isExpected = endsWith(list, before)
+    const future = getLaterWrites(txn, index, key).find((later) =>
+      list.some((element) => toValueToken(element) === later),
+    )
+    known.set(key, { suffix: list, isComplete: true, followsOwnWrite: before.followsOwnWrite })
+    const base = { txn, key, output: list, followsOwnWrite: before.followsOwnWrite }
+    const expected = before.isComplete ? before.suffix : ['…', ...before.suffix]
+    if (!isExpected) inconsistentReads.push({ ...base, type: 'internal', expected })
+    if (future !== undefined) inconsistentReads.push({ ...base, type: 'future-read', expected: future })
+    reads.push({
+      txn,
+      key,
+      output: list,
+      isConsistent: isExpected && future === undefined,
+      followsOwnWrite: before.followsOwnWrite,
+    })
+  }
+  return { reads, selects: [], inconsistentReads }
+}
+
+interface KnownList {
+  readonly suffix: readonly Value[]
+  /** True if `suffix` is the entire list. Appends without a read reveal only the end of a list. */
+  readonly isComplete: boolean
+  readonly followsOwnWrite: boolean
+}
+
+function endsWith(list: readonly Value[], { suffix, isComplete }: KnownList): boolean {
+  const offset = list.length - suffix.length
+  if (offset < 0 || (isComplete && offset > 0)) return false
+  return suffix.every((value, index) => toValueToken(value) === toValueToken(list[offset + index] ?? null))
+}
+
+const getLaterWrites = (txn: Txn, index: number, key: string) =>
+  txn.ops
+    .slice(index)
+    .filter((op) => op.does === 'write')
+    .filter((op) => op.key === key)
+    .map((op) => toValueToken(op.value))

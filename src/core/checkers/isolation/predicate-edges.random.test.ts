@@ -1,0 +1,82 @@
+import fc from 'fast-check'
+import { describe, expect, it, vi } from 'vitest'
+import type { Outcome, Value } from '../../engine/protocol.ts'
+import { allowsIsolationLevel, checkIsolation } from './check.ts'
+import type { RowPredicate } from '../../engine/row-predicate.ts'
+import { hasSerialOrder } from './testing/brute-force.ts'
+import { generatePredicateHistory } from './testing/predicate-histories.ts'
+import type { PredicateTxnPlan } from './testing/predicate-histories.ts'
+
+/** Tests predicate reads against brute force. All transactions are concurrent, so any serial order is strict. */
+
+vi.setConfig({ testTimeout: 60_000 })
+
+type StepKind = PredicateTxnPlan['steps'][number]['does']
+const plans = (does: readonly StepKind[]): fc.Arbitrary<readonly PredicateTxnPlan[]> =>
+  fc.array(
+    fc.record({
+      outcome: fc.constantFrom<Outcome[]>('ok', 'ok', 'ok', 'ok', 'unknown', 'failed'),
+      steps: fc.array(
+        fc.record({ does: fc.constantFrom(...does), key: fc.constantFrom('x', 'y', 'z'), lag: fc.nat(3) }),
+        { minLength: 1, maxLength: 4 },
+      ),
+    }),
+    { minLength: 2, maxLength: 4 },
+  )
+const predicates: readonly RowPredicate[] = [true, ['=', 1], ['=', 2], ['mod', 2, 0], ['>', 2], ['>', 4]]
+const anyPlans = plans(['read', 'write', 'write', 'delete', ...predicates])
+const initialStates = fc.constantFrom<ReadonlyMap<string, Value>[]>(
+  new Map(),
+  new Map([['x', 50]]),
+  new Map([['y', 51]]),
+)
+const runs = { numRuns: 1500 }
+
+describe('predicate reads against brute force', () => {
+  it('accepts every serializable history', () => {
+    fc.assert(
+      fc.property(initialStates, anyPlans, (initialValues, txnPlans) => {
+        const { history } = generatePredicateHistory(initialValues, txnPlans)
+        fc.pre(hasSerialOrder(history, { initialValues }))
+        expect(allowsIsolationLevel(checkIsolation(history, { initialValues }), 'strict-serializable')).toBe(true)
+      }),
+      runs,
+    )
+  })
+
+  it('accepts every serializable history with unknown initial values', () => {
+    fc.assert(
+      fc.property(initialStates, anyPlans, (initialValues, txnPlans) => {
+        const { history } = generatePredicateHistory(initialValues, txnPlans)
+        fc.pre(hasSerialOrder(history, { initialValues }))
+        expect(allowsIsolationLevel(checkIsolation({ ...history, initial: 'any' }), 'strict-serializable')).toBe(true)
+      }),
+      runs,
+    )
+  })
+
+  it('accepts every serializable history with known version orders', () => {
+    fc.assert(
+      fc.property(initialStates, anyPlans, (initialValues, txnPlans) => {
+        const { history, versions } = generatePredicateHistory(initialValues, txnPlans)
+        fc.pre(hasSerialOrder(history, { initialValues, versions }))
+        expect(allowsIsolationLevel(checkIsolation(history, { initialValues, versions }), 'strict-serializable')).toBe(
+          true,
+        )
+      }),
+      runs,
+    )
+  })
+
+  it('finds every violation if rows are never deleted and values only increase', () => {
+    const rising = plans(['read', 'write', 'write', true, ['>', 2], ['>', 4]])
+    fc.assert(
+      fc.property(rising, (txnPlans) => {
+        const { history, versions } = generatePredicateHistory(new Map(), txnPlans)
+        const isolation = checkIsolation(history, { versions })
+        expect(allowsIsolationLevel(isolation, 'serializable')).toBe(hasSerialOrder(history, { versions }))
+      }),
+      runs,
+    )
+  })
+})

@@ -1,0 +1,101 @@
+import { groupBy } from '../../../lib/lists.ts'
+import { detectedAt } from './anomalies.ts'
+import type { Anomaly } from './anomalies.ts'
+import { toHubTargets } from './committed-writes.ts'
+import { edgeKinds } from './graph.ts'
+import type { DependencyGraphBuilder, EdgeEvidence } from './graph.ts'
+import type { VersionLineage, VersionNode } from './version-lineage.ts'
+import type { ObservedSelect } from './observed-reads.ts'
+import { matchesRowPredicate } from '../../engine/row-predicate.ts'
+import type { RowPredicate } from '../../engine/row-predicate.ts'
+import type { Txn } from './transactions.ts'
+import type { HistoryAnalysis } from './history-analysis.ts'
+import { describePredicateRead, formatTxnValue } from './strings.ts'
+import type { TxnWrite } from './write-index.ts'
+
+/**
+ * Adds the predicate dependencies for rows that a select did not return (Adya 1999, §3.1.1 and §4.4.1).
+ *
+ * The select saw some unknown non-matching version, so only edges that hold for every candidate are added. Aborted and
+ * intermediate versions are not candidates, because every level that such a cycle rules out also forbids reading them.
+ * Returns an anomaly for each absent row that had no non-matching version.
+ */
+export function addPredicateEdges(
+  lineages: readonly VersionLineage[],
+  { selects, writes }: HistoryAnalysis,
+  builder: DependencyGraphBuilder,
+): readonly Anomaly[] {
+  const missingRows: Anomaly[] = []
+  const groups = [...groupBy(selects, ({ predicate }) => JSON.stringify(predicate)).values()]
+  for (const lineage of lineages) {
+    const { key } = lineage
+    const writerTxns = new Set((writes.byKey.get(key) ?? []).map(({ txn }) => txn))
+    for (const group of groups) {
+      const { predicate } = group[0] as ObservedSelect
+      const analyzeFor = (reader?: Txn): Absence & { readonly hub: number } => {
+        const absence = analyzeAbsence(lineage, predicate, reader)
+        return { ...absence, hub: builder.addHub(edgeKinds.rwPredicate, toHubTargets(absence.missed)) }
+      }
+      const shared = analyzeFor()
+      for (const { txn, rows } of group.filter(({ knownKeys }) => !knownKeys.has(key))) {
+        const { hub, missed, source, isImpossible } = writerTxns.has(txn) ? analyzeFor(txn) : shared
+        const evidence: EdgeEvidence = { key, predicate, seen: rows, at: txn.end }
+        if (missed.length > 0) builder.addHubEdge(txn.index, hub, 0, evidence)
+        if (source) builder.addEdge(source.txn.index, txn.index, edgeKinds.wr, { ...evidence, written: source.value })
+        if (isImpossible) missingRows.push(createMissingRow(lineage, txn, evidence))
+      }
+    }
+  }
+  return missingRows
+}
+
+/** The dependencies implied by a row's absence from the result of a select. */
+interface Absence {
+  /** The writes that follow every version that the select may have seen. */
+  readonly missed: readonly TxnWrite[]
+  /** The write that made the row stop matching, if it is certain. */
+  readonly source: TxnWrite | undefined
+  /** True if every version of the row matches, so the select should have returned it. */
+  readonly isImpossible: boolean
+}
+
+/** Infers dependencies from a row's absence. Pass `reader` if the selecting transaction writes the row later. */
+function analyzeAbsence(
+  { initial, roots, all }: VersionLineage,
+  predicate: RowPredicate,
+  reader: Txn | undefined,
+): Absence {
+  const canBeSeen = ({ value, write }: Pick<VersionNode, 'value' | 'write'>): boolean =>
+    !matchesRowPredicate(predicate, value) && (reader === undefined || write?.txn !== reader)
+  const total = all.filter(canBeSeen).length
+  const initialMatches = initial !== undefined && matchesRowPredicate(predicate, initial)
+  if (total === 0 && initialMatches) return { missed: [], source: undefined, isImpossible: true }
+
+  const missed: TxnWrite[] = []
+  const earliest: VersionNode[] = []
+  let reached = 0
+  const queue = roots.map((version) => ({ version, passed: 0 }))
+  for (const { version, passed } of queue) {
+    const isCandidate = canBeSeen(version)
+    if (passed === total && version.write) missed.push(version.write)
+    else for (const next of version.next) queue.push({ version: next, passed: passed + Number(isCandidate) })
+    if (!isCandidate) continue
+    reached++
+    if (passed === 0) earliest.push(version)
+  }
+  const isCertain = initialMatches && reached === total && earliest.length === 1
+  return { missed, source: isCertain ? earliest[0]?.write : undefined, isImpossible: false }
+}
+
+const createMissingRow = (
+  { initial }: VersionLineage,
+  { id, end }: Txn,
+  { key = '', predicate = true, seen }: EdgeEvidence,
+): Anomaly => ({
+  type: 'unwritten-read',
+  called: 'missing row',
+  transactions: [id],
+  key,
+  why: `${id} ${describePredicateRead(predicate, seen as ObservedSelect['rows'])} although ${key} was ${formatTxnValue(initial)} at first and nobody made it otherwise.`,
+  ...detectedAt(end),
+})

@@ -1,0 +1,77 @@
+import fc from 'fast-check'
+import { describe, expect, it, vi } from 'vitest'
+import { allowsIsolationLevel, checkIsolation } from './check.ts'
+import type { RowPredicate } from '../../engine/row-predicate.ts'
+import { runTxnWorkload, storeIsolationLevels } from './testing/reference-stores.ts'
+import type { StoreIsolationLevel, TxnWorkload } from './testing/reference-stores.ts'
+
+vi.setConfig({ testTimeout: 60_000 })
+
+const rowRequest = fc.record({ reads: fc.boolean(), key: fc.constantFrom('x', 'y', 'z') })
+const selectRequest = fc.record({
+  reads: fc.constant(true),
+  key: fc.constant(''),
+  predicate: fc.constantFrom<RowPredicate[]>(true, ['mod', 2, 0], ['mod', 3, 0], ['>', 5], ['=', 3]),
+})
+const workload = (
+  model: TxnWorkload['model'],
+  step: fc.Arbitrary<TxnWorkload['clients'][number][number][number]> = rowRequest,
+): fc.Arbitrary<TxnWorkload> =>
+  fc.record({
+    model: fc.constant(model),
+    clients: fc.array(fc.array(fc.array(step, { minLength: 1, maxLength: 4 }), { maxLength: 6 }), {
+      minLength: 2,
+      maxLength: 4,
+    }),
+    turns: fc.array(fc.nat(11), { minLength: 40, maxLength: 150 }),
+  })
+
+const cases = (['list-append', 'rw-register'] as const).flatMap((model) =>
+  storeIsolationLevels.map((level) => [model, level] as const),
+)
+
+describe('checkIsolation on reference stores', () => {
+  it.each(cases)('%s: accepts a %s store at its own level', (model, level) => {
+    fc.assert(
+      fc.property(workload(model), (sample) => {
+        expect(allowsIsolationLevel(checkIsolation(runTxnWorkload(sample, level)), level)).toBe(true)
+      }),
+      { numRuns: 300 },
+    )
+  })
+
+  it.each(storeIsolationLevels)('with predicate reads: accepts a %s store at its own level', (level) => {
+    fc.assert(
+      fc.property(workload('rw-register', fc.oneof(rowRequest, selectRequest)), (sample) => {
+        expect(allowsIsolationLevel(checkIsolation(runTxnWorkload(sample, level)), level)).toBe(true)
+      }),
+      { numRuns: 300 },
+    )
+  })
+
+  it.each([
+    ['read-committed', 'snapshot-isolation', 'G-single'],
+    ['strong-snapshot-isolation', 'serializable', 'G2'],
+  ] as const)(
+    'with predicate reads: detects that a %s store violates %s',
+    (actual: StoreIsolationLevel, claimed, type) => {
+      const samples = fc.sample(workload('rw-register', fc.oneof(rowRequest, selectRequest)), { numRuns: 200, seed: 1 })
+      const results = samples.map((sample) => checkIsolation(runTxnWorkload(sample, actual)))
+      expect(results.filter((isolation) => !allowsIsolationLevel(isolation, claimed)).length).toBeGreaterThan(10)
+      expect(results.flatMap(({ anomalies }) => anomalies.map((anomaly) => anomaly.type))).toContain(type)
+    },
+  )
+
+  it.each([
+    ['read-committed', 'snapshot-isolation'],
+    ['read-committed', 'repeatable-read'],
+    ['strong-snapshot-isolation', 'repeatable-read'],
+    ['strong-snapshot-isolation', 'serializable'],
+  ] as const)('detects that a %s store violates %s', (actual: StoreIsolationLevel, claimed) => {
+    const samples = fc.sample(workload('list-append'), { numRuns: 200, seed: 1 })
+    const caught = samples.filter(
+      (sample) => !allowsIsolationLevel(checkIsolation(runTxnWorkload(sample, actual)), claimed),
+    )
+    expect(caught.length).toBeGreaterThan(10)
+  })
+})

@@ -1,0 +1,159 @@
+import fc from 'fast-check'
+import { describe, expect, it, vi } from 'vitest'
+import { findShortestCycle } from './shortest-cycle.ts'
+import { SubgraphExtractor, DependencyGraphBuilder, edgeKinds, ANTI_DEPENDENCY_MASK } from './graph.ts'
+import type { DependencyGraph, EdgeKind } from './graph.ts'
+import { getComponentIds, stronglyConnectedComponents } from './traversal.ts'
+
+/** Tests the cycle search against brute force on small random graphs, with and without hubs. */
+
+vi.setConfig({ testTimeout: 60_000 })
+
+const size = 6
+const kind = fc.constantFrom<EdgeKind[]>(edgeKinds.ww, edgeKinds.wr, edgeKinds.rw)
+const node = fc.nat(size - 1)
+const graphSpec = fc.record({
+  plainEdges: fc.array(fc.record({ from: node, to: node, kind }), { maxLength: 9 }),
+  hubs: fc.array(
+    fc.record({
+      kind,
+      targets: fc.uniqueArray(node, { maxLength: 4 }),
+      entries: fc.array(fc.record({ from: node, offset: fc.nat(4) }), { maxLength: 3 }),
+    }),
+    { maxLength: 2 },
+  ),
+})
+type GraphSpec = typeof graphSpec extends fc.Arbitrary<infer D> ? D : never
+
+function buildGraph({ plainEdges, hubs }: GraphSpec): DependencyGraph {
+  const builder = new DependencyGraphBuilder(size)
+  for (const edge of plainEdges) builder.addEdge(edge.from, edge.to, edge.kind, { at: 0 })
+  for (const hub of hubs) {
+    const targets = hub.targets.map((to) => ({ to, evidence: { at: 0 } }))
+    const hubId = builder.addHub(hub.kind, targets)
+    for (const { from, offset } of hub.entries) builder.addHubEdge(from, hubId, offset, { at: 0 })
+  }
+  return builder.build()
+}
+
+interface Edge {
+  readonly from: number
+  readonly to: number
+  readonly kind: EdgeKind
+}
+
+const expandEdges = ({ plainEdges, hubs }: GraphSpec): readonly Edge[] =>
+  [
+    ...plainEdges,
+    ...hubs.flatMap((hub) =>
+      hub.entries.flatMap(({ from, offset }) => hub.targets.slice(offset).map((to) => ({ from, to, kind: hub.kind }))),
+    ),
+  ].filter(({ from, to }) => from !== to)
+
+/** Returns the length of the shortest cycle with edge kinds `first`, then `rest`, or `Infinity` if none exists. */
+function bruteForceShortest(edges: readonly Edge[], first: number, rest: number, nonadjacentRw: boolean): number {
+  let best = Infinity
+  const walk = (path: readonly Edge[]): void => {
+    const [begin, end] = [path[0] as Edge, path.at(-1) as Edge]
+    if (path.length >= best) return
+    if (begin.from === end.to) {
+      if (!nonadjacentRw || (end.kind & ANTI_DEPENDENCY_MASK) === 0) best = path.length
+      return
+    }
+    for (const next of edges) {
+      const isNew = path.every(({ from }) => from !== next.to) || next.to === begin.from
+      const isAllowed =
+        !nonadjacentRw || (end.kind & ANTI_DEPENDENCY_MASK) === 0 || (next.kind & ANTI_DEPENDENCY_MASK) === 0
+      if (next.from === end.to && (next.kind & rest) !== 0 && isNew && isAllowed) walk([...path, next])
+    }
+  }
+  for (const edge of edges) if ((edge.kind & first) !== 0) walk([edge])
+  return best
+}
+
+const { ww, wr, rw } = edgeKinds
+const patterns = [
+  ['G0', ww, ww, false],
+  ['G1c', wr, ww | wr, false],
+  ['G-single', rw, ww | wr, false],
+  ['G2', rw, ww | wr | rw, false],
+] as const
+
+describe('findShortestCycle', () => {
+  it.each(patterns)('matches brute force for %s', (_, firstKinds, rest, nonadjacentRw) => {
+    fc.assert(
+      fc.property(graphSpec, (spec) => {
+        const cycle = findShortestCycle(buildGraph(spec), { firstKinds, rules: { kinds: rest, nonadjacentRw } })
+        expect(cycle?.length ?? Infinity).toBe(bruteForceShortest(expandEdges(spec), firstKinds, rest, nonadjacentRw))
+      }),
+      { numRuns: 500 },
+    )
+  })
+
+  it('matches brute force for G-nonadjacent if every cycle has an anti-dependency', () => {
+    fc.assert(
+      fc.property(graphSpec, (spec) => {
+        fc.pre(bruteForceShortest(expandEdges(spec), ww | wr, ww | wr, false) === Infinity)
+        const all = ww | wr | rw
+        const cycle = findShortestCycle(buildGraph(spec), {
+          firstKinds: rw,
+          rules: { kinds: all, nonadjacentRw: true },
+        })
+        expect(cycle?.length ?? Infinity).toBe(bruteForceShortest(expandEdges(spec), rw, all, true))
+      }),
+      { numRuns: 500 },
+    )
+  })
+
+  it('returns existing edges that form a closed path', () => {
+    fc.assert(
+      fc.property(graphSpec, (spec) => {
+        const cycle =
+          findShortestCycle(buildGraph(spec), {
+            firstKinds: rw,
+            rules: { kinds: ww | wr | rw, nonadjacentRw: false },
+          }) ?? []
+        const edges = expandEdges(spec)
+        for (const [i, { from, to, kind: edgeKind }] of cycle.entries()) {
+          expect(edges).toContainEqual({ from, to, kind: edgeKind })
+          expect(to).toBe(cycle[(i + 1) % cycle.length]?.from)
+        }
+      }),
+      { numRuns: 300 },
+    )
+  })
+})
+
+describe('strongly connected components', () => {
+  it('extracted components stay strongly connected and keep the shortest cycle', () => {
+    fc.assert(
+      fc.property(graphSpec, (spec) => {
+        const graph = buildGraph(spec)
+        const extractor = new SubgraphExtractor(graph)
+        const all = ww | wr | rw
+        const lengths = stronglyConnectedComponents(graph, all).map((nodes) => {
+          const subgraph = extractor.extract(nodes)
+          expect(stronglyConnectedComponents(subgraph, all)).toHaveLength(1)
+          return (
+            findShortestCycle(subgraph, { firstKinds: all, rules: { kinds: all, nonadjacentRw: false } })?.length ??
+            Infinity
+          )
+        })
+        expect(Math.min(Infinity, ...lengths)).toBe(bruteForceShortest(expandEdges(spec), all, all, false))
+      }),
+      { numRuns: 500 },
+    )
+  })
+
+  it('component ids are in reverse topological order', () => {
+    fc.assert(
+      fc.property(graphSpec, (spec) => {
+        const component = getComponentIds(buildGraph(spec), { kinds: ww | wr | rw, nonadjacentRw: false })
+        for (const { from, to } of expandEdges(spec)) {
+          expect(component[from * 2]).toBeGreaterThanOrEqual(component[to * 2] as number)
+        }
+      }),
+      { numRuns: 300 },
+    )
+  })
+})

@@ -1,0 +1,139 @@
+import type { HubEdge, EdgeEvidence, EdgeHub, DependencyGraph, EdgeKind, DependencyEdge, HubTarget } from './graph.ts'
+import { getComponentIds, getNextPathLayer, canFollowEdge } from './traversal.ts'
+import type { PathRules } from './traversal.ts'
+
+/** The shape of a dependency cycle: a mask for the kind of its first edge, and rules for the other edges. */
+export interface CyclePattern {
+  readonly firstKinds: number
+  readonly rules: PathRules
+}
+
+export interface CycleEdge {
+  readonly from: number
+  readonly to: number
+  readonly kind: EdgeKind
+  readonly evidence: EdgeEvidence
+}
+
+/** The limit per cycle pattern. Once it is exceeded, the shortest cycle found so far is returned. */
+const MAX_EDGE_VISITS = 3_000_000
+
+/**
+ * Returns the shortest cycle that matches `pattern`, or undefined if none is found within the limit. Runs a
+ * breadth-first search from each node in order, never deeper than the best cycle so far.
+ */
+export function findShortestCycle(graph: DependencyGraph, pattern: CyclePattern): readonly CycleEdge[] | undefined {
+  const { rules } = pattern
+  const states = graph.nodes.length * 2
+  const component = getComponentIds(graph, rules)
+  const hubOffsets = graph.hubs.map(({ targets }) => new Map(targets.map(({ to }, offset) => [to, offset])))
+  // Storing the source per state avoids clearing the array between searches.
+  const visitedBy = new Int32Array(states).fill(-1)
+  const depth = new Int32Array(states)
+  const parents = {
+    previous: new Int32Array(states),
+    edge: Array.from<DependencyEdge | HubTarget>({ length: states }),
+    hubEdge: Array.from<HubEdge | undefined>({ length: states }),
+  }
+  const hubVisitedBy = new Int32Array(graph.hubs.length).fill(-1)
+  const hubVisitedFrom = new Int32Array(graph.hubs.length)
+  let tried = 0
+
+  const cycleFrom = (source: number, shorterThan: number): readonly CycleEdge[] | undefined => {
+    const start = source * 2
+    const queue = [start]
+    visitedBy[start] = source
+    depth[start] = 0
+
+    /** Follows an edge from `state`, directly or through a hub. Returns true if that closes the cycle. */
+    const visit = (
+      state: number,
+      kind: number,
+      edge: DependencyEdge | HubTarget,
+      hubEdge: HubEdge | undefined,
+    ): boolean => {
+      tried++
+      const layer = getNextPathLayer(kind, rules)
+      const next = edge.to * 2 + layer
+      const closesCycle = next === start
+      const isRevisit = edge.to === source || edge.to === state >> 1
+      const shouldEnqueue =
+        !isRevisit && visitedBy[next] !== source && (component[next] as number) >= (component[start] as number)
+      if (!closesCycle && !shouldEnqueue) return false
+      parents.previous[next] = state
+      parents.edge[next] = edge
+      parents.hubEdge[next] = hubEdge
+      if (closesCycle) return true
+      visitedBy[next] = source
+      depth[next] = (depth[state] as number) + 1
+      queue.push(next)
+      return false
+    }
+    const visitHub = (state: number, hubEdge: HubEdge): boolean => {
+      const { hub, offset } = hubEdge
+      const { kind, targets } = graph.hubs[hub] as EdgeHub
+      const sourceTarget = targets[hubOffsets[hub]?.get(source) ?? -1]
+      const canClose = sourceTarget !== undefined && (hubOffsets[hub]?.get(source) ?? -1) >= offset && state !== start
+      if (canClose && visit(state, kind, sourceTarget, hubEdge)) return true
+      const end = hubVisitedBy[hub] === source ? (hubVisitedFrom[hub] as number) : targets.length
+      for (let i = offset; i < end; i++) {
+        const target = targets[i] as HubTarget
+        if (target.to !== source) visit(state, kind, target, hubEdge)
+      }
+      hubVisitedBy[hub] = source
+      hubVisitedFrom[hub] = Math.min(offset, end)
+      return false
+    }
+    const expand = (state: number): boolean => {
+      const allowed = state === start ? { ...rules, kinds: pattern.firstKinds } : rules
+      const isAllowed = (kind: number): boolean => canFollowEdge(kind, state & 1, allowed)
+      const edges = graph.edges[state >> 1] ?? []
+      const hubEdges = graph.hubEdges[state >> 1] ?? []
+      return (
+        edges.some((edge) => isAllowed(edge.kind) && visit(state, edge.kind, edge, undefined)) ||
+        hubEdges.some((hubEdge) => isAllowed((graph.hubs[hubEdge.hub] as EdgeHub).kind) && visitHub(state, hubEdge))
+      )
+    }
+
+    for (const state of queue) {
+      if ((depth[state] as number) + 1 >= shorterThan || tried > MAX_EDGE_VISITS) return undefined
+      if (expand(state)) return tracePath(start, parents, graph)
+    }
+    return undefined
+  }
+
+  let best: readonly CycleEdge[] | undefined
+  for (const source of graph.nodes.keys()) {
+    best = cycleFrom(source, best?.length ?? Infinity) ?? best
+    if (best?.length === 2 || tried > MAX_EDGE_VISITS) break
+  }
+  return best
+}
+
+interface Parents {
+  readonly previous: Int32Array
+  readonly edge: readonly (DependencyEdge | HubTarget)[]
+  readonly hubEdge: readonly (HubEdge | undefined)[]
+}
+
+function tracePath(start: number, { previous, edge, hubEdge }: Parents, graph: DependencyGraph): readonly CycleEdge[] {
+  const path: CycleEdge[] = []
+  let state = start
+  do {
+    const step = edge[state] as DependencyEdge | HubTarget
+    const viaHub = hubEdge[state]
+    state = previous[state] as number
+    path.push({ from: state >> 1, to: step.to, ...toEdgeDetails(step, viaHub, graph) })
+  } while (state !== start)
+  return path.toReversed()
+}
+
+function toEdgeDetails(
+  step: DependencyEdge | HubTarget,
+  viaHub: HubEdge | undefined,
+  graph: DependencyGraph,
+): Pick<CycleEdge, 'kind' | 'evidence'> {
+  if (viaHub === undefined) return { kind: (step as DependencyEdge).kind, evidence: step.evidence }
+  const at = Math.max(viaHub.evidence.at, step.evidence.at)
+  return { kind: (graph.hubs[viaHub.hub] as EdgeHub).kind, evidence: { ...viaHub.evidence, ...step.evidence, at } }
+}

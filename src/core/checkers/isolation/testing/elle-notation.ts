@@ -1,0 +1,66 @@
+import type { Outcome, Value } from '../../../engine/protocol.ts'
+import type { Call, History } from '../../history.ts'
+
+/**
+ * Parses the notation of Elle's tests: `ax1` appends 1 to x, `wx1` writes 1, `rx12` reads [1, 2], and `rx` or `rx_`
+ * reads nothing.
+ */
+
+type Model = 'list-append' | 'rw-register'
+
+export interface TxnSpec {
+  /** A string in Elle's notation, or a list of `[kind, key, value]` operations. */
+  readonly ops: string | readonly (readonly Value[])[]
+  readonly process?: string
+  readonly outcome?: Outcome
+  /** Positions in the history. By default, all transactions are concurrent. */
+  readonly start?: number
+  readonly end?: number
+}
+
+const opNames: Readonly<Record<string, string>> = { a: 'append', w: 'write', r: 'read' }
+
+function parseOps(ops: string, model: Model): readonly (readonly Value[])[] {
+  return [...ops.matchAll(/([awr])([a-z])(\d*|_)(?=[awr][a-z]|$)/g)].map(([, does = '', key = '', digits = '']) => {
+    const numbers = digits.replace('_', '').split('').map(Number)
+    if (does !== 'r') return [opNames[does] ?? '', key, Number(digits)]
+    if (model === 'list-append') return ['read', key, numbers]
+    return ['read', key, numbers.length === 0 ? null : Number(digits)]
+  })
+}
+
+/** Builds a history of transactions T1, T2, …. By default they are concurrent and in separate sessions. */
+export function parseTxnHistory(
+  model: Model,
+  specs: readonly (string | TxnSpec)[],
+  initial: History['initial'] = 'any',
+): History {
+  const calls = specs.map((item, i): Call => {
+    const spec: TxnSpec = typeof item === 'string' ? { ops: item } : item
+    const outcome = spec.outcome ?? 'ok'
+    const steps = typeof spec.ops === 'string' ? parseOps(spec.ops, model) : spec.ops
+    const input = steps.map(([does = '', key = '', value = null]) => [
+      does,
+      key,
+      does === 'read' || does === 'select' ? null : value,
+    ])
+    const start = spec.start ?? i
+    const end = outcome === 'unknown' ? Infinity : (spec.end ?? specs.length + i)
+    return {
+      id: `T${i + 1}`,
+      process: spec.process ?? `p${i + 1}`,
+      does: 'txn',
+      key: '',
+      input,
+      output: outcome === 'ok' ? steps : null,
+      outcome,
+      start,
+      end,
+      when: { unit: 'event', start, end },
+    }
+  })
+  return { model, initial, calls, faults: [] }
+}
+
+export const inOneSession = (...specs: readonly string[]): readonly TxnSpec[] =>
+  specs.map((ops, i) => ({ ops, process: 'p1', start: 2 * i, end: 2 * i + 1 }))

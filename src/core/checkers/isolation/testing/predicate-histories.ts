@@ -1,0 +1,51 @@
+import type { Outcome, Value } from '../../../engine/protocol.ts'
+import type { History } from '../../history.ts'
+import { matchesRowPredicate } from '../../../engine/row-predicate.ts'
+import type { RowPredicate } from '../../../engine/row-predicate.ts'
+import { parseTxnHistory } from './elle-notation.ts'
+
+/** Generates test histories whose transactions read, write and select rows from possibly stale snapshots. */
+
+export interface PredicateTxnPlan {
+  readonly outcome: Outcome
+  readonly steps: readonly {
+    readonly does: 'read' | 'write' | 'delete' | RowPredicate
+    readonly key: string
+    /** The age of the snapshot that the step reads, in commits. */
+    readonly lag: number
+  }[]
+}
+
+interface GeneratedHistory {
+  readonly history: History
+  /** The true version order of each row. */
+  readonly versions: ReadonlyMap<string, readonly Value[]>
+}
+
+export function generatePredicateHistory(
+  initialValues: ReadonlyMap<string, Value>,
+  plans: readonly PredicateTxnPlan[],
+): GeneratedHistory {
+  const states = [initialValues]
+  const versions = new Map<string, readonly Value[]>()
+  let next = 1
+  const txns = plans.map(({ outcome, steps }) => {
+    const writes = new Map<string, Value>()
+    const ops = steps.map(({ does, key, lag }): readonly Value[] => {
+      const snapshot = new Map([...(states[Math.max(0, states.length - 1 - lag)] ?? initialValues), ...writes])
+      if (does === 'read') return ['read', key, snapshot.get(key) ?? null]
+      if (does === 'write' || does === 'delete') {
+        const value = does === 'delete' ? null : next++
+        writes.set(key, value)
+        return ['write', key, value]
+      }
+      return ['select', does, [...snapshot].filter(([, value]) => matchesRowPredicate(does, value))]
+    })
+    if (outcome !== 'failed') {
+      states.push(new Map([...(states.at(-1) ?? initialValues), ...writes]))
+      for (const [key, value] of writes) versions.set(key, [...(versions.get(key) ?? []), value])
+    }
+    return { ops, outcome }
+  })
+  return { history: parseTxnHistory('rw-register', txns, { value: null }), versions }
+}

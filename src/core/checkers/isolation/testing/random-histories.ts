@@ -1,0 +1,131 @@
+import type { Value } from '../../../engine/protocol.ts'
+import type { Call, History } from '../../history.ts'
+
+/** Generates test histories by running a few transactions serially and then corrupting some reads. */
+
+type Model = 'list-append' | 'rw-register'
+type Step = readonly [string, string, Value]
+
+export interface ReadMutation {
+  readonly read: number
+  readonly offset: number
+}
+
+export interface TxnPlan {
+  readonly steps: readonly { readonly isRead: boolean; readonly key: string }[]
+  readonly outcome: Call['outcome']
+  readonly process: number
+  readonly start: number
+  readonly length: number
+}
+
+interface GeneratedHistory {
+  readonly history: History
+  /** The true version order of each key. */
+  readonly versions: ReadonlyMap<string, readonly Value[]>
+}
+
+export function generateTxnHistory(
+  model: Model,
+  plans: readonly TxnPlan[],
+  mutations: readonly ReadMutation[],
+): GeneratedHistory {
+  const states = new Map<string, readonly Value[]>([
+    ['x', []],
+    ['y', []],
+  ])
+  let next = 1
+  const executed = plans.map(({ steps, outcome }): readonly Step[] => {
+    const working = new Map(states)
+    const done = steps.map(({ isRead, key }): Step => {
+      const versions = working.get(key) ?? []
+      if (isRead) return ['read', key, model === 'list-append' ? versions : (versions.at(-1) ?? null)]
+      working.set(key, [...versions, next])
+      return [model === 'list-append' ? 'append' : 'write', key, next++]
+    })
+    if (outcome !== 'failed')
+      for (const key of ['x', 'y']) states.set(key, getInstalledVersions(model, states, working, key))
+    return done
+  })
+  const writes = executed.flatMap((steps) => steps.flatMap((step) => (step[0] === 'read' ? [] : [step])))
+  const reads = executed.flat().filter(([does]) => does === 'read')
+  const changed = new Map<Step, Step>()
+  for (const { read, offset } of mutations) {
+    const target = reads[read % Math.max(1, reads.length)]
+    if (target) changed.set(target, mutateRead(model, target, offset, writes, states))
+  }
+  const calls = schedule(plans).map(({ index, start, end, process }): Call => {
+    const steps = executed[index] ?? []
+    const { outcome } = plans[index] as TxnPlan
+    return {
+      id: `T${index + 1}`,
+      process,
+      does: 'txn',
+      key: '',
+      input: steps.map(([does, key, value]) => [does, key, does === 'read' ? null : value]),
+      output: outcome === 'ok' ? steps.map((step) => changed.get(step) ?? step) : null,
+      outcome,
+      start,
+      end: outcome === 'unknown' ? Infinity : end,
+      when: { unit: 'event', start },
+    }
+  })
+  return {
+    history: { model, initial: { value: model === 'list-append' ? [] : null }, calls, faults: [] },
+    versions: states,
+  }
+}
+
+/** Returns a key's versions after a commit. A register installs only the transaction's final write. */
+function getInstalledVersions(
+  model: Model,
+  states: ReadonlyMap<string, readonly Value[]>,
+  working: ReadonlyMap<string, readonly Value[]>,
+  key: string,
+): readonly Value[] {
+  const [before, after] = [states.get(key) ?? [], working.get(key) ?? []]
+  return model === 'list-append' || after.length === before.length ? after : [...before, after.at(-1) ?? null]
+}
+
+/** Returns the read with an older or newer version. For a register, that may be any written value. */
+function mutateRead(
+  model: Model,
+  [does, key, value]: Step,
+  offset: number,
+  writes: readonly Step[],
+  states: ReadonlyMap<string, readonly Value[]>,
+): Step {
+  if (model === 'list-append') {
+    const list = states.get(key) ?? []
+    return [does, key, list.slice(0, Math.max(0, (value as readonly Value[]).length + offset))]
+  }
+  const written = [null, ...writes.filter(([, other]) => other === key).map(([, , candidate]) => candidate)]
+  const index = written.indexOf(value) + offset
+  return [does, key, written[Math.min(Math.max(index, 0), written.length - 1)] ?? null]
+}
+
+/** Assigns unique start and end positions, and processes such that each has one open call at a time. */
+function schedule(plans: readonly TxnPlan[]) {
+  const events = plans
+    .flatMap(({ start, length }, index) => [
+      { index, isStart: true, at: start },
+      { index, isStart: false, at: start + length },
+    ])
+    .toSorted((a, b) => a.at - b.at || a.index - b.index)
+  const timed = plans.map((plan, index) => ({
+    index,
+    start: events.findIndex((event) => event.index === index && event.isStart),
+    end: events.findIndex((event) => event.index === index && !event.isStart),
+    wanted: plan.process,
+    isUnknown: plan.outcome === 'unknown',
+  }))
+  const busy = new Map<number, number>()
+  return timed
+    .toSorted((a, b) => a.start - b.start)
+    .map(({ index, start, end, wanted, isUnknown }) => {
+      let process = wanted
+      while ((busy.get(process) ?? -1) > start) process += 3
+      busy.set(process, isUnknown ? Infinity : end)
+      return { index, start, end, process: `p${process}` }
+    })
+}

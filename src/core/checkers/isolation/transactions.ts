@@ -1,0 +1,122 @@
+import type { Outcome, Value } from '../../engine/protocol.ts'
+import type { Call, History } from '../history.ts'
+import { matchesRowPredicate, parseRowPredicate } from '../../engine/row-predicate.ts'
+import type { RowPredicate } from '../../engine/row-predicate.ts'
+
+export interface Txn {
+  readonly index: number
+  readonly id: string
+  readonly process: string
+  readonly outcome: Outcome
+  readonly start: number
+  readonly end: number
+  readonly ops: readonly MicroOp[]
+  /** Values that the transaction may have written to unknown rows (writes with a null key). */
+  readonly unkeyedWrites: readonly Value[]
+}
+
+/** One operation of a transaction. Reads are included only if the transaction committed. */
+type MicroOp = Read | Write | PredicateRead
+interface Read {
+  readonly does: 'read'
+  readonly key: string
+  /** The value that was read. Always a list in a list-append history. */
+  readonly value: Value
+}
+interface Write {
+  readonly does: 'write'
+  readonly key: string
+  readonly value: Value
+}
+
+/** A predicate read: returns the matching rows, and so also implies that no other row matches. */
+export interface PredicateRead {
+  readonly does: 'select'
+  readonly predicate: RowPredicate
+  readonly rows: readonly SelectedRow[]
+}
+export type SelectedRow = readonly [string, Value]
+
+type Model = 'list-append' | 'rw-register'
+
+const opKinds: Readonly<Record<Model, Readonly<Record<string, MicroOp['does']>>>> = {
+  'list-append': { append: 'write', a: 'write', read: 'read', r: 'read' },
+  'rw-register': { write: 'write', w: 'write', read: 'read', r: 'read', select: 'select', rp: 'select' },
+}
+
+/** Parses the calls of a list-append or rw-register history. Throws a user-facing error on other input. */
+export function parseTransactions({ model, calls }: History): readonly Txn[] {
+  if (model !== 'list-append' && model !== 'rw-register') {
+    throw new Error(`Isolation is judged of list-append and rw-register histories; this is one of a ${model}.`)
+  }
+  return calls.map((call, index) => {
+    const { id, process, outcome, start, end } = call
+    const ops = parseOps(call, model)
+    const isUnkeyed = (op: MicroOp): boolean => outcome !== 'ok' && op.does === 'write' && op.key === formatKey(null)
+    return {
+      index,
+      id,
+      process,
+      outcome,
+      start,
+      end,
+      ops: ops.filter((op) => !isUnkeyed(op)),
+      unkeyedWrites: ops.flatMap((op) => (op.does === 'write' && isUnkeyed(op) ? [op.value] : [])),
+    }
+  })
+}
+
+function parseOps({ id, does, input, output, outcome }: Call, model: Model): readonly MicroOp[] {
+  const hasOutput = outcome === 'ok' && output !== null
+  const rawOps = hasOutput ? output : input
+  if (does !== 'txn' || !Array.isArray(rawOps)) {
+    throw new Error(`${id} is no transaction: a list of steps was expected, found ${JSON.stringify(rawOps)}.`)
+  }
+  const ops = rawOps.map((rawOp: Value, index) => parseOp(id, index, rawOp, model))
+  return hasOutput ? ops : ops.filter((op) => op.does === 'write')
+}
+
+function parseOp(id: string, index: number, rawOp: Value, model: Model): MicroOp {
+  const [name, key, value = null] = Array.isArray(rawOp) ? (rawOp as readonly Value[]) : []
+  const does = typeof name === 'string' ? opKinds[model][name] : undefined
+  if (does === undefined || key === undefined) throw malformedOpError(id, index, rawOp, model)
+  if (does === 'select') {
+    const select = parsePredicateRead(key, value)
+    if (select === undefined) throw malformedOpError(id, index, rawOp, model)
+    return select
+  }
+  const op = { does, key: formatKey(key) }
+  if (does === 'write' || model === 'rw-register') return { ...op, value }
+  if (value !== null && !Array.isArray(value)) throw malformedOpError(id, index, rawOp, model)
+  return { ...op, value: value ?? [] }
+}
+
+/** Parses a select. Returns undefined if it is malformed, a row does not match, or a key occurs twice. */
+function parsePredicateRead(rawPredicate: Value, result: Value): PredicateRead | undefined {
+  const predicate = parseRowPredicate(rawPredicate)
+  if (predicate === undefined || (result !== null && !Array.isArray(result))) return undefined
+  const parsed = ((result ?? []) as readonly Value[]).map((row): SelectedRow | undefined => {
+    const [key, value, ...extra] = Array.isArray(row) ? (row as readonly Value[]) : []
+    if (key === undefined || value === undefined || extra.length > 0) return undefined
+    return matchesRowPredicate(predicate, value) ? [formatKey(key), value] : undefined
+  })
+  const rows = parsed.filter((row) => row !== undefined)
+  const areDistinct = new Set(rows.map(([key]) => key)).size === parsed.length
+  return areDistinct ? { does: 'select', predicate, rows } : undefined
+}
+
+const formatKey = (key: Value): string => (typeof key === 'string' ? key : JSON.stringify(key))
+
+function malformedOpError(id: string, index: number, rawOp: Value, model: Model): Error {
+  const forms =
+    model === 'list-append'
+      ? '["append", key, element] or ["read", key, list]'
+      : '["write", key, value], ["read", key, value] or ["select", predicate, [[key, value], …]] with rows that match'
+  return new Error(`Step ${index + 1} of ${id} is ${JSON.stringify(rawOp)}; ${forms} was expected.`)
+}
+
+/** A value encoded as a primitive, so that it can be compared with `===` and used as a `Map` key. */
+export type ValueToken = string | number | boolean | null
+
+export const toValueToken = (value: Value): ValueToken =>
+  value !== null && typeof value === 'object' ? `list ${JSON.stringify(value)}` : value

@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest'
+import type { History } from '../history.ts'
+import { checkIsolation } from './check.ts'
+import { parseTxnHistory } from './testing/elle-notation.ts'
+import type { TxnSpec } from './testing/elle-notation.ts'
+
+const typesOf = (history: History): readonly string[] => checkIsolation(history).anomalies.map(({ type }) => type)
+const lists = (...txns: readonly (string | TxnSpec)[]) => parseTxnHistory('list-append', txns)
+const registers = (...txns: readonly (string | TxnSpec)[]) => parseTxnHistory('rw-register', txns)
+
+it('detects a cycle that exists under either order of two writes', () => {
+  const ruledOut = (history: History) => checkIsolation(history).rulesOut
+  // T3 read x from T1 and y from T2, although both wrote both keys.
+  expect(typesOf(registers('wx1wy1', 'wx2wy2', 'rx1ry2'))).toEqual(['G-single-item'])
+  expect(typesOf(registers('wx1', 'wx2', 'rx1rx2'))).toEqual(['internal', 'G-single-item'])
+  expect(ruledOut(registers('wx1', 'wx2', 'rx1rx2'))).toEqual(['read-atomic', 'consistent-view', 'repeatable-read'])
+  // Write skew, but both transactions also append to y, so snapshot isolation would have aborted one.
+  expect(typesOf(lists('rxay1', 'ryay2ax1'))).toEqual(['G-single-item', 'G2-item'])
+  expect(ruledOut(lists('rxay1', 'ryay2ax1'))).toEqual(['consistent-view', 'repeatable-read'])
+  expect(ruledOut(registers('rxwy1', 'rywy2wx1'))).toEqual(['consistent-view', 'repeatable-read'])
+  expect(checkIsolation(registers('wx1wy1', 'wx2wy2', 'rx1ry2')).why).toContain(
+    "T1's write of 1 to x came after T2's of 2 (the other way round, T3 read y as 2, with T2's write; yet T3 read x as 1, without T2's write of 2); yet ",
+  )
+  // An indeterminate transaction whose writes were never read may have aborted.
+  expect(ruledOut(lists('rxay1', { ops: 'ryay2ax1', outcome: 'unknown' }))).toEqual([])
+})

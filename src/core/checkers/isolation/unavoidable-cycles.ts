@@ -1,0 +1,222 @@
+import { groupBy } from '../../../lib/lists.ts'
+import type { Anomaly, CycleName, CycleSuffix } from './anomalies.ts'
+import { cycleFamilies } from './anomalies.ts'
+import { createCycleAnomaly } from './describe-cycle.ts'
+import type { CycleEdge } from './shortest-cycle.ts'
+import { SubgraphExtractor, edgeKinds } from './graph.ts'
+import type { DependencyGraph, EdgeKind } from './graph.ts'
+import { edgeKindsBySuffix, findFirstCycle } from './cycle-patterns.ts'
+import { computeReachability } from './reachability.ts'
+import type { HistoryAnalysis } from './history-analysis.ts'
+import type { UnorderedVersion } from './unordered-versions.ts'
+import { stronglyConnectedComponents, getNextPathLayer } from './traversal.ts'
+import type { PathRules } from './traversal.ts'
+
+/** The maximum number of version pairs to examine. With more pairs, this check is skipped. */
+const MAX_PAIRS = 1_000_000
+
+interface OrderedPair {
+  readonly first: UnorderedVersion
+  readonly second: UnorderedVersion
+}
+
+/** An order of two versions whose reverse would close a cycle, given the first `priorCount` forced orders. */
+interface ForcedPair extends OrderedPair {
+  readonly priorCount: number
+}
+
+interface CycleSpec {
+  readonly name: CycleName
+  readonly suffix: CycleSuffix
+}
+
+/**
+ * Finds a cycle that exists under every order of the unordered versions, like PolySI's pruning step (Huang et al., VLDB
+ * 2023). If one order of two writes closes a cycle, the other is forced, which may force more. If both do, the cycle is
+ * unavoidable. `graph` must have no cycle of this type or a more severe one.
+ */
+export function findUnavoidableCycle(
+  graph: DependencyGraph,
+  analysis: HistoryAnalysis,
+  unordered: readonly (readonly UnorderedVersion[])[],
+  spec: CycleSpec,
+): Anomaly | undefined {
+  const groups = unordered.flatMap((versions) => (spec.suffix === '-realtime' ? groupConcurrent(versions) : [versions]))
+  if (groups.length === 0) return undefined
+  const extractor = new SubgraphExtractor(graph)
+  const components = stronglyConnectedComponents(withGroupRings(graph, groups), getEdgeMask(spec))
+  const componentOf = new Map(components.flatMap((nodes, component) => nodes.map((node) => [node, component] as const)))
+  for (const [component, componentGroups] of groupBy(groups, ([version]) => componentOf.get(version?.node ?? -1))) {
+    const nodes = components[component ?? -1]
+    if (nodes === undefined) continue
+    const subgraph = extractor.extract(nodes)
+    const forced = forceOrders(subgraph, renumber(subgraph, componentGroups), spec)
+    const found = forced && describeCycle(subgraph, forced, analysis, spec)
+    if (found) return found
+  }
+  return undefined
+}
+
+const getEdgeMask = ({ suffix }: CycleSpec): number =>
+  edgeKinds.ww | edgeKinds.wr | edgeKindsBySuffix[suffix].rw | edgeKindsBySuffix[suffix].order
+
+/** Groups versions whose transactions overlap in time. Under real-time order, only those are unordered. */
+function groupConcurrent(versions: readonly UnorderedVersion[]): readonly (readonly UnorderedVersion[])[] {
+  const groups: UnorderedVersion[][] = []
+  let until = -Infinity
+  for (const version of versions.toSorted((a, b) => a.write.txn.start - b.write.txn.start)) {
+    const { start, end } = version.write.txn
+    if (start > until) groups.push([])
+    groups.at(-1)?.push(version)
+    until = Math.max(until, end)
+  }
+  return groups.filter(({ length }) => length > 1)
+}
+
+/** Links each group's versions in a ring. A node on no cycle of the result is on none under any version order. */
+function withGroupRings(graph: DependencyGraph, groups: readonly (readonly UnorderedVersion[])[]): DependencyGraph {
+  const edges = graph.edges.map((outgoing) => [...outgoing])
+  const evidence = { at: 0 }
+  for (const versions of groups) {
+    for (const [i, { node, readers }] of versions.entries()) {
+      const to = versions[(i + 1) % versions.length]?.node ?? node
+      edges[node]?.push({ to, kind: edgeKinds.ww, evidence })
+      for (const reader of readers) edges[reader]?.push({ to, kind: edgeKinds.rw, evidence })
+    }
+  }
+  return { ...graph, edges }
+}
+
+/** Renumbers versions to the node ids of a subgraph. Drops readers outside it, which are on no cycle. */
+function renumber({ nodes }: DependencyGraph, groups: readonly (readonly UnorderedVersion[])[]): typeof groups {
+  const ids = new Map(nodes.map((node, i) => [node, i]))
+  return groups.map((versions) =>
+    versions.map((version) => ({
+      ...version,
+      node: ids.get(version.node) ?? -1,
+      readers: version.readers.flatMap((reader) => ids.get(reader) ?? []),
+    })),
+  )
+}
+
+/** Derives forced version orders. Returns them if they form a cycle, otherwise undefined. */
+function forceOrders(
+  graph: DependencyGraph,
+  groups: readonly (readonly UnorderedVersion[])[],
+  spec: CycleSpec,
+): readonly ForcedPair[] | undefined {
+  const rules: PathRules = {
+    kinds: getEdgeMask(spec),
+    nonadjacentRw: spec.name === 'G-nonadjacent-item',
+    singleRw: spec.name === 'G-single-item',
+  }
+  const forced: ForcedPair[] = []
+  let open = getOpenPairs(groups, spec)
+  while (open.length + forced.length > 0) {
+    const priorCount = forced.length
+    const reaches = computeReachability(withOrders(graph, forced), rules)
+    if (!reaches) return undefined
+    const closes = (first: UnorderedVersion, second: UnorderedVersion): boolean =>
+      closesCycle(reaches, rules, first, second)
+    if (forced.some(({ first, second }) => closes(first, second))) return forced
+    open = open.filter(([version, other]) => {
+      if (closes(version, other)) forced.push({ first: other, second: version, priorCount })
+      else if (closes(other, version)) forced.push({ first: version, second: other, priorCount })
+      else return true
+      return false
+    })
+    if (forced.length === priorCount) return undefined
+  }
+  return undefined
+}
+
+/** Returns true if putting `first` before `second` closes a cycle through the writer or a reader of `first`. */
+function closesCycle(
+  reaches: (from: number, to: number) => boolean,
+  rules: PathRules,
+  first: UnorderedVersion,
+  second: UnorderedVersion,
+): boolean {
+  const from = second.node * 2
+  const writer = first.node * 2
+  const afterRw = from + getNextPathLayer(edgeKinds.rw, rules)
+  const layer = rules.singleRw === true ? 1 : 0
+  return (
+    reaches(from, writer) ||
+    reaches(from, writer + 1) ||
+    first.readers.some((reader) => reader !== second.node && reaches(afterRw, reader * 2 + layer))
+  )
+}
+
+function getOpenPairs(
+  groups: readonly (readonly UnorderedVersion[])[],
+  { suffix }: CycleSpec,
+): readonly (readonly [UnorderedVersion, UnorderedVersion])[] {
+  const pairs: (readonly [UnorderedVersion, UnorderedVersion])[] = []
+  for (const versions of groups) {
+    for (const [i, version] of versions.entries()) {
+      for (const other of versions.slice(i + 1)) if (isUnordered(version, other, suffix)) pairs.push([version, other])
+      if (pairs.length > MAX_PAIRS) return []
+    }
+  }
+  return pairs
+}
+
+/** Returns true if neither a read nor the session or real-time order of `suffix` orders the two versions. */
+function isUnordered(version: UnorderedVersion, other: UnorderedVersion, suffix: CycleSuffix): boolean {
+  const [a, b] = [version.write.txn, other.write.txn]
+  if (version.earlier.has(other.write) || other.earlier.has(version.write)) return false
+  const isSequential = a.end < b.start || b.end < a.start
+  return !isSequential || suffix === '' || (suffix === '-process' && a.process !== b.process)
+}
+
+function withOrders(graph: DependencyGraph, orders: readonly OrderedPair[]): DependencyGraph {
+  const edges = graph.edges.map((outgoing) => [...outgoing])
+  for (const [forcedOrder, { first, second }] of orders.entries()) {
+    const { key, value } = first.write
+    const { value: written } = second.write
+    const addEdge = (from: number, kind: EdgeKind, evidence: object) => {
+      if (from === second.node) return
+      edges[from]?.push({ to: second.node, kind, evidence: { key, written, at: Infinity, forcedOrder, ...evidence } })
+    }
+    addEdge(first.node, edgeKinds.ww, { overwritten: value })
+    for (const reader of first.readers) addEdge(reader, edgeKinds.rw, { seen: value })
+  }
+  return { ...graph, edges }
+}
+
+/** Builds the anomaly. Each forced edge is justified by the cycle that the reverse order would create. */
+function describeCycle(
+  graph: DependencyGraph,
+  forced: readonly ForcedPair[],
+  analysis: HistoryAnalysis,
+  spec: CycleSpec,
+): Anomaly | undefined {
+  const { name, suffix } = spec
+  const buildAnomaly = (orders: readonly OrderedPair[], describeProof?: (edge: CycleEdge) => string) => {
+    const edges = findCycleAtLeastAsSevere(withOrders(graph, orders), spec)
+    return edges && createCycleAnomaly(`${name}${suffix}`, edges, analysis, describeProof)
+  }
+  return buildAnomaly(forced, ({ evidence }) => {
+    const order = forced[evidence.forcedOrder ?? -1]
+    if (!order) return ''
+    const reversed = { first: order.second, second: order.first }
+    const reasons = buildAnomaly([...forced.slice(0, order.priorCount), reversed])?.cycle.map(({ why }) => why) ?? []
+    return reasons.length === 0 ? '' : ` (the other way round, ${reasons.join('; yet ')})`
+  })
+}
+
+export function findCycleAtLeastAsSevere(graph: DependencyGraph, spec: CycleSpec): readonly CycleEdge[] | undefined {
+  const names = cycleFamilies[1].slice(0, cycleFamilies[1].indexOf(spec.name as 'G2-item') + 1)
+  const extractor = new SubgraphExtractor(graph)
+  for (const nodes of stronglyConnectedComponents(graph, getEdgeMask(spec))) {
+    const cycle = findFirstCycle(extractor.extract(nodes), [...cycleFamilies[0], ...names], spec.suffix)
+    if (cycle)
+      return cycle.edges.map((edge) => ({
+        ...edge,
+        from: graph.nodes[edge.from] as number,
+        to: graph.nodes[edge.to] as number,
+      }))
+  }
+  return undefined
+}

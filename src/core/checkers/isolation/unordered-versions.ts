@@ -1,0 +1,61 @@
+import { getUnobservedAppends } from './version-order-edges.ts'
+import { inferListOrder } from './list-order.ts'
+import { inferRegisterVersions } from './register-edges.ts'
+import { toValueToken } from './transactions.ts'
+import type { ValueToken } from './transactions.ts'
+import type { HistoryAnalysis } from './history-analysis.ts'
+import type { TxnWrite } from './write-index.ts'
+
+/** A version of a key whose order relative to some other versions is unknown. */
+export interface UnorderedVersion {
+  readonly write: TxnWrite
+  readonly node: number
+  readonly readers: readonly number[]
+  /** The writes that are known to precede this version. */
+  readonly earlier: ReadonlySet<TxnWrite>
+}
+
+/** Returns each key's versions that the reads may not order fully. Skips the keys in `knownOrders`. */
+export function findUnorderedVersions(
+  analysis: HistoryAnalysis,
+  knownOrders: { has(key: string): boolean } = new Set(),
+): readonly (readonly UnorderedVersion[])[] {
+  // An indeterminate transaction may have aborted, unless one of its writes was read.
+  const seen = new Set(analysis.observed.map(({ key, value }) => analysis.writes.findUnique(key, value)?.txn))
+  const isCertain = ({ write: { txn } }: UnorderedVersion): boolean => txn.outcome === 'ok' || seen.has(txn)
+  return [...analysis.keys]
+    .filter((key) => !knownOrders.has(key))
+    .map((key) =>
+      (analysis.isListAppend ? getListVersions(key, analysis) : getRegisterVersions(key, analysis)).filter(isCertain),
+    )
+    .filter(({ length }) => length > 1)
+}
+
+function getListVersions(key: string, analysis: HistoryAnalysis): readonly UnorderedVersion[] {
+  const unobserved = getUnobservedAppends(analysis.listOrders.get(key) ?? inferListOrder(key, []), analysis)
+  return [...new Map(unobserved.map((write) => [write.txn, write])).values()].map((write) => ({
+    write,
+    node: write.txn.index,
+    readers: [],
+    earlier: new Set(),
+  }))
+}
+
+function getRegisterVersions(key: string, analysis: HistoryAnalysis): readonly UnorderedVersion[] {
+  const { writes, predecessors, reads } = inferRegisterVersions(key, analysis)
+  const readers = new Map<ValueToken, number[]>([...writes.keys()].map((token) => [token, []]))
+  for (const { txn, output } of reads) readers.get(toValueToken(output))?.push(txn.index)
+  return [...writes].map(([token, write]) => {
+    const earlier = new Set<TxnWrite>()
+    for (
+      let ancestor = predecessors.get(token);
+      ancestor !== undefined && ancestor !== token;
+      ancestor = predecessors.get(ancestor)
+    ) {
+      const other = writes.get(ancestor)
+      if (other === undefined || earlier.has(other)) break
+      earlier.add(other)
+    }
+    return { write, node: write.txn.index, readers: readers.get(token) ?? [], earlier }
+  })
+}

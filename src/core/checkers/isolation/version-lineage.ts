@@ -1,0 +1,57 @@
+import type { Value } from '../../engine/protocol.ts'
+import { findVersionWrites } from './version-order-edges.ts'
+import { mayHaveCommitted } from './committed-writes.ts'
+import { inferRegisterVersions } from './register-edges.ts'
+import { toValueToken } from './transactions.ts'
+import type { HistoryAnalysis } from './history-analysis.ts'
+import type { TxnWrite } from './write-index.ts'
+
+/** The possible versions of one register, as a forest ordered by which version replaced which. */
+export interface VersionLineage {
+  readonly key: string
+  readonly initial: Value | undefined
+  /** The versions with no known predecessor other than the initial version. */
+  readonly roots: readonly VersionNode[]
+  /** Every version that may have existed, including those whose position is unknown. */
+  readonly all: readonly Pick<VersionNode, 'value' | 'write'>[]
+}
+
+export interface VersionNode {
+  readonly value: Value
+  /** The write that created this version. Undefined if it is unknown or aborted. */
+  readonly write: TxnWrite | undefined
+  readonly next: readonly VersionNode[]
+}
+
+export function buildKnownLineage(key: string, values: readonly Value[], analysis: HistoryAnalysis): VersionLineage {
+  const writes = findVersionWrites(key, values, analysis)
+  const all: VersionNode[] = []
+  for (let i = values.length - 1; i >= 0; i--) {
+    all.push({ value: values[i] ?? null, write: writes[i], next: all.slice(-1) })
+  }
+  return { key, initial: analysis.initial(key), roots: all.slice(-1), all }
+}
+
+/** Infers a key's lineage from reads: a transaction that reads a version and then writes replaces that version. */
+export function inferVersionLineage(key: string, analysis: HistoryAnalysis): VersionLineage {
+  const { writes, predecessors, initial } = inferRegisterVersions(key, analysis)
+  const versions = new Map(
+    [...writes].map(([token, txnWrite]) => [
+      token,
+      { value: txnWrite.value, write: txnWrite, next: [] as VersionNode[] },
+    ]),
+  )
+  const roots: VersionNode[] = []
+  for (const [token, version] of versions) {
+    const replaced = predecessors.get(token)
+    const siblings = replaced === undefined ? roots : (versions.get(replaced)?.next ?? roots)
+    siblings.push(version)
+  }
+  const all = (analysis.writes.byKey.get(key) ?? [])
+    .filter(({ txn, isFinal }) => isFinal && mayHaveCommitted(txn))
+    .map((txnWrite) => ({
+      value: txnWrite.value,
+      write: versions.get(toValueToken(txnWrite.value))?.write ?? txnWrite,
+    }))
+  return { key, initial, roots, all }
+}

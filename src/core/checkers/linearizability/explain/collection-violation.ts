@@ -1,0 +1,170 @@
+import type { Value } from '../../../engine/protocol.ts'
+import type { Call } from '../../history.ts'
+import { asList, isRead, asText } from '../problem.ts'
+import type { LinearizabilityProblem } from '../problem.ts'
+import type { ViolationContext } from './violation-context.ts'
+import {
+  describeCallWithoutKey,
+  formatKeySuffix,
+  abbreviateValue,
+  describeCompletionTime,
+  describeInvocationTime,
+} from '../../operation-strings.ts'
+
+export function explainCollectionViolation(context: ViolationContext): string | null {
+  const { full, prefix, culprit } = context
+  if (!isRead(culprit) || prefix.initial === 'any') return null
+  const seen = splitIntoPieces(prefix, culprit.output)
+  if (seen === null) return explainUnwritten(full, culprit)
+  const duplicate = seen.find(
+    (piece, i) =>
+      countOf(seen, piece) > findWriters(prefix, piece).length &&
+      seen.indexOf(piece) !== i &&
+      !isInitial(prefix, piece),
+  )
+  if (duplicate !== undefined)
+    return `${abbreviateValue(duplicate)} was never ${pastVerb(prefix)} more than ${formatTimes(findWriters(prefix, duplicate).length)}`
+  return (
+    explainOverwritten(prefix, culprit, seen) ??
+    explainMissing(prefix, culprit, seen) ??
+    explainReordered(prefix, seen) ??
+    explainIncompatibleRead(context, seen)
+  )
+}
+
+function explainUnwritten(full: LinearizabilityProblem, culprit: Call): string {
+  if (splitIntoPieces(full, culprit.output) === null) {
+    const unwritten = asList(culprit.output).find(
+      (item) => !isInitial(full, item) && findWriters(full, item).length === 0,
+    )
+    return unwritten === undefined || full.model === 'kv'
+      ? 'nothing that was written and appended makes up that text'
+      : `nobody ever ${pastVerb(full)} ${abbreviateValue(unwritten)}${formatKeySuffix(culprit)}`
+  }
+  const later = full.calls.find(
+    (call) =>
+      !isRead(call) && call.start > culprit.end && (splitIntoPieces(full, culprit.output) ?? []).includes(call.input),
+  )
+  return later === undefined
+    ? 'not all of it had been asked for by then'
+    : `${abbreviateValue(later.input)} came only later: ${describeCallWithoutKey(later)} was called ${describeInvocationTime(later)}`
+}
+
+function explainOverwritten(prefix: LinearizabilityProblem, culprit: Call, seen: readonly Value[]): string | null {
+  const baseWrites = findBaseWrites(prefix, seen)
+  const newer = prefix.calls.findLast(
+    (call) =>
+      call.does === 'write' &&
+      !baseWrites.includes(call) &&
+      call.end < culprit.start &&
+      baseWrites.every(({ end }) => end < call.start),
+  )
+  if (newer === undefined) return null
+  return `${describeCallWithoutKey(newer)} had returned ${describeCompletionTime(newer)}, before that read was called, and what it replaced was not written again`
+}
+
+function explainMissing(prefix: LinearizabilityProblem, culprit: Call, seen: readonly Value[]): string | null {
+  const baseWrites = findBaseWrites(prefix, seen)
+  const isLast = prefix.model === 'list' && culprit.output !== null && !Array.isArray(culprit.output)
+  if (isLast) return null
+  // The call must have completed before the read, or before the write of an element in the read.
+  const isBefore = (call: Call): boolean =>
+    call.end < culprit.start || seen.some((piece) => isWrittenAfter(prefix, piece, call) && !isInitial(prefix, piece))
+  const lost = prefix.calls.find(
+    (call) =>
+      (call.does === 'append' || call.does === 'add') &&
+      !seen.some((piece) => isEqual(piece, call.input)) &&
+      isBefore(call) &&
+      baseWrites.every(({ end }) => end < call.start),
+  )
+  if (lost === undefined) return null
+  const next = seen.find((piece) => isWrittenAfter(prefix, piece, lost))
+  const since =
+    lost.end < culprit.start || next === undefined
+      ? 'before that read was called'
+      : `before that of ${abbreviateValue(next)} was called`
+  return `${describeCallWithoutKey(lost)} had returned ${describeCompletionTime(lost)}, ${since}, and is missing from it`
+}
+
+function explainReordered(prefix: LinearizabilityProblem, seen: readonly Value[]): string | null {
+  if (prefix.model === 'set') return null
+  for (const [i, piece] of seen.entries()) {
+    const [writer, ...more] = findWriters(prefix, piece)
+    if (writer === undefined || more.length > 0) continue
+    const later = seen.slice(0, i).find((item) => isWrittenAfter(prefix, item, writer) && !isInitial(prefix, item))
+    if (later !== undefined)
+      return `${describeCallWithoutKey(writer)} had returned ${describeCompletionTime(writer)}, before that of ${abbreviateValue(later)} was called, and yet comes after it`
+  }
+  return null
+}
+
+const isWrittenAfter = (problem: LinearizabilityProblem, piece: Value, { end }: Call): boolean =>
+  findWriters(problem, piece).every(({ start }) => end < start)
+
+function explainIncompatibleRead(
+  { prefix, culprit, counterexample }: ViolationContext,
+  seen: readonly Value[],
+): string | null {
+  const others = counterexample.filter((call) => call !== culprit && isRead(call))
+  for (const other of others) {
+    const otherSeen = splitIntoPieces(prefix, other.output)
+    if (otherSeen === null || findBaseWrites(prefix, otherSeen).length + findBaseWrites(prefix, seen).length > 2)
+      continue
+    if (!hasSameBase(prefix, otherSeen, seen)) continue
+    const response = `${describeCallWithoutKey(other)} answered ${abbreviateValue(other.output)} ${describeCompletionTime(other)}`
+    const [shorter, longer] = otherSeen.length < seen.length ? [otherSeen, seen] : [seen, otherSeen]
+    const isCompatible =
+      prefix.model === 'set'
+        ? shorter.every((piece) => longer.some((item) => isEqual(item, piece)))
+        : shorter.every((piece, i) => isEqual(piece, longer[i] as Value))
+    if (!isCompatible) return `${response}, and neither can have grown out of the other`
+    if (otherSeen.length > seen.length && other.end < culprit.start)
+      return `${response}, before that read was called, and nothing is ever taken away`
+  }
+  return null
+}
+
+/** Splits a read's value into written or initial pieces. Returns null if some part has no source. */
+function splitIntoPieces(problem: LinearizabilityProblem, value: Value): readonly Value[] | null {
+  if (problem.model !== 'kv') {
+    const elements = asList(value)
+    const isKnown = (item: Value): boolean => isInitial(problem, item) || findWriters(problem, item).length > 0
+    return elements.every(isKnown) ? elements : null
+  }
+  const text = asText(value)
+  const initialText = problem.initial === 'any' ? '' : asText(problem.initial.value)
+  const candidates = [
+    ...new Set([initialText, ...problem.calls.filter((call) => !isRead(call)).map(({ input }) => asText(input))]),
+  ]
+    .filter((piece) => piece !== '')
+    .sort((a, b) => b.length - a.length)
+  const pieces: Value[] = []
+  for (let offset = 0; offset < text.length;) {
+    const piece = candidates.find((item) => text.startsWith(item, offset))
+    if (piece === undefined) return null
+    pieces.push(piece)
+    offset += piece.length
+  }
+  return pieces
+}
+
+const findWriters = ({ calls }: LinearizabilityProblem, piece: Value): readonly Call[] =>
+  calls.filter((call) => !isRead(call) && isEqual(call.input, piece))
+
+const isInitial = ({ initial }: LinearizabilityProblem, piece: Value): boolean =>
+  initial !== 'any' && asList(initial.value).some((item) => isEqual(item, piece))
+
+/** Returns the writes that may have produced the first piece. Empty if the value extends the initial value. */
+const findBaseWrites = (problem: LinearizabilityProblem, pieces: readonly Value[]): readonly Call[] =>
+  pieces[0] === undefined ? [] : findWriters(problem, pieces[0]).filter(({ does }) => does === 'write')
+
+const hasSameBase = (problem: LinearizabilityProblem, a: readonly Value[], b: readonly Value[]): boolean =>
+  findBaseWrites(problem, a)[0] === findBaseWrites(problem, b)[0]
+
+const countOf = (pieces: readonly Value[], piece: Value): number => pieces.filter((item) => isEqual(item, piece)).length
+
+const pastVerb = ({ model }: LinearizabilityProblem): string => (model === 'set' ? 'added' : 'appended')
+
+const formatTimes = (count: number): string => (count === 1 ? 'once' : `${count} times`)
+
+const isEqual = (a: Value, b: Value): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)

@@ -1,0 +1,89 @@
+import { explainCollectionViolation } from './collection-violation.ts'
+import { explainQueueViolation } from './queue-violation.ts'
+import { explainRegisterViolation } from './register-violation.ts'
+import { joinWithAnd } from '../../strings.ts'
+import {
+  describeCompletion,
+  describeCallWithoutKey,
+  describeClient,
+  sessionOf,
+  describeCompletionTime,
+} from '../../operation-strings.ts'
+import type { ViolationContext } from './violation-context.ts'
+import { callReturnedFalse, isRead, asNumber } from '../problem.ts'
+import type { Call } from '../../history.ts'
+
+/** Returns one sentence that states the culprit's response and why it is impossible. */
+export const describeLinearizabilityViolation = (context: ViolationContext): string =>
+  `${describeCompletion(context.culprit)}, but ${explainByModel(context) ?? explainGeneric(context)}.`
+
+function explainByModel(context: ViolationContext): string | null {
+  switch (context.prefix.model) {
+    case 'register':
+    case 'cas-register':
+      return explainRegisterViolation(context)
+    case 'kv':
+    case 'list':
+    case 'set':
+      return explainCollectionViolation(context)
+    case 'counter':
+      return explainCounterViolation(context)
+    case 'mutex':
+      return explainMutexViolation(context)
+    case 'fifo-queue':
+    case 'unordered-queue':
+      return explainQueueViolation(context)
+    default:
+      return null
+  }
+}
+
+function explainGeneric({ culprit, counterexample, positions }: ViolationContext): string {
+  const others = counterexample.filter((call) => call !== culprit)
+  const last = positions.at(-1)
+  const tried = last === undefined ? '' : `; put last in the longest order there is, ${last.why}`
+  if (others.length === 0) return `nothing that the others asked could bring that about${tried}`
+  const all = others.length <= 4 ? joinWithAnd(others.map(describeCallWithoutKey)) : `${others.length} other operations`
+  return `no order of it and ${all} explains every answer and agrees with real time${tried}`
+}
+
+function explainMutexViolation({ prefix, culprit }: ViolationContext): string | null {
+  const { calls } = prefix
+  if (callReturnedFalse(culprit)) return null
+  if (culprit.does === 'release') {
+    const isHeld = calls.some(
+      ({ does, outcome, output }) => does === 'acquire' && (outcome !== 'ok' || output !== false),
+    )
+    return isHeld ? null : 'nobody had ever acquired the lock'
+  }
+  const holder = calls.findLast(
+    (call) =>
+      call !== culprit &&
+      call.does === 'acquire' &&
+      call.outcome === 'ok' &&
+      !callReturnedFalse(call) &&
+      !calls.some(
+        (other) => other.does === 'release' && sessionOf(other) === sessionOf(call) && other.start > call.start,
+      ),
+  )
+  if (holder === undefined) return null
+  return `${describeClient(holder)} had held the lock since its acquire returned ${describeCompletionTime(holder)}, and had not called release yet`
+}
+
+function explainCounterViolation({ prefix, culprit }: ViolationContext): string | null {
+  if (!isRead(culprit) || prefix.initial === 'any') return null
+  const initialValue = asNumber(prefix.initial.value)
+  const seen = asNumber(culprit.output)
+  const adds = prefix.calls.filter((call) => !isRead(call) && call.start < culprit.end)
+  const min = sum(initialValue, adds, (call) => asNumber(call.input) < 0 || call.end < culprit.start)
+  const max = sum(initialValue, adds, (call) => asNumber(call.input) > 0 || call.end < culprit.start)
+  if (seen < min) return `what had been added before that read was called makes at least ${min}`
+  if (seen > max) return `with all that had been asked for by then it was ${max} at most`
+  const isMonotonic = adds.every(({ input }) => asNumber(input) >= 0)
+  const higher = prefix.calls.find((call) => isRead(call) && call.end < culprit.start && asNumber(call.output) > seen)
+  if (!isMonotonic || higher === undefined) return null
+  return `${describeCallWithoutKey(higher)} had answered ${asNumber(higher.output)} ${describeCompletionTime(higher)}, and nothing was taken away since`
+}
+
+const sum = (initialValue: number, adds: readonly Call[], isIncluded: (call: Call) => boolean): number =>
+  adds.filter(isIncluded).reduce((total, { input }) => total + asNumber(input), initialValue)

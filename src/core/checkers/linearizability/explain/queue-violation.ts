@@ -1,0 +1,87 @@
+import type { Value } from '../../../engine/protocol.ts'
+import {
+  describeCallWithoutKey,
+  formatKeySuffix,
+  abbreviateValue,
+  describeCompletionTime,
+  describeInvocationTime,
+} from '../../operation-strings.ts'
+import type { Call, ModelName } from '../../history.ts'
+import { createSearchChecker, createZoneChecker } from '../prefix-checkers.ts'
+import { asList } from '../problem.ts'
+import type { LinearizabilityProblem } from '../problem.ts'
+import type { ViolationContext } from './violation-context.ts'
+
+/** The search budget for checking one subset of the calls. */
+const MAX_CONFIGURATIONS = 20_000
+
+/**
+ * Returns a queue counterexample: `hint`, with the pending dequeues if needed, or else all calls on the culprit's
+ * value, or else all calls. Calls on other values cannot help, so a subset that fails alone is enough.
+ */
+export function findQueueCounterexample(
+  problem: LinearizabilityProblem,
+  culprit: Call,
+  hint: readonly Call[] | null,
+): readonly Call[] {
+  const { calls, initial, model } = problem
+  const pending = calls.filter(({ does, end }) => does === 'dequeue' && end === Infinity)
+  const fails = (subset: readonly Call[], checkAs: ModelName): boolean => {
+    const values = new Set(subset.map((call) => JSON.stringify(valueOf(call))))
+    // Calls outside the subset may have taken effect at any time.
+    const others = calls.filter(
+      (call) =>
+        !subset.includes(call) &&
+        (pending.includes(call) || (call.does === 'enqueue' && values.has(JSON.stringify(call.input)))),
+    )
+    const before = (calls[0]?.start ?? 0) - others.length
+    const weakened = others.map((call, i): Call => ({
+      ...call,
+      outcome: 'unknown',
+      start: before + i - 1,
+      end: Infinity,
+    }))
+    const wasDequeued = (value: Value): boolean =>
+      calls.some((call) => call.does === 'dequeue' && isSame(call.output, value) && !subset.includes(call))
+    const initialItems = initial === 'any' ? [] : asList(initial.value).filter((value) => !wasDequeued(value))
+    const subproblem = { ...problem, model: checkAs, initial: { value: initialItems }, calls: [...weakened, ...subset] }
+    return (
+      (createZoneChecker(subproblem) ?? createSearchChecker(subproblem, { limit: MAX_CONFIGURATIONS }))(Infinity)
+        .holds === false
+    )
+  }
+  const withCulprit = (subset: readonly Call[]) => calls.filter((call) => call === culprit || subset.includes(call))
+  const candidates = hint === null ? [] : [withCulprit(hint), withCulprit([...hint, ...pending])]
+  const sameValue = calls.filter((call) => isSame(valueOf(call), valueOf(culprit)))
+  return (
+    candidates.find((subset) => fails(subset, model)) ??
+    (culprit.output !== null && fails(sameValue, 'unordered-queue') ? sameValue : calls)
+  )
+}
+
+export function explainQueueViolation({ full, prefix, culprit, counterexample }: ViolationContext): string | null {
+  if (culprit.does !== 'dequeue' || prefix.initial === 'any') return null
+  const seen = culprit.output
+  if (seen === null) return null
+  const isInitial = asList(prefix.initial.value).some((value) => isSame(value, seen))
+  const enqueues = prefix.calls.filter(({ does, input }) => does === 'enqueue' && isSame(input, seen))
+  if (enqueues.length === 0 && !isInitial) {
+    const later = full.calls.find(({ does, input }) => does === 'enqueue' && isSame(input, seen))
+    return later
+      ? `${abbreviateValue(seen)} came only later: ${describeCallWithoutKey(later)} was called ${describeInvocationTime(later)}`
+      : `nobody ever enqueued ${abbreviateValue(seen)}${formatKeySuffix(culprit)}`
+  }
+  const other = counterexample.find((call) => call !== culprit && call.does === 'dequeue' && isSame(call.output, seen))
+  if (other && enqueues.length + Number(isInitial) === 1)
+    return `${describeCallWithoutKey(other)} had taken it out ${describeCompletionTime(other)}, and it was put in only once`
+  const [enqueue] = enqueues
+  const before = counterexample.find(
+    ({ does, input, end }) => does === 'enqueue' && !isSame(input, seen) && enqueue && end < enqueue.start,
+  )
+  if (prefix.model !== 'fifo-queue' || !before || !enqueue) return null
+  return `${describeCallWithoutKey(before)} had returned ${describeCompletionTime(before)}, before that of ${abbreviateValue(seen)} was called, and had not come out yet`
+}
+
+const valueOf = ({ does, input, output }: Call): Value => (does === 'enqueue' ? input : output)
+
+const isSame = (a: Value, b: Value): boolean => JSON.stringify(a) === JSON.stringify(b)

@@ -1,0 +1,125 @@
+import type { Value } from '../../../engine/protocol.ts'
+import type { Call } from '../../history.ts'
+import { getCasArgs, isRead, callReturnedFalse } from '../problem.ts'
+import type { ViolationContext } from './violation-context.ts'
+import {
+  describeCallWithoutKey,
+  formatKeySuffix,
+  abbreviateValue,
+  describeCompletionTime,
+  describeInvocationTime,
+  describeWrittenValue,
+} from '../../operation-strings.ts'
+
+export function explainRegisterViolation({ full, prefix, culprit, counterexample }: ViolationContext): string | null {
+  if (culprit.does === 'cas' && callReturnedFalse(culprit)) return explainFailedCas(prefix.calls, culprit)
+  if (!isRead(culprit) && culprit.does !== 'cas') return null
+  const seen = culprit.does === 'cas' ? getCasArgs(culprit)[0] : culprit.output
+  const writers = prefix.calls.filter((call) => call !== culprit && writesValue(call, seen))
+  const mayBeInitial = prefix.initial === 'any' || isEqual(prefix.initial.value, seen)
+  if (writers.length === 0 && !mayBeInitial) return explainUnwritten(full.calls, culprit, seen)
+  return (
+    explainStaleRead(prefix.calls, writers, culprit, seen) ??
+    explainConsumedByCas(prefix.calls, writers.length + Number(mayBeInitial), culprit, seen) ??
+    explainReadInversion(counterexample, writers, culprit, seen) ??
+    explainDisagreeingReads(prefix.calls, counterexample, culprit)
+  )
+}
+
+function explainUnwritten(calls: readonly Call[], culprit: Call, seen: Value): string {
+  const later = calls.find((call) => call !== culprit && writesValue(call, seen))
+  if (later === undefined)
+    return `nobody ever ${describeWrittenValue(seen)}${seen === null ? '' : formatKeySuffix(culprit)}`
+  return `${abbreviateValue(seen)} was written only later: ${describeCallWithoutKey(later)} was called ${describeInvocationTime(later)}`
+}
+
+function explainStaleRead(calls: readonly Call[], writers: readonly Call[], culprit: Call, seen: Value): string | null {
+  const newer = calls
+    .filter((call) => isUpdate(call) && !writesValue(call, seen) && call.end < culprit.start)
+    .filter(({ start }) => writers.every(({ end }) => end < start))
+  const last = lastToEnd(newer)
+  if (last === undefined) return null
+  return `${describeCallWithoutKey(last)} had returned ${describeCompletionTime(last)}, before that ${nounOf(culprit)} was called, and nobody ${describeWrittenValue(seen)} since`
+}
+
+/** Explains a new-old inversion: an earlier read had already returned a newer value. */
+function explainReadInversion(
+  counterexample: readonly Call[],
+  writers: readonly Call[],
+  culprit: Call,
+  seen: Value,
+): string | null {
+  const others = counterexample.filter(
+    (call) => isRead(call) && call.end < culprit.start && !isEqual(call.output, seen),
+  )
+  const newer = lastToEnd(others.filter(({ start }) => writers.every(({ end }) => end < start)))
+  if (newer !== undefined)
+    return `${describeCallWithoutKey(newer)} had already answered the newer ${abbreviateValue(newer.output)} ${describeCompletionTime(newer)}, and nobody ${describeWrittenValue(seen)} since`
+  if (writers.length > 1) return null
+  for (const between of others) {
+    const before = lastToEnd(
+      counterexample.filter((call) => isRead(call) && isEqual(call.output, seen) && call.end < between.start),
+    )
+    if (before !== undefined)
+      return `${describeCallWithoutKey(before)} had answered ${abbreviateValue(seen)} and after it ${describeCallWithoutKey(between)} the newer ${abbreviateValue(between.output)}, and nobody ${describeWrittenValue(seen)} again`
+  }
+  return null
+}
+
+function explainConsumedByCas(calls: readonly Call[], times: number, culprit: Call, seen: Value): string | null {
+  const consumers = calls.filter(
+    (call) =>
+      call.does === 'cas' &&
+      isEqual(getCasArgs(call)[0], seen) &&
+      !writesValue(call, seen) &&
+      isUpdate(call) &&
+      call.end < culprit.start,
+  )
+  const last = lastToEnd(consumers)
+  if (last === undefined || consumers.length < times) return null
+  return `${describeCallWithoutKey(last)} had changed ${abbreviateValue(seen)} into ${abbreviateValue(getCasArgs(last)[1])} ${describeCompletionTime(last)}, and nobody ${describeWrittenValue(seen)} again`
+}
+
+function explainDisagreeingReads(
+  calls: readonly Call[],
+  counterexample: readonly Call[],
+  culprit: Call,
+): string | null {
+  const other = counterexample.find(
+    (read) =>
+      isRead(read) &&
+      !isEqual(read.output, culprit.output) &&
+      !calls.some(
+        (call) =>
+          isUpdate(call) &&
+          call.end > Math.min(read.start, culprit.start) &&
+          call.start < Math.max(read.end, culprit.end),
+      ),
+  )
+  if (other === undefined || !isRead(culprit)) return null
+  return `${describeCallWithoutKey(other)} answered ${abbreviateValue(other.output)} ${describeCompletionTime(other)}, and nothing was written while either ran, nor between`
+}
+
+/** Explains a compare-and-set that failed although the register held the expected value. */
+function explainFailedCas(calls: readonly Call[], culprit: Call): string | null {
+  const [expected] = getCasArgs(culprit)
+  const last = lastToEnd(calls.filter((call) => writesValue(call, expected) && call.end < culprit.start))
+  if (last === undefined) return null
+  const updates = calls.filter(
+    (call) => call !== culprit && call !== last && isUpdate(call) && !writesValue(call, expected),
+  )
+  if (updates.some(({ start, end }) => end > last.start && start < culprit.end)) return null
+  return `${describeCallWithoutKey(last)} had returned ${describeCompletionTime(last)}, and nobody wrote anything but ${abbreviateValue(expected)} since`
+}
+
+const isEqual = (a: Value, b: Value): boolean => JSON.stringify(a) === JSON.stringify(b)
+
+const isUpdate = (call: Call): boolean => call.does === 'write' || (call.does === 'cas' && !callReturnedFalse(call))
+
+const writesValue = (call: Call, value: Value): boolean =>
+  isUpdate(call) && isEqual(call.does === 'cas' ? getCasArgs(call)[1] : call.input, value)
+
+const nounOf = ({ does }: Call): string => (does === 'cas' ? 'compare-and-set' : 'read')
+
+const lastToEnd = (calls: readonly Call[]): Call | undefined =>
+  calls.reduce<Call | undefined>((last, call) => (last === undefined || call.end > last.end ? call : last), undefined)

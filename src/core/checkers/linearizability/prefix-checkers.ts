@@ -1,0 +1,94 @@
+import { partitionPoint } from '../../../lib/lists.ts'
+import { decodeReads } from './zones/decode-reads.ts'
+import { buildSetLayout } from './zones/set-layout.ts'
+import { buildVersionLayout } from './zones/version-layout.ts'
+import type { CallConflict, ClusterLayout } from './zones/cluster-layout.ts'
+import { runZoneTest } from './zones/zones.ts'
+import { createSequentialModel } from './models/create-model.ts'
+import { isQueueModel } from './problem.ts'
+import type { PrefixResult, PrefixChecker, LinearizabilityProblem } from './problem.ts'
+import { createQueueChecker } from './queue-checker.ts'
+import { findLinearization } from './search/search.ts'
+import type { LinearizationBounds } from './search/search.ts'
+import { buildSearchInput } from './search/search-input.ts'
+
+/** Returns an O(n log n) linearizability checker, or null if some read cannot be traced to its writer. */
+export function createZoneChecker(problem: LinearizabilityProblem): PrefixChecker | null {
+  if (isQueueModel(problem.model)) return createQueueChecker(problem)
+  const layoutAt = createLayoutBuilder(problem)
+  if (layoutAt === null) return null
+  return (until) => {
+    const layout = layoutAt(until)
+    const result = 'knownAt' in layout ? { conflict: layout } : runZoneTest(layout)
+    if ('order' in result) return { holds: true, order: result.order }
+    // An unknown initial value is inferred from other responses, so the conflict's position is unreliable.
+    const isInitialKnown = problem.initial !== 'any'
+    const { knownAt, calls } = result.conflict
+    return {
+      holds: false,
+      from: -Infinity,
+      to: isInitialKnown ? knownAt : Infinity,
+      ...(isInitialKnown && { conflict: calls }),
+    }
+  }
+}
+
+function createLayoutBuilder(
+  problem: LinearizabilityProblem,
+): ((until: number) => ClusterLayout | CallConflict) | null {
+  const { model, initial, calls } = problem
+  if (model === 'set') return (until) => buildSetLayout(calls, initial, until)
+  const decoded = decodeReads(problem)
+  return decoded && ((until) => buildVersionLayout(calls, decoded, until))
+}
+
+export function createSearchChecker(problem: LinearizabilityProblem, bounds: LinearizationBounds): PrefixChecker {
+  const model = createSequentialModel(problem)
+  return (until) => {
+    const result = findLinearization(buildSearchInput(problem.calls, model, until), bounds)
+    if (result.holds !== false) return result
+    return {
+      holds: false,
+      from: problem.calls[result.stuckAt]?.end ?? -Infinity,
+      to: Infinity,
+      order: result.order,
+    }
+  }
+}
+
+/**
+ * Finds the first response that makes the history non-linearizable. Binary search works because linearizability is
+ * prefix-closed. `ends` are the sorted response positions. Returns null if a check is inconclusive.
+ */
+export function findFirstViolatingResponse(
+  check: PrefixChecker,
+  violation: PrefixResult & { holds: false },
+  ends: readonly number[],
+): (PrefixResult & { holds: false; at: number }) | null {
+  let result = violation
+  let low = Math.max(0, countUpTo(ends, violation.from) - 1)
+  let high = Math.min(ends.length, countUpTo(ends, violation.to)) - 1
+  // The search's bound is at or just before the violation, and the zone test's at or just after it. Gallop from that
+  // bound until the violation is passed, then bisect.
+  const isFromBelow = violation.to === Infinity
+  let stride = 1
+  while (low < high) {
+    const middle = (low + high) >>> 1
+    const guess =
+      stride === 0 ? middle : isFromBelow ? Math.min(low + stride - 1, high - 1) : Math.max(high - stride, low)
+    const next = check(ends[guess] as number)
+    if (next.holds === null) return null
+    stride = next.holds === isFromBelow ? stride * 2 : 0
+    if (next.holds) {
+      low = guess + 1
+    } else {
+      result = next
+      low = Math.max(low, countUpTo(ends, next.from) - 1)
+      high = Math.min(guess, countUpTo(ends, next.to) - 1)
+    }
+  }
+  return { ...result, at: ends[high] as number }
+}
+
+const countUpTo = (ascending: readonly number[], position: number): number =>
+  partitionPoint(ascending, (end) => end <= position)

@@ -1,0 +1,257 @@
+import { partitionPoint, groupBy } from '../../../lib/lists.ts'
+import type { Call } from '../history.ts'
+import { asList } from './problem.ts'
+import type { PrefixResult, PrefixChecker, LinearizabilityProblem } from './problem.ts'
+
+type Interval = readonly [from: number, to: number]
+
+/** A queue element with the indexes of its calls. `enqueue` is -1 if initial, `dequeue` if never removed. */
+interface Element {
+  readonly enqueue: number
+  readonly dequeue: number
+  /** True if no completed dequeue returned the element, although a pending one may have removed it. */
+  readonly isUnobserved: boolean
+  readonly enqueueSpan: Interval
+  readonly dequeueSpan: Interval
+}
+
+/** Calls that cannot be linearized. If `isTentative`, a later pending dequeue may still explain them. */
+interface Violation {
+  readonly conflict: readonly number[]
+  readonly isTentative: boolean
+}
+
+const NEVER: Interval = [Infinity, Infinity]
+
+/**
+ * Returns a search-free checker for a queue of unique values, or null if a value is enqueued twice. Every violation
+ * involves one element, two elements or an empty dequeue (Henzinger, Sezgin & Vafeiadis, CONCUR 2013).
+ */
+export function createQueueChecker(problem: LinearizabilityProblem): PrefixChecker | null {
+  const { model, initial, calls } = problem
+  const initialItems = initial === 'any' ? [] : asList(initial.value)
+  const enqueued = calls.flatMap(({ does, input }) => (does === 'enqueue' ? [input] : []))
+  if (
+    new Set([...initialItems, ...enqueued].map((value) => JSON.stringify(value))).size <
+    initialItems.length + enqueued.length
+  )
+    return null
+  return (until): PrefixResult => {
+    const started = calls.filter(({ start }) => start <= until)
+    const spans = getSpans(started, until)
+    const elements = matchElements(
+      started,
+      spans,
+      initialItems.map((value) => JSON.stringify(value)),
+    )
+    const found =
+      'conflict' in elements ? elements : linearize(elements, findEmptyDequeues(started, spans), model === 'fifo-queue')
+    if (!('conflict' in found)) return { holds: true, order: found }
+    const ends = found.conflict.map((index) => started[index]?.end ?? Infinity).filter((end) => end <= until)
+    return {
+      holds: false,
+      from: -Infinity,
+      to: found.isTentative ? Infinity : Math.max(...ends),
+      conflict: found.conflict,
+    }
+  }
+}
+
+/** Returns each call's interval, renumbered to even positions so that there is a gap between any two events. */
+function getSpans(calls: readonly Call[], until: number): readonly Interval[] {
+  const positions = calls.flatMap(({ start, end }) => (end <= until && end !== Infinity ? [start, end] : [start]))
+  const ranks = new Map(positions.toSorted((a, b) => a - b).map((moment, rank) => [moment, 2 * rank]))
+  return calls.map(({ start, end }) => [ranks.get(start) ?? 0, (end <= until ? ranks.get(end) : undefined) ?? Infinity])
+}
+
+const findEmptyDequeues = (
+  calls: readonly Call[],
+  spans: readonly Interval[],
+): readonly (readonly [number, Interval])[] =>
+  calls.flatMap(({ does, output }, index) => {
+    const span = spans[index]
+    return does === 'dequeue' && output === null && span && span[1] < Infinity ? [[index, span] as const] : []
+  })
+
+/** Pairs each enqueue with its dequeue. Pending dequeues are assigned to the oldest remaining elements. */
+function matchElements(
+  calls: readonly Call[],
+  spans: readonly Interval[],
+  initialItems: readonly string[],
+): readonly Element[] | Violation {
+  const elements = new Map<string, Element>(
+    initialItems.map((name, i) => [
+      name,
+      {
+        enqueue: -1,
+        dequeue: -1,
+        isUnobserved: true,
+        enqueueSpan: [i - initialItems.length, i - initialItems.length],
+        dequeueSpan: NEVER,
+      },
+    ]),
+  )
+  const pending: number[] = []
+  for (const [index, { does, input }] of calls.entries()) {
+    const span = spans[index] as Interval
+    if (does === 'enqueue')
+      elements.set(JSON.stringify(input), {
+        enqueue: index,
+        dequeue: -1,
+        isUnobserved: true,
+        enqueueSpan: span,
+        dequeueSpan: NEVER,
+      })
+    else if (span[1] === Infinity) pending.push(index)
+  }
+  for (const [index, { does, output }] of calls.entries()) {
+    const span = spans[index] as Interval
+    if (does !== 'dequeue' || output === null || span[1] === Infinity) continue
+    const name = JSON.stringify(output)
+    const element = elements.get(name)
+    if (!element) return { conflict: [index], isTentative: false }
+    const { enqueue, dequeue } = element
+    if (dequeue >= 0 || span[1] < element.enqueueSpan[0])
+      return { conflict: [enqueue, dequeue, index].filter((call) => call >= 0), isTentative: false }
+    elements.set(name, { ...element, dequeue: index, isUnobserved: false, dequeueSpan: span })
+  }
+  const waiting = [...elements.values()]
+    .filter(({ dequeue, enqueueSpan: [, to] }) => dequeue < 0 && to < Infinity)
+    .sort((a, b) => a.enqueueSpan[1] - b.enqueueSpan[1])
+  const dequeuers = new Map(waiting.map((element, i) => [element, pending[i] ?? -1]))
+  return [...elements.values()]
+    .filter((element) => element.dequeue >= 0 || dequeuers.has(element))
+    .map((element) => {
+      const dequeue = dequeuers.get(element) ?? element.dequeue
+      const out: Interval =
+        element.dequeue < 0 && dequeue >= 0 ? [spans[dequeue]?.[0] ?? 0, Infinity] : element.dequeueSpan
+      const [from, to] = element.enqueueSpan
+      return {
+        ...element,
+        dequeue,
+        enqueueSpan: [from, Math.min(to, out[1])],
+        dequeueSpan: [Math.max(from, out[0]), out[1]],
+      }
+    })
+}
+
+/** Linearizes a queue's calls element by element, in each period between two dequeues that found it empty. */
+function linearize(
+  elements: readonly Element[],
+  empties: readonly (readonly [index: number, span: Interval])[],
+  isOrdered: boolean,
+): readonly number[] | Violation {
+  const nonEmpty = getNonEmptySpans(elements)
+  const points: LinearizationPoint[] = []
+  let cursor = 0
+  for (const [index, [from, to]] of empties) {
+    while ((nonEmpty[cursor + 1]?.[0] ?? Infinity) <= from) cursor++
+    const [begin, end] = nonEmpty[cursor] ?? NEVER
+    const at = (begin <= from && end > from ? end : from) + 1
+    if (at > to) return { conflict: [index, ...findCoveringCalls(elements, [from, to])], isTentative: true }
+    points.push({ at, kind: 0, sequence: 0, index })
+  }
+  const positions = [...new Set(points.map(({ at }) => at))].sort((a, b) => a - b)
+  const epochs = groupBy(elements, ({ enqueueSpan: [from], dequeueSpan: [since] }) =>
+    since === Infinity ? positions.length : partitionPoint(positions, (moment) => moment < Math.max(from, since)),
+  )
+  let sequence = 0
+  for (const [epoch, members] of epochs) {
+    const [begin, end] = [positions[epoch - 1] ?? -Infinity, positions[epoch] ?? Infinity]
+    const within = ([from, to]: Interval): Interval => [Math.max(from, begin), Math.min(to, end)]
+    const clipped = members.map((element) => ({
+      ...element,
+      enqueueSpan: within(element.enqueueSpan),
+      dequeueSpan: element.dequeue < 0 ? NEVER : within(element.dequeueSpan),
+    }))
+    const ordered = isOrdered ? sortFifo(clipped) : clipped
+    if ('conflict' in ordered) return ordered
+    let [enqueueAt, dequeueAt] = [begin, begin]
+    for (const element of ordered) {
+      sequence++
+      enqueueAt = Math.max(isOrdered ? enqueueAt : begin, element.enqueueSpan[0])
+      // In an unordered queue, an unobserved element need only be gone by the end of the epoch.
+      dequeueAt =
+        element.isUnobserved && !isOrdered
+          ? end - 0.5
+          : Math.max(isOrdered ? dequeueAt : begin, element.dequeueSpan[0], enqueueAt)
+      if (element.enqueue >= 0) points.push({ at: enqueueAt, kind: 1, sequence, index: element.enqueue })
+      if (element.dequeue >= 0 && dequeueAt < Infinity)
+        points.push({ at: dequeueAt, kind: 2, sequence, index: element.dequeue })
+    }
+  }
+  return points.sort((a, b) => a.at - b.at || a.kind - b.kind || a.sequence - b.sequence).map(({ index }) => index)
+}
+
+/** The moment at which a call takes effect. `kind` breaks ties: empty dequeue, then enqueue, then dequeue. */
+interface LinearizationPoint {
+  readonly at: number
+  readonly kind: 0 | 1 | 2
+  readonly sequence: number
+  readonly index: number
+}
+
+function getNonEmptySpans(elements: readonly Element[]): readonly Interval[] {
+  const merged: [number, number][] = []
+  const certain = elements.filter(({ enqueueSpan: [, from], dequeueSpan: [to] }) => from < to)
+  for (const {
+    enqueueSpan: [, from],
+    dequeueSpan: [to],
+  } of certain.sort((a, b) => a.enqueueSpan[1] - b.enqueueSpan[1])) {
+    const last = merged.at(-1)
+    if (last && from < last[1]) last[1] = Math.max(last[1], to)
+    else merged.push([from, to])
+  }
+  return merged
+}
+
+/** Returns the calls of elements that together keep the queue non-empty during the whole interval. */
+function findCoveringCalls(elements: readonly Element[], [from, to]: Interval): readonly number[] {
+  const calls: number[] = []
+  for (let at = from + 1; at < to;) {
+    const present = elements.filter(
+      ({ enqueueSpan: [, enqueuedBy], dequeueSpan: [dequeuedFrom] }) => enqueuedBy < at && dequeuedFrom > at,
+    )
+    const longest = present.reduce((a, b) => (b.dequeueSpan[0] > a.dequeueSpan[0] ? b : a))
+    calls.push(...[longest.enqueue, longest.dequeue].filter((call) => call >= 0))
+    at = longest.dequeueSpan[0] + 1
+  }
+  return calls
+}
+
+/** Sorts elements into a FIFO order that fits both their enqueue and dequeue intervals, or returns a violation. */
+function sortFifo(elements: readonly Element[]): readonly Element[] | Violation {
+  const byEnqueue = elements.toSorted((a, b) => a.enqueueSpan[1] - b.enqueueSpan[1])
+  const byDequeue = elements.toSorted((a, b) => a.dequeueSpan[1] - b.dequeueSpan[1])
+  const done = new Set<Element>()
+  const ordered: Element[] = []
+  let [nextIn, nextOut] = [0, 0]
+  while (ordered.length < elements.length) {
+    while (done.has(byEnqueue[nextIn] as Element)) nextIn++
+    while (done.has(byDequeue[nextOut] as Element)) nextOut++
+    const [firstIn, firstOut] = [byEnqueue[nextIn] as Element, byDequeue[nextOut] as Element]
+    const next =
+      firstIn.dequeueSpan[0] <= firstOut.dequeueSpan[1]
+        ? firstIn
+        : firstOut.enqueueSpan[0] <= firstIn.enqueueSpan[1]
+          ? firstOut
+          : undefined
+    if (!next) return { conflict: findOvertaken(firstOut, byEnqueue), isTentative: firstIn.isUnobserved }
+    done.add(next)
+    ordered.push(next)
+  }
+  return ordered
+}
+
+/** Returns the calls of `late` and of one more overtaken element than the pending dequeues can explain. */
+function findOvertaken(late: Element, byEnqueue: readonly Element[]): readonly number[] {
+  const unobserved = byEnqueue.filter(({ isUnobserved, dequeue }) => isUnobserved && dequeue >= 0).length
+  const overtaken = byEnqueue.filter(
+    (element) =>
+      element.enqueueSpan[1] < late.enqueueSpan[0] &&
+      (element.isUnobserved || element.dequeueSpan[0] > late.dequeueSpan[1]),
+  )
+  return [late, ...overtaken.slice(0, unobserved + 1)]
+    .flatMap(({ enqueue, dequeue, isUnobserved }) => [enqueue, isUnobserved ? -1 : dequeue])
+    .filter((call) => call >= 0)
+}

@@ -1,0 +1,71 @@
+import { partitionPoint } from '../../../../lib/lists.ts'
+import type { SearchInput } from './search-input.ts'
+
+/**
+ * Prunes the linearization search: detects a call that is illegal in the current state and that no remaining call can
+ * enable before it ends.
+ */
+export class DeadEndDetector {
+  readonly #input: SearchInput
+  readonly #callsByOp = new Map<number, number[]>()
+  readonly #groupByOp: ReadonlyMap<number, number>
+  readonly #freeOps: ReadonlySet<number>
+  readonly #enablers = new Map<number, readonly number[]>()
+
+  constructor(input: SearchInput) {
+    this.#input = input
+    this.#freeOps = new Set(input.freeOps)
+    indexByOp(this.#callsByOp, input.completed.ops)
+    this.#groupByOp = new Map(input.pending.map(({ op }, group) => [op, group]))
+  }
+
+  /**
+   * Returns true if `call` can no longer be linearized. The first `count` entries of `candidates` are the completed
+   * calls before `frontier` that are not linearized yet.
+   */
+  isDeadEnd(
+    call: number,
+    state: number,
+    candidates: Int32Array,
+    count: number,
+    frontier: number,
+    pendingCounts: Int32Array,
+  ): boolean {
+    const { model, completed } = this.#input
+    const op = completed.ops[call] as number
+    if (model.mayEnable(state, op)) return false
+    const end = completed.ends[call] as number
+    for (const enabler of this.#enablersOf(op)) {
+      if (this.#freeOps.has(enabler)) return false
+      for (let i = 0; i < count; i++) {
+        const other = candidates[i] as number
+        if (completed.ops[other] === enabler && other !== call && (completed.starts[other] as number) < end)
+          return false
+      }
+      const indexes = this.#callsByOp.get(enabler) ?? []
+      const later = indexes[partitionPoint(indexes, (index) => index < frontier)]
+      if (later !== undefined && (completed.starts[later] as number) < end) return false
+      const group = this.#groupByOp.get(enabler)
+      const pendingStart =
+        group === undefined ? undefined : this.#input.pending[group]?.starts[pendingCounts[group] as number]
+      if (pendingStart !== undefined && pendingStart < end) return false
+    }
+    return true
+  }
+
+  #enablersOf(op: number): readonly number[] {
+    const known = this.#enablers.get(op)
+    if (known !== undefined) return known
+    const enablers = this.#input.model.enablersOf(op)
+    this.#enablers.set(op, enablers)
+    return enablers
+  }
+}
+
+function indexByOp(indexes: Map<number, number[]>, ops: Int32Array): void {
+  for (const [index, op] of ops.entries()) {
+    const list = indexes.get(op)
+    if (list) list.push(index)
+    else indexes.set(op, [index])
+  }
+}

@@ -1,0 +1,59 @@
+import type { OpSemantics, Value } from '../../../engine/protocol.ts'
+import type { Call, History, InitialValue, ModelName } from '../../history.ts'
+
+export interface LabeledHistory {
+  readonly id: string
+  readonly expected: 'ok' | 'illegal' | 'unknown'
+  readonly history: History
+}
+
+interface Line {
+  readonly id: string
+  readonly model: ModelName
+  readonly initial: Value | Readonly<Record<string, Value>>
+  readonly expected: LabeledHistory['expected']
+  readonly ops: readonly Operation[]
+}
+
+interface Operation {
+  readonly p: number
+  readonly f: OpSemantics
+  readonly k: string
+  readonly call: number
+  readonly ret?: number
+  readonly status: string
+  readonly v?: Value
+  readonly out?: Value
+}
+
+/** Parses a `.jsonl` file with one history per line. See docs/test-data.md. */
+export const parseJsonlHistories = (text: string): readonly LabeledHistory[] =>
+  text
+    .trim()
+    .split('\n')
+    .map((line) => {
+      const { id, model, initial, expected, ops } = JSON.parse(line) as Line
+      const calls = ops.map(toCall).sort((a, b) => a.start - b.start)
+      return { id, expected, history: { model, initial: toInitialValue(initial), calls, faults: [] } }
+    })
+
+const toInitialValue = (initial: Line['initial']): InitialValue =>
+  initial !== null && typeof initial === 'object' && !Array.isArray(initial)
+    ? { value: Object.entries(initial) }
+    : { value: initial as Value }
+
+function toCall({ p, f, k, call, ret, status, v = null, out = null }: Operation): Call {
+  const isOk = status === 'ok' && ret !== undefined
+  return {
+    id: `${call}`,
+    process: `${p}`,
+    does: f,
+    key: k,
+    input: v,
+    output: out,
+    outcome: isOk ? 'ok' : 'unknown',
+    start: call,
+    end: isOk ? ret : Infinity,
+    when: { unit: 'event', start: call, ...(isOk && { end: ret }) },
+  }
+}

@@ -1,0 +1,47 @@
+/** A tree of the values that reads returned. Each version is a written value, or its parent plus one append. */
+export class VersionTree {
+  /** The parent of each version (-1 for a root). `writer`, `cluster` and `depth` are also indexed by version. */
+  readonly parent: number[] = [-1]
+  readonly writer: number[] = [NO_WRITER]
+  readonly cluster: number[] = [0]
+  readonly depth: number[] = [0]
+  readonly #children = new Map<number, number>()
+
+  afterWrite(call: number): number {
+    return this.#intern(-1, call, call + 1, 0)
+  }
+
+  afterAppend(version: number, call: number): number {
+    if (version === IMPOSSIBLE_VERSION) return version
+    return this.#intern(version, call, this.cluster[version] as number, (this.depth[version] as number) + 1)
+  }
+
+  #intern(parent: number, call: number, cluster: number, depth: number): number {
+    const key = (parent + 1) * 33_554_432 + call
+    const known = this.#children.get(key)
+    if (known !== undefined) return known
+    const version = this.writer.length
+    this.#children.set(key, version)
+    this.parent.push(parent)
+    this.writer.push(call)
+    this.cluster.push(cluster)
+    this.depth.push(depth)
+    return version
+  }
+}
+
+export const NO_WRITER = -1
+
+export const INITIAL_VERSION = 0
+/** Sentinel version for a read that no sequence of writes can explain. */
+export const IMPOSSIBLE_VERSION = -1
+/** Sentinel version for a read that matches any value. */
+export const ANY_VERSION = -2
+/** `LAST_APPEND_BASE - call` is the version of a read that returned only the element appended by `call`. */
+export const LAST_APPEND_BASE = -3
+
+/** The version that each read returned. Requires that all written and appended values are unique. */
+export interface DecodedReads {
+  readonly versions: VersionTree
+  readonly readVersions: Int32Array
+}

@@ -1,0 +1,109 @@
+import type { ReplicaEntry, NodeId, NodeState, Protocol } from '../../engine/protocol.ts'
+
+/** The copies of writes that a node serves, in the chunks in which its protocol stores them. */
+export type CopyChunks = readonly (readonly ReplicaEntry[])[]
+
+/** The effect of one step on a node's copies. A node that is down serves no copies. */
+export interface ReplicaDiff {
+  readonly before: CopyChunks
+  readonly after: CopyChunks
+  /** `removed` and `added` are the ranges in which `before` and `after` differ. */
+  readonly removed: readonly ReplicaEntry[]
+  readonly added: readonly ReplicaEntry[]
+}
+
+export type ReplicaDiffer = (before: NodeState, after: NodeState) => ReplicaDiff | undefined
+
+export const isLiveCopy = (node: NodeState, copy: ReplicaEntry): boolean =>
+  node.up !== 'down' && copy.state !== 'undone'
+
+/**
+ * Creates a function that diffs a node's copies across a step, or returns undefined if they cannot have changed.
+ *
+ * Most steps change no copy and logs are long, so the result is cached per node, and `protocol.replica` is called again
+ * only after a context field that it reads has changed.
+ */
+export function createReplicaDiffer(protocol: Protocol): ReplicaDiffer {
+  const fields = new Set<PropertyKey>()
+  const cache = new Map<NodeId, { readonly node: NodeState; readonly copies: CopyChunks }>()
+  const chunksOf = (node: NodeState): CopyChunks => protocol.replicaChunks?.(node) ?? [protocol.replica(node)]
+  let last: { readonly from: NodeState; readonly to: NodeState; readonly diff: ReplicaDiff } | undefined
+
+  function isUntouched(from: NodeState, to: NodeState): boolean {
+    if (from.up !== to.up || from.leaf !== to.leaf) return false
+    for (const field of fields) if (fieldOf(from.context, field) !== fieldOf(to.context, field)) return false
+    return fields.size > 0
+  }
+
+  function servedCopies(node: NodeState): CopyChunks {
+    const cached = cache.get(node.id)
+    if (cached && (cached.node === node || isUntouched(cached.node, node))) return cached.copies
+    const copies = node.up === 'down' ? NONE : chunksOf(trackFieldReads(node, fields))
+    cache.set(node.id, { node, copies })
+    return copies
+  }
+
+  return (from, to) => {
+    if (isUntouched(from, to)) return undefined
+    if (last?.from === from && last.to === to) return last.diff
+    const before = servedCopies(from)
+    const after = servedCopies(to)
+    const diff = { before, after, ...diffChunks(before, after) }
+    last = { from, to, diff }
+    return diff
+  }
+}
+
+const NONE: CopyChunks = []
+
+const fieldOf = (context: unknown, field: PropertyKey): unknown =>
+  typeof context === 'object' && context !== null ? Reflect.get(context, field) : undefined
+
+/** Returns a copy of `node` whose context adds the name of every field that is read to `fields`. */
+function trackFieldReads(node: NodeState, fields: Set<PropertyKey>): NodeState {
+  const { context } = node
+  if (typeof context !== 'object' || context === null) return node
+  const get = (target: object, field: PropertyKey): unknown => {
+    fields.add(field)
+    return Reflect.get(target, field)
+  }
+  return { ...node, context: new Proxy(context, { get }) }
+}
+
+/** Skips the identical leading chunks before diffing, because logs change at their end. */
+function diffChunks(before: CopyChunks, after: CopyChunks): Pick<ReplicaDiff, 'removed' | 'added'> {
+  let same = 0
+  while (same < before.length && before[same] === after[same]) same++
+  return diffCopies(flatten(before.slice(same)), flatten(after.slice(same)))
+}
+
+/** Equivalent to `chunks.flat()`, but several times faster. */
+const flatten = (chunks: CopyChunks): readonly ReplicaEntry[] =>
+  chunks.length === 1 ? (chunks[0] ?? []) : ([] as readonly ReplicaEntry[]).concat(...chunks)
+
+/** Returns the ranges left after trimming the common prefix and suffix. A register write changes one position. */
+function diffCopies(
+  before: readonly ReplicaEntry[],
+  after: readonly ReplicaEntry[],
+): Pick<ReplicaDiff, 'removed' | 'added'> {
+  const shorter = Math.min(before.length, after.length)
+  let head = 0
+  while (head < shorter && isSame(before[head], after[head])) head++
+  let tail = 0
+  while (tail < shorter - head && isSame(before.at(-1 - tail), after.at(-1 - tail))) tail++
+  return { removed: before.slice(head, before.length - tail), added: after.slice(head, after.length - tail) }
+}
+
+const isSame = (a: ReplicaEntry | undefined, b: ReplicaEntry | undefined): boolean =>
+  a === b || (a?.op === b?.op && a?.key === b?.key && a?.state === b?.state)
+
+/** Returns the ids of the operations that have a live copy in `copies` but none in `others`. */
+export function liveOpsOnlyIn(copies: readonly ReplicaEntry[], others: readonly ReplicaEntry[]): readonly string[] {
+  const known = new Set(others.map(liveOpId))
+  return copies.flatMap((copy) => {
+    const op = liveOpId(copy)
+    return op === undefined || known.has(op) ? [] : [op]
+  })
+}
+
+export const liveOpId = ({ op, state }: ReplicaEntry): string | undefined => (state === 'undone' ? undefined : op)

@@ -1,0 +1,158 @@
+import type { Value } from '../engine/protocol.ts'
+import { groupBy } from '../../lib/lists.ts'
+import type { OperationRecord } from '../engine/world.ts'
+import { abbreviateValue } from './operation-strings.ts'
+import type { Checker, CheckInput, Finding } from './checker.ts'
+import { missingDataFinding } from './missing-data.ts'
+import { intervalContains, findMajorityGroup, type StableIntervals, type StableInterval } from './stable-intervals.ts'
+import { formatAtMs, countWithNoun, describeOperationRecord } from './strings.ts'
+
+/** Checkers that use only clients' requests and responses. */
+
+export const getOkOperations = (
+  { operations }: Pick<CheckInput, 'operations'>,
+  op: string,
+): readonly OperationRecord[] => operations.filter((record) => record.op.op === op && record.outcome === 'ok')
+
+/** Creates a `whyVacuous` function that gives a reason until an operation named `op` has succeeded. */
+export const vacuousUnlessAnswered =
+  (op: string) =>
+  (input: CheckInput): string | undefined =>
+    getOkOperations(input, op).length > 0 ? undefined : `No “${op}” has been answered.`
+
+/** Returns a violation caused by the response to `culprit`, or by the lack of a response. */
+export const violationByOperation = (
+  why: string,
+  culprit: OperationRecord,
+  ...others: readonly OperationRecord[]
+): Finding => ({
+  holds: false,
+  at: culprit.returnedAt ?? culprit.calledAt,
+  why,
+  evidence: { operations: [culprit, ...others].map(({ op }) => op.id), trace: culprit.returnId ?? culprit.callId },
+})
+
+export const quoteValue = (value: Value | undefined = null): string =>
+  typeof value === 'string' ? `“${value}”` : abbreviateValue(value)
+
+export const toValueKey = (value: Value | undefined): string => JSON.stringify(value ?? null)
+
+/** Checks Maelstrom's `echo` workload: every response repeats its request. */
+export const echoChecker: Checker = {
+  id: 'answers-say-what-was-asked',
+  title: 'Everybody hears their own words',
+  whyVacuous: vacuousUnlessAnswered('echo'),
+  check(input) {
+    const all = getOkOperations(input, 'echo')
+    const wrong = all.find(({ op, value }) => toValueKey(value) !== toValueKey(op.value))
+    if (!wrong) return { holds: true, why: `Of ${countWithNoun(all.length, 'answer')} none said anything else.` }
+    return violationByOperation(
+      `${wrong.client} said ${quoteValue(wrong.op.value)} and heard ${quoteValue(wrong.value)}.`,
+      wrong,
+    )
+  },
+}
+
+/** Checks Maelstrom's `unique-ids` workload. `op` is the operation that generates an id. */
+export const uniqueIdsChecker = (op: string): Checker => ({
+  id: 'answers-differ',
+  title: 'No answer is given twice',
+  whyVacuous: vacuousUnlessAnswered(op),
+  check(input) {
+    const all = getOkOperations(input, op)
+    const [first, second] =
+      [...groupBy(all, ({ value }) => toValueKey(value)).values()].find(({ length }) => length > 1) ?? []
+    if (!first || !second) {
+      const empty = all.find(({ value = null }) => value === null)
+      return empty
+        ? missingDataFinding(
+            `${describeOperationRecord(empty)} was answered without a value. This check needs an id in every answer, as in reply(request, id).`,
+          )
+        : { holds: true, why: `Of ${countWithNoun(all.length, 'answer')} no two are the same.` }
+    }
+    const id = quoteValue(first.value)
+    const why =
+      first.client === second.client
+        ? `${first.client} got ${id} twice.`
+        : `${first.client} and ${second.client} both got ${id}.`
+    return violationByOperation(why, second, first)
+  },
+})
+
+/** The conditions under which a service must respond. */
+export interface AvailabilitySpec {
+  /** The operations that must succeed. Others may be rejected for valid reasons. */
+  readonly ops: readonly string[]
+  /** The servers that must be reachable: `all`, a majority (`most`), or one that includes the `first`. */
+  readonly needs: 'all' | 'most' | 'first'
+  /** The number of consecutive failed requests that counts as a violation. A single failure may be random loss. */
+  readonly inARow: number
+}
+
+/** Checks availability. Only successful, timely responses count. */
+export const availabilityChecker = (stable: StableIntervals, spec: AvailabilitySpec): Checker => ({
+  id: 'enough-answered',
+  title: 'People get answers',
+  whyVacuous: ({ operations }) =>
+    stable.intervals.some((interval) => operations.some((record) => requiresResponse(record, interval, stable, spec)))
+      ? undefined
+      : `No request has come after the servers had been left alone for ${formatAtMs(stable.gracePeriod)}.`,
+  check({ operations }) {
+    const { needs, inARow } = spec
+    for (const interval of stable.intervals) {
+      const required = operations.filter((record) => requiresResponse(record, interval, stable, spec))
+      const queues = [groupBy(required, ({ op }) => op.op), groupBy(required, ({ op }) => `${op.op} ${op.to}`)]
+      const missed = queues.flatMap((byKey) => [...byKey.values()]).map((queue) => findUnansweredStreak(queue, inARow))
+      const [last, ...before] = missed.find(({ length }) => length > 0)?.toReversed() ?? []
+      if (!last) continue
+      const condition =
+        needs === 'all'
+          ? 'every server had been running and within reach'
+          : 'most servers had been running and reaching each other'
+      const more = before.length > 0 ? `, like ${countWithNoun(before.length, 'request')} before it` : ''
+      const how = last.outcome === 'failed' ? 'was refused' : 'got no answer in time'
+      const since = interval.from === 0 ? 'from the start' : `since ${formatAtMs(interval.from)}`
+      return violationByOperation(
+        `${describeOperationRecord(last)} ${how}${more}, though ${condition} ${since}.`,
+        last,
+        ...before,
+      )
+    }
+    const requests = operations.filter(({ op }) => spec.ops.includes(op.op))
+    const count = requests.filter(isAnswered).length
+    return {
+      holds: true,
+      why: `${count} of ${countWithNoun(requests.length, 'request')} got an answer; faults or bad luck explain any others.`,
+    }
+  },
+})
+
+/** Late responses do not count, because no other checker verifies them. */
+const isAnswered = ({ outcome }: OperationRecord): boolean => outcome === 'ok'
+
+function requiresResponse(
+  { op, calledAt, returnedAt }: OperationRecord,
+  interval: StableInterval,
+  stable: StableIntervals,
+  { ops, needs }: AvailabilitySpec,
+): boolean {
+  if (!ops.includes(op.op)) return false
+  if (returnedAt === undefined || !intervalContains(interval, calledAt - stable.gracePeriod, returnedAt)) return false
+  const group = findMajorityGroup(interval, stable) ?? []
+  const needed =
+    needs === 'all' || op.to === undefined
+      ? stable.servers
+      : [op.to, ...(needs === 'first' ? stable.servers.slice(0, 1) : [])]
+  return needed.every((id) => group.includes(id))
+}
+
+/** Returns the first `inARow` consecutive unanswered requests, or `[]`. Overlapping requests count as one. */
+function findUnansweredStreak(queue: readonly OperationRecord[], inARow: number): readonly OperationRecord[] {
+  let streak: readonly OperationRecord[] = []
+  for (const record of queue) {
+    if (isAnswered(record)) streak = []
+    else if (record.calledAt >= (streak.at(-1)?.returnedAt ?? 0)) streak = [...streak, record]
+    if (streak.length === inARow) return streak
+  }
+  return []
+}

@@ -1,0 +1,86 @@
+import { partitionPoint } from '../../../lib/lists.ts'
+import { sessionOf } from '../operation-strings.ts'
+import { addReadsFromEdges, excludeInterveningWrites } from './latest-write.ts'
+import { PrecedenceGraph } from './precedence.ts'
+import { buildReadsFrom } from './reads-from.ts'
+import type { ReadsFrom } from './reads-from.ts'
+import type { SequentialStep, SequentialProblem, SequentialObject } from './problem.ts'
+import type { Value } from '../../engine/protocol.ts'
+import { getWrittenValue } from '../session-guarantees/object-history.ts'
+import { getReadElements, isCollectionRead } from '../session-guarantees/collection-reads.ts'
+
+/**
+ * Infers ordering constraints from the reads. For whole-list and set reads, an acyclic result proves sequential
+ * consistency. Registers still need a search, because the problem is NP-complete (Gibbons & Korach 1997).
+ */
+export function inferPrecedence(problem: SequentialProblem): {
+  readonly precedence: PrecedenceGraph
+  readonly garbageRead?: SequentialStep
+} {
+  const precedence = new PrecedenceGraph(problem)
+  addSessionEdges(problem, precedence)
+  const relations = problem.objects.flatMap((object, i) => buildReadsFrom(object, i, problem) ?? [])
+  const garbageRead = relations.find((relation) => relation.garbageRead)?.garbageRead
+  if (garbageRead) return { precedence, garbageRead }
+  for (const relation of relations) if (relation.object.kind !== 'register') addCollectionEdges(relation, precedence)
+  const latest = relations.map((relation) => addReadsFromEdges(relation, precedence))
+  for (let changed = true; changed && !precedence.hasCycle;) {
+    changed = precedence.propagate()
+    for (const entry of latest) if (excludeInterveningWrites(entry, precedence)) changed = true
+  }
+  return { precedence }
+}
+
+/** Orders a client's calls across processes: after an indeterminate call, it continues as a new process. */
+function addSessionEdges({ steps }: SequentialProblem, precedence: PrecedenceGraph): void {
+  const last = new Map<string, SequentialStep>()
+  for (const to of steps) {
+    const session = sessionOf(to.call)
+    const from = last.get(session)
+    if (from && from.process !== to.process) precedence.add({ from, to })
+    if (to.isCompleted) last.set(session, to)
+  }
+}
+
+/** Orders a collection read after the writes that it contains (in list order) and before those that it lacks. */
+function addCollectionEdges({ object, reads, writes, writerOf }: ReadsFrom, precedence: PrecedenceGraph): void {
+  const { collectionReads, kind } = object
+  const isList = kind === 'list'
+  const firstMissing = writes.map((processWrites) => createMissingFinder(processWrites, object))
+  /** The length of the longest list's prefix whose order has already been added. */
+  let known = 0
+  for (const read of reads.filter(({ call }) => isCollectionRead(call))) {
+    const elements = getReadElements(read.call)
+    const prefixLength = collectionReads.prefixLength(read.call)
+    let last: SequentialStep | undefined
+    for (let i = isList ? Math.max(Math.min(known, prefixLength) - 1, 0) : 0; i < elements.length; i++) {
+      const write = writerOf(elements[i] as Value)
+      if (write === undefined) continue
+      if (isList && last) precedence.add({ from: last, to: write, witness: read })
+      if (!isList) precedence.add({ from: write, to: read })
+      last = write
+    }
+    if (isList) known = Math.max(known, prefixLength)
+    for (const missing of firstMissing) {
+      const to = missing(read)
+      if (to) precedence.add({ from: read, to })
+    }
+  }
+}
+
+/** Returns a function that finds the first of one process's writes that a read lacks. */
+function createMissingFinder(
+  writes: readonly SequentialStep[],
+  { collectionReads }: SequentialObject,
+): (read: SequentialStep) => SequentialStep | undefined {
+  /** For each write, the highest index that it or any earlier write has in the longest read. */
+  const maxIndexes: number[] = []
+  for (const { call } of writes)
+    maxIndexes.push(Math.max(maxIndexes.at(-1) ?? -1, collectionReads.indexInLongest(getWrittenValue(call))))
+  return ({ call }) => {
+    const prefixLength = collectionReads.prefixLength(call)
+    if (getReadElements(call).length > prefixLength)
+      return writes.find((write) => collectionReads.indexOf(getWrittenValue(write.call), call) < 0)
+    return writes[partitionPoint(maxIndexes, (index) => index < prefixLength)]
+  }
+}

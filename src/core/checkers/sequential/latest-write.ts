@@ -1,0 +1,77 @@
+import { getReadElements, isCollectionRead } from '../session-guarantees/collection-reads.ts'
+import type { PrecedenceGraph } from './precedence.ts'
+import type { ReadsFrom } from './reads-from.ts'
+import type { SequentialStep } from './problem.ts'
+
+export interface LatestWrites {
+  readonly writes: ReadsFrom['writes']
+  readonly reads: readonly (readonly [read: SequentialStep, write: SequentialStep])[]
+  /** For each write, the last read in each process that observed it. */
+  readonly readersOf: ReadonlyMap<SequentialStep, ReadonlyMap<number, SequentialStep>>
+}
+
+/** Orders each read after the write that it observed, or before all writes if it returned the initial value. */
+export function addReadsFromEdges(readsFrom: ReadsFrom, precedence: PrecedenceGraph): LatestWrites {
+  const { writes, object, reads: all, writerOf } = readsFrom
+  const reads: (readonly [SequentialStep, SequentialStep])[] = []
+  const readersOf = new Map<SequentialStep, Map<number, SequentialStep>>()
+  for (const read of object.kind === 'set' ? [] : all) {
+    const isList = object.kind === 'list' && isCollectionRead(read.call)
+    const value = isList ? getReadElements(read.call).at(-1) : read.call.output
+    if (value === undefined || readsFrom.isInitialOnly(value))
+      for (const [to] of writes) if (to) precedence.add({ from: read, to })
+    const write = value === undefined ? undefined : writerOf(value)
+    if (write === undefined) continue
+    precedence.add({ from: write, to: read })
+    reads.push([read, write])
+    const readers = readersOf.get(write) ?? new Map<number, SequentialStep>()
+    readersOf.set(write, readers.set(read.process, laterOf(readers.get(read.process), read)))
+  }
+  return { writes, reads, readersOf }
+}
+
+const laterOf = (a: SequentialStep | undefined, b: SequentialStep): SequentialStep => (a && a.index > b.index ? a : b)
+
+/**
+ * Adds edges so that no write falls between a read and the write W that it observed: a write before the read must
+ * precede W, and a write after W must follow the read. Returns true if an edge was added.
+ */
+export function excludeInterveningWrites(
+  { writes, reads, readersOf }: LatestWrites,
+  precedence: PrecedenceGraph,
+): boolean {
+  let changed = false
+  const lastBefore = (step: SequentialStep, process: number): SequentialStep | undefined =>
+    lastUpTo(writes[process] ?? [], precedence.clocks[step.id]?.[process] ?? 0)
+  for (const [read, write] of reads) {
+    for (let process = 0; process < writes.length; process++) {
+      const other = lastBefore(read, process)
+      if (other === undefined || other === write) continue
+      const edge = { from: other, to: write, witness: read, premise: [other, read] } as const
+      if (precedence.add(edge)) changed = true
+    }
+  }
+  for (const processWrites of writes) {
+    for (const write of processWrites) {
+      for (let process = 0; process < writes.length; process++) {
+        const other = lastBefore(write, process)
+        if (other === undefined || other === write) continue
+        for (const read of readersOf.get(other)?.values() ?? [])
+          if (precedence.add({ from: read, to: write, premise: [other, write] })) changed = true
+      }
+    }
+  }
+  return changed
+}
+
+/** Returns the last of one process's `steps` whose program order index is less than `count`. */
+function lastUpTo(steps: readonly SequentialStep[], count: number): SequentialStep | undefined {
+  let low = 0
+  let high = steps.length
+  while (low < high) {
+    const middle = (low + high) >>> 1
+    if ((steps[middle] as SequentialStep).index < count) low = middle + 1
+    else high = middle
+  }
+  return steps[low - 1]
+}

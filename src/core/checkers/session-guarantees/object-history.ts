@@ -1,0 +1,72 @@
+import type { Value } from '../../engine/protocol.ts'
+import { memoizeWeak } from '../../../lib/memoize.ts'
+import { groupCallsByKey } from '../history.ts'
+import type { Call, History, InitialValue, ModelName } from '../history.ts'
+import { getCasArgs, canNullMatchAny, isRead, callReturnedFalse } from '../linearizability/problem.ts'
+
+/** The calls on one key, split into updates and reads. */
+export interface ObjectHistory {
+  readonly key: string
+  /** The data type of the key, or null if its operations mix types. */
+  readonly kind: 'register' | 'list' | 'set' | 'text' | null
+  readonly initial: InitialValue
+  /** The updates that may have taken effect, in invocation order. */
+  readonly updates: readonly Call[]
+  /** The reads that returned information, in completion order. */
+  readonly reads: readonly Call[]
+}
+
+/** Returns the history of each key that was read. Memoized, because several checkers use it. */
+export const getObservedObjects = memoizeWeak((history: History): readonly ObjectHistory[] => {
+  return [...groupCallsByKey(history.calls)]
+    .filter(([, calls]) => calls.some((call) => isRead(call) && call.outcome === 'ok'))
+    .map(([key, calls]) => buildObjectHistory(key, calls, history))
+    .filter(({ reads }) => reads.length > 0)
+})
+
+export function buildObjectHistory(key: string, calls: readonly Call[], history: History): ObjectHistory {
+  const kind = inferKind(calls, history.model)
+  const initial = initialOf(kind, history.initial)
+  const updates = calls.filter((call) => !isRead(call) && !hadNoEffect(call))
+  const isCollection = kind === 'list' || kind === 'set'
+  const isNullWildcard = isCollection
+    ? initial === 'any'
+    : canNullMatchAny(
+        initial,
+        updates.some((call) => getWrittenValue(call) === null),
+      )
+  const isInformative = ({ outcome, output }: Call): boolean => outcome === 'ok' && (output !== null || !isNullWildcard)
+  const reads = calls.filter((call) => isRead(call) && isInformative(call))
+  return { key, kind, initial, updates: updates.sort(byStart), reads: reads.sort(byEnd) }
+}
+
+/** Maps an initial `[]` to null for a register, because all keys of a history share one initial value. */
+const initialOf = (kind: ObjectHistory['kind'], initial: InitialValue): InitialValue =>
+  kind === 'register' && initial !== 'any' && Array.isArray(initial.value) && initial.value.length === 0
+    ? { value: null }
+    : initial
+
+const byStart = (a: Call, b: Call): number => a.start - b.start
+const byEnd = (a: Call, b: Call): number => a.end - b.end
+
+/** Infers a key's data type from its updates, or from the history's model if it is only read. */
+function inferKind(calls: readonly Call[], model: ModelName): ObjectHistory['kind'] {
+  const used = new Set(calls.map((call) => call.does))
+  const only = (...kinds: readonly Call['does'][]): boolean =>
+    [...used].every((kind) => kind === 'read' || kinds.includes(kind))
+  if (only()) return kindOfModel[model] ?? 'register'
+  if (only('write', 'cas')) return 'register'
+  if (only('append')) return model === 'kv' ? 'text' : 'list'
+  return only('add') ? 'set' : null
+}
+
+const kindOfModel: Readonly<Partial<Record<ModelName, ObjectHistory['kind']>>> = {
+  kv: 'text',
+  list: 'list',
+  set: 'set',
+}
+
+export const getWrittenValue = (call: Call): Value => (call.does === 'cas' ? getCasArgs(call)[1] : call.input)
+
+/** Returns true if the call failed, or was a compare-and-set that did not match. */
+export const hadNoEffect = (call: Call): boolean => call.outcome === 'failed' || callReturnedFalse(call)

@@ -1,0 +1,105 @@
+import { groupBy } from '../../../lib/lists.ts'
+import { sessionOf } from '../operation-strings.ts'
+import type { Call } from '../history.ts'
+import { getWrittenValue } from './object-history.ts'
+import type { ObjectHistory } from './object-history.ts'
+import { isCollectionRead, toComparable } from './collection-reads.ts'
+
+/** The session's earlier write or read whose version is provably newer than the one that a read returned. */
+export interface MissedCalls {
+  readonly write?: Call | undefined
+  readonly read?: Call | undefined
+}
+
+interface Version {
+  readonly processIndex: number
+  readonly seq: number
+  /** A vector clock: the number of each process's writes known to be no newer than this version. */
+  readonly clock: Int32Array
+}
+
+interface KnownVersion {
+  readonly call: Call
+  readonly version: Version
+}
+
+interface Session {
+  /** The newest version that the session has written or read. */
+  newest?: Version
+  lastWrite?: KnownVersion
+  readonly seen: KnownVersion[]
+}
+
+/**
+ * Finds the single-value reads that return an older version than their session has already written or read.
+ *
+ * The version order is inferred from sessions, never from real time: whatever a session writes or reads next is assumed
+ * to be newer than all versions it knows, unless that is a contradiction. A sequentially consistent history therefore
+ * has no such reads.
+ */
+export function findStaleReads(object: ObjectHistory): ReadonlyMap<Call, MissedCalls> {
+  const { kind, initial, updates } = object
+  const reads = object.reads.filter((read) => kind === 'register' || !isCollectionRead(read))
+  const missed = new Map<Call, MissedCalls>()
+  if (reads.length === 0) return missed
+
+  const writers = groupBy(updates, (write) => toComparable(getWrittenValue(write)))
+  const processIndexes = new Map<string, number>()
+  for (const { process } of updates) if (!processIndexes.has(process)) processIndexes.set(process, processIndexes.size)
+  const counts = new Int32Array(processIndexes.size)
+  const versions = new Map<Call, Version>()
+  const sessions = new Map<string, Session>()
+
+  const write = (call: Call, { newest }: Session): void => {
+    const processIndex = processIndexes.get(call.process) ?? 0
+    const seq = counts[processIndex] ?? 0
+    const clock = newest ? newest.clock.slice() : new Int32Array(processIndexes.size)
+    clock[processIndex] = counts[processIndex] = seq + 1
+    versions.set(call, { processIndex, seq, clock })
+  }
+  const acknowledge = (call: Call, session: Session): void => {
+    const version = versions.get(call) as Version
+    session.newest = version
+    session.lastWrite = { call, version }
+  }
+  const read = (call: Call, session: Session): void => {
+    const candidates = (writers.get(toComparable(call.output)) ?? []).map((writer) => versions.get(writer))
+    const mayBeInitial = initial === 'any' || toComparable(initial.value) === toComparable(call.output)
+    if (candidates.length === 0 && !mayBeInitial) return
+    const isBehind = (known?: KnownVersion): boolean =>
+      known !== undefined && candidates.every((version) => version && isOlder(version, known.version))
+    const ownWrite = isBehind(session.lastWrite) ? session.lastWrite?.call : undefined
+    const earlier = isBehind(session.seen.at(-1)) ? session.seen.find(isBehind)?.call : undefined
+    if (ownWrite || earlier) {
+      missed.set(call, { write: ownWrite, read: earlier })
+      return
+    }
+    const [version] = candidates
+    if (version === undefined || candidates.length > 1 || mayBeInitial) return
+    if (session.newest && !isNoNewer(session.newest, version)) {
+      for (const newer of versions.values()) if (isNoNewer(version, newer)) mergeClock(newer, session.newest)
+    }
+    session.newest = version
+    session.seen.push({ call, version })
+  }
+
+  const steps = [
+    ...updates.map((call) => ({ at: call.start, call, apply: write })),
+    ...updates.flatMap((call) => (call.outcome === 'ok' ? [{ at: call.end, call, apply: acknowledge }] : [])),
+    ...reads.map((call) => ({ at: call.end, call, apply: read })),
+  ]
+  for (const { call, apply } of steps.sort((a, b) => a.at - b.at)) {
+    const session = sessions.get(sessionOf(call)) ?? { seen: [] }
+    sessions.set(sessionOf(call), session)
+    apply(call, session)
+  }
+  return missed
+}
+
+const isNoNewer = ({ processIndex, seq }: Version, other: Version): boolean => (other.clock[processIndex] ?? 0) > seq
+
+const isOlder = (version: Version, other: Version): boolean => version !== other && isNoNewer(version, other)
+
+function mergeClock({ clock }: Version, other: Version): void {
+  for (const [i, count] of other.clock.entries()) clock[i] = Math.max(clock[i] ?? 0, count)
+}

@@ -1,0 +1,43 @@
+import type { Reducer } from '../engine/protocol.ts'
+import type { Checker } from './checker.ts'
+import type { WriterConflict, ActiveWriters } from './reducers/writers.ts'
+import { formatAtMs, joinWithAnd } from './strings.ts'
+
+export function createSingleWriterChecker(writers: Reducer<ActiveWriters>): Checker {
+  return {
+    id: 'one-writer-at-once',
+    title: 'One writer at a time',
+    check(input) {
+      const { firstConflict, again } = input.stateOf(writers)
+      if (firstConflict === undefined) {
+        return {
+          holds: true,
+          why: 'No two nodes were ever in charge of the same data at once, each on its own.',
+        }
+      }
+      const { nodes, at, trace } = firstConflict
+      const { until } = again ?? firstConflict
+      const conflicts = again ? [firstConflict, again] : [firstConflict]
+      return {
+        holds: false,
+        at,
+        ...(until !== undefined && { until }),
+        ...(again && until === undefined && { again: { at: again.at, nodes: again.nodes } }),
+        why: conflicts.map((conflict) => describeConflict(conflict, input.protocol.leaderTitle ?? undefined)).join(' '),
+        evidence: { nodes, trace },
+      }
+    },
+  }
+}
+
+/** Describes two nodes that could both accept writes, whether or not either received one. */
+function describeConflict({ nodes, at, until }: WriterConflict, leaderTitle?: string): string {
+  const names = joinWithAnd(nodes)
+  const since = formatAtMs(at)
+  if (until === undefined) {
+    return leaderTitle
+      ? `${names} have both been ${leaderTitle} since ${since}.`
+      : `${names} have both been free to write since ${since}.`
+  }
+  return `${names} were both ${leaderTitle ?? 'free to write'} from ${since} to ${formatAtMs(until)}.`
+}

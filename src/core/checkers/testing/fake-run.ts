@@ -1,0 +1,201 @@
+import type {
+  ReplicaEntry,
+  OpSemantics,
+  CopyState,
+  Reducer,
+  StepInfo,
+  Micros,
+  NodeState,
+  OperationSpec,
+  Outcome,
+  Protocol,
+  Value,
+} from '../../engine/protocol.ts'
+import { msToMicros } from '../../engine/protocol.ts'
+import type { LeafState } from '../../engine/statechart.ts'
+import type { OperationRecord } from '../../engine/world.ts'
+import { toVerdict, type CheckInput } from '../checker.ts'
+import { createCheckerSet } from '../checker-set.ts'
+import type { CheckerSet } from '../checker-set.ts'
+import { createCheckerSuite } from '../checker-suite.ts'
+import type { CheckerSuite } from '../checker-suite.ts'
+import type { Verdict } from '../verdict.ts'
+
+/** A hand-built run for testing checkers without a simulation. All times are in ms. */
+
+interface Context {
+  readonly disk: readonly ReplicaEntry[]
+}
+
+const leafOf = (path: string): LeafState => ({
+  index: ['follower', 'leader'].indexOf(path),
+  id: path,
+  value: path,
+  path,
+})
+export const followerState = leafOf('follower')
+export const leaderState = leafOf('leader')
+
+const operation = (op: string, semantics: OpSemantics): OperationSpec => ({
+  op,
+  label: op,
+  by: 'client',
+  takes: ['key', 'value'],
+  semantics,
+})
+
+export const fakeProtocol: Protocol = {
+  id: 'story',
+  version: 1,
+  title: 'A protocol told by hand',
+  roles: {},
+  knobs: {},
+  rules: [],
+  timers: [],
+  operations: [
+    operation('read', 'read'),
+    operation('write', 'write'),
+    operation('append', 'append'),
+    operation('add', 'add'),
+    operation('cas', 'cas'),
+  ],
+  tolerates: [],
+  invariants: [],
+  metrics: [],
+  noteTemplates: {},
+  view: ({ leaf }) => ({ kind: leaf.path === 'leader' ? 'leader' : 'follower', label: leaf.path, cells: [] }),
+  replica: ({ context }) => (context as Context).disk,
+  acceptsWrites: ({ leaf }) => leaf === leaderState,
+  label: () => ({ text: '', routine: true }),
+}
+
+interface FakeOperation {
+  readonly id: string
+  readonly client?: string
+  readonly op?: OpSemantics
+  /** Defaults to `k`. An explicit `undefined` means no key. */
+  readonly key?: string | undefined
+  readonly value?: Value
+  readonly from: number
+  readonly to?: number
+  readonly outcome?: Outcome
+  readonly response?: Value
+  /** The time of an OK response that arrived after the client timed out. */
+  readonly late?: number
+}
+
+export class FakeRun {
+  readonly suite: CheckerSuite
+  readonly #checkerSet: CheckerSet
+  readonly #states = new Map<string, unknown>()
+  readonly #nodes = new Map<string, NodeState>()
+  readonly #operations: OperationRecord[] = []
+  readonly protocol: Protocol
+  #trace = 0
+  partitionedAt: Micros | undefined
+  timers: CheckInput['timers'] = []
+
+  constructor(nodes: readonly string[], protocol: Protocol = fakeProtocol) {
+    this.protocol = protocol
+    this.suite = createCheckerSuite(protocol)
+    this.#checkerSet = createCheckerSet(this.suite)
+    for (const id of nodes) {
+      this.#nodes.set(id, { id, role: 'server', up: 'up', leaf: followerState, context: { disk: [] } })
+    }
+    for (const reducer of this.suite.reducers) {
+      this.#states.set(reducer.id, reducer.start([...this.#nodes.values()], { rules: {} }))
+    }
+  }
+
+  /** Applies `change` to a node, steps all reducers, and returns the event's trace id. */
+  applyEvent(atMs: number, node: string, type: string, change: Partial<NodeState> = {}, from?: string): number {
+    const traceId = this.#trace++
+    const before = this.#nodes.get(node) as NodeState
+    const after = { ...before, ...change }
+    this.#nodes.set(node, after)
+    const event: StepInfo = {
+      at: msToMicros(atMs),
+      mono: msToMicros(atMs),
+      wall: msToMicros(atMs),
+      step: traceId,
+      node,
+      type,
+      traceId,
+      ...(from !== undefined && { from }),
+    }
+    for (const reducer of this.suite.reducers) {
+      this.#states.set(reducer.id, reducer.step(this.#states.get(reducer.id), event, before, after, { rules: {} }))
+    }
+    return traceId
+  }
+
+  setCopies(atMs: number, node: string, copies: readonly ReplicaEntry[], type = 'store', from?: string): number {
+    return this.applyEvent(atMs, node, type, { context: { disk: copies } satisfies Context }, from)
+  }
+
+  addOperation(spec: FakeOperation): void {
+    const { id, client = 'c1', op = 'append', value, from, to, outcome = 'ok', response, late } = spec
+    const key = 'key' in spec ? spec.key : 'k'
+    this.#operations.push({
+      op: { id, op, ...(key !== undefined && { key }), ...(value !== undefined && { value }) },
+      client,
+      process: 0,
+      calledAt: msToMicros(from),
+      callId: this.#trace++,
+      outcome: to === undefined ? 'open' : outcome,
+      ...(to !== undefined && { returnedAt: msToMicros(to), returnId: this.#trace++ }),
+      ...(response !== undefined && { value: response }),
+      ...(late !== undefined && { late: { at: msToMicros(late), outcome: 'ok' } }),
+    })
+  }
+
+  /** Returns the input at the end of the run. In its simulated recovery, `node` restarts with `copies`. */
+  inputWithRecovery(endMs: number, node: string, copies: readonly ReplicaEntry[]): CheckInput {
+    const states = new Map(this.#states)
+    return {
+      ...this.inputAt(endMs),
+      stateOf: <State>(reducer: Reducer<State>) => states.get(reducer.id) as State,
+      afterRecovery: () => {
+        this.applyEvent(endMs + 1, node, 'restart', { up: 'up' })
+        this.setCopies(endMs + 2, node, copies)
+        return this.inputAt(2 * endMs)
+      },
+    }
+  }
+
+  inputAt(atMs: number, endMs = atMs, quietMs = 1000): CheckInput {
+    const at: Micros = msToMicros(atMs)
+    return {
+      protocol: this.protocol,
+      plan: { script: [], nodes: [] },
+      at,
+      endsAt: msToMicros(endMs),
+      quietUs: msToMicros(quietMs),
+      partitionedAt: this.partitionedAt,
+      nodes: [...this.#nodes.values()],
+      inFlight: [],
+      timers: this.timers,
+      operations: this.#operations,
+      messagesSent: 0,
+      bytesSent: 0,
+      stateOf: <State>(reducer: Reducer<State>) => this.#states.get(reducer.id) as State,
+    }
+  }
+
+  verdict(check: string, input: CheckInput): Verdict {
+    const checker = this.#checkerSet.checkers.find(({ id }) => id === check)
+    if (checker === undefined) throw new Error(`no check ${check}`)
+    return toVerdict(checker, checker.check(input))
+  }
+
+  metric(id: string, input: CheckInput): number | null | undefined {
+    return this.#checkerSet.metrics.find((metric) => metric.id === id)?.read(input)
+  }
+}
+
+export const fakeCopy = (op: string, state: CopyState = 'committed', key = 'k'): ReplicaEntry => ({
+  key,
+  value: op,
+  op,
+  state,
+})

@@ -1,0 +1,53 @@
+import type { Value } from '../../engine/protocol.ts'
+import { msToMicros } from '../../engine/protocol.ts'
+import type { Call, History, InitialValue, ModelName } from '../history.ts'
+
+export type CallSpec = Pick<Call, 'process' | 'does' | 'key' | 'input' | 'output' | 'outcome'>
+
+/** Returns builders for one client's calls: `clientCalls('ana').writes('x', 1)`. */
+export function clientCalls(process: string) {
+  const createSpec = (does: Call['does'], key: string, input: Value, output: Value = null): CallSpec => ({
+    process,
+    does,
+    key,
+    input,
+    output,
+    outcome: 'ok',
+  })
+  return {
+    writes: (key: string, value: Value) => createSpec('write', key, value),
+    appends: (key: string, value: Value) => createSpec('append', key, value),
+    adds: (key: string, value: Value) => createSpec('add', key, value),
+    cas: (key: string, pair: readonly [Value, Value], output: Value = null) => createSpec('cas', key, pair, output),
+    reads: (key: string, output: Value) => createSpec('read', key, null, output),
+  }
+}
+
+export const asIndeterminate = (spec: CallSpec): CallSpec => ({ ...spec, outcome: 'unknown' })
+export const asFailed = (spec: CallSpec): CallSpec => ({ ...spec, outcome: 'failed' })
+
+/** Builds a history in which step n lasts from 100n to 100n + 50 ms. Calls in an array overlap. */
+export function buildTestHistory(
+  steps: readonly (CallSpec | readonly CallSpec[])[],
+  { model = 'register', initial = { value: null } }: { model?: ModelName; initial?: InitialValue } = {},
+): History {
+  let id = 1
+  const calls = steps.flatMap((step, i) =>
+    (Array.isArray(step) ? (step as readonly CallSpec[]) : [step as CallSpec]).map((spec, j) =>
+      toCall(`${id++}`, spec, 100 * (i + 1) + j, 100 * (i + 1) + 50 + j),
+    ),
+  )
+  return { model, initial, calls, faults: [] }
+}
+
+/** Builds a call whose logical positions equal its times in ms. */
+function toCall(id: string, spec: CallSpec, startMs: number, endMs: number): Call {
+  const isKnown = spec.outcome !== 'unknown'
+  return {
+    ...spec,
+    id,
+    start: startMs,
+    end: isKnown ? endMs : Infinity,
+    when: { unit: 'us', start: msToMicros(startMs), ...(isKnown && { end: msToMicros(endMs) }) },
+  }
+}
