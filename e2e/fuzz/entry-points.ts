@@ -15,8 +15,13 @@ import { isTraceLink } from '../../src/features/trace-viewer/store.ts'
 import { check } from '../../src/cli/check-history.ts'
 import { sim } from '../../src/cli/simulate.ts'
 import { link } from '../../src/cli/link-command.ts'
-import { isClockedLog, linked, readClockedLogs, runsIn } from '../../src/core/history-formats/read-shiviz.ts'
-import { patternIn } from '../../src/core/history-formats/shiviz-pattern.ts'
+import {
+  isShivizLog,
+  linkLogEvents,
+  mergeShivizLogs,
+  splitShivizRuns,
+} from '../../src/core/history-formats/read-shiviz.ts'
+import { parseShivizPattern } from '../../src/core/history-formats/shiviz-pattern.ts'
 import { loadProtocol, protocolOf, protocolIds } from '../../src/content/protocol-registry.ts'
 import { readLecture } from '../../src/runtime/lecture/lecture.ts'
 import { Writer } from '../../src/runtime/share-link/range-coder.ts'
@@ -173,7 +178,7 @@ const linkDoor: EntryPoint = {
     if (isTraceLink(text)) {
       const { events } = decodeTrace(text)
       await breathe()
-      return `${linked(events).events.length} events`
+      return `${linkLogEvents(events).events.length} events`
     }
     if (!isLectureLink(text)) return look(await openShared(text), breathe)
     await breathe()
@@ -205,12 +210,12 @@ const dropped: Pick<EntryPoint, 'open'> = {
       return `${lecture.parts.length} parts`
     }
     if (texts.length === 1 && isWork) return look(await openText(text, 'file.json'), breathe)
-    const isLog = texts.every((each) => isClockedLog(each.slice(0, 20_000)))
+    const isLog = texts.every((each) => isShivizLog(each.slice(0, 20_000)))
     await breathe()
     // From here on in a worker, which can be stopped.
     // Its own pattern is tried where the page can end it.
-    if (isLog && texts.some(patternIn)) return 'has a pattern'
-    if (isLog) return `${texts.flatMap(runsIn).length} runs, ${readClockedLogs(texts).events.length} events`
+    if (isLog && texts.some(parseShivizPattern)) return 'has a pattern'
+    if (isLog) return `${texts.flatMap(splitShivizRuns).length} runs, ${mergeShivizLogs(texts).events.length} events`
     const examination = new Examination()
     const entries = examination.read(texts.map((each, i) => ({ name: `${i}.txt`, text: each })))
     for (const [place] of entries.slice(0, 20).entries()) examination.judge(place, {})

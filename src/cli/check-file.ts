@@ -1,12 +1,12 @@
 import { closeSync, openSync, readdirSync, readFileSync, readSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { inputLimits } from '../core/engine/input-limits.ts'
-import type { Known } from '../core/history-formats/assemble.ts'
+import type { HistoryOptions } from '../core/history-formats/build-history.ts'
 import { HistoryError } from '../core/history-formats/error.ts'
-import { isJsonLines, readLine } from '../core/history-formats/json-history.ts'
-import { readFiles, readHistories, type SkippedFile } from '../core/history-formats/read.ts'
-import { historiesOf, type NamedHistory } from '../core/history-formats/raw-history.ts'
-import { linesOf, placeOf, type Source } from '../core/history-formats/source.ts'
+import { isJsonLines, readJsonHistoryLine } from '../core/history-formats/read-json.ts'
+import { readHistoryFiles, readHistories, type SkippedFile } from '../core/history-formats/read-history.ts'
+import { importHistories, type ImportedHistory } from '../core/history-formats/raw-history.ts'
+import { splitSourceLines, getSourceLocation, type SourceText } from '../core/history-formats/source.ts'
 import { UsageError } from './command.ts'
 
 const megabyte = 1_048_576
@@ -18,8 +18,8 @@ const usual = { charsMax: inputLimits.logFileBytes, chunkBytes: megabyte }
  */
 export function historiesInAll(
   given: readonly string[],
-  known: Known,
-): { readonly histories: Iterable<NamedHistory>; readonly skipped: readonly SkippedFile[] } {
+  known: HistoryOptions,
+): { readonly histories: Iterable<ImportedHistory>; readonly skipped: readonly SkippedFile[] } {
   const [only = '', ...more] = given
   if (more.length === 0 && !isDirectory(only)) return { histories: historiesIn(only, known), skipped: [] }
   const names =
@@ -37,7 +37,7 @@ export function historiesInAll(
     .filter((name) => !unread.some((each) => each.name === name))
     .map((name) => ({ name, text: readFileSync(name, 'utf8') }))
   if (files.length === 0) throw new UsageError(unread[0]?.why ?? `${only} is empty. Pass a history file.`)
-  const { histories, skipped } = readFiles(files, known)
+  const { histories, skipped } = readHistoryFiles(files, known)
   return { histories, skipped: [...skipped, ...unread] }
 }
 
@@ -54,9 +54,9 @@ function sizeOf(name: string): number {
  */
 export function* historiesIn(
   name: string,
-  known: Known,
+  known: HistoryOptions,
   { charsMax, chunkBytes } = usual,
-): Generator<NamedHistory, void> {
+): Generator<ImportedHistory, void> {
   sizeOf(name)
   const file = openSync(name, 'r')
   try {
@@ -69,8 +69,8 @@ export function* historiesIn(
         const isLast = rest.length <= charsMax
         const end = isLast ? rest.length : rest.lastIndexOf('\n') + 1
         if (end === 0) throw tooLong({ name, text: rest, firstLine }, charsMax)
-        for (const line of linesOf({ name, text: rest.slice(0, end), firstLine })) {
-          if (line.text.trim() !== '') yield* historiesOf(readLine(line), known)
+        for (const line of splitSourceLines({ name, text: rest.slice(0, end), firstLine })) {
+          if (line.text.trim() !== '') yield* importHistories(readJsonHistoryLine(line), known)
           firstLine++
         }
         rest = filled(rest.slice(end))
@@ -96,10 +96,10 @@ function readerOf(file: number, charsMax: number, chunkBytes: number): (rest: st
   }
 }
 
-function tooLong(source: Source, charsMax: number): HistoryError {
+function tooLong(source: SourceText, charsMax: number): HistoryError {
   return new HistoryError(
     source.name,
-    placeOf(source, charsMax),
+    getSourceLocation(source, charsMax),
     'there is more than can be read at once',
     `at most ${Math.floor(charsMax / megabyte)} MB; longer files as JSON lines, one history a line, each of at most that`,
   )

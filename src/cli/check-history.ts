@@ -1,15 +1,15 @@
 import { modelNames } from '../core/checkers/history.ts'
 import { checkHistory } from '../core/checkers/check-history.ts'
-import type { Known } from '../core/history-formats/assemble.ts'
-import { parseInitial } from '../core/history-formats/json-values.ts'
-import type { NamedHistory } from '../core/history-formats/raw-history.ts'
+import type { HistoryOptions } from '../core/history-formats/build-history.ts'
+import { parseInitialValue } from '../core/history-formats/json-values.ts'
+import type { ImportedHistory } from '../core/history-formats/raw-history.ts'
 import { historiesInAll } from './check-file.ts'
 import { evidenceOf, reportOf, type Judged } from './check-report.ts'
 import { listingOf, rowOf, storyOf, type Row } from './check-words.ts'
 import { complain, oneNamed, print, typedIn, UsageError, type ExitStatus } from './command.ts'
 
 /** Maelstrom's names for workloads that have a general model. Each of them starts empty. */
-const workloadAliases: Readonly<Record<string, Known>> = {
+const workloadAliases: Readonly<Record<string, HistoryOptions>> = {
   'lin-kv': { model: 'cas-register', initial: { value: null } },
   'txn-list-append': { model: 'list-append', initial: { value: [] } },
   'txn-rw-register': { model: 'rw-register', initial: { value: null } },
@@ -49,7 +49,7 @@ export async function check(args: readonly string[]): Promise<ExitStatus> {
   if (positionals.length === 0) throw new UsageError(`Found no argument; expected a history file.\n\n${usage}`)
   const known = {
     ...(values.model !== undefined && knownOf(values.model)),
-    ...(values.initial !== undefined && { initial: parseInitial(values.initial) }),
+    ...(values.initial !== undefined && { initial: parseInitialValue(values.initial) }),
   }
   const rows: Row[] = []
   let only: Judged | undefined
@@ -71,13 +71,13 @@ export async function check(args: readonly string[]): Promise<ExitStatus> {
   return status !== 1 && skipped.some(({ isHistory }) => isHistory) ? 2 : status
 }
 
-function knownOf(typed: string): Known {
+function knownOf(typed: string): HistoryOptions {
   const name = oneNamed('model', typed, [...modelNames, ...Object.keys(workloadAliases)])
   const model = modelNames.find((each) => each === name)
   return model ? { model } : (workloadAliases[name] ?? {})
 }
 
-function judge(named: NamedHistory): Judged {
+function judge(named: ImportedHistory): Judged {
   const before = performance.now()
   const verdict = checkHistory(named.history, {
     isInitialAssumed: named.assumed.initial === true,

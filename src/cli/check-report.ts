@@ -3,11 +3,11 @@ import type { InitialValue } from '../core/checkers/history.ts'
 import { getEdnLiteralText } from '../core/checkers/edn-literals.ts'
 import type { Value } from '../core/engine/protocol.ts'
 import type { HistoryCheckResult } from '../core/checkers/check-history.ts'
-import type { NamedHistory } from '../core/history-formats/raw-history.ts'
+import type { ImportedHistory } from '../core/history-formats/raw-history.ts'
 
 /** One history with what was found. */
 export interface Judged {
-  readonly named: NamedHistory
+  readonly named: ImportedHistory
   readonly verdict: HistoryCheckResult
   readonly ms: number
 }

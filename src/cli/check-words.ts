@@ -8,8 +8,8 @@ import { toJsonWithEdn } from '../core/checkers/edn-literals.ts'
 import type { WorkloadResult } from '../core/checkers/maelstrom/result.ts'
 import { microsToMs } from '../core/engine/protocol.ts'
 import { callText } from '../view-model/scene/requests.ts'
-import type { LeftOut } from '../core/history-formats/entry.ts'
-import type { NamedHistory } from '../core/history-formats/raw-history.ts'
+import type { SkippedLines } from '../core/history-formats/jepsen-event.ts'
+import type { ImportedHistory } from '../core/history-formats/raw-history.ts'
 import type { Judged } from './check-report.ts'
 import { numberText } from '../view-model/narration/measures.ts'
 import { mark, plural, section } from './table.ts'
@@ -19,7 +19,7 @@ import { mark, plural, section } from './table.ts'
 /** One history among many: what was found, and what is said of it. */
 export interface Row {
   readonly holds: boolean | null
-  readonly expected: NamedHistory['expected']
+  readonly expected: ImportedHistory['expected']
   readonly lines: readonly string[]
 }
 
@@ -99,7 +99,7 @@ const initialText = (initial: InitialValue): string =>
   initial === 'any' ? 'any' : initial.value === null ? 'nil' : toJsonWithEdn(initial.value)
 
 /** What the file does not say, so that it was chosen, and how to choose otherwise. */
-function assumptions({ history: { model, initial }, assumed }: NamedHistory): readonly string[] {
+function assumptions({ history: { model, initial }, assumed }: ImportedHistory): readonly string[] {
   const unknown = model === 'rw-register' ? 'a value that no transaction writes' : 'whatever was read first'
   const first = initial === 'any' ? unknown : initialText(initial)
   const parts = [
@@ -112,7 +112,7 @@ function assumptions({ history: { model, initial }, assumed }: NamedHistory): re
 }
 
 /** What the file holds beside operations: one of them may have been meant to be one. */
-const leftOutText = ({ count, line, text }: LeftOut): string =>
+const leftOutText = ({ count, line, text }: SkippedLines): string =>
   `Left out, as nothing is judged by it: ${count === 1 ? '' : `${numberText(count)} lines, the first `}line ${line}: ${text.length > LONGEST ? `${text.slice(0, LONGEST)}…` : text}`
 
 const LONGEST = 80
@@ -132,7 +132,7 @@ const rowsMax = 20
 
 function refutation(
   { culprit, part, order, places }: LinearizabilityViolation,
-  named: NamedHistory,
+  named: ImportedHistory,
   isAll: boolean,
 ): readonly string[] {
   const most = isAll ? Infinity : rowsMax
@@ -159,7 +159,7 @@ function refutation(
   ]
 }
 
-function offenders({ operations }: WorkloadResult, named: NamedHistory, isAll: boolean): readonly string[] {
+function offenders({ operations }: WorkloadResult, named: ImportedHistory, isAll: boolean): readonly string[] {
   const listed = new Set(isAll ? operations : operations.slice(0, rowsMax))
   const calls = named.history.calls.filter(({ id }) => listed.has(id))
   const part =
@@ -171,7 +171,7 @@ function offenders({ operations }: WorkloadResult, named: NamedHistory, isAll: b
 }
 
 /** Of each kind the first, and how many there are. */
-function anomalies({ anomalies: found }: IsolationResult, named: NamedHistory, isAll: boolean): readonly string[] {
+function anomalies({ anomalies: found }: IsolationResult, named: ImportedHistory, isAll: boolean): readonly string[] {
   const kinds = isAll ? found.map((each) => [each]) : groupAnomaliesByType(found)
   const shown = kinds.flatMap(([first]) => first ?? [])
   const concerned = new Set(shown.flatMap(({ transactions }) => transactions))
@@ -196,10 +196,10 @@ function anomalies({ anomalies: found }: IsolationResult, named: NamedHistory, i
   ]
 }
 
-const cellsOf = (call: Call, named: NamedHistory) => [spanOf(call, named), `process ${call.process}`, textOf(call)]
+const cellsOf = (call: Call, named: ImportedHistory) => [spanOf(call, named), `process ${call.process}`, textOf(call)]
 
 /** When a call was open: in lines of its file, else in ms, else in events of its history. */
-function spanOf({ id, when, location = when }: Call, { lines }: NamedHistory): string {
+function spanOf({ id, when, location = when }: Call, { lines }: ImportedHistory): string {
   const [asked, answered] = lines?.get(id) ?? []
   if (asked !== undefined) return `line ${asked} – ${answered ?? '?'}`
   const { unit, start, end } = location

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { testCases } from '../testing/test-cases.ts'
 import { fixturePath, hasTestData, testDataPath, testDataTitle } from '../testing/test-data.ts'
-import { sequentialEdn } from '../core/history-formats/testing/reading.ts'
+import { sequentialEdn } from '../core/history-formats/testing/history-helpers.ts'
 import { check } from './check-history.ts'
 import { sim } from './simulate.ts'
 

@@ -4,7 +4,7 @@ import { inputLimits } from '../core/engine/input-limits.ts'
 import type { Protocol } from '../core/engine/protocol.ts'
 import { applyVariant, parseScenario } from '../core/engine/parse-scenario.ts'
 import type { Scenario } from '../core/engine/scenario.ts'
-import { jsonIn } from '../core/history-formats/json-walk.ts'
+import { parseJsonSource } from '../core/history-formats/json-scanner.ts'
 import { protocolOf } from '../content/protocol-registry.ts'
 import { openLink, type Made } from '../runtime/share-link/share.ts'
 import { nearestText, UsageError } from './command.ts'
@@ -69,5 +69,5 @@ export function readJsonFile(name: string, what: string, bytesMost: number): unk
   if (stats.size > bytesMost) {
     throw new UsageError(`'${name}' has ${stats.size} bytes; expected ${what}, of ${bytesMost} at the most`)
   }
-  return jsonIn({ name, text: readFileSync(name, 'utf8').replace(/^\uFEFF/, ''), firstLine: 1 })
+  return parseJsonSource({ name, text: readFileSync(name, 'utf8').replace(/^\uFEFF/, ''), firstLine: 1 })
 }

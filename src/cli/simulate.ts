@@ -2,8 +2,8 @@ import { checkBatchExpectations, type ExpectationResult } from '../core/checkers
 import type { Verdict } from '../core/checkers/verdict.ts'
 import type { Protocol } from '../core/engine/protocol.ts'
 import type { Scenario } from '../core/engine/scenario.ts'
-import { writeEdn } from '../core/history-formats/write-edn.ts'
-import { writeJson } from '../core/history-formats/write-json.ts'
+import { writeEdnHistory } from '../core/history-formats/write-edn.ts'
+import { writeJsonHistory } from '../core/history-formats/write-json.ts'
 import { bandsOf } from '../view-model/scene/fault-intervals.ts'
 import { writeShiViz } from '../view-model/scene/shiviz.ts'
 import { namesOf, outcomeOf } from '../runtime/batch/outcome.ts'
@@ -237,5 +237,5 @@ function exported(run: Run, format: HistoryFormat): string {
   const { plan, timeline } = run
   if (format === 'shiviz') return writeShiViz({ plan, trace: timeline.trace })
   const history = getExportedHistory(run, bandsOf(run, timeline.frontier))
-  return format === 'edn' ? writeEdn(history) : writeJson(history, plan.scenario.id)
+  return format === 'edn' ? writeEdnHistory(history) : writeJsonHistory(history, plan.scenario.id)
 }

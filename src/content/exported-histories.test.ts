@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { applyVariant } from '../core/engine/parse-scenario.ts'
-import { checkText } from '../core/history-formats/testing/reading.ts'
-import { writeJson } from '../core/history-formats/write-json.ts'
+import { checkHistoryText } from '../core/history-formats/testing/history-helpers.ts'
+import { writeJsonHistory } from '../core/history-formats/write-json.ts'
 import { Run } from '../runtime/run.ts'
 import { getExportedHistory, verdictsAt } from '../runtime/verdicts.ts'
 import { protocolOf } from './protocol-registry.ts'
@@ -22,7 +22,9 @@ test.each(cases)(
     run.timeline.advanceTo(run.plan.endsAt)
     const own = verdictsAt(run, run.timeline.frontier).filter(({ check }) => /linearizable|serializable/.test(check))
     const isCorrect = own.length > 0 && own.every(({ holds }) => holds === true)
-    const exported = isCorrect ? checkText(writeJson(getExportedHistory(run, []), scenario.id)) : undefined
+    const exported = isCorrect
+      ? checkHistoryText(writeJsonHistory(getExportedHistory(run, []), scenario.id))
+      : undefined
     expect(exported?.holds, exported?.why).not.toBe(false)
   },
 )

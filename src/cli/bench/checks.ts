@@ -9,7 +9,7 @@ import {
   generateLinearizableHistory,
   uniqueRegisterWorkload,
 } from '../../core/checkers/linearizability/testing/synthetic-histories.ts'
-import { readHistories } from '../../core/history-formats/read.ts'
+import { readHistories } from '../../core/history-formats/read-history.ts'
 import { hasTestData, readTestData, testDataTitle } from '../../testing/test-data.ts'
 import { seconds } from './clock.ts'
 import type { Row } from './table.ts'

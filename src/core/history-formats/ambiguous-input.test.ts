@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import type { Value } from '../engine/protocol.ts'
-import { checkText, complaint, sequentialEdn } from './testing/reading.ts'
+import { checkHistoryText, getParseError, sequentialEdn } from './testing/history-helpers.ts'
 
-const check = (...operations: readonly string[]) => checkText(sequentialEdn(...operations))
+const check = (...operations: readonly string[]) => checkHistoryText(sequentialEdn(...operations))
 const checkFrom = (value: Value, ...operations: readonly string[]) =>
-  checkText(sequentialEdn(...operations), { initial: { value } })
+  checkHistoryText(sequentialEdn(...operations), { initial: { value } })
 const readX = (value: string) => `txn [[:r :x nil]] -> [[:r :x ${value}]]`
 
 describe('an initial value that is also written', () => {
@@ -41,7 +41,7 @@ describe('the initial value of list-append', () => {
     ['[9 1]', true],
     ['[1]', false],
     ['[1 9]', false],
-  ])('must begin every read: %s is %s', (list, holds) => {
+  ])('must be a prefix of every read: %s is %s', (list, holds) => {
     expect(checkFrom([9], 'txn [[:append :x 1]]', readX(list)).holds).toBe(holds)
   })
 
@@ -65,18 +65,18 @@ describe('a read that is invoked with only its key', () => {
   })
 
   test('must not complete with another key', () => {
-    expect(complaint(sequentialEdn('write [:a 1]', 'read :a -> [:b 1]'))).toContain('the key :b')
+    expect(getParseError(sequentialEdn('write [:a 1]', 'read :a -> [:b 1]'))).toContain('the key :b')
   })
 })
 
-test('a value that only another key received is not called unwritten', () => {
+test("a read of another key's value is reported as never written to its own key", () => {
   const { why } = checkFrom(null, 'write [1 3]', 'read [2 nil] -> [2 3]')
   expect(why).toContain('nobody ever wrote 3 to key 2')
 })
 
 test('a failed second add does not hide a lost element', () => {
-  const found = check('add 1', 'add 2', 'add 1 -> :fail', 'read nil -> [2]', '1 read nil -> [2]')
-  expect(found).toMatchObject({ model: 'g-set', holds: false })
+  const result = check('add 1', 'add 2', 'add 1 -> :fail', 'read nil -> [2]', '1 read nil -> [2]')
+  expect(result).toMatchObject({ model: 'g-set', holds: false })
 })
 
 test.each([
@@ -85,5 +85,5 @@ test.each([
   ['an :info completion differs', sequentialEdn('write 1 -> 2').replace(':ok', ':info')],
   ['ignored: time', sequentialEdn('write 1, :time "10:00"')],
 ])('a note says "%s"', (note, text) => {
-  expect(checkText(text).notes).toEqual([expect.stringContaining(note)])
+  expect(checkHistoryText(text).notes).toEqual([expect.stringContaining(note)])
 })

@@ -1,32 +1,31 @@
 import { toCanonicalEdn } from '../checkers/edn-literals.ts'
 import type { Value } from '../engine/protocol.ts'
-import { entriesOf, nameOf } from './edn-value.ts'
-import { isCount } from './functions.ts'
-import { noteOnTold } from './notes.ts'
-import { mismatch, type Draft } from './parsed-history.ts'
+import { getEdnMapEntries, getEdnName } from './edn-value.ts'
+import { isCounterUpdate } from './operation-names.ts'
+import { buildImportNote } from './import-notes.ts'
+import { completionMismatchError, type DraftOp } from './raw-operation.ts'
 
 const isSame = (a: Value, b: Value): boolean => toCanonicalEdn(a) === toCanonicalEdn(b)
 
-/** A completion value that only says "done". */
 const isAcknowledgement = (value: Value): boolean =>
-  value === null || value === true || /^(?:ok|done|success|\w+_ok)$/i.test(nameOf(value) ?? '')
+  value === null || value === true || /^(?:ok|done|success|\w+_ok)$/i.test(getEdnName(value) ?? '')
 
 /**
- * Interprets the values of `:ok` completions. In Jepsen's format, the completion of a write repeats the value of its invocation. Throws a
- * `HistoryError` if it has another value, because it is then unknown which of the two was written.
+ * Interprets the values of `:ok` completions. In Jepsen's format, a write's completion repeats the value of its
+ * invocation. Throws `HistoryError` if they differ, because the written value is then ambiguous.
  */
-export function withResults(all: readonly Draft[]): {
-  readonly drafts: readonly Draft[]
+export function interpretCompletions(ops: readonly DraftOp[]): {
+  readonly drafts: readonly DraftOp[]
   readonly notes: readonly string[]
 } {
-  const adopted: Draft[] = []
-  const acknowledged: Draft[] = []
-  const ignoredResults: Draft[] = []
-  const ignoredArguments: Draft[] = []
-  const drafts = all.map((draft): Draft => {
-    const { told, does, input, output } = draft
-    if (told.outcome !== 'ok' || does === 'txn') return draft
-    if (does === 'echo') return { ...draft, output: payloadOf(output) }
+  const adopted: DraftOp[] = []
+  const acknowledged: DraftOp[] = []
+  const ignoredResults: DraftOp[] = []
+  const ignoredArguments: DraftOp[] = []
+  const drafts = ops.map((draft): DraftOp => {
+    const { raw, does, input, output } = draft
+    if (raw.outcome !== 'ok' || does === 'txn') return draft
+    if (does === 'echo') return { ...draft, output: getEchoPayload(output) }
     if (does === 'read' || does === 'dequeue' || does === 'generate') {
       if (input !== null && !isSame(input, output)) ignoredArguments.push(draft)
       return draft
@@ -35,26 +34,26 @@ export function withResults(all: readonly Draft[]): {
     if (output === false && (does === 'cas' || isLock)) return draft
     const done = { ...draft, output: does === 'cas' ? true : null }
     if (isLock && input !== null) ignoredArguments.push(draft)
-    if (isSame(told.input, output)) return done
-    const isLate = input === null && told.f !== 'delete' && !isLock
-    if (isAcknowledgement(output) && !(isLate && output === true)) {
-      // "ok" after a write of "a" could also be another value.
+    if (isSame(raw.input, output)) return done
+    const lacksInput = input === null && raw.f !== 'delete' && !isLock
+    if (isAcknowledgement(output) && !(lacksInput && output === true)) {
+      // After a write of "a", "ok" could also be a conflicting value, so add a note.
       if (input !== null && typeof output === typeof input && !Array.isArray(input) && does !== 'cas')
         acknowledged.push(draft)
       return done
     }
-    if (isLate) {
+    if (lacksInput) {
       adopted.push(draft)
       return { ...done, input: output }
     }
-    if (!isLock && !isCount(told.f) && told.f !== 'delete')
-      throw mismatch(told, toCanonicalEdn(output), toCanonicalEdn(input))
+    if (!isLock && !isCounterUpdate(raw.f) && raw.f !== 'delete')
+      throw completionMismatchError(raw, toCanonicalEdn(output), toCanonicalEdn(input))
     ignoredResults.push(draft)
     return done
   })
-  const noteOn = (affected: readonly Draft[], text: string) =>
-    noteOnTold(
-      affected.map(({ told }) => told),
+  const noteOn = (affected: readonly DraftOp[], text: string) =>
+    buildImportNote(
+      affected.map(({ raw }) => raw),
       text,
     )
   return {
@@ -71,8 +70,8 @@ export function withResults(all: readonly Draft[]): {
   }
 }
 
-/** Maelstrom records the whole response body, such as `{:type "echo_ok", :echo "hi"}`. */
-function payloadOf(response: Value): Value {
-  const field = entriesOf(response)?.find(([name]) => nameOf(name) === 'echo')
+/** Unwraps an echo result. Maelstrom records the whole response body: `{:type "echo_ok", :echo "hi"}`. */
+function getEchoPayload(response: Value): Value {
+  const field = getEdnMapEntries(response)?.find(([name]) => getEdnName(name) === 'echo')
   return field ? field[1] : response
 }

@@ -1,22 +1,22 @@
 import { toCanonicalEdn, ednLiteral, getEdnLiteralText } from '../checkers/edn-literals.ts'
 import type { Value } from '../engine/protocol.ts'
-import { EdnReader, type Form } from './edn.ts'
-import { errorAt } from './error.ts'
-import { foundAt, type Source } from './source.ts'
+import { EdnReader, type EdnForm } from './edn.ts'
+import { historyErrorAt } from './error.ts'
+import { quoteTextAt, type SourceText } from './source.ts'
 
 /**
- * The value of a form. Two forms give equal values exactly if Clojure's `=` holds for them: a list equals a vector, and maps and sets
- * have no order. Throws a `HistoryError` for a form that is not EDN, and for a duplicate in a map or set.
+ * Converts an EDN form to a value. Two values are equal exactly if Clojure's `=` holds for their forms: a list equals a
+ * vector, and maps and sets are unordered. Throws `HistoryError` for invalid EDN and for a duplicate in a map or set.
  */
-export function valueOf(form: Form | undefined, source: Source): Value {
+export function ednFormToValue(form: EdnForm | undefined, source: SourceText): Value {
   if (form === undefined) return null
-  const textOf = (part: Form): string => toCanonicalEdn(valueOf(part, source))
-  const distinct = (parts: readonly Form[]): readonly string[] => {
+  const textOf = (part: EdnForm): string => toCanonicalEdn(ednFormToValue(part, source))
+  const distinct = (parts: readonly EdnForm[]): readonly string[] => {
     const texts = new Set<string>()
     for (const part of parts) {
       const text = textOf(part)
       if (texts.has(text))
-        throw errorAt(source, part.at, `found ${text} a second time`, 'no duplicates in a map or set')
+        throw historyErrorAt(source, part.at, `found ${text} a second time`, 'no duplicates in a map or set')
       texts.add(text)
     }
     return [...texts]
@@ -29,53 +29,53 @@ export function valueOf(form: Form | undefined, source: Source): Value {
     case 'symbol':
       return ednLiteral(form.name)
     case 'list':
-      return form.items.map((item) => valueOf(item, source))
+      return form.items.map((item) => ednFormToValue(item, source))
     case 'set':
       return ednLiteral(`#{${distinct(form.items).toSorted().join(' ')}}`)
     case 'map': {
       const keys = distinct(form.entries.map(([key]) => key))
-      return mapLiteral(form.entries.map(([, value], i) => `${keys[i]} ${textOf(value)}`))
+      return ednMapLiteral(form.entries.map(([, value], i) => `${keys[i]} ${textOf(value)}`))
     }
     case 'tagged': {
       const text = textOf(form.form)
       return ednLiteral(`#${form.tag}${form.tag === '' ? '' : ' '}${form.tag === 'uuid' ? text.toLowerCase() : text}`)
     }
     case 'strange':
-      throw errorAt(source, form.at, `found ${foundAt(source.text, form.at)}`, form.expected)
+      throw historyErrorAt(source, form.at, `found ${quoteTextAt(source.text, form.at)}`, form.expected)
   }
 }
 
-/** A map from entries such as `:a 1`, in any order. */
-export const mapLiteral = (entries: readonly string[]): string => ednLiteral(`{${entries.toSorted().join(', ')}}`)
+/** Builds a canonical EDN map from entries such as `:a 1`, given in any order. */
+export const ednMapLiteral = (entries: readonly string[]): string => ednLiteral(`{${entries.toSorted().join(', ')}}`)
 
-/** Of a keyword, a symbol or a text; undefined: it is none of these. */
-export function nameIn(form: Form | undefined): string | undefined {
+export function getEdnFormName(form: EdnForm | undefined): string | undefined {
   if (form === undefined) return undefined
   if (form.kind === 'keyword' || form.kind === 'symbol') return form.name
-  return form.kind === 'atom' && typeof form.value === 'string' ? nameOf(form.value) : undefined
+  return form.kind === 'atom' && typeof form.value === 'string' ? getEdnName(form.value) : undefined
 }
 
-/** A string itself, a keyword without its colon, or the text of another literal. Undefined for any other value. */
-export const nameOf = (value: unknown): string | undefined =>
+/** Returns a string as is, an EDN literal as text (a keyword without its colon), or else `undefined`. */
+export const getEdnName = (value: unknown): string | undefined =>
   typeof value === 'string' ? (getEdnLiteralText(value)?.replace(/^:/, '') ?? value) : undefined
 
-/** The members of a set, or undefined for any other value. */
-export function membersOf(value: Value): readonly Value[] | undefined {
-  const { form, source } = reread(value, '#{')
-  return form?.kind === 'set' ? form.items.map((item) => valueOf(item, source)) : undefined
+export function getEdnSetMembers(value: Value): readonly Value[] | undefined {
+  const { form, source } = parseLiteral(value, '#{')
+  return form?.kind === 'set' ? form.items.map((item) => ednFormToValue(item, source)) : undefined
 }
 
-export const isCollection = (value: Value): boolean =>
+export const isListOrSet = (value: Value): boolean =>
   Array.isArray(value) || getEdnLiteralText(value)?.startsWith('#{') === true
 
-/** The entries of a map, or undefined for any other value. */
-export function entriesOf(value: Value): readonly (readonly [key: Value, value: Value])[] | undefined {
-  const { form, source } = reread(value, '{')
+export function getEdnMapEntries(value: Value): readonly (readonly [key: Value, value: Value])[] | undefined {
+  const { form, source } = parseLiteral(value, '{')
   if (form?.kind !== 'map') return undefined
-  return form.entries.map(([key, held]) => [valueOf(key, source), valueOf(held, source)])
+  return form.entries.map(([key, item]) => [ednFormToValue(key, source), ednFormToValue(item, source)])
 }
 
-function reread(value: Value, opening: string): { readonly form: Form | undefined; readonly source: Source } {
+function parseLiteral(
+  value: Value,
+  prefix: string,
+): { readonly form: EdnForm | undefined; readonly source: SourceText } {
   const source = { name: 'a value', text: getEdnLiteralText(value) ?? '', firstLine: 1 }
-  return { form: source.text.startsWith(opening) ? new EdnReader(source).next() : undefined, source }
+  return { form: source.text.startsWith(prefix) ? new EdnReader(source).next() : undefined, source }
 }

@@ -1,24 +1,24 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ednLiteral } from '../checkers/edn-literals.ts'
-import { EdnReader, formsIn } from './edn.ts'
-import { valueOf } from './edn-value.ts'
+import { EdnReader, readEdnForms } from './edn.ts'
+import { ednFormToValue } from './edn-value.ts'
 import { HistoryError } from './error.ts'
 
-const sourceOf = (text: string) => ({ name: 'mine.edn', text, firstLine: 1 })
+const toSource = (text: string) => ({ name: 'mine.edn', text, firstLine: 1 })
 const read = (text: string) => {
-  const source = sourceOf(text)
-  return valueOf(new EdnReader(source).next(), source)
+  const source = toSource(text)
+  return ednFormToValue(new EdnReader(source).next(), source)
 }
-const complaint = (text: string): string => {
+const parseError = (text: string): string => {
   try {
-    return `none, but ${[...formsIn(sourceOf(text), 'edn')].length} forms`
+    return `none, but ${[...readEdnForms(toSource(text), 'edn')].length} forms`
   } catch (error) {
     return (error as Error).message
   }
 }
 
-describe('the forms of the EDN specification', () => {
+describe('EDN forms', () => {
   test.each([
     ['nil', null],
     ['true', true],
@@ -56,14 +56,14 @@ describe('the forms of the EDN specification', () => {
   })
 })
 
-test('a vector of forms, or forms one after the other', () => {
-  const placesOf = (text: string) => [...formsIn(sourceOf(text), 'edn')].map(({ at }) => at)
-  expect(placesOf('[{:a 1}\n {:b 2}]')).toEqual([1, 9])
-  expect(placesOf('{:a 1}\n{:b 2}')).toEqual([0, 7])
-  expect(placesOf('; nothing\n')).toEqual([])
+test('reads a vector of forms or a sequence of top-level forms', () => {
+  const getOffsets = (text: string) => [...readEdnForms(toSource(text), 'edn')].map(({ at }) => at)
+  expect(getOffsets('[{:a 1}\n {:b 2}]')).toEqual([1, 9])
+  expect(getOffsets('{:a 1}\n{:b 2}')).toEqual([0, 7])
+  expect(getOffsets('; nothing\n')).toEqual([])
 })
 
-describe('what cannot go on is told with its place', () => {
+describe('reports the location of a syntax error', () => {
   test.each([
     ['[{:process 0}\n {:process', "line 2, column 11: found the end; expected '}' for the '{' of line 2, column 2"],
     ['[{:process 0}\n', "line 2, column 1: found the end; expected ']' for the '[' of line 1, column 1"],
@@ -78,11 +78,11 @@ describe('what cannot go on is told with its place', () => {
     ['#a '.repeat(1000), 'line 1, column 304: found too many levels; expected at most 100 inside each other'],
     ['#_'.repeat(1000), 'line 1, column 203: found too many levels; expected at most 100 inside each other'],
   ])('%#', (text, expected) => {
-    expect(complaint(text)).toBe(`mine.edn, ${expected}`)
+    expect(parseError(text)).toBe(`mine.edn, ${expected}`)
   })
 })
 
-describe('what is no EDN, but stands in files of Clojure, is refused only where it is needed', () => {
+describe('Clojure forms that are invalid EDN fail only when their value is needed', () => {
   test.each([
     ['12ab', 'a form'],
     [':', 'a form'],
@@ -91,7 +91,7 @@ describe('what is no EDN, but stands in files of Clojure, is refused only where 
     ['#1', 'a set, a tag or a discarded form'],
     ['#<Socket unconnected, since [then]>', 'a set, a tag or a discarded form'],
   ])('%s', (text, expected) => {
-    expect([...formsIn(sourceOf(`[{:a ${text}} 7]`), 'edn')]).toHaveLength(2)
+    expect([...readEdnForms(toSource(`[{:a ${text}} 7]`), 'edn')]).toHaveLength(2)
     expect(() => read(text)).toThrow(`column 1: found '${text.slice(0, 20)}'; expected ${expected}`)
   })
 
@@ -99,31 +99,33 @@ describe('what is no EDN, but stands in files of Clojure, is refused only where 
     ['::here', ednLiteral(':here')],
     ['#"a+"', ednLiteral('#"a+"')],
     ['#object[java.net.Socket 0x12 "closed"]', ednLiteral('#object [java.net.Socket 18 "closed"]')],
-  ])('%s is a form', (text, value) => expect(read(text)).toEqual(value))
+  ])('parses %s', (text, value) => expect(read(text)).toEqual(value))
 
-  test('and so are fields of one namespace', () => {
-    expect([...formsIn(sourceOf('#:jepsen{:a 1} 7'), 'edn')]).toHaveLength(2)
+  test('parses a namespaced map as one form', () => {
+    expect([...readEdnForms(toSource('#:jepsen{:a 1} 7'), 'edn')]).toHaveLength(2)
   })
 })
 
-test('JSON is read by the same reader', () => {
-  const [form] = formsIn(sourceOf('[{"a":1,"b": [null,true, "\\u0041:"],"c":-1.5e2}]'), 'json')
-  expect(form?.kind === 'map' && form.entries.map((pair) => pair.map((each) => valueOf(each, sourceOf(''))))).toEqual([
+test('parses JSON with the same reader', () => {
+  const [form] = readEdnForms(toSource('[{"a":1,"b": [null,true, "\\u0041:"],"c":-1.5e2}]'), 'json')
+  expect(
+    form?.kind === 'map' && form.entries.map((pair) => pair.map((part) => ednFormToValue(part, toSource('')))),
+  ).toEqual([
     ['a', 1],
     ['b', [null, true, 'A:']],
     ['c', -150],
   ])
 })
 
-test('whatever the text, it is read or refused in words', () => {
+test('arbitrary text either parses or throws a located HistoryError', () => {
   const pieces = fc.constantFrom(...'[ ] { } ( ) " \\ ; : , a 1 / ^ - \uD83D #{ #_ # ##'.split(' '), ' ', '\n')
   const texts = fc.oneof(
     fc.string({ unit: 'binary' }),
-    fc.array(pieces).map((each) => each.join('')),
+    fc.array(pieces).map((part) => part.join('')),
   )
   const outcome = (text: string): string => {
     try {
-      for (const form of formsIn(sourceOf(text), 'edn')) valueOf(form, sourceOf(text))
+      for (const form of readEdnForms(toSource(text), 'edn')) ednFormToValue(form, toSource(text))
       return 'read'
     } catch (error) {
       return error instanceof HistoryError ? error.message : `thrown: ${String(error)}`

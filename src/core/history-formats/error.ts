@@ -1,17 +1,17 @@
-import { placeOf, type SourceLocation, type Source } from './source.ts'
+import { getSourceLocation, type SourceLocation, type SourceText } from './source.ts'
 
-/** Of what a file has, a sentence needs no more. */
-const LONGEST = 400
-const cut = (text: string): string => (text.length > LONGEST ? `${text.slice(0, LONGEST)}…` : text)
+const MAX_EXCERPT_LENGTH = 400
+const truncate = (text: string): string =>
+  text.length > MAX_EXCERPT_LENGTH ? `${text.slice(0, MAX_EXCERPT_LENGTH)}…` : text
 
-/** A history cannot be read. The message names the place, what was found there, and what would be right. */
+/** A parse error in a history file. The message gives the location, what was found and what was expected. */
 export class HistoryError extends Error {
   override readonly name = 'HistoryError'
 
   constructor(file: string, { line, column }: SourceLocation, found: string, expected: string) {
-    super(`${file}, line ${line}, column ${column}: ${cut(found)}; expected ${cut(expected)}`)
+    super(`${file}, line ${line}, column ${column}: ${truncate(found)}; expected ${truncate(expected)}`)
   }
 }
 
-export const errorAt = (source: Source, offset: number, found: string, expected: string): HistoryError =>
-  new HistoryError(source.name, placeOf(source, offset), found, expected)
+export const historyErrorAt = (source: SourceText, offset: number, found: string, expected: string): HistoryError =>
+  new HistoryError(source.name, getSourceLocation(source, offset), found, expected)

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { checkText, complaint, sequentialEdn } from './testing/reading.ts'
+import { checkHistoryText, getParseError, sequentialEdn } from './testing/history-helpers.ts'
 
 const final = (process: number, value: string) => `${process} read nil, :final? true -> ${value}, :final? true`
 const echo = (payload: string) => `{:echo ${payload}, :type "echo_ok", :in_reply_to 1}`
@@ -17,7 +17,7 @@ describe.each<readonly [model: string, holds: boolean | null, operations: readon
   ['broadcast', true, ['broadcast 5', '2 broadcast 6 -> :info', final(1, '[5]')]],
   ['broadcast', false, ['broadcast 5', 'broadcast 6', final(0, '[5 6]'), final(1, '[5]')]],
   ['broadcast', false, ['2 broadcast 6 -> :info', 'read nil -> [6]', final(0, '[]')]],
-  // Maelstrom looks only at the read that starts last.
+  // Maelstrom checks only the read that starts last.
   ['broadcast', true, ['broadcast 5', final(0, '[]'), final(1, '[5]')]],
   ['broadcast', null, ['read nil -> []', 'broadcast 5']],
   ['g-set', true, ['add 0', '1 read nil -> []', 'add 1', 'read nil -> [1 0]', '1 read nil -> [0 1]']],
@@ -34,30 +34,30 @@ describe.each<readonly [model: string, holds: boolean | null, operations: readon
   const edn = sequentialEdn(...operations)
 
   test('in history.edn', () => {
-    expect(checkText(edn)).toMatchObject({ model, holds })
+    expect(checkHistoryText(edn)).toMatchObject({ model, holds })
   })
 
   test('in history.txt, which has no :final? marks', () => {
     const log = edn
       .replaceAll(', :final? true', '')
       .replaceAll(/^\{:process (\d+), :type (\S+), :f (\S+), :value (.*)\}$/gm, '$1\t$2\t$3\t$4')
-    expect(checkText(log).holds).toBe(holds)
+    expect(checkHistoryText(log).holds).toBe(holds)
   })
 })
 
-test('a final counter read is valid exactly if it is a sum of the acknowledged adds and some unknown ones', () => {
+test('a final counter read must equal the acknowledged adds plus some indeterminate ones', () => {
   const deltas = fc.array(fc.integer({ min: -5, max: 5 }), { maxLength: 5 })
   fc.assert(
     fc.property(deltas, deltas, fc.integer({ min: -9, max: 9 }), (acknowledged, unknown, value) => {
       const sums = unknown.reduce(
-        (all, delta) => all.flatMap((sum) => [sum, sum + delta]),
+        (totals, delta) => totals.flatMap((sum) => [sum, sum + delta]),
         [acknowledged.reduce((sum, delta) => sum + delta, 0)],
       )
       const adds = [
         ...acknowledged.map((delta) => `add ${delta}`),
         ...unknown.map((delta, i) => `${i + 1} add ${delta} -> :info`),
       ]
-      expect(checkText(sequentialEdn('add 0', ...adds, final(0, `${value}`))).holds).toBe(sums.includes(value))
+      expect(checkHistoryText(sequentialEdn('add 0', ...adds, final(0, `${value}`))).holds).toBe(sums.includes(value))
     }),
   )
 })
@@ -65,13 +65,13 @@ test('a final counter read is valid exactly if it is a sum of the acknowledged a
 test('a broadcast that is concurrent with the last read is not lost', () => {
   const [invoke, ok] = sequentialEdn('1 broadcast 6').split('\n')
   const [invokeRead, okRead] = sequentialEdn('read nil -> [5]').split('\n')
-  expect(checkText([sequentialEdn('broadcast 5'), invoke, invokeRead, ok, okRead].join('\n')).holds).toBe(true)
+  expect(checkHistoryText([sequentialEdn('broadcast 5'), invoke, invokeRead, ok, okRead].join('\n')).holds).toBe(true)
 })
 
-test('a counter without final reads is checked for linearizability, and the weaker rule is offered', () => {
+test('checks a counter without final reads for linearizability and suggests pn-counter', () => {
   const text = sequentialEdn('add 1', 'read nil -> 0', 'read nil -> 1')
-  expect(checkText(text)).toMatchObject({ model: 'counter', holds: false, holdsAs: 'pn-counter' })
-  expect(checkText(text, { model: 'pn-counter' }).holds).toBe(true)
+  expect(checkHistoryText(text)).toMatchObject({ model: 'counter', holds: false, holdsAs: 'pn-counter' })
+  expect(checkHistoryText(text, { model: 'pn-counter' }).holds).toBe(true)
 })
 
 test.each([
@@ -79,8 +79,8 @@ test.each([
   'poll [[:poll]] -> [[:poll {"1" [[0 5]]}]]',
   'assign ["1"]',
   'txn [[:poll] [:send "1" 5]]',
-])('kafka gets one clear error: %s', (operation) => {
-  expect(complaint(sequentialEdn('1 crash nil -> :info', operation))).toMatch(
+])('rejects the kafka workload: %s', (operation) => {
+  expect(getParseError(sequentialEdn('1 crash nil -> :info', operation))).toMatch(
     /^mine, line 3, .* Maelstrom's kafka workload, which is not supported/,
   )
 })

@@ -1,115 +1,112 @@
 import { modelSupports, type History, type CallInterval, type OpKind, type ModelName } from '../checkers/history.ts'
-import { assemble, type Assumed, type Known } from './assemble.ts'
-import type { Draft, DraftBand } from './parsed-history.ts'
-import type { LeftOut } from './entry.ts'
+import { buildHistory, type HistoryAssumptions, type HistoryOptions } from './build-history.ts'
+import type { DraftOp, DraftFaultBand } from './raw-operation.ts'
+import type { SkippedLines } from './jepsen-event.ts'
 import { groupBy } from '../../lib/lists.ts'
-import { doesAs, misfitOf, modelOf } from './models.ts'
+import { getOpKindInModel, findValueMismatch, inferModel } from './infer-model.ts'
 
-/** What a file tells of one history, before anybody knows what it is about. */
-export interface Recorded {
+/** A history as parsed from a file, before its model is determined. */
+export interface RawHistory {
   readonly id: string
-  readonly drafts: readonly Draft[]
-  readonly bands: readonly DraftBand[]
-  /** What the file says of it itself. */
-  readonly stated?: Known
-  /** What the file knows of it; unknown: nobody could tell. */
+  readonly drafts: readonly DraftOp[]
+  readonly bands: readonly DraftFaultBand[]
+  readonly declared?: HistoryOptions
+  /** The verdict that the file expects. `unknown` means that no checker could decide it. */
   readonly expected?: 'ok' | 'illegal' | 'unknown'
-  /** Of several files in which it stands, if not in the first, or in all. */
+  /** The index of the source file. Omitted for the first file and for a history that spans several files. */
   readonly file?: number
-  /** Each operation has lines of its own. */
-  readonly isOfLines?: true
-  readonly leftOut?: LeftOut
-  /** Sentences on what the reader converted, ignored or guessed. */
+  /** Whether the operations' line numbers refer to the source file. */
+  readonly hasLineNumbers?: true
+  readonly leftOut?: SkippedLines
+  /** Notes for the user on what the parser converted, ignored or guessed. */
   readonly notes?: readonly string[]
 }
 
-export interface NamedHistory extends Pick<Recorded, 'id' | 'expected' | 'file' | 'leftOut' | 'notes'> {
+export interface ImportedHistory extends Pick<RawHistory, 'id' | 'expected' | 'file' | 'leftOut' | 'notes'> {
   readonly history: History
-  /** What neither the file says nor whoever had it read. */
-  readonly assumed: Assumed
-  /**
-   * The lines of the file in which each call, by its id, was asked and answered. Paired operations have no such lines: what tells no
-   * time there counts the events of the history instead.
-   */
+  readonly assumed: HistoryAssumptions
+  /** Each call's invocation and completion lines, by id. Omitted unless lines identify the calls. */
   readonly lines?: ReadonlyMap<string, CallLines>
 }
 
-type CallLines = readonly [asked: number, answered?: number]
+type CallLines = readonly [invocation: number, completion?: number]
 
-/** One history for each kind of object that it is about, unless that is known. Throws a `HistoryError`. */
-export const historiesOf = (recorded: Recorded, known: Known): readonly NamedHistory[] =>
-  (known.model === undefined ? partsOf(recorded) : [recorded]).map((each) => historyOf(each, known))
+/** Builds one history per inferred model, or just one if a model is given. Throws `HistoryError`. */
+export const importHistories = (raw: RawHistory, options: HistoryOptions): readonly ImportedHistory[] =>
+  (options.model === undefined ? splitByModel(raw) : [raw]).map((part) => importHistory(part, options))
 
-/** What is `known` of it goes before what the file says. Throws a `HistoryError`. */
-export function historyOf(
-  { id, drafts, bands, stated, expected, file, isOfLines, leftOut, notes = [] }: Recorded,
-  known: Known,
-): NamedHistory {
-  const { notes: more, ...assembled } = assemble(drafts, bands, { ...stated, ...known })
-  const hasLines = isOfLines && drafts.every(({ told }) => told.place.unit === 'line')
+/** Builds a checkable history. `options` override what the file declares. Throws `HistoryError`. */
+export function importHistory(
+  { id, drafts, bands, declared, expected, file, hasLineNumbers, leftOut, notes = [] }: RawHistory,
+  options: HistoryOptions,
+): ImportedHistory {
+  const { notes: buildNotes, ...built } = buildHistory(drafts, bands, { ...declared, ...options })
+  const hasLines = hasLineNumbers && drafts.every(({ raw }) => raw.location.unit === 'line')
   return {
     id,
-    ...assembled,
-    ...(notes.length + more.length > 0 && { notes: [...notes, ...more] }),
+    ...built,
+    ...(notes.length + buildNotes.length > 0 && { notes: [...notes, ...buildNotes] }),
     ...(expected && { expected }),
     ...(file !== undefined && { file }),
-    ...(hasLines && { lines: new Map(drafts.map((draft) => [draft.id, linesOfCall(draft.told.place)])) }),
+    ...(hasLines && { lines: new Map(drafts.map((draft) => [draft.id, getCallLines(draft.raw.location)])) }),
     ...(leftOut && { leftOut }),
   }
 }
 
-const linesOfCall = ({ start, end }: CallInterval): CallLines => (end === undefined ? [start] : [start, end])
+const getCallLines = ({ start, end }: CallInterval): CallLines => (end === undefined ? [start] : [start, end])
 
-/** One for each kind of object that it is about, unless the file says which that is. */
-export function partsOf(recorded: Recorded): readonly Recorded[] {
-  const kinds = recorded.stated?.model === undefined ? kindsIn(recorded.drafts) : [recorded.drafts]
-  if (kinds.length < 2) return [recorded]
-  const { expected, leftOut, ...rest } = recorded
-  return kinds.map((drafts, place) => {
+/** Splits a history into one part per inferred model, unless the file declares its model. */
+export function splitByModel(raw: RawHistory): readonly RawHistory[] {
+  const groups = raw.declared?.model === undefined ? groupByModel(raw.drafts) : [raw.drafts]
+  if (groups.length < 2) return [raw]
+  const { expected, leftOut, ...rest } = raw
+  return groups.map((drafts, index) => {
     const keys = [...new Set(drafts.map(({ key }) => key))]
     return {
       ...rest,
-      id: `${recorded.id} · ${keys.length === 1 ? keys[0] : `${keys[0]} and ${keys.length - 1} more`}`,
+      id: `${raw.id} · ${keys.length === 1 ? keys[0] : `${keys[0]} and ${keys.length - 1} more`}`,
       drafts,
-      // Of one that is wrong nobody says where.
+      // Only the verdict `ok` applies to every part, because an illegal history may have legal parts.
       ...(expected === 'ok' && { expected }),
-      ...(place === 0 && leftOut && { leftOut }),
+      ...(index === 0 && leftOut && { leftOut }),
     }
   })
 }
 
 /**
- * A history may be about things of several kinds, each under keys of its own: registers beside counters. Those of one kind stay
- * together, and each kind is judged by itself. That says no less: linearizability is local (Herlihy & Wing 1990).
+ * Groups operations by the model of their key, e.g. registers and counters. Checking each group separately is sound
+ * because linearizability is a local property (Herlihy & Wing 1990).
  */
-function kindsIn(drafts: readonly Draft[]): readonly (readonly Draft[])[] {
+function groupByModel(drafts: readonly DraftOp[]): readonly (readonly DraftOp[])[] {
   const objects = [...groupBy(drafts, ({ key }) => key).values()]
   if (objects.length < 2) return [drafts]
-  const whole = modelOf(drafts)
-  const told = new Set<ModelName>([whole])
-  for (const own of objects) if (isTold(own)) told.add(kindOf(own, whole))
-  const kinds = groupBy(objects, (own) =>
-    isTold(own) ? kindOf(own, whole) : ([...told].find((kind) => fits(own, kind)) ?? modelOf(own)),
+  const overall = inferModel(drafts)
+  const models = new Set<ModelName>([overall])
+  for (const ops of objects) if (revealsModel(ops)) models.add(inferObjectModel(ops, overall))
+  const groups = groupBy(objects, (ops) =>
+    revealsModel(ops)
+      ? inferObjectModel(ops, overall)
+      : ([...models].find((model) => fitsModel(ops, model)) ?? inferModel(ops)),
   )
-  return [...kinds.values()].map((same) => same.flat())
+  return [...groups.values()].map((group) => group.flat())
 }
 
-/** Somebody changed it, and some answer shows what it is. */
-const isTold = (own: readonly Draft[]): boolean =>
-  own.some(({ does }) => does !== 'read') &&
-  own.some(({ does, output }) => (does === 'read' ? output !== null : !blind.includes(does)))
+/** Returns true if one key's operations include both an update and a result that shows its state. */
+const revealsModel = (ops: readonly DraftOp[]): boolean =>
+  ops.some(({ does }) => does !== 'read') &&
+  ops.some(({ does, output }) => (does === 'read' ? output !== null : !blindWrites.includes(does)))
 
-const blind: readonly OpKind[] = ['write', 'append', 'add', 'enqueue', 'broadcast']
+const blindWrites: readonly OpKind[] = ['write', 'append', 'add', 'enqueue', 'broadcast']
 
-/** Of which kind an object is by itself, unless it is one of what the whole is about. */
-function kindOf(own: readonly Draft[], whole: ModelName): ModelName {
-  const model = modelOf(own)
-  const isAlike = model === whole || (isReplaced(model) && isReplaced(whole))
-  if (isAlike && fits(own, whole)) return whole
+/** Infers one object's model, preferring the `overall` model of the history if it is compatible. */
+function inferObjectModel(ops: readonly DraftOp[], overall: ModelName): ModelName {
+  const model = inferModel(ops)
+  const isCompatible = model === overall || (isRegisterLike(model) && isRegisterLike(overall))
+  if (isCompatible && fitsModel(ops, overall)) return overall
   return model === 'cas-register' ? 'register' : model
 }
 
-const isReplaced = (model: ModelName): boolean => model === 'register' || model === 'cas-register' || model === 'kv'
+const isRegisterLike = (model: ModelName): boolean => model === 'register' || model === 'cas-register' || model === 'kv'
 
-const fits = (own: readonly Draft[], model: ModelName): boolean =>
-  own.every((draft) => modelSupports(model, doesAs(draft, model)) && !misfitOf(draft, model))
+const fitsModel = (ops: readonly DraftOp[], model: ModelName): boolean =>
+  ops.every((draft) => modelSupports(model, getOpKindInModel(draft, model)) && !findValueMismatch(draft, model))

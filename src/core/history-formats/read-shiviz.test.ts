@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { isBefore, isClockedLog, readClockedLog, runsIn } from './read-shiviz.ts'
+import { happensBefore, isShivizLog, readShivizLog, splitShivizRuns } from './read-shiviz.ts'
 
-const brief = (text: string) =>
-  readClockedLog(text).events.map(({ host, text: what, from, depth }) => [host, what, from, depth])
+const summarize = (text: string) =>
+  readShivizLog(text).events.map(({ host, text: label, from, depth }) => [host, label, from, depth])
 
-const told = [
+const entries = [
   ['a', '{"a":1}', 'starts'],
   ['b', '{"b":1}', 'starts'],
   ['a', '{"a":2}', 'sends'],
@@ -19,37 +19,37 @@ const events = [
   ['c', 'hears of both', [3], 3],
 ]
 
-describe('what happened stands', () => {
+describe('position of the event text', () => {
   test.each([
-    ['behind the clock', (host: string, clock: string, what: string) => `${host} ${clock} ${what}`],
-    ['below it', (host: string, clock: string, what: string) => `${host} ${clock}\n${what}`],
-    ['above it', (host: string, clock: string, what: string) => `${what}\n${host} ${clock}`],
+    ['after the clock', (host: string, clock: string, label: string) => `${host} ${clock} ${label}`],
+    ['on the next line', (host: string, clock: string, label: string) => `${host} ${clock}\n${label}`],
+    ['on the previous line', (host: string, clock: string, label: string) => `${label}\n${host} ${clock}`],
   ])('%s', (_, write) => {
-    const text = told.map(([host, clock, what]) => write(host, clock, what)).join('\n')
-    expect(isClockedLog(text)).toBe(true)
-    expect(brief(text)).toEqual(events)
+    const text = entries.map(([host, clock, label]) => write(host, clock, label)).join('\n')
+    expect(isShivizLog(text)).toBe(true)
+    expect(summarize(text)).toEqual(events)
   })
 })
 
-describe('a log that says itself how it is to be read', () => {
+describe('a log with a pattern in its first line', () => {
   test.each([
     [
       String.raw`(?<host>\S*) (?<clock>{.*})\n(?<event>.*)`,
-      (host: string, clock: string, what: string) => `${host} ${clock}\n${what}`,
+      (host: string, clock: string, label: string) => `${host} ${clock}\n${label}`,
     ],
     [
       String.raw`^(?<event>.*)\n\/\\ Host = (?<host>.*)\n\/\\ Clock = "(?<clock>.*)"`,
-      (host: string, clock: string, what: string) =>
-        `${what}\n/\\ Host = ${host}\n/\\ Clock = "${clock.replaceAll('"', String.raw`\"`)}"\n/\\ colour = white`,
+      (host: string, clock: string, label: string) =>
+        `${label}\n/\\ Host = ${host}\n/\\ Clock = "${clock.replaceAll('"', String.raw`\"`)}"\n/\\ colour = white`,
     ],
   ])('%s', (pattern, write) => {
-    const text = [pattern, '', ...told.map((each) => write(each[0], each[1], each[2]))].join('\n')
-    expect(isClockedLog(text)).toBe(true)
-    expect(brief(text)).toEqual(events)
-    expect(readClockedLog(text).unread).toEqual([])
+    const text = [pattern, '', ...entries.map((entry) => write(entry[0], entry[1], entry[2]))].join('\n')
+    expect(isShivizLog(text)).toBe(true)
+    expect(summarize(text)).toEqual(events)
+    expect(readShivizLog(text).skipped).toEqual([])
   })
 
-  test('names what does not fit', () => {
+  test('reports lines that do not match the pattern or have an invalid clock', () => {
     const log = [
       String.raw`^\w+ (?<host>\w+) (?<clock>{.*}) (?<event>.*)`,
       '',
@@ -57,38 +57,38 @@ describe('a log that says itself how it is to be read', () => {
       'a {"a":2} two',
       'INFO a {"b":1} three',
     ]
-    expect(readClockedLog(log.join('\n')).unread).toEqual([
+    expect(readShivizLog(log.join('\n')).skipped).toEqual([
       { line: 4, why: 'it is not as the first line says' },
       { line: 5, why: 'the clock does not count a itself' },
     ])
   })
 })
 
-test('several runs in one file are read one by one, with the lines of the file', () => {
+test('splits a file into runs and keeps the original line numbers', () => {
   const text = ['=== first ===', 'a {"a":1} one', '=== second ===', 'a {"a":1} two'].join('\n')
-  const runs = runsIn(text).map((run) => [run.name, readClockedLog(run.text).events] as const)
+  const runs = splitShivizRuns(text).map((run) => [run.name, readShivizLog(run.text).events] as const)
   expect(runs.map(([name, [event]]) => [name, event?.text, event?.line])).toEqual([
     ['first', 'one', 2],
     ['second', 'two', 4],
   ])
   const log = [String.raw`(?<host>\w+) (?<clock>{.*}) (?<event>.*)`, '^# (?<trace>.*)', '# only', 'a {"a":1} one']
-  expect(runsIn(log.join('\n')).map(({ name }) => name)).toEqual(['only'])
+  expect(splitShivizRuns(log.join('\n')).map(({ name }) => name)).toEqual(['only'])
 })
 
-test('names stand in brackets and behind paths too, as actors have them', () => {
-  const text = told.map(([host, clock, what]) => `[INFO] [akka://cart/user/${host}] ${clock} ${what}`).join('\n')
-  expect(isClockedLog(text)).toBe(true)
-  expect(brief(text)).toEqual(events)
+test('extracts host names from bracketed actor paths', () => {
+  const text = entries.map(([host, clock, label]) => `[INFO] [akka://cart/user/${host}] ${clock} ${label}`).join('\n')
+  expect(isShivizLog(text)).toBe(true)
+  expect(summarize(text)).toEqual(events)
 })
 
-test('who could have influenced whom is told by the clocks alone', () => {
-  const [start, other, sent, received] = readClockedLog(told.map((each) => each.join(' ')).join('\n')).events
-  expect(start && received && isBefore(start, received)).toBe(true)
-  expect(other && sent && (isBefore(other, sent) || isBefore(sent, other))).toBe(false)
+test('derives happens-before from the vector clocks', () => {
+  const [start, other, sent, received] = readShivizLog(entries.map((entry) => entry.join(' ')).join('\n')).events
+  expect(start && received && happensBefore(start, received)).toBe(true)
+  expect(other && sent && (happensBefore(other, sent) || happensBefore(sent, other))).toBe(false)
 })
 
-test('lines that cannot be read are named; braces in what is told are no clock', () => {
-  const { events: read, unread } = readClockedLog(
+test('reports invalid lines and does not mistake JSON in event text for a clock', () => {
+  const { events: parsed, skipped } = readShivizLog(
     [
       'a {"a":1} one',
       'b {"b":1} got {"term":2}',
@@ -99,8 +99,8 @@ test('lines that cannot be read are named; braces in what is told are no clock',
       'a {"a":2} two',
     ].join('\n'),
   )
-  expect(read.map(({ text }) => text)).toEqual(['one', 'got {"term":2}', 'two'])
-  expect(unread).toEqual([
+  expect(parsed.map(({ text }) => text)).toEqual(['one', 'got {"term":2}', 'two'])
+  expect(skipped).toEqual([
     { line: 3, why: 'event 1 of a stands in line 1 already' },
     { line: 4, why: 'the clock does not count b itself' },
     { line: 5, why: 'its clock is cut off' },
@@ -108,21 +108,21 @@ test('lines that cannot be read are named; braces in what is told are no clock',
   ])
 })
 
-test('a clock without a name before it is named, wherever what happened stands', () => {
-  const unreadIn = (...lines: readonly string[]) => readClockedLog(lines.join('\n')).unread
+test('reports a clock without a host in every line layout', () => {
+  const getSkipped = (...lines: readonly string[]) => readShivizLog(lines.join('\n')).skipped
   const why = 'no name stands before its clock'
-  expect(unreadIn('opened', '{"till":1}', 'sold', 'till {"till":2, "bank":1}')).toEqual([{ line: 2, why }])
-  expect(unreadIn('till {"till":1}', 'opened', '{"till":2, "bank":1}', 'sold')).toEqual([{ line: 3, why }])
-  expect(unreadIn('till {"till":1} opened', '{"till":2} sold')).toEqual([{ line: 2, why }])
-  expect(unreadIn('till {"till":1} opened', 'shop {"till":2} sold')).toEqual([
+  expect(getSkipped('opened', '{"till":1}', 'sold', 'till {"till":2, "bank":1}')).toEqual([{ line: 2, why }])
+  expect(getSkipped('till {"till":1}', 'opened', '{"till":2, "bank":1}', 'sold')).toEqual([{ line: 3, why }])
+  expect(getSkipped('till {"till":1} opened', '{"till":2} sold')).toEqual([{ line: 2, why }])
+  expect(getSkipped('till {"till":1} opened', 'shop {"till":2} sold')).toEqual([
     { line: 2, why: 'the clock does not count shop itself' },
   ])
-  expect(unreadIn('till {"till":1}', '{"price":2}')).toEqual([])
+  expect(getSkipped('till {"till":1}', '{"price":2}')).toEqual([])
 })
 
-test('what was not logged hides no cause: the last event that was is one', () => {
+test('links to the latest logged event when the sending event is missing', () => {
   const log = ['a {"a":1} one', 'b {"b":1, "a":1} two', 'a {"a":7, "b":5} three', 'c {"c":1, "a":6} four']
-  expect(brief(log.join('\n'))).toEqual([
+  expect(summarize(log.join('\n'))).toEqual([
     ['a', 'one', [], 0],
     ['b', 'two', [0], 1],
     ['c', 'four', [0], 1],
@@ -130,9 +130,9 @@ test('what was not logged hides no cause: the last event that was is one', () =>
   ])
 })
 
-test('what a run leaves for ShiViz is read whole', () => {
+test("reads the format of Faultline's ShiViz export", () => {
   const clocks = ['n1 {"n1":1}', '0 ms: starts', 'n1 {"n1":2}', '5 ms: n1 {"term":1,"to":["n2"]}']
-  expect(brief(clocks.join('\n'))).toEqual([
+  expect(summarize(clocks.join('\n'))).toEqual([
     ['n1', '0 ms: starts', [], 0],
     ['n1', '5 ms: n1 {"term":1,"to":["n2"]}', [], 1],
   ])
@@ -143,10 +143,10 @@ test.each([
   '{"ops":[]}',
   'INFO  jepsen.util - 0\t:invoke\t:read\tnil',
   ':nemesis\t:info\t:start\t{"n1" #{"n2"}}',
-])('%s is none', (text) => expect(isClockedLog(text)).toBe(false))
+])('does not detect %s as a ShiViz log', (text) => expect(isShivizLog(text)).toBe(false))
 
-test('ten thousand runs in one file are counted at once', () => {
+test('splits 10,000 runs in under a second', () => {
   const before = process.cpuUsage()
-  expect(runsIn('=== one ===\na {"a":1} one\n'.repeat(10_000))).toHaveLength(10_000)
+  expect(splitShivizRuns('=== one ===\na {"a":1} one\n'.repeat(10_000))).toHaveLength(10_000)
   expect(process.cpuUsage(before).user / 1000).toBeLessThan(1000)
 })

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { checkText, sequentialEdn } from './testing/reading.ts'
+import { checkHistoryText, sequentialEdn } from './testing/history-helpers.ts'
 
 const check = (write: string, read: string) =>
-  checkText(sequentialEdn(write, `txn [[:r :x nil]] -> [[:r :x ${read}]]`), { initial: { value: 0 } })
+  checkHistoryText(sequentialEdn(write, `txn [[:r :x nil]] -> [[:r :x ${read}]]`), { initial: { value: 0 } })
 
 test('a committed write of ["+" 1] is a literal value', () => {
   const write = 'txn [[:w :x ["+" 1]]]'
@@ -10,7 +10,7 @@ test('a committed write of ["+" 1] is a literal value', () => {
   expect(check(write, '["+" 1]').holds).toBe(true)
 })
 
-test('an unanswered write of ["+" 1], as in an exported run, is an increment, and the result says so', () => {
+test('an indeterminate write of ["+" 1] is treated and reported as an increment', () => {
   const write = 'txn [[:w :x ["+" 1]]] -> :info'
   expect(check(write, '1')).toMatchObject({ holds: true, why: expect.stringContaining('is an increment') })
   expect(check(write, '0').why).not.toContain('increment')

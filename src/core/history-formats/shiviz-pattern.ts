@@ -1,21 +1,21 @@
-/** How a log for ShiViz says itself that it is to be read: a pattern with named groups in its first line. */
+/** The optional first line of a ShiViz log: a regular expression with `host`, `clock` and `event` groups. */
 
-/** What the groups found, and in which line the clock stands. */
-interface Matched {
+/** The captured groups of one event, and the line number of its clock. */
+interface PatternMatch {
   readonly host: string
   readonly clock: string
   readonly text: string
   readonly line: number
 }
 
-/** What might stand in the first line of a log that does not say so yet: a trace of TLC's with the variables of its module ShiViz, or any. */
-export const patternFor = (text: string): string =>
+/** Suggests a pattern for a log without one: a TLC pattern for TLA+ traces, otherwise a generic one. */
+export const suggestShivizPattern = (text: string): string =>
   /^\/\\ Clock = /m.test(text)
     ? String.raw`^State \d+: <(?<event>\w+).*\n(?:/\\.*\n)*?/\\ Host = (?<host>.*)\n(?:/\\.*\n)*?/\\ Clock = "(?<clock>.*)"`
     : String.raw`(?<host>\S+) (?<clock>{.*}) (?<event>.*)`
 
-/** Undefined where the first line is none, or one that JavaScript cannot read. */
-export function patternIn(text: string): RegExp | undefined {
+/** Returns the pattern in the first line, or `undefined` if there is none or it is not a valid `RegExp`. */
+export function parseShivizPattern(text: string): RegExp | undefined {
   const [first = ''] = /^.*/.exec(text) ?? []
   if (!['host', 'clock', 'event'].every((group) => first.includes(`(?<${group}>`))) return undefined
   try {
@@ -25,34 +25,33 @@ export function patternIn(text: string): RegExp | undefined {
   }
 }
 
-/** Lines with a clock that the pattern passes over are `missed`. Lines are counted from 1, the pattern's own included. */
-export function matchesOf(
+/** Matches the log's events. `missed` lists the 1-based numbers of unmatched lines that contain a clock. */
+export function matchShivizEvents(
   text: string,
   pattern: RegExp,
-): { readonly found: readonly Matched[]; readonly missed: readonly number[] } {
-  const found: Matched[] = []
+): { readonly found: readonly PatternMatch[]; readonly missed: readonly number[] } {
+  const found: PatternMatch[] = []
   const missed: number[] = []
-  let place = text.indexOf('\n') + 1
+  let offset = text.indexOf('\n') + 1
   let line = 2
-  /** Goes on to a place, and sees what is passed over. */
-  const goTo = (next: number, isMissed: boolean) => {
-    const passed = text.slice(place, next).split('\n')
-    if (isMissed) {
-      for (const [i, content] of passed.entries()) {
+  const advanceTo = (next: number, isUnmatched: boolean) => {
+    const skipped = text.slice(offset, next).split('\n')
+    if (isUnmatched) {
+      for (const [i, content] of skipped.entries()) {
         if (/\{\s*\\?"[^"{}]+"\s*:\s*\d/.test(content)) missed.push(line + i)
       }
     }
-    line += passed.length - 1
-    place = next
+    line += skipped.length - 1
+    offset = next
   }
-  pattern.lastIndex = place
+  pattern.lastIndex = offset
   for (const match of text.matchAll(pattern)) {
     const { host = '', clock = '', event = '' } = match.groups ?? {}
-    goTo(match.index, true)
-    goTo(match.indices?.groups?.['clock']?.[0] ?? match.index, false)
+    advanceTo(match.index, true)
+    advanceTo(match.indices?.groups?.['clock']?.[0] ?? match.index, false)
     found.push({ host, clock, text: event, line })
-    goTo(match.index + match[0].length, false)
+    advanceTo(match.index + match[0].length, false)
   }
-  goTo(text.length, true)
+  advanceTo(text.length, true)
   return { found, missed }
 }

@@ -1,23 +1,23 @@
-/** A text, and the name under which people know it. */
-export interface Source {
+/** The text of an input file, with the name to show in error messages. */
+export interface SourceText {
   readonly name: string
   readonly text: string
-  /** The number of its first line; above 1 where it is a piece of a longer text. */
+  /** The number of the first line. Greater than 1 if `text` is an excerpt of a longer file. */
   readonly firstLine: number
 }
 
-/** Counted from 1, in characters as JavaScript counts them. */
+/** A 1-based position in a file. Columns count UTF-16 code units. */
 export interface SourceLocation {
   readonly line: number
   readonly column: number
 }
 
-export function placeOf({ text, firstLine }: Omit<Source, 'name'>, offset: number): SourceLocation {
+export function getSourceLocation({ text, firstLine }: Omit<SourceText, 'name'>, offset: number): SourceLocation {
   const lines = new LineCounter(text)
   return { line: firstLine - 1 + lines.lineAt(offset), column: offset - lines.lineStart + 1 }
 }
 
-/** Tells the lines of places that are asked for in their order: the text is looked through once in all. */
+/** Converts offsets to line numbers in a single pass. Offsets must be queried in ascending order. */
 export class LineCounter {
   lineStart = 0
   private line = 1
@@ -37,18 +37,17 @@ export class LineCounter {
   }
 }
 
-/** Its lines, each as a text of its own. */
-export function* linesOf({ name, text, firstLine }: Source): Generator<Source, void> {
+export function* splitSourceLines({ name, text, firstLine }: SourceText): Generator<SourceText, void> {
   for (let start = 0, line = firstLine; start < text.length; line++) {
-    const found = text.indexOf('\n', start)
-    const end = found < 0 ? text.length : found
+    const newline = text.indexOf('\n', start)
+    const end = newline < 0 ? text.length : newline
     yield { name, text: text.slice(start, end), firstLine: line }
     start = end + 1
   }
 }
 
-/** What stands there, short enough for a message. */
-export function foundAt(text: string, offset: number): string {
+/** Quotes up to 20 characters at `offset`, for an error message. */
+export function quoteTextAt(text: string, offset: number): string {
   if (offset >= text.length) return 'the end of the file'
   const [rest = ''] = text.slice(offset, offset + 20).split('\n')
   return `'${rest.trimEnd()}'`

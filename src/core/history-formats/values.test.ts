@@ -1,7 +1,13 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { parseInitial, valueOfJson } from './json-values.ts'
-import { brief, checkText, complaint, read, sequentialEdn } from './testing/reading.ts'
+import { parseInitialValue, jsonToValue } from './json-values.ts'
+import {
+  summarizeCall,
+  checkHistoryText,
+  getParseError,
+  readSingleHistory,
+  sequentialEdn,
+} from './testing/history-helpers.ts'
 
 describe('register values are compared as in Clojure', () => {
   /** The values within a group are equal. */
@@ -36,22 +42,24 @@ describe('register values are compared as in Clojure', () => {
     ['{:key 1, :value 2}'],
     ['#uuid "a"'],
   ]
-  const all = groups.flatMap((group, place) => group.map((text) => ({ text, place })))
+  const values = groups.flatMap((group, groupIndex) => group.map((text) => ({ text, groupIndex })))
 
-  test.each(all)('$text', ({ text, place }) => {
+  test.each(values)('$text', ({ text, groupIndex }) => {
     const holds = (other: string) =>
-      checkText(sequentialEdn(`write ${text}`, `read nil -> ${other}`), { model: 'register' }).holds
-    expect(all.filter((other) => holds(other.text))).toEqual(all.filter((other) => other.place === place))
+      checkHistoryText(sequentialEdn(`write ${text}`, `read nil -> ${other}`), { model: 'register' }).holds
+    expect(values.filter((other) => holds(other.text))).toEqual(
+      values.filter((other) => other.groupIndex === groupIndex),
+    )
     const swap = sequentialEdn(`write ${text}`, `cas [${text} 0]`, `cas [0 ${text}]`, `read nil -> ${text}`)
-    expect(checkText(swap).holds).toBe(true)
+    expect(checkHistoryText(swap).holds).toBe(true)
   })
 
   test('the text of a JSON value is read back as the same value', () => {
     fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 3 }), (json) => {
-        const parsed = parseInitial(JSON.stringify([json]))
+        const parsed = parseInitialValue(JSON.stringify([json]))
         fc.pre(!JSON.stringify(json).includes('e+') && !/\d{16}/.test(JSON.stringify(json)))
-        expect(parsed).toEqual({ value: valueOfJson(JSON.parse(JSON.stringify([json]))) })
+        expect(parsed).toEqual({ value: jsonToValue(JSON.parse(JSON.stringify([json]))) })
       }),
     )
   })
@@ -61,14 +69,14 @@ describe('register values are compared as in Clojure', () => {
     ['{"a":1}', '{"a":2}', false],
     ['9007199254740993', '9007199254740992', false],
     ['4', '"4"', false],
-  ])('in every JSON format: %s and %s', (written, returned, holds) => {
+  ])('compares %s and %s the same way in every JSON format', (written, returned, holds) => {
     const events = [['invoke', 'write', written], ['ok', 'write', written], ['invoke', 'read', 'null'], ['ok', 'read', returned]] // prettier-ignore
     const texts = [
       events.map(([type, f, value]) => `{"process":0,"type":"${type}","f":"${f}","value":${value}}`).join('\n'),
       `{"ops":[{"p":0,"f":"write","call":0,"ret":1,"v":${written}},{"p":0,"f":"read","call":2,"ret":3,"out":${returned}}]}`,
       `[{"Input":{"Op":"write","Value":${written}},"Call":0,"Output":{},"Return":1},{"Input":{"Op":"read"},"Call":2,"Output":{"Value":${returned}},"Return":3}]`,
     ]
-    expect(texts.map((text) => checkText(text).holds)).toEqual([holds, holds, holds])
+    expect(texts.map((text) => checkHistoryText(text).holds)).toEqual([holds, holds, holds])
   })
 })
 
@@ -85,7 +93,9 @@ describe('keys', () => {
     ['1, :k "x"', 'nil, :k "x", :from 1, :to 2', 'nil, :k "x" -> 2, :k "x"'],
     ['[:x 1], :key :x', '[:x [1 2]], :key :x', '[:x nil], :key :x -> [:x 2]'],
   ])('write %s, cas %s, read %s', (write, cas, get) => {
-    expect(read(sequentialEdn(`set ${write}`, `compare-and-set ${cas}`, `get ${get}`)).calls.map(brief)).toEqual([
+    expect(
+      readSingleHistory(sequentialEdn(`set ${write}`, `compare-and-set ${cas}`, `get ${get}`)).calls.map(summarizeCall),
+    ).toEqual([
       ['0', 'write', 'x', 1, null, 'ok'],
       ['0', 'cas', 'x', [1, 2], true, 'ok'],
       ['0', 'read', 'x', null, 2, 'ok'],
@@ -99,7 +109,7 @@ describe('keys', () => {
     ['txn [[:append 1 5]]', 'txn [[:r "1" nil]] -> [[:r "1" []]]'],
     ['txn [1 [[:append :x 5]]]', 'txn [2 [[:r :x nil]]] -> [2 [[:r :x []]]]'],
   ])('different keys are not merged: %s, %s', (...operations) => {
-    expect(checkText(sequentialEdn(...operations)).holds).toBe(true)
+    expect(checkHistoryText(sequentialEdn(...operations)).holds).toBe(true)
   })
 
   test.each([
@@ -107,8 +117,8 @@ describe('keys', () => {
     [['write ["a" "b"]', 'read ["a" nil] -> ["a" "c"]'], 'read of key a answered "c"'],
     [['txn [[:append 1 2]] -> :fail', 'txn [[:r 1 nil]] -> [[:r 1 [2]]]'], 'T3 read 2 in key 1'],
     [['txn [[:write 1 2]]', 'txn [[:read 1 nil]] -> [[:read 1 3]]'], 'key 1 is 3'],
-  ])('a sentence tells keys from values: %j', (operations, text) => {
-    expect(checkText(sequentialEdn(...operations)).why).toContain(text)
+  ])('explanations distinguish keys from values: %j', (operations, text) => {
+    expect(checkHistoryText(sequentialEdn(...operations)).why).toContain(text)
   })
 })
 
@@ -124,18 +134,18 @@ describe('a completion that contradicts its invocation is an error', () => {
     ['read [:a nil] -> [:b 1]', 'the key :b'],
     ['read nil, :key :a -> 1, :key :b', 'the key :b'],
   ])('%s', (operation, found) => {
-    expect(complaint(sequentialEdn(operation))).toContain(
+    expect(getParseError(sequentialEdn(operation))).toContain(
       `mine, line 2, column 1: found a completion with ${found}, which does not match its invocation on line 1;`,
     )
   })
 
-  test('also in paired JSON', () => {
+  test("reports the mismatch in Faultline's JSON format too", () => {
     const text = '{"ops":[{"p":0,"f":"txn","call":0,"ret":1,"v":[["w","a",1],["w","b",1]],"out":[["w","a",1]]}]}'
-    expect(complaint(text)).toContain('no step 2')
+    expect(getParseError(text)).toContain('no step 2')
   })
 })
 
-describe('nothing is converted or ignored silently', () => {
+describe('import notes', () => {
   test.each([
     [['write nil -> 1'], 'takes the value of its completion'],
     [['write 1', 'read 5 -> 1'], 'invocation of a read'],
@@ -148,11 +158,11 @@ describe('nothing is converted or ignored silently', () => {
     [['write [:x 1]', 'read nil -> [:x 1]'], 'not as a key and a value'],
     [['write 1, :time 9000 -> 1, :time 1000'], 'not in order'],
   ])('%j', (operations, note) => {
-    expect(checkText(sequentialEdn(...operations)).notes.join(' ')).toContain(note)
+    expect(checkHistoryText(sequentialEdn(...operations)).notes.join(' ')).toContain(note)
   })
 
   test('a plain history has no notes', () => {
-    expect(checkText(sequentialEdn('write 1', 'cas [1 2]', 'read nil -> 2')).notes).toEqual([])
+    expect(checkHistoryText(sequentialEdn('write 1', 'cas [1 2]', 'read nil -> 2')).notes).toEqual([])
   })
 
   test.each([
@@ -160,11 +170,11 @@ describe('nothing is converted or ignored silently', () => {
     [['acquire nil', '1 acquire nil -> false'], true],
     [['enqueue 1', 'enqueue 2', 'drain nil -> [1]'], false],
   ])('%j is checked as written', (operations, holds) => {
-    expect(checkText(sequentialEdn(...operations)).holds).toBe(holds)
+    expect(checkHistoryText(sequentialEdn(...operations)).holds).toBe(holds)
   })
 
   test('a log line with two values is an error', () => {
-    expect(complaint('0 :invoke :write :x 1')).toContain("found '1' after the value")
+    expect(getParseError('0 :invoke :write :x 1')).toContain("found '1' after the value")
   })
 })
 
@@ -176,18 +186,18 @@ describe('locations', () => {
   test('are lines, whatever the unit of the timestamps', () => {
     fc.assert(
       fc.property(fc.double({ min: 1e-3, max: 1e12, noNaN: true }), (step) => {
-        const { why } = checkText(objects((i) => 71 + i * step).join('\n'))
+        const { why } = checkHistoryText(objects((i) => 71 + i * step).join('\n'))
         expect(why).toMatch(/on line 4, but .* on line 2,/)
       }),
     )
   })
 
   test('are event numbers if the file has one line', () => {
-    expect(checkText(`[${objects((i) => i * 1e6).join()}]`).why).toMatch(/at event 4, but .* at event 2,/)
+    expect(checkHistoryText(`[${objects((i) => i * 1e6).join()}]`).why).toMatch(/at event 4, but .* at event 2,/)
   })
 
   test('timestamps in seconds are not drawn as nanoseconds', () => {
-    expect(read(objects((i) => 71 + i / 2).join('\n')).calls[0]?.when).toEqual({
+    expect(readSingleHistory(objects((i) => 71 + i / 2).join('\n')).calls[0]?.when).toEqual({
       unit: 'line',
       start: 1,
       end: 2,
@@ -203,8 +213,8 @@ test.each([
   [['enqueue 1 -> :fail', 'dequeue nil -> 1'], 'enqueue of 1 is recorded as failed on line 2'],
   [['add 2 -> :fail', 'read nil -> 2'], 'add of 2 is recorded as failed on line 2'],
   [['txn [[:append :x 1]] -> :fail', 'txn [[:r :x nil]] -> [[:r :x [1]]]'], 'T1 is recorded as failed on line 2'],
-])('a failed write that was read is named: %j', (operations, text) => {
-  const { holds, why } = checkText(sequentialEdn(...operations))
+])('the explanation identifies a failed write that was read: %j', (operations, text) => {
+  const { holds, why } = checkHistoryText(sequentialEdn(...operations))
   expect(holds).toBe(false)
   expect(why).toContain(text)
   expect(why).toContain('A timeout belongs under :info.')

@@ -6,18 +6,20 @@ import { buildRunHistory } from '../checkers/run-to-history.ts'
 import { FakeRun } from '../checkers/testing/fake-run.ts'
 import { callTemplates, buildRandomHistory, type CallTemplate } from '../checkers/testing/random-history.ts'
 import type { Call, History, InitialValue } from '../checkers/history.ts'
-import type { Known } from './assemble.ts'
+import type { HistoryOptions } from './build-history.ts'
 import type { Value } from '../engine/protocol.ts'
-import { readHistories } from './read.ts'
-import { isValidCounter, isValidToKnossos, type KnossosModel } from './testing/other-tools.ts'
-import { writeEdn } from './write-edn.ts'
+import { readHistories } from './read-history.ts'
+import { isValidJepsenCounter, isValidToKnossos, type KnossosModel } from './testing/jepsen-oracle.ts'
+import { writeEdnHistory } from './write-edn.ts'
 
-/** Exports are judged by the rules of the tools that they are made for, and then read again, with nothing said beside them. */
+/** Checks exported EDN with a reimplementation of the target tool, and then by importing it again. */
 
 const keyed = (keys: readonly string[], ...kinds: readonly Parameters<typeof callTemplates>[]) =>
   kinds.map(([does, inputs, outputs]) => callTemplates(does, inputs, outputs, keys))
 
-const kindsOf: Readonly<Record<KnossosModel, (keys: readonly string[]) => readonly (readonly CallTemplate[])[]>> = {
+const templatesByModel: Readonly<
+  Record<KnossosModel, (keys: readonly string[]) => readonly (readonly CallTemplate[])[]>
+> = {
   register: (keys) => keyed(keys, ['read', [null], [null, 0, 1, 2]], ['write', [1, 2]]),
   'cas-register': (keys) =>
     keyed(keys, ['read', [null], [null, 1, 2]], ['write', [1, 2]], ['cas', [[1, 2], [null, 1], [2, null]], [true]]), // prettier-ignore
@@ -47,41 +49,40 @@ const initials: Partial<Record<KnossosModel, readonly InitialValue[]>> = {
 }
 
 const draws = fc.array(fc.nat(), { minLength: 6, maxLength: 13 })
-const reread = (text: string, known: Known = {}): History => {
-  const [first] = readHistories(text, 'export.edn', known)
+const reread = (text: string, options: HistoryOptions = {}): History => {
+  const [first] = readHistories(text, 'export.edn', options)
   if (!first) throw new Error('nothing was read')
   return first.history
 }
 
-describe.each(Object.entries(kindsOf))('a history of a %s', (name, kinds) => {
+describe.each(Object.entries(templatesByModel))('EDN export of a %s history', (name, kinds) => {
   const model = name as KnossosModel
-  test.each([[['x']], [['x', 'y']]])(
-    'of the keys %j is to Knossos what it is here, and to whoever reads it again',
-    (keys) => {
-      const seen = new Set<boolean>()
-      const initial = fc.constantFrom(...(initials[model] ?? [{ value: model === 'multi-register' ? [] : null }]))
-      fc.assert(
-        fc.property(draws, initial, (drawn, first) => {
-          const history = buildRandomHistory(drawn, kinds(keys), { model, initial: first })
-          const { holds } = checkLinearizability(history)
-          const text = writeEdn(history)
-          const isOfMany = new Set(history.calls.map(({ key }) => key)).size > 1
-          expect(isValidToKnossos(text, model, isOfMany)).toBe(holds)
-          // From reads alone nobody can tell a set.
-          const known = history.calls.some(({ does }) => does !== 'read') ? {} : { model }
-          expect(checkLinearizability(reread(text, known)).holds).toBe(holds)
-          seen.add(holds === true)
-        }),
-        { numRuns: 100 },
-      )
-      expect(seen.size).toBe(2)
-    },
-  )
+  test.each([[['x']], [['x', 'y']]])('keeps its verdict in Knossos and after reimport, with keys %j', (keys) => {
+    const verdicts = new Set<boolean>()
+    const initial = fc.constantFrom(...(initials[model] ?? [{ value: model === 'multi-register' ? [] : null }]))
+    fc.assert(
+      fc.property(draws, initial, (choices, initialValue) => {
+        const history = buildRandomHistory(choices, kinds(keys), { model, initial: initialValue })
+        const { holds } = checkLinearizability(history)
+        const text = writeEdnHistory(history)
+        const hasManyKeys = new Set(history.calls.map(({ key }) => key)).size > 1
+        expect(isValidToKnossos(text, model, hasManyKeys)).toBe(holds)
+        // The set model cannot be inferred from reads alone.
+        const options = history.calls.some(({ does }) => does !== 'read') ? {} : { model }
+        expect(checkLinearizability(reread(text, options)).holds).toBe(holds)
+        verdicts.add(holds === true)
+      }),
+      { numRuns: 100 },
+    )
+    expect(verdicts.size).toBe(2)
+  })
 })
 
-test.each(['list-append', 'rw-register'] as const)('of a %s the same anomalies are found again', (model) => {
-  const isLists = model === 'list-append'
-  const steps: readonly (readonly [asked: Value, told: Value])[] = isLists
+test.each(['list-append', 'rw-register'] as const)(
+  'an exported %s history has the same anomalies after reimport',
+  (model) => {
+    const isListAppend = model === 'list-append'
+    const steps: readonly (readonly [input: Value, output: Value])[] = isListAppend
     ? [
         [['append', 'x', 1], ['append', 'x', 1]],
         [['append', 'y', 2], ['append', 'y', 2]],
@@ -95,40 +96,41 @@ test.each(['list-append', 'rw-register'] as const)('of a %s the same anomalies a
         [['read', 'y', null], ['read', 'y', null]],
         [['select', ['=', 1], null], ['select', ['=', 1], [['x', 1]]]],
       ] // prettier-ignore
-  const kinds = steps.flatMap((a) =>
-    steps.map((b): readonly CallTemplate[] => [{ does: 'txn', key: '', input: [a[0], b[0]], output: [a[1], b[1]] }]),
-  )
-  const initial = { value: isLists ? [] : null }
-  fc.assert(
-    fc.property(draws, (drawn) => {
-      const history = buildRandomHistory(drawn, kinds, { model, initial })
-      const anomalies = (each: History) => checkIsolation(each).anomalies.map(({ type }) => type)
-      fc.pre(history.calls.length > 0)
-      expect(anomalies(reread(writeEdn(history), { model, initial }))).toEqual(anomalies(history))
-    }),
-  )
-})
+    const kinds = steps.flatMap((a) =>
+      steps.map((b): readonly CallTemplate[] => [{ does: 'txn', key: '', input: [a[0], b[0]], output: [a[1], b[1]] }]),
+    )
+    const initial = { value: isListAppend ? [] : null }
+    fc.assert(
+      fc.property(draws, (choices) => {
+        const history = buildRandomHistory(choices, kinds, { model, initial })
+        const anomalies = (input: History) => checkIsolation(input).anomalies.map(({ type }) => type)
+        fc.pre(history.calls.length > 0)
+        expect(anomalies(reread(writeEdnHistory(history), { model, initial }))).toEqual(anomalies(history))
+      }),
+    )
+  },
+)
 
-test('a counter that is linearizable keeps within the bounds of Jepsen’s own checker, and is read again as one', () => {
+test("an exported counter keeps its verdict, and passes Jepsen's checker if linearizable", () => {
   const kinds = keyed([''], ['read', [null], [0, 1, 2, 3]], ['add', [1, 2]])
   fc.assert(
-    fc.property(draws, (drawn) => {
-      const history = buildRandomHistory(drawn, kinds, { model: 'counter', initial: { value: 0 } })
-      const text = writeEdn(history)
+    fc.property(draws, (choices) => {
+      const history = buildRandomHistory(choices, kinds, { model: 'counter', initial: { value: 0 } })
+      const text = writeEdnHistory(history)
       const { holds } = checkLinearizability(history)
-      expect(isValidCounter(text) || holds === false).toBe(true)
+      expect(isValidJepsenCounter(text) || holds === false).toBe(true)
       expect(checkLinearizability(reread(text, { model: 'counter' })).holds).toBe(holds)
     }),
     { numRuns: 200 },
   )
 })
 
-test('a run as Knossos would read it', () => {
-  const story = new FakeRun(['n1'])
-  story.addOperation({ id: 'w1', op: 'write', key: 'x', value: 'a', from: 1, to: 5 })
-  story.addOperation({ id: 'c1', client: 'c2', op: 'cas', key: 'x', value: [1, 2], from: 2, to: 4.5, response: false })
-  story.addOperation({ id: 'r1', op: 'read', key: 'x', from: 6 })
-  expect(writeEdn(buildRunHistory(story.inputAt(9).operations, story.protocol))).toBe(
+test("exports a simulated run in Knossos's format", () => {
+  const run = new FakeRun(['n1'])
+  run.addOperation({ id: 'w1', op: 'write', key: 'x', value: 'a', from: 1, to: 5 })
+  run.addOperation({ id: 'c1', client: 'c2', op: 'cas', key: 'x', value: [1, 2], from: 2, to: 4.5, response: false })
+  run.addOperation({ id: 'r1', op: 'read', key: 'x', from: 6 })
+  expect(writeEdnHistory(buildRunHistory(run.inputAt(9).operations, run.protocol))).toBe(
     [
       '[{:process 0, :type :invoke, :f :write, :value :nothing, :time 1000000, :index 0}',
       '{:process 0, :type :ok, :f :write, :value :nothing, :time 1000000, :index 1}',
@@ -141,7 +143,7 @@ test('a run as Knossos would read it', () => {
   )
 })
 
-test('transactions as Elle names their steps', () => {
+test('names transaction steps as Elle and Knossos do', () => {
   const call: Call = {
     id: 'T1',
     process: 'c1',
@@ -160,7 +162,8 @@ test('transactions as Elle names their steps', () => {
     end: 1,
     when: { unit: 'line', start: 1, end: 2 },
   }
-  const text = (model: History['model'], calls = [call]) => writeEdn({ model, initial: 'any', calls, faults: [] })
+  const text = (model: History['model'], calls = [call]) =>
+    writeEdnHistory({ model, initial: 'any', calls, faults: [] })
   expect(text('list-append')).toBe(
     [
       '[{:process 0, :type :invoke, :f :txn, :value [[:append "x" 1] [:r "y" nil]], :index 0}',

@@ -2,24 +2,24 @@ import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { opKindsByModel, modelNames, type Call, type History } from '../checkers/history.ts'
 import type { Value } from '../engine/protocol.ts'
-import { models } from './models.ts'
-import { readHistories } from './read.ts'
-import { writeJson } from './write-json.ts'
+import { modelTraits } from './infer-model.ts'
+import { readHistories } from './read-history.ts'
+import { writeJsonHistory } from './write-json.ts'
 
 const value: fc.Arbitrary<Value> = fc.oneof(fc.constant(null), fc.integer(), fc.string(), fc.boolean())
 const key = fc.string()
 const rows = fc.constantFrom<Value>(null, [])
 const predicate = fc.constantFrom<Value[]>(true, ['=', 'a'], ['mod', 3, 0], ['>', 4])
 
-const toldOr = (told: Readonly<Record<string, Value | undefined>>, does: string, other: Value): Value => {
-  const known = told[does]
-  return known === undefined ? other : known
+const getOr = (byKind: Readonly<Record<string, Value | undefined>>, does: string, fallback: Value): Value => {
+  const found = byKind[does]
+  return found === undefined ? fallback : found
 }
 
-/** Any history that could be read: as many clients as calls, so that none asks twice at once. */
+/** Generates valid histories. Each call has its own process, so no process has overlapping calls. */
 const history = (isTimed: boolean): fc.Arbitrary<History> =>
   fc.constantFrom(...modelNames).chain((model) => {
-    const names = fc.constantFrom(...(models[model].steps ?? []), 'read' as const)
+    const names = fc.constantFrom(...(modelTraits[model].steps ?? []), 'read' as const)
     const step = names.chain((name): fc.Arbitrary<Value> =>
       name === 'select'
         ? fc.tuple(fc.constant(name), predicate, rows)
@@ -34,46 +34,46 @@ const history = (isTimed: boolean): fc.Arbitrary<History> =>
       input: value,
       output: value,
       steps,
-      hasAnswer: fc.boolean(),
+      hasOutput: fc.boolean(),
       matched: fc.boolean(),
-      lengthMs: fc.integer({ min: 1, max: 9 }),
+      durationMs: fc.integer({ min: 1, max: 9 }),
     })
-    const callAt = (each: typeof draft extends fc.Arbitrary<infer T> ? T : never, i: number): Call => {
-      const { does, outcome, lengthMs } = each
+    const callAt = (sample: typeof draft extends fc.Arbitrary<infer T> ? T : never, i: number): Call => {
+      const { does, outcome, durationMs } = sample
       const start = i * 100
-      const known = outcome !== 'unknown'
-      const end = known ? start + lengthMs : Infinity
-      // Other kinds of value than these are refused.
+      const isKnown = outcome !== 'unknown'
+      const end = isKnown ? start + durationMs : Infinity
+      // These models reject values of other types.
       const kinds: Partial<Record<string, Partial<Record<string, Value>>>> = {
-        set: { read: [each.output] },
-        broadcast: { read: [each.output] },
-        counter: { add: lengthMs, read: lengthMs },
-        kv: { write: String(each.input), read: String(each.output) },
+        set: { read: [sample.output] },
+        broadcast: { read: [sample.output] },
+        counter: { add: durationMs, read: durationMs },
+        kv: { write: String(sample.input), read: String(sample.output) },
       }
       const kind = kinds[model.replace(/^(?:g|pn)-/, '')]
       const input = {
         add: kind?.['add'],
         write: kind?.['write'],
         append: kind?.['write'],
-        cas: each.pair,
-        txn: each.steps,
+        cas: sample.pair,
+        txn: sample.steps,
         read: null,
         dequeue: null,
       }
-      const output = { cas: each.matched, txn: each.hasAnswer ? each.steps : null, read: kind?.['read'] }
+      const output = { cas: sample.matched, txn: sample.hasOutput ? sample.steps : null, read: kind?.['read'] }
       return {
         id: `op ${i}`,
         process: `c${i}`,
         does,
-        key: each.key,
-        input: toldOr(input, does, each.input),
-        output: outcome === 'ok' ? toldOr(output, does, each.output) : null,
+        key: sample.key,
+        input: getOr(input, does, sample.input),
+        output: outcome === 'ok' ? getOr(output, does, sample.output) : null,
         outcome,
         start,
         end,
         when: isTimed
-          ? { unit: 'us', start: start * 7, ...(known && { end: end * 7 }) }
-          : { unit: 'line', start: start + 5, ...(known && { end: end + 5 }) },
+          ? { unit: 'us', start: start * 7, ...(isKnown && { end: end * 7 }) }
+          : { unit: 'line', start: start + 5, ...(isKnown && { end: end + 5 }) },
       }
     }
     const initial =
@@ -81,7 +81,7 @@ const history = (isTimed: boolean): fc.Arbitrary<History> =>
         ? fc.array(fc.tuple(key, value)).map((pairs): History['initial'] => ({ value: pairs }))
         : fc.oneof(
             fc.constant('any' as const),
-            value.filter((each) => each !== 'any').map((each) => ({ value: each })),
+            value.filter((item) => item !== 'any').map((item) => ({ value: item })),
           )
     return fc.record({
       model: fc.constant(model),
@@ -91,16 +91,16 @@ const history = (isTimed: boolean): fc.Arbitrary<History> =>
     })
   })
 
-describe('what is exported is read as the same', () => {
-  test.each([true, false])('with times: %s', (isTimed) => {
+describe('JSON export round-trips', () => {
+  test.each([true, false])('with timestamps: %s', (isTimed) => {
     fc.assert(
       fc.property(
         history(isTimed).filter(({ calls }) => isTimed || calls.length > 0),
         fc.string(),
-        (each, id) => {
-          const histories = readHistories(writeJson(each, id), 'mine.jsonl')
-          expect(histories.map((named) => ({ ...named, notes: undefined }))).toEqual([
-            { id, history: each, assumed: {} },
+        (original, id) => {
+          const histories = readHistories(writeJsonHistory(original, id), 'mine.jsonl')
+          expect(histories.map((imported) => ({ ...imported, notes: undefined }))).toEqual([
+            { id, history: original, assumed: {} },
           ])
         },
       ),

@@ -11,7 +11,7 @@ import { strings } from './texts.ts'
 import { Why, WorkloadEvidence } from './Why.tsx'
 import { assumedText, headline, initialText, isIsolation, sentence, processText, spanText } from './strings.ts'
 import { type Call, modelNames, type InitialValue } from '../../core/checkers/history.ts'
-import { parseInitial } from '../../core/history-formats/json-values.ts'
+import { parseInitialValue } from '../../core/history-formats/json-values.ts'
 import { callText } from '../../view-model/scene/requests.ts'
 
 interface CaseViewProps {
@@ -213,4 +213,5 @@ function JudgedAs({ index, entry, as }: JudgedAsProps) {
   )
 }
 
-const initialFrom = (text: string): InitialValue => (text === strings.anything() ? 'any' : parseInitial(text.trim()))
+const initialFrom = (text: string): InitialValue =>
+  text === strings.anything() ? 'any' : parseInitialValue(text.trim())

@@ -1,10 +1,15 @@
 import type { Call, InitialValue, ModelName } from '../../core/checkers/history.ts'
 import { checkHistory, type HistoryCheckResult } from '../../core/checkers/check-history.ts'
 import { toDisplayCall } from '../../core/checkers/history-labels.ts'
-import type { Assumed } from '../../core/history-formats/assemble.ts'
-import type { LeftOut } from '../../core/history-formats/entry.ts'
-import { readFiles, readHistory, type NamedText, type SkippedFile } from '../../core/history-formats/read.ts'
-import type { NamedHistory } from '../../core/history-formats/raw-history.ts'
+import type { HistoryAssumptions } from '../../core/history-formats/build-history.ts'
+import type { SkippedLines } from '../../core/history-formats/jepsen-event.ts'
+import {
+  readHistoryFiles,
+  readHistoryAt,
+  type TextFile,
+  type SkippedFile,
+} from '../../core/history-formats/read-history.ts'
+import type { ImportedHistory } from '../../core/history-formats/raw-history.ts'
 
 /** How a history is to be judged; what is left out stays as the file says. */
 export interface As {
@@ -18,9 +23,9 @@ export interface Entry {
   readonly model: ModelName
   readonly initial: InitialValue
   /** What of these two the file does not say. */
-  readonly assumed: Assumed
+  readonly assumed: HistoryAssumptions
   readonly calls: number
-  readonly leftOut?: LeftOut
+  readonly leftOut?: SkippedLines
   /** What the file itself says of it. */
   readonly expected?: 'ok' | 'illegal' | 'unknown'
 }
@@ -42,8 +47,8 @@ const CALLS_IN_A_PIECE = 4000
 
 /** History files, read and judged. The page has a worker do it, and stays free. */
 export class Examination {
-  private files: readonly NamedText[] = []
-  private histories: readonly NamedHistory[] = []
+  private files: readonly TextFile[] = []
+  private histories: readonly ImportedHistory[] = []
   /** Of each file; cut up when they are first asked for. */
   private readonly lines: string[][] = []
   /** As the file says. */
@@ -52,9 +57,9 @@ export class Examination {
   private skippedFiles: readonly SkippedFile[] = []
 
   /** Throws a `HistoryError` where a file makes no sense. */
-  read(files: readonly NamedText[]): readonly Entry[] {
+  read(files: readonly TextFile[]): readonly Entry[] {
     this.files = files
-    const { histories, skipped } = readFiles(files)
+    const { histories, skipped } = readHistoryFiles(files)
     this.histories = histories
     this.skippedFiles = skipped
     return this.histories.map(({ id, history, assumed, expected, leftOut }) => ({
@@ -114,7 +119,7 @@ export class Examination {
     const isAsTheFileSays = as.model === undefined && as.initial === undefined
     const known = isAsTheFileSays ? this.judgements[index] : undefined
     // Of many only this one: another model may know nothing of what the others do.
-    const { history, notes = [] } = isAsTheFileSays ? asItIs : (readHistory(this.files, index, as) ?? asItIs)
+    const { history, notes = [] } = isAsTheFileSays ? asItIs : (readHistoryAt(this.files, index, as) ?? asItIs)
     let told = performance.now()
     const judgement =
       known ??
@@ -131,7 +136,7 @@ export class Examination {
     return { history, judgement, notes }
   }
 
-  private named(index: number): NamedHistory {
+  private named(index: number): ImportedHistory {
     const named = this.histories[index]
     if (!named) throw new RangeError(`There is no history ${index}.`)
     return named

@@ -3,7 +3,7 @@ import { create } from 'zustand'
 import type { Call, History } from '../../core/checkers/history.ts'
 import type { HistoryCheckResult } from '../../core/checkers/check-history.ts'
 import { inputLimits } from '../../core/engine/input-limits.ts'
-import type { NamedText, SkippedFile } from '../../core/history-formats/read.ts'
+import type { TextFile, SkippedFile } from '../../core/history-formats/read-history.ts'
 import { translate } from '../../lib/i18n.ts'
 import { awaited, isStopped } from '../../ui/state/long-task.ts'
 import { createWorkerClient, type WorkerClient } from '../../ui/browser/worker-client.ts'
@@ -27,7 +27,7 @@ export interface Case {
 
 /** Files that could be read, as a rule one. */
 export interface Opened {
-  readonly files: readonly NamedText[]
+  readonly files: readonly TextFile[]
   readonly entries: readonly Entry[]
   readonly skipped: readonly Pick<SkippedFile, 'name' | 'why'>[]
   /** Of the first histories, as the file says to judge them: the others are not judged yet. */

@@ -13,7 +13,7 @@ import {
   integerRangeSchema,
   type DeepReadonly,
 } from '../../core/engine/schema.ts'
-import { nestsTooDeep } from '../../core/history-formats/json-walk.ts'
+import { isJsonTooDeep } from '../../core/history-formats/json-scanner.ts'
 import { FileError } from './error.ts'
 import { strings } from './strings.ts'
 import type { Answer } from '../../runtime/player/session.ts'
@@ -138,7 +138,7 @@ function checkPlaces({ runs, shown: place }: WorkFile): void {
 
 function parsed(content: string): unknown {
   try {
-    return nestsTooDeep(content) ? undefined : JSON.parse(content.replace(/^\uFEFF/, ''))
+    return isJsonTooDeep(content) ? undefined : JSON.parse(content.replace(/^\uFEFF/, ''))
   } catch {
     return undefined
   }

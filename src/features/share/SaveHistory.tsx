@@ -1,5 +1,5 @@
-import { writeEdn } from '../../core/history-formats/write-edn.ts'
-import { writeJson } from '../../core/history-formats/write-json.ts'
+import { writeEdnHistory } from '../../core/history-formats/write-edn.ts'
+import { writeJsonHistory } from '../../core/history-formats/write-json.ts'
 import type { Run } from '../../runtime/run.ts'
 import { getExportedHistory } from '../../runtime/verdicts.ts'
 import { bandsOf } from '../../view-model/scene/fault-intervals.ts'
@@ -25,14 +25,14 @@ const formats: readonly Format[] = [
     purpose: strings.forThisPage,
     ending: 'history.json',
     type: 'application/json',
-    write: (run) => writeJson(historyAtEnd(run), run.plan.scenario.id),
+    write: (run) => writeJsonHistory(historyAtEnd(run), run.plan.scenario.id),
   },
   {
     title: strings.edn,
     purpose: strings.forCheckers,
     ending: 'history.edn',
     type: 'application/edn',
-    write: (run) => writeEdn(historyAtEnd(run)),
+    write: (run) => writeEdnHistory(historyAtEnd(run)),
   },
   {
     title: strings.shiViz,

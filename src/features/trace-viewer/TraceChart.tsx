@@ -1,9 +1,9 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'react'
-import { isBefore, type ClockedLog, type LogEvent } from '../../core/history-formats/read-shiviz.ts'
+import { happensBefore, type ShivizLog, type LogEvent } from '../../core/history-formats/read-shiviz.ts'
 import { strings } from './strings.ts'
 
 interface TraceChartProps {
-  readonly log: ClockedLog
+  readonly log: ShivizLog
   /** Whether the edge between two events stands for a path through hidden hosts. */
   readonly isIndirect: (sender: LogEvent, receiver: LogEvent) => boolean
   readonly selected: LogEvent | undefined
@@ -50,7 +50,7 @@ export function TraceChart({ log, isIndirect, selected, isFound, onSelect }: Tra
   const isNear = (event: LogEvent) =>
     isWithin(xOf(event), view.left, view.width) && isWithin(yOf(event), view.top, view.height)
   const concerns = (event: LogEvent) =>
-    !selected || event === selected || isBefore(event, selected) || isBefore(selected, event)
+    !selected || event === selected || happensBefore(event, selected) || happensBefore(selected, event)
   const shown = events.filter(isNear)
   const lanes = hosts
     .map((host, row) => ({ host, row }))

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react'
-import { isBefore, type ClockedLog, type LogEvent } from '../../core/history-formats/read-shiviz.ts'
+import { happensBefore, type ShivizLog, type LogEvent } from '../../core/history-formats/read-shiviz.ts'
 import { hideHosts } from '../../core/history-formats/vector-clocks.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CheckboxGroup } from '../../ui/components/CheckboxGroup.tsx'
@@ -127,7 +127,7 @@ function Trace({ open }: { open: OpenTrace }) {
 
 const edgeName = (sender: LogEvent, receiver: LogEvent): string => `${nameOf(sender)}\n${nameOf(receiver)}`
 
-const edgesOf = ({ events }: ClockedLog): ReadonlySet<string> =>
+const edgesOf = ({ events }: ShivizLog): ReadonlySet<string> =>
   new Set(events.flatMap((event) => event.from.map((place) => edgeName(events[place] ?? event, event))))
 
 /** What the clocks tell of one event. */
@@ -135,8 +135,8 @@ function Chosen({ event, open }: { event: LogEvent | undefined; open: OpenTrace 
   const { log, files } = open
   if (!event) return <p className="text-14 text-muted">{strings.choose()}</p>
   const file = files?.[event.file ?? -1]
-  const before = log.events.filter((other) => isBefore(other, event)).length
-  const after = log.events.filter((other) => isBefore(event, other)).length
+  const before = log.events.filter((other) => happensBefore(other, event)).length
+  const after = log.events.filter((other) => happensBefore(event, other)).length
   return (
     <div aria-live="polite">
       <h2 className="text-18 font-bold [overflow-wrap:anywhere]">
@@ -154,13 +154,13 @@ function Chosen({ event, open }: { event: LogEvent | undefined; open: OpenTrace 
   )
 }
 
-function sizeText({ events, hosts, unread }: ClockedLog): string {
+function sizeText({ events, hosts, skipped: unread }: ShivizLog): string {
   const size = strings.eventsOfHosts({ count: events.length, hosts: strings.hosts({ count: hosts.length }) })
   return unread.length === 0 ? size : `${size} · ${strings.leftOut({ count: unread.length })}`
 }
 
 /** As ShiViz reads it, and this page again. */
-const textOf = ({ events }: ClockedLog) =>
+const textOf = ({ events }: ShivizLog) =>
   [
     String.raw`^(?<host>.*?) (?<clock>{.*})\n(?<event>.*)`,
     '',
@@ -191,7 +191,7 @@ function PassOn({ name, log }: OpenTrace) {
 }
 
 /** Undefined for what is too large for any link. */
-function linkTo(name: string, { events }: ClockedLog): string | undefined {
+function linkTo(name: string, { events }: ShivizLog): string | undefined {
   try {
     return encodeTrace({ name, events })
   } catch (error) {

@@ -1,10 +1,10 @@
 import { create } from 'zustand'
-import type { ClockedLog } from '../../core/history-formats/read-shiviz.ts'
+import type { ShivizLog } from '../../core/history-formats/read-shiviz.ts'
 
 /** A log of somebody's own that is looked at. */
 export interface OpenTrace {
   readonly name: string
-  readonly log: ClockedLog
+  readonly log: ShivizLog
   /** Somebody else's words: it came by a link. */
   readonly isSent?: boolean
   /** The names of several files that are one log. */

@@ -1,6 +1,6 @@
 import { inputLimits } from '../../core/engine/input-limits.ts'
-import { isClockedLog, type LogEvent } from '../../core/history-formats/read-shiviz.ts'
-import { patternIn } from '../../core/history-formats/shiviz-pattern.ts'
+import { isShivizLog, type LogEvent } from '../../core/history-formats/read-shiviz.ts'
+import { parseShivizPattern } from '../../core/history-formats/shiviz-pattern.ts'
 import type { ClockConflict } from '../../core/history-formats/vector-clocks.ts'
 import { isStopped, awaited } from '../../ui/state/long-task.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
@@ -20,7 +20,7 @@ export async function isTrace(file: File): Promise<boolean> {
     .slice(0, 20_000)
     .text()
     .catch(() => '')
-  return isClockedLog(head) && file.size <= inputLimits.logFileBytes
+  return isShivizLog(head) && file.size <= inputLimits.logFileBytes
 }
 
 /** Opens logs with vector clocks as one: each process may have its own. What cannot be read of them is left out only if somebody says so. */
@@ -28,7 +28,7 @@ export async function takeTraces(files: readonly File[], skipped: readonly strin
   const names = files.map((file) => file.name)
   const name = names.join(' + ')
   const texts = await Promise.all(files.map((file) => file.text()))
-  const hasPattern = texts.some((text) => patternIn(text) !== undefined)
+  const hasPattern = texts.some((text) => parseShivizPattern(text) !== undefined)
   const runs = await runsOf(texts, name, hasPattern ? 1000 * patternSeconds : undefined)
   const open = (run: TracedRun): OpenTrace => ({
     name: run.name === undefined ? name : `${name} · ${run.name}`,
@@ -92,12 +92,12 @@ function describeConflict(conflict: ClockConflict, { name, files }: OpenTrace): 
 
 function take(open: OpenTrace, conflict: ClockConflict | undefined): void {
   const { name, log, files = [] } = open
-  const [first] = log.unread
+  const [first] = log.skipped
   const { notify } = useUi.getState()
   if (log.events.length === 0) notify({ text: strings.nothingRead({ file: name }), actions: [] })
   else if (conflict) notify({ text: describeConflict(conflict, open), actions: [] })
   else if (first) {
-    const count = log.unread.length
+    const count = log.skipped.length
     const file = files[first.file ?? 0] ?? name
     notify({
       text: strings.someUnread({ file, line: first.line, why: translate(first.why), count }),

@@ -1,13 +1,19 @@
 import { expose } from 'comlink'
 import { inputLimits } from '../../core/engine/input-limits.ts'
-import { countsIn, linked, readClockedLogs, runsIn, type ClockedLog } from '../../core/history-formats/read-shiviz.ts'
+import {
+  countClockEntries,
+  linkLogEvents,
+  mergeShivizLogs,
+  splitShivizRuns,
+  type ShivizLog,
+} from '../../core/history-formats/read-shiviz.ts'
 import { findClockConflict, type ClockConflict } from '../../core/history-formats/vector-clocks.ts'
 import { decodeTrace } from '../../runtime/share-link/trace.ts'
 
 export interface TracedRun {
   /** Missing where the files are one run. */
   readonly name?: string
-  readonly log: ClockedLog
+  readonly log: ShivizLog
   /** The log cannot be shown, because its clocks are impossible. */
   readonly conflict?: ClockConflict | undefined
 }
@@ -24,27 +30,27 @@ export interface Answer {
 
 /** Throws a `LinkError` for what is no link to a trace. */
 function read(given: Given): Answer {
-  const many = typeof given === 'string' ? 1 : Math.max(...given.map((text) => runsIn(text).length))
+  const many = typeof given === 'string' ? 1 : Math.max(...given.map((text) => splitShivizRuns(text).length))
   if (many > inputLimits.shortListItems) return { runs: [], many }
   const runs = typeof given === 'string' ? [runIn(given)] : runsOf(given)
-  const counts = runs.reduce((sum, { log }) => sum + countsIn(log.events), 0)
+  const counts = runs.reduce((sum, { log }) => sum + countClockEntries(log.events), 0)
   if (counts > inputLimits.vectorClockEntries) return { runs: [], counts }
   return { runs: runs.map((run) => ({ ...run, conflict: findClockConflict(run.log.events) })) }
 }
 
 function runIn(link: string): TracedRun {
   const { name, events } = decodeTrace(link)
-  return { name, log: { ...linked(events), unread: [] } }
+  return { name, log: { ...linkLogEvents(events), skipped: [] } }
 }
 
 /** All runs of the files; of several files those of one name are one. */
 function runsOf(texts: readonly string[]): readonly TracedRun[] {
-  const runs = texts.map(runsIn)
+  const runs = texts.map(splitShivizRuns)
   const names = [...new Set(runs.flatMap((all) => all.map(({ name }) => name)))]
-  if (names.length < 2) return [{ log: readClockedLogs(texts) }]
+  if (names.length < 2) return [{ log: mergeShivizLogs(texts) }]
   return names.map((name) => ({
     name,
-    log: readClockedLogs(runs.map((all) => all.find((run) => run.name === name)?.text ?? '')),
+    log: mergeShivizLogs(runs.map((all) => all.find((run) => run.name === name)?.text ?? '')),
   }))
 }
 

@@ -1,6 +1,6 @@
 import { parseTree, type Node, findNodeAtLocation } from 'jsonc-parser'
 import { inputLimits } from '../../../core/engine/input-limits.ts'
-import { jsonFault, nestsTooDeep } from '../../../core/history-formats/json-walk.ts'
+import { findJsonSyntaxError, isJsonTooDeep } from '../../../core/history-formats/json-scanner.ts'
 import { packedSizeMax } from '../../../runtime/share-link/json.ts'
 import { strings } from './strings.ts'
 
@@ -22,8 +22,8 @@ export function readJson(text: string): Json | TextSyntaxError {
   if (text.length > longest) {
     return { from: 0, to: 0, message: strings.tooLong({ count: text.length, most: longest }) }
   }
-  if (nestsTooDeep(text, inputLimits.depth)) {
-    const { offset } = jsonFault(text, inputLimits.depth)
+  if (isJsonTooDeep(text, inputLimits.depth)) {
+    const { offset } = findJsonSyntaxError(text, inputLimits.depth)
     return { from: offset, to: offset + 1, message: strings.tooDeep({ deepest: inputLimits.depth }) }
   }
   try {
@@ -37,7 +37,7 @@ export function readJson(text: string): Json | TextSyntaxError {
 }
 
 function faultOf(text: string): TextSyntaxError {
-  const { offset: from, expected } = jsonFault(text)
+  const { offset: from, expected } = findJsonSyntaxError(text)
   if (from === text.length) {
     return { from, to: from, message: strings.syntax({ found: strings.endOfText(), expected }) }
   }

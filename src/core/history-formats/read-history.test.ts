@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
-import { readClockedLog } from './read-shiviz.ts'
-import { readHistories } from './read.ts'
-import { brief, complaint, read } from './testing/reading.ts'
+import { readShivizLog } from './read-shiviz.ts'
+import { readHistories } from './read-history.ts'
+import { summarizeCall, getParseError, readSingleHistory } from './testing/history-helpers.ts'
 
-describe('log lines of Jepsen', () => {
+describe('Jepsen logs', () => {
   const log = (...lines: readonly string[]) => lines.map((line) => `INFO  jepsen.util - ${line}`).join('\n')
 
-  test('a call is told by two lines; what else was logged is skipped', () => {
-    const { calls } = read(
+  test('pairs invocation and completion lines and skips other output', () => {
+    const { calls } = readSingleHistory(
       [
         'INFO  jepsen.core - Setting up nodes',
         'INFO  jepsen.util - 0\t:invoke\t:write\t4',
@@ -45,16 +45,16 @@ describe('log lines of Jepsen', () => {
     ])
   })
 
-  test('newer ones put other words before it, or none', () => {
+  test('accepts other logger prefixes, or none', () => {
     const lines = ['0\t:invoke\t:read\tnil', '0\t:ok\t:read\t3']
-    for (const before of ['', '2024-05-01 INFO [jepsen worker 0] jepsen.util: ', 'INFO jepsen.print - '])
-      expect(read(lines.map((line) => before + line).join('\n')).calls.map(brief)).toEqual([
+    for (const prefix of ['', '2024-05-01 INFO [jepsen worker 0] jepsen.util: ', 'INFO jepsen.print - '])
+      expect(readSingleHistory(lines.map((line) => prefix + line).join('\n')).calls.map(summarizeCall)).toEqual([
         ['0', 'read', '', null, 3, 'ok'],
       ])
   })
 
   test.each(['', 'jepsen.util: ', 'INFO jepsen worker 1 - jepsen.util ', 'INFO [jepsen worker 1] my.store.client - '])(
-    'whoever has a name is read as the same events in EDN: %j before it',
+    'reads named processes the same as in EDN, with the prefix %j',
     (logger) => {
       const events = ['"web"', ':web', ':web/3', 'web', '"web 1"'].flatMap((process) => [
         [process, ':invoke', ':write', '41'],
@@ -64,24 +64,24 @@ describe('log lines of Jepsen', () => {
       const maps = events.map(
         ([process, type, f, value]) => `{:process ${process} :type ${type} :f ${f} :value ${value}}`,
       )
-      expect(read(lines.join('\n'))).toEqual(read(maps.join('\n')))
-      expect(read(lines.join('\n')).calls).toHaveLength(5)
+      expect(readSingleHistory(lines.join('\n'))).toEqual(readSingleHistory(maps.join('\n')))
+      expect(readSingleHistory(lines.join('\n')).calls).toHaveLength(5)
     },
   )
 
-  test('what tells of no operation is counted, and the first of it named', () => {
+  test('counts skipped lines and reports the first', () => {
     const [first] = readHistories(`[main] began\n\n${log('0\t:invoke\t:read\tnil')}\nretrying 0 :ok`, 'mine')
     expect(first?.leftOut).toEqual({ count: 2, line: 1, text: '[main] began' })
     expect(readHistories(log('0\t:invoke\t:read\tnil'), 'mine')[0]).not.toHaveProperty('leftOut')
   })
 
-  test('what Jepsen found in the end is no operation, though it looks like one', () => {
+  test("ignores operations quoted in Jepsen's final analysis", () => {
     const text = log('0\t:invoke\t:read\tnil', '0\t:ok\t:read\t3')
-    expect(read(`[main] began\n${text}\n{:valid? false, :op\n 0 :invoke :write 7}`).calls).toHaveLength(1)
+    expect(readSingleHistory(`[main] began\n${text}\n{:valid? false, :op\n 0 :invoke :write 7}`).calls).toHaveLength(1)
   })
 
-  test('what failed did not happen, whatever the reason; what timed out may have happened or not', () => {
-    const { calls, model } = read(
+  test('maps :fail to failed and :info to unknown, whatever the error', () => {
+    const { calls, model } = readSingleHistory(
       log(
         '0\t:invoke\t:cas\t[1 2]',
         '0\t:ok\t:cas\t[1 2]',
@@ -102,8 +102,8 @@ describe('log lines of Jepsen', () => {
     ])
   })
 
-  test('a read that timed out tells nothing, a write that did may come later', () => {
-    const { calls } = read(
+  test('leaves timed-out and incomplete writes open, but not a failed read', () => {
+    const { calls } = readSingleHistory(
       log(
         '0\t:invoke\t:read\tnil',
         '0\t:fail\t:read\t:timed-out',
@@ -119,8 +119,8 @@ describe('log lines of Jepsen', () => {
     ])
   })
 
-  test('the nemesis draws a band from start to stop', () => {
-    const { faults } = read(
+  test('creates a fault band from the nemesis start to its stop', () => {
+    const { faults } = readSingleHistory(
       log(
         ':nemesis\t:info\t:start\tnil',
         ':nemesis\t:info\t:start\t"Cut off {:n1 #{:n2}}"',
@@ -164,22 +164,22 @@ describe('log lines of Jepsen', () => {
       'line 1, column 21: found 7 for a cas; expected a pair of the value expected and the next one',
     ],
   ])('%j', (text, expected) => {
-    expect(complaint(log(text))).toBe(`mine, ${expected}`)
+    expect(getParseError(log(text))).toBe(`mine, ${expected}`)
   })
 })
 
-test.each(['a web', '(web)', '3.4.5'])('%s :invoke is nobody', (process) => {
-  expect(complaint(`0\t:invoke\t:read\tnil\n${process}\t:invoke\t:write\t1`)).toMatch(
+test.each(['a web', '(web)', '3.4.5'])('rejects %s as a process', (process) => {
+  expect(getParseError(`0\t:invoke\t:read\tnil\n${process}\t:invoke\t:write\t1`)).toMatch(
     /^mine, line 2, column 1: found .*; expected a (?:process: a )?number/,
   )
 })
 
-describe('the model is told by what is done', () => {
-  const history = (...done: readonly string[]) =>
-    done
-      .map((each) => {
-        const [f, asked, told = asked] = each.split(' → ')
-        return `{:process 0 :type :invoke :f ${f} ${asked}} {:process 0 :type :ok :f ${f} ${told}}`
+describe('model inference', () => {
+  const history = (...ops: readonly string[]) =>
+    ops
+      .map((op) => {
+        const [f, input, output = input] = op.split(' → ')
+        return `{:process 0 :type :invoke :f ${f} ${input}} {:process 0 :type :ok :f ${f} ${output}}`
       })
       .join('\n')
 
@@ -199,14 +199,14 @@ describe('the model is told by what is done', () => {
       { value: [] },
     ],
     [['txn → :value [[:w :x 1]]', 'txn → :value [[:r :x nil]] → :value [[:r :x 1]]'], 'rw-register', 'any'],
-  ] as const)('%j', (done, model, initial) => {
-    const text = history(...done.map((each) => `:${each}`))
-    expect(read(text)).toMatchObject({ model, initial })
+  ] as const)('%j', (ops, model, initial) => {
+    const text = history(...ops.map((op) => `:${op}`))
+    expect(readSingleHistory(text)).toMatchObject({ model, initial })
   })
 
-  test('or named by whoever knows better, with what was there at first', () => {
+  test('uses the model and initial value from the options', () => {
     const text = history(':txn → :value [[:r :x nil] [:w "y" 2]] → :value [[:r :x 0] [:w "y" 2]]')
-    const { calls, initial } = read(text, { model: 'multi-register', initial: { value: 0 } })
+    const { calls, initial } = readSingleHistory(text, { model: 'multi-register', initial: { value: 0 } })
     expect(initial).toEqual({
       value: [
         ['x', 0],
@@ -226,28 +226,30 @@ describe('the model is told by what is done', () => {
     })
   })
 
-  test('what the model does not know is refused', () => {
-    expect(complaint(history(':write → :value 1', ':add → :value 1'), { model: 'register' })).toBe(
+  test('rejects an operation that the model does not support', () => {
+    expect(getParseError(history(':write → :value 1', ':add → :value 1'), { model: 'register' })).toBe(
       'mine, line 2, column 1: found add, which a register does not know; expected one of read, write, or another model',
     )
   })
 })
 
-test('a log with vector clocks is no history, but the page opens it; of one without names a pattern says how', () => {
-  expect(complaint('ping\nmill {"mill":1}')).toMatch(/found a log with vector clocks; .* on the page: drop it there$/)
-  expect(complaint('[INFO] mill {"mill":1} ping')).toContain('found a log with vector clocks')
+test('rejects a vector clock log, and suggests a working pattern for a TLC trace', () => {
+  expect(getParseError('ping\nmill {"mill":1}')).toMatch(
+    /found a log with vector clocks; .* on the page: drop it there$/,
+  )
+  expect(getParseError('[INFO] mill {"mill":1} ping')).toContain('found a log with vector clocks')
   const states = ['n1', 'n2'].map(
     (host, i) =>
       `State ${i + 1}: <Step line 1, col 2>\n/\\ x = 1\n/\\ Host = ${host}\n/\\ Clock = "{\\"${host}\\":1}"\n`,
   )
   const log = `Error: Safe is violated.\n${states.join('\n')}`
-  const [, pattern = ''] = /second line: (.*) – then it opens/.exec(complaint(log)) ?? []
-  const { events, unread } = readClockedLog(`${pattern}\n\n${log}`)
+  const [, pattern = ''] = /second line: (.*) – then it opens/.exec(getParseError(log)) ?? []
+  const { events, skipped } = readShivizLog(`${pattern}\n\n${log}`)
   expect(events.map(({ host, text }) => [host, text])).toEqual([
     ['n1', 'Step'],
     ['n2', 'Step'],
   ])
-  expect(unread).toEqual([])
+  expect(skipped).toEqual([])
 })
 
 test.each([
@@ -255,14 +257,14 @@ test.each([
   ['\n\nhello there', "line 3, column 1: found 'hello there'"],
   ['\uFEFF<html>', "line 1, column 1: found '<html>'"],
   ['{', "line 1, column 2: found the end; expected '}' for the '{' of line 1, column 1"],
-])('%j is no history', (text, expected) => {
-  expect(complaint(text)).toContain(`mine, ${expected}`)
+])('rejects %j as a history', (text, expected) => {
+  expect(getParseError(text)).toContain(`mine, ${expected}`)
 })
 
 test.each(['2 :OK :read 3', '2\tok\tread\t3', '2\t:okay\t:read\t3'])(
-  'an operation whose type is misspelt is named, and not left out: %s',
+  'reports a misspelled type instead of skipping the line: %s',
   (line) => {
     const log = `1\t:invoke\t:write\t7\n1\t:ok\t:write\t7\n2\t:invoke\t:read\tnil\n${line}\n`
-    expect(complaint(log)).toMatch(/line 4, column 3: found .*; expected one of :invoke, :ok, :fail, :info/s)
+    expect(getParseError(log)).toMatch(/line 4, column 3: found .*; expected one of :invoke, :ok, :fail, :info/s)
   },
 )

@@ -2,7 +2,7 @@ import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { modelNames } from '../checkers/history.ts'
 import { HistoryError } from './error.ts'
-import { readHistories } from './read.ts'
+import { readHistories } from './read-history.ts'
 
 const samples = {
   log: `INFO  jepsen.util - 0\t:invoke\t:cas\t[1 2]
@@ -17,30 +17,29 @@ INFO  jepsen.util - 1\t:info\t:read\t:timed-out`,
 {"ops":[{"p":0,"f":"txn","call":1,"v":[["w","x",[1,true]]]}],"faults":[{"text":"cut","fromMs":1}]}`,
 }
 
-/** A text that was cut, or in which something was put in the place of something else. */
-const damaged = (text: string) =>
+const corrupted = (text: string) =>
   fc
     .tuple(
       fc.nat(text.length),
       fc.nat(9),
       fc.oneof(fc.constantFrom('', '[', '}', '"', ':', ' ', '\n', '7', '{"', ':ok', 'null', '#_'), fc.string()),
     )
-    .map(([at, length, more]) => text.slice(0, at) + more + text.slice(at + length))
+    .map(([at, length, inserted]) => text.slice(0, at) + inserted + text.slice(at + length))
 
-const known = fc.record({ model: fc.constantFrom(...modelNames) }, { requiredKeys: [] })
+const anyOptions = fc.record({ model: fc.constantFrom(...modelNames) }, { requiredKeys: [] })
 
-test.each(Object.entries(samples))('damaged %s are read or refused in words', (_, sample) => {
+test.each(Object.entries(samples))('corrupted %s input either parses or throws a located HistoryError', (_, sample) => {
   expect(readHistories(sample, 'mine')).not.toHaveLength(0)
-  const outcome = (text: string, asked: object): string => {
+  const outcome = (text: string, options: object): string => {
     try {
-      return `${readHistories(text, 'mine', asked).length} read`
+      return `${readHistories(text, 'mine', options).length} read`
     } catch (error) {
       return error instanceof HistoryError ? error.message : `thrown: ${String(error)}`
     }
   }
   fc.assert(
-    fc.property(damaged(sample), known, (text, asked) => {
-      expect(outcome(text, asked)).toMatch(/^\d+ read$|^mine, line \d+, column \d+: .+; expected ./s)
+    fc.property(corrupted(sample), anyOptions, (text, options) => {
+      expect(outcome(text, options)).toMatch(/^\d+ read$|^mine, line \d+, column \d+: .+; expected ./s)
     }),
     { numRuns: 1000 },
   )

@@ -1,93 +1,93 @@
 import { describe, expect, test } from 'vitest'
-import { brief, complaint, read } from './testing/reading.ts'
+import { summarizeCall, getParseError, readSingleHistory } from './testing/history-helpers.ts'
 
-describe('EDN', () => {
-  test('maps in a vector or one after the other, tagged or not', () => {
+describe('Jepsen EDN histories', () => {
+  test('reads plain or tagged maps, in a vector or as a sequence', () => {
     const maps = [
       '{:process 0, :type :invoke, :f :write, :value 3}',
       '#jepsen.history.Op{:index 1, :process 0, :type :ok, :f :write, :value 3}',
     ]
     const calls = [['0', 'write', '', 3, null, 'ok']]
-    expect(read(`[${maps.join('\n')}]`).calls.map(brief)).toEqual(calls)
-    expect(read(`; a comment\n(${maps.join(' ')})`).calls.map(brief)).toEqual(calls)
-    expect(read(maps.join(' ')).calls.map(brief)).toEqual(calls)
+    expect(readSingleHistory(`[${maps.join('\n')}]`).calls.map(summarizeCall)).toEqual(calls)
+    expect(readSingleHistory(`; a comment\n(${maps.join(' ')})`).calls.map(summarizeCall)).toEqual(calls)
+    expect(readSingleHistory(maps.join(' ')).calls.map(summarizeCall)).toEqual(calls)
   })
 
-  test('times are nanoseconds; where one is missing, lines are told', () => {
+  test('reads :time as nanoseconds and falls back to line numbers if one is missing', () => {
     const invoke = '{:process 0 :type :invoke :f :read :value nil :time 1500}'
     const ok = '{:process 0 :type :ok :f :read :value nil :time 2500000}'
-    expect(read(`${invoke}\n${ok}`).calls[0]?.when).toEqual({ unit: 'us', start: 2, end: 2500 })
-    expect(read(`${invoke}\n${ok}\n{:process 1 :type :invoke :f :read}`).calls[0]?.when).toEqual({
+    expect(readSingleHistory(`${invoke}\n${ok}`).calls[0]?.when).toEqual({ unit: 'us', start: 2, end: 2500 })
+    expect(readSingleHistory(`${invoke}\n${ok}\n{:process 1 :type :invoke :f :read}`).calls[0]?.when).toEqual({
       unit: 'line',
       start: 1,
       end: 2,
     })
   })
 
-  test('a key by :key, or by a tuple of jepsen.independent', () => {
-    const { calls } = read(`
+  test('takes the key from :key or from a tagged jepsen.independent tuple', () => {
+    const { calls } = readSingleHistory(`
       {:process 0 :type :invoke :f :write :key "x" :value 1}
       {:process 0 :type :ok :f :write :key "x" :value 1}
       {:process 0 :type :invoke :f :read :value #jepsen.independent/tuple [7 nil]}
       {:process 0 :type :ok :f :read :value #jepsen.independent/tuple [7 3]}`)
-    expect(calls.map(brief)).toEqual([
+    expect(calls.map(summarizeCall)).toEqual([
       ['0', 'write', 'x', 1, null, 'ok'],
       ['0', 'read', '7', null, 3, 'ok'],
     ])
   })
 
-  test('or by a plain pair in every value, as jepsen.independent prints its tuples', () => {
-    const { calls } = read(`
+  test('takes the key from untagged [key value] pairs', () => {
+    const { calls } = readSingleHistory(`
       {:process 0 :type :invoke :f :cas :value [1 [2 3]]}
       {:process 0 :type :ok :f :cas :value [1 [2 3]]}
       {:process 0 :type :invoke :f :read :value [1 nil]}
       {:process 0 :type :ok :f :read :value [1 3]}`)
-    expect(calls.map(brief)).toEqual([
+    expect(calls.map(summarizeCall)).toEqual([
       ['0', 'cas', '1', [2, 3], true, 'ok'],
       ['0', 'read', '1', null, 3, 'ok'],
     ])
   })
 
-  test('pairs that are values stay what they are', () => {
-    const { calls } = read(`
+  test('does not split pairs that are register values', () => {
+    const { calls } = readSingleHistory(`
       {:process 0 :type :invoke :f :write :value [1 2]}
       {:process 0 :type :ok :f :write :value [1 2]}
       {:process 0 :type :invoke :f :read :value [1 2]}
       {:process 0 :type :ok :f :read :value [1 2]}`)
-    expect(calls.map(brief)).toEqual([
+    expect(calls.map(summarizeCall)).toEqual([
       ['0', 'write', '', [1, 2], null, 'ok'],
       ['0', 'read', '', null, [1, 2], 'ok'],
     ])
   })
 
-  test('an operation that failed had no effect; the first of a lock may be a release that failed', () => {
-    const history = read(`
+  test('accepts a mutex history that starts with a failed release', () => {
+    const history = readSingleHistory(`
       {:process 0 :type :invoke :f :release}
       {:process 0 :type :fail :f :release :error :not-held}`)
     expect(history.model).toBe('mutex')
-    expect(history.calls.map(brief)).toEqual([['0', 'release', '', null, null, 'failed']])
+    expect(history.calls.map(summarizeCall)).toEqual([['0', 'release', '', null, null, 'failed']])
   })
 
-  test('after an unknown outcome a process that goes on is another one', () => {
-    const { calls } = read(`
+  test('renames a process that continues after an indeterminate operation', () => {
+    const { calls } = readSingleHistory(`
       {:process 0 :type :invoke :f :write :value 1}
       {:process 0 :type :info :f :write :value 1 :error {:type :timeout}}
       {:process 0 :type :invoke :f :write :value 2}`)
     expect(calls.map(({ process }) => process)).toEqual(['0', '0 (2)'])
   })
 
-  test('a string is not converted to the number that was written', () => {
-    const { calls } = read(`
+  test('does not convert a numeric string to a number', () => {
+    const { calls } = readSingleHistory(`
       {:process 0 :type :invoke :f :write :value 7} {:process 0 :type :ok :f :write :value 7}
       {:process 0 :type :invoke :f :read} {:process 0 :type :ok :f :read :value "7"}`)
-    expect(calls.map(brief)).toEqual([
+    expect(calls.map(summarizeCall)).toEqual([
       ['0', 'write', '', 7, null, 'ok'],
       ['0', 'read', '', null, '7', 'ok'],
     ])
   })
 
-  test('where no process is told, an answer belongs to the first question that it fits', () => {
-    const { calls } = read(`
+  test('pairs a completion without :process with the earliest matching invocation', () => {
+    const { calls } = readSingleHistory(`
       {:type :invoke :f :read :key 1}
       {:type :invoke :f :write :key 2 :value 5}
       {:type :invoke :f :write :key 2 :value 6}
@@ -95,15 +95,15 @@ describe('EDN', () => {
       {:type :ok :f :write :key 2 :value 5}
       {:type :ok :f :read :key 1 :value 9}
       {:type :info :f :start-partition}`)
-    expect(calls.map(brief)).toEqual([
+    expect(calls.map(summarizeCall)).toEqual([
       ['caller 1', 'read', '1', null, 9, 'ok'],
       ['caller 2', 'write', '2', 5, null, 'ok'],
       ['caller 3', 'write', '2', 6, null, 'failed'],
     ])
   })
 
-  test('of answers alone it is known only that a process was busy before each', () => {
-    const { calls } = read(`
+  test("without invocations, starts each call after its process's previous completion", () => {
+    const { calls } = readSingleHistory(`
       {:process 0 :type :ok :value [[:w 1 1]]}
       {:process 1 :type :ok :value [[:r 1 nil]]}
       {:process 0 :type :ok :value [[:r 1 1]]}`)
@@ -114,8 +114,8 @@ describe('EDN', () => {
     ])
   })
 
-  test('each act of the nemesis is a band, whatever it was told', () => {
-    const { faults } = read(`
+  test('creates a fault band for each nemesis action', () => {
+    const { faults } = readSingleHistory(`
       {:process :nemesis :type :info :f :kill :value {"n1" #{"n2"}}}
       {:process :nemesis :type :info :f :kill :value {"n1" :killed}}
       {:process :nemesis :type :info :f :start-partition :value :majority}
@@ -177,6 +177,6 @@ describe('EDN', () => {
     ],
     ['{:process 0 :type :invoke', "line 1, column 26: found the end; expected '}' for the '{' of line 1, column 1"],
   ])('%s', (text, expected) => {
-    expect(complaint(text)).toBe(`mine, ${expected}`)
+    expect(getParseError(text)).toBe(`mine, ${expected}`)
   })
 })

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { HistoryError } from './error.ts'
-import { readHistories } from './read.ts'
+import { readHistories } from './read-history.ts'
 
-const op = (more: object) => ({ p: 0, f: 'write', k: 'x', call: 0, ret: 1, status: 'ok', v: 1, ...more })
+const op = (overrides: object) => ({ p: 0, f: 'write', k: 'x', call: 0, ret: 1, status: 'ok', v: 1, ...overrides })
 const line = (...ops: readonly object[]) => JSON.stringify({ id: 'mine', ops: ops.map(op) })
 const calls = (text: string) => readHistories(text, 'mine.jsonl').flatMap(({ history }) => history.calls)
-const complaint = (text: string): string => {
+const parseError = (text: string): string => {
   try {
     return `none: ${JSON.stringify(readHistories(text, 'mine.jsonl'))}`
   } catch (error) {
@@ -13,7 +13,7 @@ const complaint = (text: string): string => {
   }
 }
 
-test('a history a line, each with its model, its beginning, and what is known of it', () => {
+test('reads one history per line, with its model, initial value and expected verdict', () => {
   const text = `
     {"id":"a","model":"kv","initial":"","expected":"ok","ops":[{"p":1,"f":"append","k":"x","call":2,"status":"ok","v":"a;","ret":4}]}
 
@@ -69,19 +69,19 @@ test('a history a line, each with its model, its beginning, and what is known of
   ])
 })
 
-test('one history laid out for people', () => {
+test('reads a pretty-printed history', () => {
   const text = JSON.stringify({ id: 'mine', initial: 'any', ops: [op({ callMs: 1.5, retMs: 2 })] }, null, 2)
   const [first] = readHistories(text, 'mine.json')
   expect(first?.history).toMatchObject({ model: 'register', initial: 'any' })
   expect(first?.history.calls[0]?.when).toEqual({ unit: 'us', start: 1500, end: 2000 })
 })
 
-test('the beginning that is asked for goes before the file’s', () => {
+test("the initial value in the options overrides the file's", () => {
   const [first] = readHistories('{"model":"register","initial":3,"ops":[]}', 'mine.jsonl', { initial: 'any' })
   expect(first?.history.initial).toBe('any')
 })
 
-test('in the order of their starts; without a return, or with info, the outcome is unknown', () => {
+test('sorts calls by start; the outcome is unknown without ret or with status info', () => {
   const text = line({ p: 1, call: 5, ret: null }, { p: 2, call: 3, ret: 4, status: 'info' }, { p: 3, call: 1, ret: 2 })
   expect(calls(text).map(({ process, outcome, end }) => [process, outcome, end])).toEqual([
     ['3', 'ok', 2],
@@ -90,18 +90,18 @@ test('in the order of their starts; without a return, or with info, the outcome 
   ])
 })
 
-test('a cas that says no more took place', () => {
+test('a cas without an output counts as successful', () => {
   const text = line({ f: 'cas', v: [0, 1] }, { f: 'cas', v: [0, 1], out: false, call: 2, ret: 3 })
   expect(calls(text).map(({ output }) => output)).toEqual([true, false])
 })
 
-test('a process that asks twice at once is two: pairs leave no doubt, unlike lines', () => {
+test('assigns overlapping calls of one process to separate processes', () => {
   const text = line({ call: 0, ret: 5 }, { call: 2, ret: 3 }, { call: 4, ret: 6 }, { call: 7, ret: 8 })
   expect(calls(text).map(({ process }) => process)).toEqual(['0', '0 (2)', '0 (2)', '0'])
 })
 
-describe('what cannot be is told with its place', () => {
-  const at = (text: string, needle: string) => text.indexOf(needle) + 1
+describe('error locations', () => {
+  const columnOf = (text: string, needle: string) => text.indexOf(needle) + 1
   test.each([
     [{ ret: 0, call: 3 }, '0,"status"', 'found a return at 0; expected one after its call at 3'],
     [{ f: 'bounce' }, '"bounce"', 'found the unknown function bounce; expected one of read, get, write,'],
@@ -113,7 +113,7 @@ describe('what cannot be is told with its place', () => {
     [{ f: 'cas', v: 7 }, '7}', 'found 7 for a cas; expected a pair of the value expected and the next one'],
   ])('%j', (change, needle, expected) => {
     const text = line(change)
-    expect(complaint(text)).toContain(`mine.jsonl, line 1, column ${at(text, needle)}: ${expected}`)
+    expect(parseError(text)).toContain(`mine.jsonl, line 1, column ${columnOf(text, needle)}: ${expected}`)
   })
 
   test.each([
@@ -133,10 +133,10 @@ describe('what cannot be is told with its place', () => {
     ['{"ops":[{"p":0,"f":"re', "line 1, column 20: this is not JSON: found '\"re'; expected a value"],
     [`{"ops":${'['.repeat(20_000)}`, 'column 10008: this is not JSON: found'],
   ])('%#', (text, expected) => {
-    expect(complaint(text)).toContain(expected)
+    expect(parseError(text)).toContain(expected)
   })
 
-  test('many brackets in a text are no depth', () => {
+  test('does not count brackets in a string as nesting', () => {
     expect(calls(line({ v: '['.repeat(20_000) }))).toHaveLength(1)
   })
 })

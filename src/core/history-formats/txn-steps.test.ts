@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import type { History } from '../checkers/history.ts'
 import { checkIsolation } from '../checkers/isolation/check.ts'
-import { readHistories } from './read.ts'
+import { readHistories } from './read-history.ts'
 
-const read = (text: string, known = {}): History | undefined => readHistories(text, 'mine', known)[0]?.history
-const edn = (asked: string, told = asked): string =>
-  `{:process 0 :type :invoke :f :txn :value ${asked}} {:process 0 :type :ok :f :txn :value ${told}}`
+const read = (text: string, options = {}): History | undefined => readHistories(text, 'mine', options)[0]?.history
+const edn = (input: string, output = input): string =>
+  `{:process 0 :type :invoke :f :txn :value ${input}} {:process 0 :type :ok :f :txn :value ${output}}`
 
-describe('rows selected by a predicate', () => {
-  test('are steps of registers, also under the name that Elle gives them', () => {
+describe('predicate reads', () => {
+  test("parses Elle's :rp as a select step of an rw-register", () => {
     const text = edn('[[:rp [:mod 3 0] nil] [:w 3 30]]', '[[:rp [:mod 3 0] [[1 9] [:x 12]]] [:w 3 30]]')
     const write = ['write', '3', 30]
     const rows = [['1', 9], ['x', 12]] // prettier-ignore
@@ -18,7 +18,7 @@ describe('rows selected by a predicate', () => {
     })
   })
 
-  test('in JSON: a phantom', () => {
+  test('detects a phantom in a JSON history', () => {
     const text = `{"model":"rw-register","initial":null,"ops":[
       {"p":1,"f":"txn","call":0,"ret":3,"v":[["select",["=",30],null],["select",true,null]],"out":[["select",["=",30],[]],["select",true,[[3,30]]]]},
       {"p":2,"f":"txn","call":1,"ret":2,"v":[["write",3,30]],"out":[["write",3,30]]}]}`.replaceAll('\n', '')
@@ -33,9 +33,11 @@ describe('rows selected by a predicate', () => {
     '[[:rp true [7]]]',
     '[[:rp true [[1 2 3]]]]',
     '[[:rp nil nil]]',
-  ])('%s selects nothing', (steps) => expect(() => read(edn(steps))).toThrow('found a transaction that cannot be read'))
+  ])('rejects the invalid select %s', (steps) =>
+    expect(() => read(edn(steps))).toThrow('found a transaction that cannot be read'),
+  )
 
-  test.each(['multi-register', 'list-append'])('of a %s nothing is selected', (model) => {
+  test.each(['multi-register', 'list-append'])('rejects a select in a %s history', (model) => {
     expect(() => read(edn('[[:rp true nil]]'), { model })).toThrow(`, key, value] for a ${model}`)
   })
 })

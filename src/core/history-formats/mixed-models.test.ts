@@ -1,30 +1,30 @@
 import { describe, expect, test } from 'vitest'
 import { checkHistory } from '../checkers/check-history.ts'
 import type { Value } from '../engine/protocol.ts'
-import { readHistories, readHistory } from './read.ts'
+import { readHistories, readHistoryAt } from './read-history.ts'
 
-type Did = readonly [key: string, f: string, asked: Value, told?: Value]
+type Op = readonly [key: string, f: string, input: Value, output?: Value]
 
-const textOf = (did: readonly Did[]): string =>
-  did
-    .flatMap(([key, f, value, told = value]) => [
+const toJsonLines = (ops: readonly Op[]): string =>
+  ops
+    .flatMap(([key, f, value, output = value]) => [
       { type: 'invoke', process: 0, f, key, value },
-      { type: 'ok', process: 0, f, key, value: told },
+      { type: 'ok', process: 0, f, key, value: output },
     ])
     .map((event) => JSON.stringify(event))
     .join('\n')
 
-const judged = (...did: readonly Did[]) =>
-  readHistories(textOf(did), 'mine').map(({ id, history }) => [
+const check = (...ops: readonly Op[]) =>
+  readHistories(toJsonLines(ops), 'mine').map(({ id, history }) => [
     id,
     history.model,
     checkHistory(history, { isInitialAssumed: true }).holds,
   ])
 
-describe('things of several kinds in one file', () => {
-  test.each<readonly [string, readonly Did[], readonly unknown[]]>([
+describe('files with objects of several models', () => {
+  test.each<readonly [string, readonly Op[], readonly unknown[]]>([
     [
-      'registers beside counters',
+      'registers and counters',
       [
         ['title', 'write', 5],
         ['visits', 'increment', null],
@@ -37,7 +37,7 @@ describe('things of several kinds in one file', () => {
       ],
     ],
     [
-      'sets beside counters, which are both added to',
+      'sets and counters, which both use add',
       [
         ['tags', 'add', 1],
         ['visits', 'add', 1],
@@ -50,7 +50,7 @@ describe('things of several kinds in one file', () => {
       ],
     ],
     [
-      'texts beside lists, which are both appended to',
+      'strings and lists, which both use append',
       [
         ['log', 'append', 1],
         ['log', 'read', null, [1]],
@@ -63,7 +63,7 @@ describe('things of several kinds in one file', () => {
       ],
     ],
     [
-      'locks beside what they guard',
+      'locks and registers',
       [
         ['lock', 'acquire', null],
         ['x', 'write', 1],
@@ -76,13 +76,13 @@ describe('things of several kinds in one file', () => {
         ['mine · x and 1 more', 'register', true],
       ],
     ],
-  ])('%s: each is judged by its own model', (_, did, expected) => {
-    expect(judged(...did)).toEqual(expected)
+  ])('%s: checks each with its own model', (_, ops, expected) => {
+    expect(check(...ops)).toEqual(expected)
   })
 
-  test.each<readonly [string, readonly Did[], string]>([
+  test.each<readonly [string, readonly Op[], string]>([
     [
-      'a register that nobody compared',
+      'a register with no cas',
       [
         ['a', 'cas', [1, 2]],
         ['b', 'write', 1],
@@ -91,7 +91,7 @@ describe('things of several kinds in one file', () => {
       'cas-register',
     ],
     [
-      'a counter that nobody read',
+      'a counter with no reads',
       [
         ['a', 'add', 1],
         ['a', 'read', null, 1],
@@ -100,7 +100,7 @@ describe('things of several kinds in one file', () => {
       'counter',
     ],
     [
-      'a counter that nobody changed',
+      'a counter with no adds',
       [
         ['a', 'add', 1],
         ['a', 'read', null, 1],
@@ -109,7 +109,7 @@ describe('things of several kinds in one file', () => {
       'counter',
     ],
     [
-      'a text that nobody appended to',
+      'a string with no appends',
       [
         ['a', 'append', 'x'],
         ['a', 'get', null, 'x'],
@@ -119,7 +119,7 @@ describe('things of several kinds in one file', () => {
       'kv',
     ],
     [
-      'a set that nobody read',
+      'a set with no reads',
       [
         ['a', 'add', 1],
         ['a', 'read', null, [1]],
@@ -127,18 +127,20 @@ describe('things of several kinds in one file', () => {
       ],
       'set',
     ],
-  ])('%s is of one kind with the others', (_, did, model) => {
-    expect(judged(...did).map(([id, told]) => [id, told])).toEqual([['mine', model]])
+  ])('%s gets the same model as the other keys', (_, ops, model) => {
+    expect(check(...ops).map(([id, inferred]) => [id, inferred])).toEqual([['mine', model]])
   })
 })
 
-test('one of them may be judged otherwise; whoever names a model means all', () => {
-  const text = textOf([
+test('readHistoryAt applies options to one history, readHistories to the whole file', () => {
+  const text = toJsonLines([
     ['title', 'write', 5],
     ['visits', 'add', 1],
     ['visits', 'read', null, 1],
   ])
-  expect(readHistory([{ name: 'mine', text }], 1, { model: 'counter', initial: { value: 3 } })?.history).toMatchObject({
+  expect(
+    readHistoryAt([{ name: 'mine', text }], 1, { model: 'counter', initial: { value: 3 } })?.history,
+  ).toMatchObject({
     initial: { value: 3 },
     calls: [{ key: 'visits' }, { key: 'visits' }],
   })

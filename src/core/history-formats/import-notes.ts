@@ -4,71 +4,74 @@ import { createLinearizabilityProblem, isInformativeRead, getTxnOps } from '../c
 import { toJsonWithEdn } from '../checkers/edn-literals.ts'
 import { describeInvocationTime } from '../checkers/operation-strings.ts'
 import type { Value } from '../engine/protocol.ts'
-import type { Told } from './parsed-history.ts'
+import type { RawOp } from './raw-operation.ts'
 
-/** Notes tell the user what the reader converted, ignored or guessed. */
+/** Import notes tell the user what the history parser converted, ignored or guessed. */
 
-/** One note with the number of affected operations and the place of the first, or none if no operation is affected. */
-function noteOn(affected: readonly Pick<Call, 'when' | 'location'>[], text: string): readonly string[] {
+function buildNote(affected: readonly Pick<Call, 'when' | 'location'>[], text: string): readonly string[] {
   const [first] = affected
   if (!first) return []
   const count = affected.length === 1 ? '1 operation,' : `${affected.length} operations, the first`
   return [`${text} (${count} ${describeInvocationTime(first)}).`]
 }
 
-export const noteOnTold = (affected: readonly Told[], text: string): readonly string[] =>
-  noteOn(
-    affected.toSorted((a, b) => a.number - b.number).map(({ place }) => ({ when: place })),
+export const buildImportNote = (affected: readonly RawOp[], text: string): readonly string[] =>
+  buildNote(
+    affected.toSorted((a, b) => a.number - b.number).map(({ location }) => ({ when: location })),
     text,
   )
 
-export function noteOnFields(ignored: ReadonlySet<string>): readonly string[] {
+export function describeIgnoredFields(ignored: ReadonlySet<string>): readonly string[] {
   const names = [...ignored].slice(0, 10).map((name) => name.slice(0, 40))
   return names.length === 0
     ? []
     : [`These fields are ignored: ${names.join(', ')}${ignored.size > 10 ? ' and others' : ''}.`]
 }
 
-/** Notes on the responses that the history's model does not take literally. */
-export function notesOnModel(history: History): readonly string[] {
+/** Returns notes on the responses and initial values that the history's model reinterprets or ignores. */
+export function getModelImportNotes(history: History): readonly string[] {
   const { model, initial, calls } = history
-  const answered = calls.filter(({ outcome }) => outcome === 'ok')
-  const reads = answered.filter(({ does }) => does === 'read')
-  const readsWhere = (models: readonly History['model'][], passes: (output: Value) => boolean) =>
-    models.includes(model) ? reads.filter(({ output }) => passes(output)) : []
-  const first = initial === 'any' ? undefined : initial.value
-  const usesNoInitial =
-    (['mutex', 'echo', 'unique-ids'].includes(model) && first !== null) ||
-    (['broadcast', 'g-set'].includes(model) && toJsonWithEdn(first ?? null) !== '[]')
+  const succeeded = calls.filter(({ outcome }) => outcome === 'ok')
+  const reads = succeeded.filter(({ does }) => does === 'read')
+  const readsWhere = (models: readonly History['model'][], predicate: (output: Value) => boolean) =>
+    models.includes(model) ? reads.filter(({ output }) => predicate(output)) : []
+  const initialValue = initial === 'any' ? undefined : initial.value
+  const ignoresInitial =
+    (['mutex', 'echo', 'unique-ids'].includes(model) && initialValue !== null) ||
+    (['broadcast', 'g-set'].includes(model) && toJsonWithEdn(initialValue ?? null) !== '[]')
   const needsNumber =
-    model.endsWith('counter') && typeof first !== 'number' && (model !== 'counter' || first !== undefined)
-  const needsList = /list|queue|^set$/.test(model) && first !== undefined && first !== null && !Array.isArray(first)
+    model.endsWith('counter') && typeof initialValue !== 'number' && (model !== 'counter' || initialValue !== undefined)
+  const needsList =
+    /list|queue|^set$/.test(model) &&
+    initialValue !== undefined &&
+    initialValue !== null &&
+    !Array.isArray(initialValue)
   return [
-    ...noteOn(
+    ...buildNote(
       uncheckedNilReads(history),
       'A read of nil is not checked, because it can stand for any value here, as in Knossos',
     ),
-    ...noteOn(
+    ...buildNote(
       readsWhere(initial === 'any' ? [] : ['kv'], (output) => output === null),
       'A read of nil counts as the empty string',
     ),
-    ...noteOn(
+    ...buildNote(
       readsWhere(['list'], (output) => output !== null && !Array.isArray(output)),
       'A read that returns a single value counts as a read of the last element',
     ),
-    ...noteOn(readsWhere(['set', 'g-set', 'broadcast'], hasDuplicates), 'Duplicates in a read count as one element'),
-    ...noteOn(
-      answered.filter(({ does, input, output }) => does === 'txn' && output === null && hasReadStep(input)),
+    ...buildNote(readsWhere(['set', 'g-set', 'broadcast'], hasDuplicates), 'Duplicates in a read count as one element'),
+    ...buildNote(
+      succeeded.filter(({ does, input, output }) => does === 'txn' && output === null && hasReadStep(input)),
       'The reads of a transaction whose completion has no value are not checked',
     ),
-    ...(usesNoInitial ? [`The ${model} model ignores the initial value.`] : []),
+    ...(ignoresInitial ? [`The ${model} model ignores the initial value.`] : []),
     ...(needsList ? ['The initial value is not a list, so it counts as a list with one element.'] : []),
     ...(needsNumber ? ['The initial value is not a number, so the counter starts at 0.'] : []),
   ]
 }
 
 const hasDuplicates = (value: Value): boolean =>
-  Array.isArray(value) && new Set(value.map((each: Value) => toJsonWithEdn(each))).size < value.length
+  Array.isArray(value) && new Set(value.map((item: Value) => toJsonWithEdn(item))).size < value.length
 
 const hasReadStep = (steps: Value): boolean =>
   Array.isArray(steps) && steps.some((step: readonly Value[]) => step[0] === 'read' || step[0] === 'select')
@@ -78,8 +81,8 @@ function uncheckedNilReads({ model, initial, calls }: History): readonly Call[] 
   if (!['register', 'cas-register', 'multi-register', 'counter', ...hasWildcards].includes(model)) return []
   const objects = groupBy(calls, ({ key }) => (model === 'multi-register' ? '' : key))
   return [...objects.values()]
-    .flatMap((own) => {
-      const problem = createLinearizabilityProblem(model, initial, own)
+    .flatMap((keyCalls) => {
+      const problem = createLinearizabilityProblem(model, initial, keyCalls)
       return problem.calls.filter((call) =>
         call.does === 'txn'
           ? getTxnOps(call).some(({ isRead, key, value }) => isRead && !isInformativeRead(problem, value, key))

@@ -4,32 +4,27 @@ import { expect } from 'vitest'
 import { testCases } from '../../testing/test-cases.ts'
 import { fixturePath, testDataPath } from '../../testing/test-data.ts'
 import type { Call } from '../checkers/history.ts'
-import { readHistories } from './read.ts'
+import { readHistories } from './read-history.ts'
 
-/** Whole history files, in the formats that Jepsen, Knossos and Porcupine write. */
-
-const own = (id: string) => ({ id, path: fixturePath(id) })
+const fixture = (id: string) => ({ id, path: fixturePath(id) })
 const external = (name: string) => ({ id: basename(name), path: testDataPath(`linearizability/${name}`) })
 
 const read = (path: string) => readHistories(readFileSync(path, 'utf8'), basename(path))
 const readOne = (path: string) => {
-  const [first, ...more] = read(path)
-  if (!first || more.length > 0) throw new Error(`${path} holds ${more.length + 1} histories`)
+  const [first, ...rest] = read(path)
+  if (!first || rest.length > 0) throw new Error(`${path} holds ${rest.length + 1} histories`)
   return first
 }
 
-/**
- * Without names of keys, and without what did not take place: the paired file says of a cas that was refused what it was refused for, the
- * log does not.
- */
-const said = (calls: readonly Call[]) =>
+/** Drops keys and failed operations: the JSON file records why a cas failed, but the log does not. */
+const comparable = (calls: readonly Call[]) =>
   calls
     .filter(({ outcome, output }) => outcome !== 'failed' && output !== false)
     .map(({ process, does, input, output, outcome, start, end }) => [process, does, input, output, outcome, start, end])
 
 testCases(
   'a Jepsen log has the same calls as its line in a .jsonl file',
-  ['cas-ok.log', 'cas-stale.log'].map((name) => ({ ...own(name), jsonl: own('histories.jsonl') })),
+  ['cas-ok.log', 'cas-stale.log'].map((name) => ({ ...fixture(name), jsonl: fixture('histories.jsonl') })),
   () =>
     ['000', '002', '036', '100'].map((run) => ({
       ...external(`raw/etcd_${run}.log`),
@@ -38,17 +33,17 @@ testCases(
   ({ id, path, jsonl }) => {
     const paired = read(jsonl.path).find((history) => history.id === id)
     expect(readOne(path).id).toBe(id)
-    expect(said(readOne(path).history.calls)).toEqual(said(paired?.history.calls ?? []))
+    expect(comparable(readOne(path).history.calls)).toEqual(comparable(paired?.history.calls ?? []))
   },
 )
 
 testCases(
   'the model and the initial value are inferred, and every invocation becomes a call',
   [
-    { ...own('cas-ok.log'), model: 'cas-register', calls: 9 },
-    { ...own('register-stale.edn'), model: 'register', calls: 3 },
-    { ...own('mutex-two-holders.edn'), model: 'mutex', calls: 4 },
-    { ...own('kv-ok.txt'), model: 'kv', calls: 6 },
+    { ...fixture('cas-ok.log'), model: 'cas-register', calls: 9 },
+    { ...fixture('register-stale.edn'), model: 'register', calls: 3 },
+    { ...fixture('mutex-two-holders.edn'), model: 'mutex', calls: 4 },
+    { ...fixture('kv-ok.txt'), model: 'kv', calls: 6 },
   ],
   () => [
     { ...external('raw/etcd_100.log'), model: 'cas-register', calls: 77 },
@@ -67,7 +62,7 @@ testCases(
 // Jepsen writes nanoseconds; `from` and `to` are microseconds.
 testCases(
   'a fault lasts from the first start of the nemesis to its last stop',
-  [{ ...own('mutex-two-holders.edn'), count: 2, from: 5000, to: 10_000 }],
+  [{ ...fixture('mutex-two-holders.edn'), count: 2, from: 5000, to: 10_000 }],
   () => [{ ...external('raw/mutex-bad.edn'), count: 3, from: 5_326_397, to: 10_329_495 }],
   ({ path, count, from, to }) => {
     const { faults } = readOne(path).history
@@ -78,7 +73,7 @@ testCases(
 
 testCases(
   'a .jsonl file has one history per line, each with its expected verdict',
-  [{ ...own('histories.jsonl'), count: 15 }],
+  [{ ...fixture('histories.jsonl'), count: 15 }],
   () =>
     Object.entries({ etcd: 52, knossos: 61, fuzz: 600, hard: 5 }).map(([name, count]) => ({
       ...external(`${name}.jsonl`),

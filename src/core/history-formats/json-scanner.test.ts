@@ -1,10 +1,10 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { jsonIn } from './json-walk.ts'
+import { parseJsonSource } from './json-scanner.ts'
 
-const complaint = (text: string): string => {
+const parseError = (text: string): string => {
   try {
-    return `none: ${JSON.stringify(jsonIn({ name: 'mine.json', text, firstLine: 1 }))}`
+    return `none: ${JSON.stringify(parseJsonSource({ name: 'mine.json', text, firstLine: 1 }))}`
   } catch (error) {
     return (error as Error).message.replace('this is not JSON: ', '')
   }
@@ -21,14 +21,14 @@ test.each([
   ['{} {}', "mine.json, line 1, column 4: found '{}'; expected nothing more"],
   ["{'v': 1}", `mine.json, line 1, column 2: found ''v': 1}'; expected a field's name or '}'`],
 ])('%j', (text, expected) => {
-  expect(complaint(text)).toBe(expected)
+  expect(parseError(text)).toBe(expected)
 })
 
-test('where JSON is cut short, or has a character too many, there is a place to tell', () => {
+test('reports a location for truncated JSON or a stray character', () => {
   fc.assert(
     fc.property(fc.json(), fc.nat(), fc.constantFrom('', ',', '}', '"', ':', 'x'), (text, at, extra) => {
-      const place = at % text.length
-      expect(complaint(text.slice(0, place) + extra)).toMatch(/^none|^mine\.json, line \d+, column \d+: found /)
+      const offset = at % text.length
+      expect(parseError(text.slice(0, offset) + extra)).toMatch(/^none|^mine\.json, line \d+, column \d+: found /)
     }),
   )
 })

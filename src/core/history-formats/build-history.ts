@@ -1,0 +1,179 @@
+import { opKindsByModel, modelSupports } from '../checkers/history.ts'
+import type { Call, FaultBand, History, InitialValue, ModelName, CallInterval } from '../checkers/history.ts'
+import { toCanonicalEdn } from '../checkers/edn-literals.ts'
+import type { Value } from '../engine/protocol.ts'
+import { getEdnMapEntries, getEdnSetMembers, getEdnName } from './edn-value.ts'
+import { createKeyNamer } from './independent-keys.ts'
+import { buildImportNote, getModelImportNotes } from './import-notes.ts'
+import { historyErrorAtOp, type DraftOp, type DraftFaultBand } from './raw-operation.ts'
+import { getOpKindInModel, isSetModel, findValueMismatch, inferModel, modelTraits } from './infer-model.ts'
+import { assertSameSteps, getTxnKeys, parseTxnSteps } from './txn-steps.ts'
+
+/** The model and initial value of a history, if the user or the file specifies them. */
+export interface HistoryOptions {
+  readonly model?: ModelName
+  readonly initial?: InitialValue
+}
+
+/** The settings that were inferred because neither the user nor the file specified them. */
+export interface HistoryAssumptions {
+  /** The reason for choosing the model, if it was inferred. */
+  readonly model?: string
+  /** Whether the initial value is the model's default. */
+  readonly initial?: true
+}
+
+/** Builds a history from parsed operations. Throws `HistoryError` if an operation does not fit the model. */
+export function buildHistory(
+  drafts: readonly DraftOp[],
+  bands: readonly DraftFaultBand[],
+  options: HistoryOptions,
+): { readonly history: History; readonly assumed: HistoryAssumptions; readonly notes: readonly string[] } {
+  const model = options.model ?? inferModel(drafts)
+  const hasTimes = drafts.every(({ raw }) => raw.time !== undefined) && bands.every(({ times }) => times !== undefined)
+  const isTimed = hasTimes && survivesRounding(drafts)
+  const sorted = drafts.toSorted((a, b) => a.raw.start - b.raw.start)
+  const processes = assignProcesses(sorted)
+  const nameKey = createKeyNamer(
+    drafts.flatMap(({ does, input, output }) => (does === 'txn' ? [input, output].flatMap(getTxnKeys) : [])),
+  )
+  const calls = sorted.map((draft, i) => buildCall(draft, processes[i] ?? '', { model, isTimed, nameKey }))
+  const history = {
+    model,
+    initial: normalizeInitial(options.initial ?? modelTraits[model].initial, model, calls),
+    calls,
+    faults: bands.map(({ text, lines, times }): FaultBand => ({
+      text,
+      ...(isTimed && times ? { from: Math.round(times.from), to: Math.round(times.to) } : lines),
+    })),
+  }
+  return {
+    history,
+    assumed: {
+      ...(!options.model && { model: modelTraits[model].evidence }),
+      ...(!options.initial && { initial: true }),
+    },
+    notes: [
+      ...(hasTimes && !isTimed
+        ? ['The timestamps are not shown, because they are too close together to be nanoseconds.']
+        : []),
+      ...buildImportNote(
+        isSetModel(model) ? drafts.filter(({ does }) => does === 'write').map(({ raw }) => raw) : [],
+        'A write adds its value to a set, and does not replace the previous value',
+      ),
+      ...getModelImportNotes(history),
+    ],
+  }
+}
+
+/** Returns true if most timestamps stay distinct in whole microseconds. Seconds misread as nanoseconds do not. */
+function survivesRounding(drafts: readonly DraftOp[]): boolean {
+  const times = new Set(drafts.flatMap(({ raw: { time } }) => (time ? [time.start, time.end ?? time.start] : [])))
+  return new Set([...times].map(Math.round)).size >= 0.9 * times.size
+}
+
+const roundInterval = ({ unit, start, end }: CallInterval): CallInterval => ({
+  unit,
+  start: Math.round(start),
+  ...(end !== undefined && { end: Math.round(end) }),
+})
+
+interface Context {
+  readonly model: ModelName
+  readonly isTimed: boolean
+  readonly nameKey: (key: Value) => string
+}
+
+function buildCall(draft: DraftOp, process: string, context: Context): Call {
+  const { model, isTimed } = context
+  const { at, outcome, start, end, location, time, origin, isFinal } = draft.raw
+  const does = getOpKindInModel(draft, model)
+  if (!modelSupports(model, does)) {
+    const names = opKindsByModel[model].join(', ')
+    throw historyErrorAtOp(
+      draft.raw,
+      'f',
+      `found ${draft.raw.f ?? does}, which a ${model} does not know`,
+      `one of ${names}, or another model`,
+    )
+  }
+  const { input, output } = parseValues(draft, context)
+  return {
+    id: draft.id,
+    process,
+    does,
+    key: draft.key,
+    input,
+    output,
+    outcome,
+    start,
+    end,
+    when: isTimed && time ? roundInterval(time) : location,
+    ...(isTimed && typeof at === 'number' && (origin !== undefined || location.unit === 'line') && { location }),
+    ...(isFinal && { isFinal }),
+  }
+}
+
+function parseValues(draft: DraftOp, { model, nameKey }: Context): Pick<Call, 'input' | 'output'> {
+  const { raw, does, input, output } = draft
+  if (does === 'cas' && !(Array.isArray(input) && input.length === 2)) {
+    throw historyErrorAtOp(
+      raw,
+      'v',
+      `found ${toCanonicalEdn(input)} for a cas`,
+      'a pair of the value expected and the next one',
+    )
+  }
+  const mismatch = findValueMismatch(draft, model)
+  if (mismatch) throw historyErrorAtOp(raw, does === 'read' ? 'out' : 'v', ...mismatch)
+  // Ignore a read's input, because some clients copy the result into it.
+  if (does === 'read' || does === 'dequeue')
+    return { input: null, output: (isSetModel(model) ? getEdnSetMembers(output) : undefined) ?? output }
+  if (does !== 'txn') return { input, output }
+  const parseSteps = (value: Value, field: 'v' | 'out'): Value => {
+    const allowed = modelTraits[model].steps ?? []
+    const steps = parseTxnSteps(value, allowed, nameKey)
+    if (steps) return steps
+    throw historyErrorAtOp(
+      raw,
+      field,
+      'found a transaction that cannot be read',
+      `a list of steps [${allowed.join(' or ')}, key, value] for a ${model}${model === 'list-append' ? ', whose reads answer lists' : ''}`,
+    )
+  }
+  const content = {
+    input: parseSteps(input ?? output, 'v'),
+    output: output === null ? null : parseSteps(output, 'out'),
+  }
+  if (input !== null && output !== null) assertSameSteps(raw, input, output)
+  return content
+}
+
+/** Normalizes an initial value. A multi-register accepts pairs, a map, or one value for all keys. */
+function normalizeInitial(initial: InitialValue, model: ModelName, calls: readonly Call[]): InitialValue {
+  if (initial === 'any') return initial
+  if (isSetModel(model)) return { value: getEdnSetMembers(initial.value) ?? initial.value }
+  if (model !== 'multi-register') return initial
+  const isPairs =
+    Array.isArray(initial.value) && initial.value.every((pair: Value) => Array.isArray(pair) && pair.length === 2)
+  const pairs = isPairs ? (initial.value as readonly (readonly [Value, Value])[]) : getEdnMapEntries(initial.value)
+  if (pairs) return { value: pairs.map(([key, value]) => [getEdnName(key) ?? toCanonicalEdn(key), value]) }
+  const keys = calls.flatMap(({ input }) => (input as readonly (readonly Value[])[]).map(([, key = null]) => key))
+  return { value: [...new Set(keys)].map((key) => [key, initial.value]) }
+}
+
+/**
+ * Assigns process names so that each process has at most one open call. A call that overlaps an earlier call of its
+ * process, or follows an indeterminate one, gets a new name. `drafts` must be sorted by start.
+ */
+function assignProcesses(drafts: readonly DraftOp[]): readonly string[] {
+  const busyUntil = new Map<string, number[]>()
+  return drafts.map(({ raw: { process, start, end } }) => {
+    const ends = busyUntil.get(process) ?? []
+    busyUntil.set(process, ends)
+    const free = ends.findIndex((until) => until < start)
+    const lane = free < 0 ? ends.length : free
+    ends[lane] = end
+    return lane === 0 ? process : `${process} (${lane + 1})`
+  })
+}

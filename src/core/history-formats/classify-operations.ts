@@ -1,0 +1,72 @@
+import type { OpKind } from '../checkers/history.ts'
+import { toCanonicalEdn } from '../checkers/edn-literals.ts'
+import type { Value } from '../engine/protocol.ts'
+import { getEdnSetMembers } from './edn-value.ts'
+import { standardOpNames, isCounterUpdate, getOpKindByName } from './operation-names.ts'
+import { createKeyNamer } from './independent-keys.ts'
+import { historyErrorAtOp, type DraftOp, type RawOp } from './raw-operation.ts'
+import { looksLikeTxn } from './txn-steps.ts'
+
+function normalizeInput({ f = '', input }: RawOp): Value {
+  if (!isCounterUpdate(f)) return input
+  const amount = input ?? 1
+  return typeof amount === 'number' && f.startsWith('dec') ? -amount : amount
+}
+
+/**
+ * Determines the kind of each operation from its `:f`. Transactions are recognized by their values instead, since
+ * Jepsen's long-fork test calls them `:read` and `:write`, and Elle needs no `:f`. Throws `HistoryError` for an unknown
+ * function.
+ */
+export function classifyOps(rawOps: readonly RawOp[]): readonly DraftOp[] {
+  const areTransactions =
+    rawOps.some(({ input }) => looksLikeTxn(input)) &&
+    rawOps.every(({ input }) => input === null || (Array.isArray(input) && input.every(isStep)))
+  const nameKey = createKeyNamer(rawOps.map(({ key }) => key))
+  return rawOps.flatMap(expandDrain).map((op) => {
+    const does = areTransactions ? 'txn' : getKind(op)
+    if (op.f === 'delete' && op.input !== null && !areTransactions)
+      throw historyErrorAtOp(
+        op,
+        'v',
+        `found the removal of ${toCanonicalEdn(op.input)}`,
+        'no value: a delete writes nil to its key',
+      )
+    return {
+      raw: op,
+      // Transaction ids look like T27, as in the literature.
+      id: op.id ?? `${does === 'txn' ? 'T' : ''}${op.number}`,
+      does,
+      key: nameKey(op.key),
+      input: normalizeInput(op),
+      output: op.output,
+    }
+  })
+}
+
+/** Expands a drain into one dequeue per element and a final empty one, within the drain's interval. */
+function expandDrain(op: RawOp): readonly RawOp[] {
+  const { f, outcome, output, start, end, number } = op
+  if (f !== 'drain' || outcome === 'failed') return [op]
+  const elements = Array.isArray(output) ? (output as readonly Value[]) : getEdnSetMembers(output)
+  if (outcome === 'unknown' || !elements)
+    throw historyErrorAtOp(op, 'f', 'found a drain without an answer', 'one that tells what it took out')
+  const values = [...elements, null]
+  const step = 1 / (4 * (values.length + 1))
+  return values.map((value, i) => ({
+    ...op,
+    id: `${op.id ?? number}.${i + 1}`,
+    output: value,
+    start: start + i * step,
+    end: end - (values.length - 1 - i) * step,
+  }))
+}
+
+const isStep = (step: Value) => looksLikeTxn([step])
+
+function getKind(op: RawOp): OpKind {
+  const kind = op.f === undefined ? undefined : getOpKindByName(op.f)
+  if (kind) return kind
+  const found = op.f === undefined ? 'no function' : `the unknown function ${op.f}`
+  throw historyErrorAtOp(op, 'f', `found ${found}`, `one of ${standardOpNames.join(', ')}`)
+}

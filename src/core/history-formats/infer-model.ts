@@ -1,0 +1,142 @@
+import type { OpKind, InitialValue, ModelName } from '../checkers/history.ts'
+import { isPlainString, toJsonWithEdn } from '../checkers/edn-literals.ts'
+import { inferFinalReads } from '../checkers/maelstrom/counter.ts'
+import type { Value } from '../engine/protocol.ts'
+import type { DraftOp } from './raw-operation.ts'
+import { isListOrSet, getEdnName } from './edn-value.ts'
+import { isCounterUpdate } from './operation-names.ts'
+import type { TxnStepKind } from './txn-steps.ts'
+
+interface ModelTraits {
+  /** The default initial value of every key. */
+  readonly initial: InitialValue
+  /** The reason shown to the user when this model is inferred. */
+  readonly evidence: string
+  readonly steps?: readonly TxnStepKind[]
+}
+
+export const modelTraits: Readonly<Record<ModelName, ModelTraits>> = {
+  register: { initial: { value: null }, evidence: 'it is read and written' },
+  'cas-register': { initial: { value: null }, evidence: 'values are compared and set' },
+  'multi-register': {
+    initial: 'any',
+    evidence: 'transactions call their steps read and write, as Knossos does',
+    steps: ['read', 'write'],
+  },
+  kv: { initial: { value: '' }, evidence: 'texts are put and got' },
+  mutex: { initial: { value: null }, evidence: 'it is acquired and released' },
+  list: { initial: { value: [] }, evidence: 'values are appended' },
+  set: { initial: { value: [] }, evidence: 'reads list what was put in' },
+  counter: { initial: { value: 0 }, evidence: 'numbers are added and a number is read' },
+  'fifo-queue': { initial: { value: [] }, evidence: 'values are enqueued and dequeued' },
+  'unordered-queue': { initial: { value: [] }, evidence: 'values are enqueued and dequeued' },
+  // Elle's list-append tests start with empty lists.
+  'list-append': {
+    initial: { value: [] },
+    evidence: 'transactions append to lists',
+    steps: ['read', 'append'],
+  },
+  // Recordings of row transactions often start on a database that already has data.
+  'rw-register': { initial: 'any', evidence: 'transactions read and write', steps: ['read', 'write', 'select'] },
+  echo: { initial: { value: null }, evidence: "it has Maelstrom's echo operations" },
+  'unique-ids': { initial: { value: null }, evidence: "it has Maelstrom's generate operations" },
+  broadcast: { initial: { value: [] }, evidence: "it has Maelstrom's broadcast operations" },
+  'g-set': { initial: { value: [] }, evidence: 'it adds elements and ends with final reads, as Maelstrom does' },
+  'g-counter': {
+    initial: { value: 0 },
+    evidence: 'it adds numbers and ends with final reads, as Maelstrom does',
+  },
+  'pn-counter': {
+    initial: { value: 0 },
+    evidence: 'it adds and subtracts numbers and ends with final reads, as Maelstrom does',
+  },
+}
+
+export function inferModel(drafts: readonly DraftOp[]): ModelName {
+  const kinds = new Set(drafts.map(({ does }) => does))
+  const readValues = drafts.flatMap(({ does, output }) => (does === 'read' && output !== null ? [output] : []))
+  if (kinds.has('txn'))
+    return inferTxnModel(drafts.flatMap(({ input, output }) => [...toList(input), ...toList(output)]))
+  if (kinds.has('echo')) return 'echo'
+  if (kinds.has('generate')) return 'unique-ids'
+  if (kinds.has('broadcast')) return 'broadcast'
+  if (kinds.has('acquire') || kinds.has('release')) return 'mutex'
+  if (kinds.has('enqueue') || kinds.has('dequeue')) return 'fifo-queue'
+  const isCounter =
+    readValues.some((value) => typeof value === 'number') || drafts.some(({ raw }) => isCounterUpdate(raw.f))
+  if (kinds.has('add')) {
+    if (!endsWithFinalReads(drafts, isCounter)) return isCounter ? 'counter' : 'set'
+    const subtracts = drafts.some(({ input }) => typeof input === 'number' && input < 0)
+    return isCounter ? (subtracts ? 'pn-counter' : 'g-counter') : 'g-set'
+  }
+  if (kinds.has('cas')) return 'cas-register'
+  const inputs = drafts.flatMap(({ does, input }) => (does === 'read' ? [] : [input]))
+  const areStrings = [...readValues, ...inputs].every((value) => value === null || isPlainString(value))
+  if (kinds.has('append')) return areStrings ? 'kv' : 'list'
+  // Jepsen's comments test writes elements one at a time and reads them all at once.
+  if (readValues.length > 0 && inputs.length > 0 && readValues.every(isListOrSet) && !inputs.some(isListOrSet))
+    return 'set'
+  return areStrings && drafts.some(({ raw }) => raw.f === 'get' || raw.f === 'put') ? 'kv' : 'register'
+}
+
+/**
+ * Whether a history of adds and reads looks like one of Maelstrom's eventually consistent workloads. Maelstrom marks
+ * final reads with `:final?` for counters but not for sets, and never in logs. Unmarked final reads are inferred from
+ * the shape of the history.
+ */
+function endsWithFinalReads(drafts: readonly DraftOp[], isCounter: boolean): boolean {
+  if (drafts.some(({ raw }) => raw.isFinal)) return true
+  const matchesWorkload = ({ raw: { origin, f, key }, does, output }: DraftOp): boolean =>
+    key === null &&
+    (f === 'add' || f === 'read') &&
+    (isCounter
+      ? origin === 'log'
+      : origin !== undefined && (does === 'add' || output === null || Array.isArray(output)))
+  if (!drafts.every(matchesWorkload) || drafts.filter(({ output }) => output !== null).length < 2) return false
+  const readers = new Set(
+    inferFinalReads(drafts.map(({ raw, does }) => ({ ...raw, does }))).map(({ process }) => process),
+  )
+  if (readers.size === 0 || !isCounter) return readers.size > 0
+  const crashed = new Set(drafts.flatMap(({ raw }) => (raw.outcome === 'unknown' ? [raw.process] : [])))
+  return drafts.every(({ raw }) => readers.has(raw.process) || crashed.has(raw.process))
+}
+
+function inferTxnModel(steps: readonly Value[]): ModelName {
+  const parts = steps.map(toList).map(([name, , value]) => [getEdnName(name), value] as const)
+  const names = new Set(parts.map(([name]) => name))
+  if (names.has('append') || parts.some(([name, value]) => (name === 'r' || name === 'read') && Array.isArray(value)))
+    return names.has('w') || names.has('write') ? 'rw-register' : 'list-append'
+  const isKnossos = names.size > 0 && [...names].every((name) => name === 'read' || name === 'write')
+  return isKnossos ? 'multi-register' : 'rw-register'
+}
+
+const toList = (value: Value): readonly Value[] => (Array.isArray(value) ? value : [])
+
+/** Returns the operation's kind under `model`. In set models, write, add and broadcast all mean insert. */
+export function getOpKindInModel({ does }: DraftOp, model: ModelName): OpKind {
+  const isInsert = does === 'write' || does === 'add' || does === 'broadcast'
+  if (!isInsert || !isSetModel(model)) return does
+  return model === 'broadcast' ? 'broadcast' : 'add'
+}
+
+export const isSetModel = (model: ModelName): boolean => model === 'set' || model === 'g-set' || model === 'broadcast'
+
+/** Describes a value whose type the model cannot hold. This indicates a wrong model, not a violation. */
+export function findValueMismatch(
+  { does, input, output }: DraftOp,
+  model: ModelName,
+): readonly [found: string, expected: string] | undefined {
+  const isRead = does === 'read'
+  const value = isRead ? output : input
+  if (isRead && value === null) return undefined
+  const describe = () =>
+    `found ${toJsonWithEdn(value)} ${isRead ? 'read from' : does === 'write' ? 'written to' : 'added to'} a ${model}`
+  if (isSetModel(model) && isRead && !isListOrSet(value))
+    return [describe(), 'a list of what is in it, or another model, such as counter']
+  if (model === 'counter' && typeof value !== 'number') return [describe(), 'a number, or another model, such as set']
+  if ((model === 'g-counter' || model === 'pn-counter') && !Number.isSafeInteger(value))
+    return [describe(), 'an integer, or another model, such as counter']
+  if (model === 'kv' && value !== null && !isPlainString(value))
+    return [describe(), 'a string, or another model, such as register']
+  return undefined
+}

@@ -1,0 +1,80 @@
+import type { OpKind, CallInterval } from '../checkers/history.ts'
+import { describeInvocationTime } from '../checkers/operation-strings.ts'
+import type { Outcome, Value } from '../engine/protocol.ts'
+import { historyErrorAt, type HistoryError } from './error.ts'
+import { findJsonOffset, type JsonPath } from './json-scanner.ts'
+import type { SourceText } from './source.ts'
+
+/** An operation as recorded in a history file, before its kind is determined. */
+export interface RawOp {
+  /** The operation's source, for error messages. `at` is a text offset, or a path for JSON. */
+  readonly source: SourceText
+  readonly at: number | JsonPath
+  /** The position of the completion, if it is a separate event. */
+  readonly completion?: Pick<RawOp, 'source' | 'at'>
+  /** The kind of Jepsen file that the operation came from, if any. Only maps can carry `:final?`. */
+  readonly origin?: 'log' | 'maps'
+  readonly isFinal?: true
+  readonly id?: string
+  /** The operation's position in the history, used as its id if it has none. */
+  readonly number: number
+  readonly process: string
+  readonly f?: string
+  /** The key, or `null` if the history has only one object. */
+  readonly key: Value
+  readonly input: Value
+  readonly output: Value
+  readonly outcome: Outcome
+  readonly start: number
+  /** The position of the completion, or `Infinity` if the outcome is unknown. */
+  readonly end: number
+  /** The operation's line numbers, or its event numbers if lines do not identify it. */
+  readonly location: CallInterval
+  /** The unrounded timestamps, if the file has them. */
+  readonly time?: CallInterval
+}
+
+/** An operation whose kind, key and id are resolved, but which is not yet validated against a model. */
+export interface DraftOp {
+  readonly raw: RawOp
+  readonly id: string
+  readonly does: OpKind
+  /** The key's name, or `''` if the history has only one object. */
+  readonly key: string
+  readonly input: Value
+  readonly output: Value
+}
+
+/** The period during which a fault was active, in line numbers and, if the file has timestamps, in time. */
+export interface DraftFaultBand {
+  readonly text: string
+  readonly lines: Span
+  readonly times?: Span
+}
+
+/** A range of lines or times. `to` is `Infinity` if the fault lasts until the end of the history. */
+interface Span {
+  readonly from: number
+  readonly to: number
+}
+
+/** Creates an error located at an operation. For JSON input, the location is narrowed to `field`. */
+export function historyErrorAtOp(
+  { source, at }: Pick<RawOp, 'source' | 'at'>,
+  field: 'f' | 'v' | 'out' | 'id',
+  found: string,
+  expected: string,
+): HistoryError {
+  const offset = typeof at === 'number' ? at : findJsonOffset(source.text, [...at, field])
+  return historyErrorAt(source, offset, found, expected)
+}
+
+export const completionMismatchError = (op: RawOp, found: string, expected: string): HistoryError =>
+  historyErrorAtOp(
+    op.completion ?? op,
+    'out',
+    `found a completion with ${truncate(found)}, which does not match its invocation ${describeInvocationTime({ when: op.location })}`,
+    truncate(expected),
+  )
+
+const truncate = (text: string): string => (text.length > 200 ? `${text.slice(0, 200)}…` : text)

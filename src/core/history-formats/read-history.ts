@@ -1,0 +1,159 @@
+import type { HistoryOptions } from './build-history.ts'
+import { historyErrorAt, HistoryError } from './error.ts'
+import { readJepsenMaps, startsWithJepsenOp } from './read-jepsen-maps.ts'
+import { hasJepsenLines, readJepsenLog } from './read-jepsen-log.ts'
+import { readJsonHistories } from './read-json.ts'
+import { findFirstJsonField } from './json-scanner.ts'
+import { haveDisjointClients, readPorcupine } from './read-porcupine.ts'
+import { importHistory, splitByModel, type ImportedHistory, type RawHistory } from './raw-history.ts'
+import { hasVectorClocks, isShivizLog } from './read-shiviz.ts'
+import { suggestShivizPattern } from './shiviz-pattern.ts'
+import { quoteTextAt, type SourceText } from './source.ts'
+
+export interface TextFile {
+  readonly name: string
+  readonly text: string
+}
+
+/** Returns one history per model in a Jepsen log, EDN or JSON file. Throws `HistoryError`. */
+export const readHistories = (text: string, name: string, options: HistoryOptions = {}): readonly ImportedHistory[] =>
+  readHistoryFiles([{ name, text }], options).histories
+
+export interface SkippedFile {
+  readonly name: string
+  /** The error message, including the file name and location. */
+  readonly why: string
+  /** Whether the file looks like a history, in which case the overall results are incomplete. */
+  readonly isHistory: boolean
+}
+
+/** Reads the histories in several files, skipping bad ones. Throws `HistoryError` if all are skipped. */
+export function readHistoryFiles(
+  files: readonly TextFile[],
+  options: HistoryOptions = {},
+): { readonly histories: readonly ImportedHistory[]; readonly skipped: readonly SkippedFile[] } {
+  const { parts, skipped } = readParts(files, options)
+  return { histories: parts.map(({ imported }) => imported), skipped }
+}
+
+/** Reads the history at `index` and applies `options` only to it, since others may have other models. */
+export function readHistoryAt(
+  files: readonly TextFile[],
+  index: number,
+  options: HistoryOptions,
+): ImportedHistory | undefined {
+  const part = readParts(files, {}).parts[index]
+  return part && importHistory(part.raw, options)
+}
+
+function readParts(files: readonly TextFile[], options: HistoryOptions) {
+  const sources = files.map(({ name, text }): SourceText => ({
+    name,
+    text: text.replace(/^\uFEFF/, ''),
+    firstLine: 1,
+  }))
+  const failures: (SkippedFile & { readonly error: HistoryError })[] = []
+  const parts = groupFiles(sources).flatMap((group) => {
+    const [source] = group as [SourceText]
+    const file = sources.indexOf(source)
+    const isUnique = sources.filter((other) => getFileName(other) === getFileName(source)).length === 1
+    const result = attempt(() =>
+      (group.length > 1
+        ? [readPorcupine(group, group.map(getFileName).join(' + '))]
+        : parseFile(source, isUnique ? getFileName(source) : source.name)
+      )
+        .flatMap((raw) => (options.model === undefined ? splitByModel(raw) : [raw]))
+        .map((part) => (file === 0 ? part : { ...part, file }))
+        .map((raw) => ({ raw, imported: importHistory(raw, options) })),
+    )
+    if (!(result instanceof HistoryError)) return result
+    const isHistory = attempt(() => looksLikeHistory(source)) === true
+    failures.push({ name: source.name, why: result.message, isHistory, error: result })
+    return []
+  })
+  const worst = failures.find(({ isHistory }) => isHistory) ?? failures[0]
+  if (worst && parts.length === 0) throw worst.error
+  return { parts, skipped: failures.map(({ name, why, isHistory }) => ({ name, why, isHistory })) }
+}
+
+function attempt<T>(read: () => T): T | HistoryError {
+  try {
+    return read()
+  } catch (error) {
+    if (error instanceof HistoryError) return error
+    throw error
+  }
+}
+
+/** Groups the files by history. etcd's robustness tests write one file per client. */
+function groupFiles(sources: readonly SourceText[]): readonly (readonly SourceText[])[] {
+  const shared =
+    sources.length < 2 ? [] : sources.filter((source) => attempt(() => detectFormat(source)) === 'porcupine')
+  if (shared.length < 2 || attempt(() => haveDisjointClients(shared)) !== true) return sources.map((source) => [source])
+  return [shared, ...sources.filter((source) => !shared.includes(source)).map((source) => [source])]
+}
+
+function looksLikeHistory(source: SourceText): boolean {
+  const format = detectFormat(source)
+  if (format === 'edn') return hasJepsenLines(source) || startsWithJepsenOp(source)
+  // Many other JSON files have a field named "type", such as package.json.
+  if (format === 'json') return /"type"\s*:\s*":?(?:invoke|ok|fail|info)"/.test(source.text)
+  return format !== 'paired' || findFirstJsonField(source.text, ['ops', 'call']) !== undefined
+}
+
+const getFileName = ({ name }: SourceText): string => name.split(/[/\\]/).at(-1) ?? name
+
+function parseFile(source: SourceText, id: string): readonly RawHistory[] {
+  const format = detectFormat(source)
+  if (format === 'paired') return readJsonHistories(source, id)
+  if (format === 'porcupine') return [{ ...readPorcupine([source], id), hasLineNumbers: true }]
+  return [{ id, ...readEvents(source, format), hasLineNumbers: true }]
+}
+
+type Format = 'paired' | 'porcupine' | 'json' | 'edn' | 'log'
+
+/** Detects the format from the overall structure of the file, since a single line can be misleading. */
+function detectFormat(source: SourceText): Format {
+  const { text } = source
+  // EDN also starts with a brace, but its keys are keywords.
+  if (/^\s*(?:\[\s*)?\{\s*["}]/.test(text)) return detectJsonFormat(text)
+  const start = /^(?:[\s,]|;.*)*/.exec(text)?.[0].length ?? 0
+  if ('[({#'.includes(text[start] ?? '-')) return 'edn'
+  if (hasJepsenLines(source)) return 'log'
+  throw historyErrorAt(source, start, ...describeUnknownFormat(text, start))
+}
+
+const formatByField = { ops: 'paired', call: 'paired', type: 'json', Call: 'porcupine', Kind: 'porcupine' } as const
+
+function detectJsonFormat(text: string): Format {
+  const names = Object.keys(formatByField) as readonly (keyof typeof formatByField)[]
+  return formatByField[findFirstJsonField(text, names) ?? 'ops']
+}
+
+/** Returns the error text for a file that is not a history, with advice if it contains vector clocks. */
+function describeUnknownFormat(text: string, start: number): readonly [found: string, expected: string] {
+  const histories = 'a history: Jepsen log lines, EDN or JSON'
+  if (isShivizLog(text))
+    return ['found a log with vector clocks', `${histories}. Such a log opens as a trace on the page: drop it there`]
+  const found = `found ${quoteTextAt(text, start)}`
+  if (!hasVectorClocks(text)) return [found, histories]
+  return [
+    found,
+    `${histories}; or, as there are vector clocks in it, a first line with a pattern that says how to read them, and an empty second line: ${suggestShivizPattern(text)} – then it opens as a trace on the page`,
+  ]
+}
+
+function readEvents(
+  source: SourceText,
+  format: Exclude<Format, 'paired' | 'porcupine'>,
+): ReturnType<typeof readJepsenLog> {
+  if (format === 'log') return readJepsenLog(source)
+  try {
+    return readJepsenMaps(source, format === 'json' ? 'json' : 'edn')
+  } catch (error) {
+    // A file that starts with a bracket but is not EDN may still be a log.
+    if (!(error instanceof HistoryError)) throw error
+    if (hasJepsenLines(source)) return readJepsenLog(source)
+    throw isShivizLog(source.text) ? historyErrorAt(source, 0, ...describeUnknownFormat(source.text, 0)) : error
+  }
+}

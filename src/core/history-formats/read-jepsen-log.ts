@@ -1,0 +1,134 @@
+import { EdnReader } from './edn.ts'
+import {
+  jepsenEventTypesText,
+  isJepsenEventType,
+  isNemesisEvent,
+  type JepsenEvent,
+  type SkippedLines,
+} from './jepsen-event.ts'
+import { historyErrorAt } from './error.ts'
+import { parseJepsenValue, parseJepsenFunction, parseJepsenProcess } from './read-jepsen-maps.ts'
+import { EventPairer } from './event-pairer.ts'
+import { quoteTextAt, splitSourceLines, type SourceText } from './source.ts'
+
+/** Jepsen's logger prefix: `jepsen.util - `, `jepsen.print ` or `jepsen.util: [ 1350999542 ] `. */
+const loggerPrefix = /jepsen\.(?:util|print)\S*\s+(?:-\s+|\[[^\]]*\]\s+)?/
+const opAfterPrefix = /(?:\d{1,12}|:[^\s:]+|"[^"]*")\s+:[\w-]+|[^\s,;:"\\()[\]{}]+\s+:(?:invoke|ok|fail|info)\s/y
+/** In a log without logger prefixes, any line that starts with a process must be an operation. */
+const bareProcess = /^\s*(?:\d{1,12}|"[^"]*")\s+(?=\S)/
+const typeKeyword = /\s:(?:invoke|ok|fail|info)(?=\s|$)/
+
+/** Reads log lines such as `jepsen.util - 0 :invoke :read nil` and skips the rest. Throws `HistoryError`. */
+export function readJepsenLog(source: SourceText): ReturnType<EventPairer['finish']> & { leftOut?: SkippedLines } {
+  const pairer = new EventPairer('log')
+  const hasPrefix = hasPrefixedLines(source)
+  let count = 0
+  let first: SourceText | undefined
+  for (const line of splitSourceLines(source)) {
+    const at = locateOp(line, hasPrefix)
+    if (at !== undefined) pairer.add(parseEvent(line, at))
+    else if (line.text.trim() !== '') {
+      count++
+      first ??= line
+    }
+  }
+  return {
+    ...pairer.finish(),
+    ...(first && { leftOut: { count, line: first.firstLine, text: first.text.trim() } }),
+  }
+}
+
+export function hasJepsenLines(source: SourceText): boolean {
+  for (const line of splitSourceLines(source)) if (findOpStart(line.text)) return true
+  return false
+}
+
+function hasPrefixedLines(source: SourceText): boolean {
+  for (const line of splitSourceLines(source)) if (findOpStart(line.text)?.hasPrefix === true) return true
+  return false
+}
+
+function findOpStart(text: string): { readonly at: number; readonly hasPrefix: boolean } | undefined {
+  const prefix = loggerPrefix.exec(text)
+  if (prefix) {
+    const at = prefix.index + prefix[0].length
+    opAfterPrefix.lastIndex = at
+    if (opAfterPrefix.test(text)) return { at, hasPrefix: true }
+  }
+  const before = text.slice(0, Math.max(text.search(typeKeyword), 0)).trimEnd()
+  if (before === '') return undefined
+  const at = findLastWord(before)
+  const logger = before.slice(0, at).trimEnd()
+  // Exclude `:type :ok` in a printed map, where `:type` would look like a process.
+  const isProcess = /^(?!:type$)(?:"|:?[^\s,;:"\\()[\]{}]+$)/.test(before.slice(at))
+  if (!isProcess || !(logger === '' || /(?:\s-|[:\]])$/.test(logger))) return undefined
+  return { at, hasPrefix: logger !== '' }
+}
+
+function findLastWord(text: string): number {
+  if (!text.endsWith('"')) return Math.max(text.lastIndexOf(' '), text.lastIndexOf('\t')) + 1
+  let at = text.length - 1
+  do at = text.lastIndexOf('"', at - 1)
+  while (at > 0 && text[at - 1] === '\\')
+  return Math.max(at, 0)
+}
+
+/** Returns the offset of the line's operation, if any. Throws `HistoryError` if it is malformed. */
+function locateOp(line: SourceText, hasPrefix: boolean): number | undefined {
+  const { text } = line
+  const start = findOpStart(text)
+  // In a log with prefixes, an indented line continues the previous message.
+  if (start) return hasPrefix && !start.hasPrefix && /^\s/.test(text) ? undefined : start.at
+  const [process] = (!hasPrefix && bareProcess.exec(text)) || []
+  if (process !== undefined)
+    throw historyErrorAt(
+      line,
+      process.length,
+      `found ${quoteTextAt(text, process.length)}`,
+      `one of ${jepsenEventTypesText}`,
+    )
+  const at = text.search(typeKeyword)
+  if (at < 0 || (hasPrefix && !loggerPrefix.test(text))) return undefined
+  const found = `found ${quoteTextAt(text, 0)} before ${text.slice(at).trim().split(/\s/, 1).join('')}`
+  throw historyErrorAt(line, text.search(/\S/), found, 'a process: a number, a keyword, or a text in quotes')
+}
+
+function parseEvent(line: SourceText, at: number): JepsenEvent {
+  const reader = new EdnReader(line, at)
+  const process = parseJepsenProcess(reader.next(), line)
+  const typeForm = reader.next()
+  const name = typeForm?.kind === 'keyword' ? typeForm.name : ''
+  if (!isJepsenEventType(name))
+    throw historyErrorAt(line, typeForm?.at ?? at, `found the unknown type :${name}`, `one of ${jepsenEventTypesText}`)
+  const form = reader.next()
+  if (!form) throw historyErrorAt(line, line.text.length, 'found no function', 'one such as :read')
+  const f = parseJepsenFunction(form, line, process)
+  const common = {
+    source: line,
+    at,
+    position: line.firstLine,
+    line: line.firstLine,
+    unit: 'line' as const,
+    key: null,
+    ...(process !== undefined && { process }),
+    type: name,
+    ...(f !== undefined && { f }),
+  }
+  if (isNemesisEvent({ process, type: name })) {
+    const text = line.text.slice(reader.offset).trim()
+    return { ...common, value: text === 'nil' ? null : text }
+  }
+  // After `:fail` and `:info`, the value is an error or a copy of the invocation's value.
+  if (name !== 'invoke' && name !== 'ok') return { ...common, value: null }
+  const content = parseJepsenValue(reader.next(), { source: line, process, type: name })
+  // Jepsen prints an error after a tab. Any other trailing text would be part of the value.
+  const rest = line.text.slice(reader.offset)
+  if (/^ +[^\s;]/.test(rest) && (name === 'invoke' || /^ \S/.test(rest)))
+    throw historyErrorAt(
+      line,
+      reader.offset,
+      `found ${quoteTextAt(rest.trimStart(), 0)} after the value`,
+      'one value, such as [key value]',
+    )
+  return { ...common, ...content }
+}

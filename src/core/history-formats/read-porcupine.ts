@@ -1,0 +1,198 @@
+import type { Value, Outcome } from '../engine/protocol.ts'
+import type { RawOp } from './raw-operation.ts'
+import { convertEtcdRequests, isEtcdRequest, type EtcdTxn } from './etcd-requests.ts'
+import { classifyOps } from './classify-operations.ts'
+import { normalizeOpName } from './operation-names.ts'
+import { buildImportNote } from './import-notes.ts'
+import {
+  getGoFields,
+  parsePorcupineOps,
+  porcupineOpError,
+  type PorcupineOp,
+  type GoFields,
+} from './porcupine-operations.ts'
+import type { RawHistory } from './raw-history.ts'
+import type { SourceText } from './source.ts'
+import { isJsonObject, jsonToValue } from './json-values.ts'
+
+/** Reads a Porcupine history from one file, or from one file per client. Throws `HistoryError`. */
+export function readPorcupine(sources: readonly SourceText[], id: string): RawHistory {
+  const operations = parsePorcupineOps(sources)
+  if (operations.some(({ input }) => isEtcdRequest(input))) return { id, ...readEtcd(operations) }
+  const hasLines = areOnOwnLines(operations)
+  const rawOps = operations.map((operation) => buildOp(operation, parseContent(operation), hasLines))
+  const where = (predicate: (operation: PorcupineOp, raw: RawOp) => boolean) =>
+    rawOps.filter((raw, i) => predicate(operations[i] as PorcupineOp, raw))
+  const notes = [
+    ...buildImportNote(
+      where(({ input }) => ['number', 'boolean'].includes(typeof getFunctionField(getGoFields(input)))),
+      "Operation codes are read as in Porcupine's tests: 0, 1, 2 are get, put, append with a key, or else read, write, cas; true is read",
+    ),
+    ...buildImportNote(
+      where(({ output }, { outcome }) => output !== undefined && outcome === 'unknown'),
+      'An operation that returned an error may or may not have taken effect',
+    ),
+  ]
+  return { id, drafts: classifyOps(rawOps), bands: [], notes }
+}
+
+const areOnOwnLines = (operations: readonly PorcupineOp[]): boolean =>
+  new Set(operations.map(({ line, source }) => `${line} ${source.name}`)).size === operations.length
+
+export function haveDisjointClients(sources: readonly SourceText[]): boolean {
+  const clients = sources.flatMap((source) => [...new Set(parsePorcupineOps([source]).map(({ client }) => client))])
+  return new Set(clients).size === clients.length
+}
+
+function readEtcd(operations: readonly PorcupineOp[]): Omit<RawHistory, 'id'> {
+  const txnsByOp = convertEtcdRequests(operations)
+  const hasLines = areOnOwnLines(operations)
+  const isSingleKey = txnsByOp.flat().every((txn) => toSingleKeyOp(txn) !== undefined)
+  const rawOps = operations.flatMap((operation, index) =>
+    (txnsByOp[index] ?? []).flatMap((txn, part) => {
+      const content = isSingleKey ? toSingleKeyOp(txn) : toTxnOp(txn)
+      return content ? [buildOp(operation, content, hasLines, part)] : []
+    }),
+  )
+  const skipped = operations.filter((_, index) => txnsByOp[index]?.length === 0)
+  const [first] = skipped
+  return {
+    drafts: classifyOps(rawOps),
+    bands: [],
+    declared: { initial: { value: null } },
+    ...(first && {
+      leftOut: { count: skipped.length, line: first.line, text: String(getGoFields(first.input)['type']) },
+    }),
+  }
+}
+
+function toSingleKeyOp({ steps, outcome, failedCas }: EtcdTxn): OpContent | undefined {
+  if (failedCas) {
+    const [key, expected, next] = failedCas
+    return { f: 'cas', key, input: [expected, next], output: false, outcome }
+  }
+  const [first, second, ...more] = steps
+  if (!first || more.length > 0) return undefined
+  const [kind, key, value] = first
+  if (!second) {
+    const isRead = kind === 'read'
+    return { f: kind, key, input: isRead ? null : value, output: isRead ? value : null, outcome }
+  }
+  if (kind !== 'read' || second[0] !== 'write' || second[1] !== key) return undefined
+  return { f: 'cas', key, input: [value, second[2]], output: true, outcome }
+}
+
+function toTxnOp({ steps, outcome }: EtcdTxn): OpContent | undefined {
+  if (steps.length === 0) return undefined
+  const input = steps.map(([kind, key, value]): Value => [kind, key, kind === 'read' ? null : value])
+  return { f: 'txn', key: '', input, output: outcome === 'ok' ? steps : null, outcome }
+}
+
+function buildOp(operation: PorcupineOp, content: OpContent, hasLines: boolean, part = 0): RawOp {
+  const { source, at, line, client, start, end, times } = operation
+  const isKnown = content.outcome !== 'unknown' && end < Infinity
+  return {
+    source,
+    at,
+    ...content,
+    ...(part > 0 && { id: `${start}.${part}` }),
+    number: start,
+    process: client,
+    // Give each possible effect of one request a distinct start position.
+    start: start + part / 1000,
+    end: isKnown ? end : Infinity,
+    location: hasLines
+      ? { unit: 'line', start: line, ...(isKnown && { end: line }) }
+      : { unit: 'event', start, ...(isKnown && { end }) },
+    ...(times && { time: { unit: 'us', start: times[0], ...(isKnown && { end: times[1] }) } }),
+  }
+}
+
+/** An operation's function, arguments and result, in Jepsen's terms. */
+interface OpContent {
+  readonly f: string
+  readonly key: Value
+  readonly input: Value
+  readonly output: Value
+  readonly outcome: Outcome
+}
+
+/** The accepted field names for an input's function, key and arguments. */
+const aliases = {
+  f: ['op', 'type', 'kind', 'f', 'func', 'function', 'method', 'operation', 'action', 'command', 'cmd', 'name'],
+  key: ['key', 'k'],
+  value: ['value', 'val', 'v', 'arg', 'new', 'newvalue', 'to', 'data', 'result'],
+  expected: ['expected', 'old', 'oldvalue', 'from', 'compare'],
+} as const
+
+/** The numeric operation codes of Porcupine's tests and the MIT 6.5840 labs. */
+const opCodes = { ofKeys: ['get', 'put', 'append'], ofOne: ['read', 'write', 'cas'] } as const
+
+/** Parses an operation's input and output. Throws `HistoryError` if its function cannot be determined. */
+function parseContent(operation: PorcupineOp): OpContent {
+  const request = getGoFields(operation.input)
+  const f = parseFunction(request)
+  if (f === undefined) {
+    const excerpt = (JSON.stringify(operation.input) ?? 'nothing').slice(0, 60)
+    const isEmpty = isJsonObject(operation.input) && Object.keys(request).length === 0
+    throw porcupineOpError(
+      operation,
+      `found the input ${excerpt}, which does not say what was asked for`,
+      `one such as {"Op":"put","Key":"x","Value":1}${isEmpty ? '; Go leaves out the fields whose names begin with a small letter' : ''}`,
+    )
+  }
+  const key = getFirstValue(request, aliases.key)
+  const value = getFirstValue(request, aliases.value) ?? getFirstValue(request, f === 'cas' ? ['arg2'] : ['arg1'])
+  const expected = getFirstValue(request, aliases.expected) ?? getFirstValue(request, ['arg1'])
+  return {
+    f,
+    key,
+    input: f === 'cas' ? [expected, value] : f === 'delete' ? null : value,
+    ...parseOutput(operation.output, f),
+  }
+}
+
+const getFunctionField = (request: GoFields): unknown =>
+  aliases.f.map((name) => request[name]).find((value) => value !== undefined && value !== null)
+
+function parseFunction(request: GoFields): string | undefined {
+  const field = getFunctionField(request)
+  if (typeof field === 'number') return opCodes['key' in request ? 'ofKeys' : 'ofOne'][field]
+  if (typeof field === 'boolean') return field ? 'read' : 'write'
+  if (typeof field === 'string') return normalizeOpName(field)
+  // The function may be a boolean flag, as in `{"Put": true, "Key": …}`.
+  const flag = Object.keys(request).find(
+    (name) => typeof request[name] === 'boolean' && normalizeOpName(name) !== undefined,
+  )
+  const f = flag === undefined ? undefined : normalizeOpName(flag)
+  if (flag === undefined || request[flag] === true) return f
+  return f === 'read' || f === 'get' ? 'write' : 'read'
+}
+
+/** Parses an output, which is a bare value or an object with value and status fields. */
+function parseOutput(output: unknown, f: string): Pick<OpContent, 'output' | 'outcome'> {
+  if (output === undefined) return { output: null, outcome: 'unknown' }
+  const response = getGoFields(output)
+  const error = [response['err'], response['error']].find((value) => typeof value === 'string') ?? ''
+  const isIndeterminate = ['unknown', 'timeout', 'timedout'].some((name) => response[name] === true)
+  if (isIndeterminate || (error !== '' && !/^ok$|^errnokey$|not.?found|no.?such/i.test(error)))
+    return { output: null, outcome: 'unknown' }
+  const isAnyFalse = (...keys: readonly string[]) => keys.some((name) => response[name] === false)
+  const hasFailed = output === false || isAnyFalse('ok', 'success', 'succeeded', 'swapped')
+  if (f === 'cas') return { output: !hasFailed, outcome: 'ok' }
+  if (f === 'acquire' || f === 'release') return { output: hasFailed ? false : null, outcome: 'ok' }
+  if (!opsWithResult.includes(f) || isAnyFalse('ok', 'found', 'exists')) return { output: null, outcome: 'ok' }
+  const isEmpty = isJsonObject(output) && Object.keys(output).length === 0
+  // An object without any of the usual fields is itself the value.
+  const isWrapper = Object.keys(response).some((name) => [...aliases.value, ...statusFields].includes(name))
+  return {
+    output: isWrapper ? getFirstValue(response, aliases.value) : jsonToValue(isEmpty ? null : output),
+    outcome: 'ok',
+  }
+}
+
+const opsWithResult = ['read', 'get', 'dequeue', 'drain', 'echo', 'generate']
+const statusFields = ['ok', 'found', 'exists', 'err', 'error', 'unknown', 'timeout', 'timedout']
+
+const getFirstValue = (fields: GoFields, keys: readonly string[]): Value =>
+  jsonToValue(keys.map((name) => fields[name]).find((value) => value !== undefined))
