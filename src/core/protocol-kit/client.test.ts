@@ -2,15 +2,15 @@ import { describe, expect, test } from 'vitest'
 import type { EngineEffect, Message, NodeId, Op } from '../engine/protocol.ts'
 import { compileStatechart } from '../engine/statechart.ts'
 import type { MachineState } from '../engine/statechart.ts'
-import { clientRoleWith } from './client.ts'
+import { createClientRole } from './client.ts'
 import type { RequestMessage } from './client-messages.ts'
 import type { ClientContext } from './client.ts'
 
-const clientRole = clientRoleWith()
+const clientRole = createClientRole()
 const stepper = compileStatechart<ClientContext>(clientRole.machine)
 
-/** Ana (c1) without a cluster: what servers say is handed to her, and what she does is looked at. */
-class Ana {
+/** A client without a cluster. Tests feed it server messages and inspect its effects. */
+class TestClient {
   state: MachineState<ClientContext>
   mono = 0
   clientRetries: number
@@ -25,78 +25,78 @@ class Ana {
       leaf: stepper.initial,
       context: clientRole.start({ ...boot, run: { seed: 1 } }) as ClientContext,
     }
-    this.give('start')
+    this.dispatch('start')
   }
 
-  give(type: string, more: object = {}): this {
+  dispatch(type: string, fields: object = {}): this {
     const config = { clientTimeoutMs: 1000, clientRetries: this.clientRetries, rules: {} }
-    const event = { type, wall: this.mono, mono: this.mono, config, random: () => 0, ...more }
+    const event = { type, wall: this.mono, mono: this.mono, config, random: () => 0, ...fields }
     const { effects, ...state } = stepper.step(this.state, event)
     this.state = state
     this.effects = effects as readonly EngineEffect[]
     return this
   }
 
-  asks(op: Partial<Op> = {}): this {
-    return this.give('op', { op: { id: 'a', op: 'write', key: 'x', value: 1, ...op } })
+  request(op: Partial<Op> = {}): this {
+    return this.dispatch('op', { op: { id: 'a', op: 'write', key: 'x', value: 1, ...op } })
   }
 
-  hears(from: NodeId, message: Message & object): this {
-    return this.give(message.type, { from, message })
+  receive(from: NodeId, message: Message & object): this {
+    return this.dispatch(message.type, { from, message })
   }
 
-  redirected(from: NodeId, leader?: NodeId, id = 'a'): this {
-    return this.hears(
+  redirect(from: NodeId, leader?: NodeId, id = 'a'): this {
+    return this.receive(
       from,
       leader === undefined ? ({ type: 'redirect', id } as Message) : ({ type: 'redirect', id, leader } as Message),
     )
   }
 
-  answered(from: NodeId, id = 'a', outcome = 'ok'): this {
-    return this.hears(from, { type: 'response', id, outcome } as Message)
+  respond(from: NodeId, id = 'a', outcome = 'ok'): this {
+    return this.receive(from, { type: 'response', id, outcome } as Message)
   }
 
-  waits(): this {
+  timeOut(): this {
     this.mono += 1_000_000
-    return this.give('requestTimeout')
+    return this.dispatch('requestTimeout')
   }
 
-  /** Whom the last event made her ask, and with which request. */
-  get asked(): [NodeId, RequestMessage] | undefined {
-    const sent = this.effects.find((effect) => effect.type === 'send')
-    return sent && [sent.params.to, sent.params.message as RequestMessage]
+  /** The recipient and the request that the last event sent, if any. */
+  get sent(): [NodeId, RequestMessage] | undefined {
+    const send = this.effects.find((effect) => effect.type === 'send')
+    return send && [send.params.to, send.params.message as RequestMessage]
   }
 
-  /** What the last event made her conclude: `a ok`. */
-  get concluded(): string | undefined {
+  /** The operation id and outcome that the last event reported, such as `a ok`. */
+  get outcome(): string | undefined {
     const reply = this.effects.find((effect) => effect.type === 'reply')
     return reply && `${reply.params.id} ${reply.params.outcome}`
   }
 
-  get told(): string[] {
+  get notes(): string[] {
     return this.effects.flatMap((effect) => (effect.type === 'note' ? [effect.params.note] : []))
   }
 }
 
-describe('whom it asks', () => {
-  test('the first server, until it knows better', () => {
-    expect(new Ana().asks().asked?.[0]).toBe('n1')
-    expect(new Ana().asks().redirected('n1', 'n3').answered('n3').asks({ id: 'b' }).asked?.[0]).toBe('n3')
+describe('server selection', () => {
+  test('sends to the first server until it learns of a leader', () => {
+    expect(new TestClient().request().sent?.[0]).toBe('n1')
+    expect(new TestClient().request().redirect('n1', 'n3').respond('n3').request({ id: 'b' }).sent?.[0]).toBe('n3')
   })
 
-  test('the server that the operation names', () => {
-    expect(new Ana().asks({ to: 'n2' }).asked?.[0]).toBe('n2')
+  test('sends to the server that the operation names', () => {
+    expect(new TestClient().request({ to: 'n2' }).sent?.[0]).toBe('n2')
   })
 
-  test('the next one, after one that was silent', () => {
-    expect(new Ana().asks({ to: 'n3' }).waits().asks({ id: 'b' }).asked?.[0]).toBe('n1')
+  test('moves to the next server after a timeout', () => {
+    expect(new TestClient().request({ to: 'n3' }).timeOut().request({ id: 'b' }).sent?.[0]).toBe('n1')
   })
 })
 
-describe('what it says', () => {
-  test('a session is one life of a client, and its operations are counted', () => {
-    const ana = new Ana().asks()
-    expect(ana.asked?.[1]).toEqual({
+describe('requests', () => {
+  test('carry one session id per client incarnation and an increasing serial', () => {
+    const client = new TestClient().request()
+    expect(client.sent?.[1]).toEqual({
       type: 'request',
       id: 'a',
       session: 'c1#0',
@@ -106,86 +106,86 @@ describe('what it says', () => {
       key: 'x',
       value: 1,
     })
-    expect(ana.answered('n1').asks({ id: 'b' }).asked?.[1]).toMatchObject({ session: 'c1#0', serial: 2 })
-    expect(new Ana(0, 5).asks().asked?.[1]).toMatchObject({ session: 'c1#5', serial: 1 })
+    expect(client.respond('n1').request({ id: 'b' }).sent?.[1]).toMatchObject({ session: 'c1#0', serial: 2 })
+    expect(new TestClient(0, 5).request().sent?.[1]).toMatchObject({ session: 'c1#5', serial: 1 })
   })
 })
 
 describe('redirects', () => {
-  test('are followed at once, as the same request', () => {
-    const ana = new Ana().asks().redirected('n1', 'n2')
-    expect(ana.asked).toMatchObject(['n2', { id: 'a', serial: 1 }])
+  test('are followed immediately with the same id and serial', () => {
+    const client = new TestClient().request().redirect('n1', 'n2')
+    expect(client.sent).toMatchObject(['n2', { id: 'a', serial: 1 }])
   })
 
-  test('of two servers that point at each other are not followed for ever', () => {
-    const ana = new Ana().asks()
-    for (let i = 0; i < 5; i++) ana.redirected(i % 2 ? 'n2' : 'n1', i % 2 ? 'n1' : 'n2')
-    expect(ana.concluded).toBeUndefined()
-    expect(ana.redirected('n2', 'n1').concluded).toBe('a failed')
+  test('stop being followed when two servers point at each other', () => {
+    const client = new TestClient().request()
+    for (let i = 0; i < 5; i++) client.redirect(i % 2 ? 'n2' : 'n1', i % 2 ? 'n1' : 'n2')
+    expect(client.outcome).toBeUndefined()
+    expect(client.redirect('n2', 'n1').outcome).toBe('a failed')
   })
 
-  test('to nobody end the operation: it certainly had no effect', () => {
-    const ana = new Ana().asks().redirected('n1')
-    expect([ana.concluded, ...ana.told]).toEqual(['a failed', 'clientTurnedAway'])
+  test('without a leader fail the operation', () => {
+    const client = new TestClient().request().redirect('n1')
+    expect([client.outcome, ...client.notes]).toEqual(['a failed', 'clientTurnedAway'])
   })
 
-  test('that answer something else are not followed', () => {
-    const ana = new Ana().asks()
-    expect(ana.redirected('n1', 'n2', 'z').asked).toBeUndefined()
-    expect(ana.redirected('n3', 'n2').asked).toBeUndefined()
+  test('for another operation or from another server are ignored', () => {
+    const client = new TestClient().request()
+    expect(client.redirect('n1', 'n2', 'z').sent).toBeUndefined()
+    expect(client.redirect('n3', 'n2').sent).toBeUndefined()
   })
 
-  test('that come twice say nothing of a later attempt, which that server may have taken', () => {
+  test("that duplicate an earlier attempt's redirect are ignored", () => {
     const toN2 = { type: 'redirect', id: 'a', attempt: 1, leader: 'n2' }
-    const ana = new Ana().asks().hears('n1', toN2)
-    expect(ana.redirected('n2', 'n1').asked).toMatchObject(['n1', { id: 'a', attempt: 3 }])
-    expect(ana.hears('n1', toN2).effects).toEqual([])
-    expect(ana.hears('n1', { type: 'redirect', id: 'a', attempt: 3 } as Message).concluded).toBe('a failed')
+    const client = new TestClient().request().receive('n1', toN2)
+    expect(client.redirect('n2', 'n1').sent).toMatchObject(['n1', { id: 'a', attempt: 3 }])
+    expect(client.receive('n1', toN2).effects).toEqual([])
+    expect(client.receive('n1', { type: 'redirect', id: 'a', attempt: 3 } as Message).outcome).toBe('a failed')
   })
 })
 
-describe('silence', () => {
-  test('is not a no: the outcome is unknown', () => {
-    const ana = new Ana().asks().waits()
-    expect([ana.concluded, ...ana.told]).toEqual(['a unknown', 'clientGaveUp'])
+describe('timeouts', () => {
+  test('report the outcome as unknown', () => {
+    const client = new TestClient().request().timeOut()
+    expect([client.outcome, ...client.notes]).toEqual(['a unknown', 'clientGaveUp'])
   })
 
-  test('is asked about again while there are retries, as the same request, of the next server', () => {
-    const ana = new Ana(1).asks().waits()
-    expect([ana.asked, ana.concluded]).toMatchObject([['n2', { id: 'a', serial: 1 }], undefined])
-    expect(ana.waits().concluded).toBe('a unknown')
+  test('retry the same request on the next server while retries remain', () => {
+    const client = new TestClient(1).request().timeOut()
+    expect([client.sent, client.outcome]).toMatchObject([['n2', { id: 'a', serial: 1 }], undefined])
+    expect(client.timeOut().outcome).toBe('a unknown')
   })
 
-  test('and then a refusal leaves it unknown: the first request may have been heard', () => {
-    const ana = new Ana(1).asks().waits().redirected('n2')
-    expect([ana.concluded, ...ana.told]).toEqual(['a unknown', 'clientInDoubt'])
+  test('leave the outcome unknown even if the retry is rejected', () => {
+    const client = new TestClient(1).request().timeOut().redirect('n2')
+    expect([client.outcome, ...client.notes]).toEqual(['a unknown', 'clientInDoubt'])
   })
 
-  test('a client that was turned away and has retries waits for a new leader', () => {
-    const ana = new Ana(1).asks().redirected('n1')
-    expect([ana.concluded, ana.asked]).toEqual([undefined, undefined])
-    expect([ana.waits().asked?.[0], ...ana.told]).toEqual(['n2', 'clientAsksAnother'])
-    expect(ana.redirected('n2').concluded).toBe('a failed')
+  test('delay the retry of a rejected request, so that a leader can be elected', () => {
+    const client = new TestClient(1).request().redirect('n1')
+    expect([client.outcome, client.sent]).toEqual([undefined, undefined])
+    expect([client.timeOut().sent?.[0], ...client.notes]).toEqual(['n2', 'clientAsksAnother'])
+    expect(client.redirect('n2').outcome).toBe('a failed')
   })
 })
 
-describe('answers', () => {
-  test('to any attempt count', () => {
-    expect(new Ana(1).asks().waits().answered('n1').concluded).toBe('a ok')
+describe('responses', () => {
+  test('to any attempt complete the operation', () => {
+    expect(new TestClient(1).request().timeOut().respond('n1').outcome).toBe('a ok')
   })
 
-  test('count once', () => {
-    expect(new Ana().asks().answered('n1').answered('n1').effects).toEqual([])
+  test('are ignored if duplicated', () => {
+    expect(new TestClient().request().respond('n1').respond('n1').effects).toEqual([])
   })
 
-  test('to another operation do not', () => {
-    expect(new Ana().asks().answered('n1', 'z').effects).toEqual([])
+  test('to another operation are ignored', () => {
+    expect(new TestClient().request().respond('n1', 'z').effects).toEqual([])
   })
 
-  test('after it gave up come too late, and are passed on for those who watch', () => {
-    const ana = new Ana().asks().waits().asks({ id: 'b' })
-    expect(ana.answered('n1', 'a').concluded).toBe('a ok')
-    expect(ana.answered('n1', 'a').effects).toEqual([])
-    expect(ana.answered('n2', 'b').concluded).toBe('b ok')
+  test('that arrive after the timeout are still recorded, once', () => {
+    const client = new TestClient().request().timeOut().request({ id: 'b' })
+    expect(client.respond('n1', 'a').outcome).toBe('a ok')
+    expect(client.respond('n1', 'a').effects).toEqual([])
+    expect(client.respond('n2', 'b').outcome).toBe('b ok')
   })
 })

@@ -13,64 +13,62 @@ import type {
   View,
 } from '../engine/protocol.ts'
 import type { ClientMessage, RequestMessage, ResponseMessage } from './client-messages.ts'
-import { role } from './role.ts'
+import { defineRole } from './role.ts'
 import { protocolSpec } from './protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from './protocol-spec.ts'
 
 /**
- * The default client: one operation at a time. It asks the server it believes to lead, follows redirects, and when its
- * patience ends without an answer it says `unknown`: from its place nobody could say more.
+ * The default client. Runs one operation at a time, sends it to the server that it believes is the leader, and follows
+ * redirects. On a timeout it reports `unknown`, because the operation may or may not have taken effect.
  */
 
-/** Answers to older operations than these are not waited for any more. */
-const MAX_UNKNOWN = 16
+/** How many operations with an unknown outcome are tracked for a late response. */
+const MAX_UNKNOWN_OPS = 16
 
-/** A redirect is followed at once, but two servers that point at each other must not be followed for ever. */
-const MAX_HOPS = 5
+/** Limit on consecutive redirects, so that two servers that point at each other cannot cause an endless loop. */
+const MAX_REDIRECTS = 5
 
 export interface ClientContext {
   readonly self: NodeId
   readonly servers: readonly NodeId[]
   readonly session: string
-  /** Of the last operation begun. */
   readonly serial: number
-  /** The server that is asked unless the operation names one. */
-  readonly believed: NodeId
-  readonly pending: Pending | null
-  /** The latest operations whose outcome it could not tell: a late answer still says something to those who watch. */
-  readonly unknown: readonly string[]
-  /** What its protocol has it remember, beside the above. */
+  /** The presumed leader. Requests go here unless the operation names a server. */
+  readonly leaderHint: NodeId
+  readonly pending: PendingRequest | null
+  /** Recent operations that ended as `unknown`. A late response to one is still recorded in the history. */
+  readonly unknownOpIds: readonly string[]
+  /** Protocol-specific state, managed by the `ClientExtension`. */
   readonly memory?: unknown
 }
 
-interface Pending {
+interface PendingRequest {
   readonly op: Op
-  /** What its protocol has it write on the request: the same on every attempt. */
-  readonly inscription?: object
-  /** How often it was sent. */
+  /** Protocol-specific fields to add to the request. Identical on every attempt. */
+  readonly extraFields?: object
   readonly attempts: number
-  readonly asked: NodeId
-  readonly askedAt: Micros
-  readonly hops: number
+  readonly server: NodeId
+  readonly sentAt: Micros
+  readonly redirects: number
   readonly retriesLeft: number
-  /** This attempt was turned away: it had no effect. */
-  readonly turnedAway: boolean
-  /** An earlier attempt was never answered: it may have had an effect. */
-  readonly inDoubt: boolean
+  /** True if the server rejected the current attempt, which therefore had no effect. */
+  readonly isRejected: boolean
+  /** True if an earlier attempt got no response, and so may have taken effect. */
+  readonly isInDoubt: boolean
 }
 
-/** What clients of one protocol remember of the answers they get, and write on their requests, beside what all clients do. */
-export interface Manner<M, R extends ResponseMessage, C = unknown> {
-  /** Of a client that has just booted; undefined: nothing. */
-  readonly memory: M
-  /** Left out: nothing is written on requests. */
-  inscribe?(memory: M, op: Op, given: EventContext<C>): { readonly memory: M; readonly inscription: object }
-  learn(memory: M, op: Op, response: R, given: EventContext<C>): M
+/** Protocol-specific hooks for the default client: keep state from responses and add fields to requests. */
+export interface ClientExtension<Memory, R extends ResponseMessage, C = unknown> {
+  /** The extension's state when the client boots, or `undefined` if it has none. */
+  readonly memory: Memory
+  /** Returns the updated state and the fields to add to a new request. */
+  onRequest?(memory: Memory, op: Op, event: EventContext<C>): { readonly memory: Memory; readonly extraFields: object }
+  onResponse(memory: Memory, op: Op, response: R, event: EventContext<C>): Memory
 }
-// oxlint-disable-next-line no-explicit-any -- each protocol remembers something of its own
-type AnyManner = Manner<any, any, any>
+// oxlint-disable-next-line no-explicit-any -- each protocol has its own state type
+type AnyExtension = ClientExtension<any, any, any>
 
-export const client = protocolSpec({
+export const clientSpec = protocolSpec({
   types: {} as { state: ClientContext; messages: ClientMessage },
   timers: ['request'],
   settings: {
@@ -108,49 +106,52 @@ export const client = protocolSpec({
   },
 })
 
-const { note, send, startTimer, stopTimer } = client
+const { note, send, startTimer, stopTimer } = clientSpec
 
-type Config = ConfigOf<typeof client>
-type Event = EventOf<typeof client>
+type Config = ConfigOf<typeof clientSpec>
+type Event = EventOf<typeof clientSpec>
 type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
 type Decision = DecisionOf<ClientContext>
 
-const begin = (context: ClientContext, { mono }: On<'start'>): Decision => ({
+const startSession = (context: ClientContext, { mono }: On<'start'>): Decision => ({
   patch: { session: `${context.self}#${mono}` },
 })
 
-const ask =
-  (manner?: AnyManner) =>
+const startRequest =
+  (extension?: AnyExtension) =>
   (context: ClientContext, event: On<'op'>): Decision => {
     const { op, mono, config } = event
-    const { memory, ...inscribed } = manner?.inscribe?.(context.memory, op, event) ?? {}
-    const pending: Pending = {
+    const { memory, ...extra } = extension?.onRequest?.(context.memory, op, event) ?? {}
+    const pending: PendingRequest = {
       op,
-      ...inscribed,
+      ...extra,
       attempts: 0,
-      asked: op.to ?? context.believed,
-      askedAt: mono,
-      hops: 0,
+      server: op.to ?? context.leaderHint,
+      sentAt: mono,
+      redirects: 0,
       retriesLeft: config.clientRetries,
-      turnedAway: false,
-      inDoubt: false,
+      isRejected: false,
+      isInDoubt: false,
     }
-    const { patch, effects = [] } = attempt({ ...context, serial: context.serial + 1 }, pending, config)
-    return { patch: { ...patch, ...remembered(memory) }, effects }
+    const { patch, effects = [] } = sendAttempt({ ...context, serial: context.serial + 1 }, pending, config)
+    return { patch: { ...patch, ...memoryPatch(memory) }, effects }
   }
 
-const remembered = (memory: unknown): Pick<ClientContext, 'memory'> => (memory === undefined ? {} : { memory })
+const memoryPatch = (memory: unknown): Pick<ClientContext, 'memory'> => (memory === undefined ? {} : { memory })
 
-/** Sends the request, for the first time or again: same id, same serial. */
-function attempt(context: ClientContext, before: Pending, config: Config): Decision {
+/** Sends the request and starts the timeout. Retries reuse the same id and serial. */
+function sendAttempt(context: ClientContext, before: PendingRequest, config: Config): Decision {
   const pending = { ...before, attempts: before.attempts + 1 }
   return {
     patch: { serial: context.serial, pending },
-    effects: [request(context, pending), startTimer('request', config.clientTimeoutMs)],
+    effects: [sendRequest(context, pending), startTimer('request', config.clientTimeoutMs)],
   }
 }
 
-function request({ session, serial }: ClientContext, { op, asked, attempts, inscription }: Pending): EngineEffect {
+function sendRequest(
+  { session, serial }: ClientContext,
+  { op, server, attempts, extraFields }: PendingRequest,
+): EngineEffect {
   const message: RequestMessage = {
     type: 'request',
     id: op.id,
@@ -160,205 +161,210 @@ function request({ session, serial }: ClientContext, { op, asked, attempts, insc
     op: op.op,
     ...(op.key !== undefined && { key: op.key }),
     ...(op.value !== undefined && { value: op.value }),
-    ...inscription,
+    ...extraFields,
   }
-  return send(asked, message)
+  return send(server, message)
 }
 
-/** An answer to any attempt counts: they are the same operation. */
-const hear =
-  (manner?: AnyManner) =>
+/** Completes the pending operation. Accepts a response to any of its attempts. */
+const handleResponse =
+  (extension?: AnyExtension) =>
   ({ pending, memory }: ClientContext, event: On<'response'>): Decision => {
     const { from, message } = event
     return {
       patch: {
         pending: null,
-        believed: from,
-        ...(pending && remembered(manner?.learn(memory, pending.op, message, event))),
+        leaderHint: from,
+        ...(pending && memoryPatch(extension?.onResponse(memory, pending.op, message, event))),
       },
-      effects: [stopTimer('request'), answer(message)],
+      effects: [stopTimer('request'), replyWithResponse(message)],
     }
   }
 
 const reply = (id: string, outcome: Outcome): EngineEffect => ({ type: 'reply', params: { id, outcome } })
 
-const answer = ({ id, outcome, value, key }: ResponseMessage): EngineEffect => ({
+const replyWithResponse = ({ id, outcome, value, key }: ResponseMessage): EngineEffect => ({
   type: 'reply',
   params: { id, outcome, ...(value !== undefined && { value }), ...(key !== undefined && { key }) },
 })
 
-/** For the client it is too late: it has gone on, and what it was told stays `unknown`. */
-const hearLate = ({ unknown }: ClientContext, { message }: On<'response'>): Decision => ({
-  patch: { unknown: unknown.filter((id) => id !== message.id) },
-  effects: [answer(message)],
+/** Records a response that arrives after the timeout. The outcome that the client saw stays `unknown`. */
+const handleLateResponse = ({ unknownOpIds }: ClientContext, { message }: On<'response'>): Decision => ({
+  patch: { unknownOpIds: unknownOpIds.filter((id) => id !== message.id) },
+  effects: [replyWithResponse(message)],
 })
 
-function follow(context: ClientContext, { from, message, mono, config }: On<'redirect'>): Decision {
+function followRedirect(context: ClientContext, { from, message, mono, config }: On<'redirect'>): Decision {
   const { pending } = context
   const { leader } = message
   if (!pending || leader === undefined) return {}
-  const moved = { ...pending, asked: leader, askedAt: mono, hops: pending.hops + 1 }
-  const { patch, effects = [] } = attempt(context, moved, config)
+  const redirected = { ...pending, server: leader, sentAt: mono, redirects: pending.redirects + 1 }
+  const { patch, effects = [] } = sendAttempt(context, redirected, config)
   return {
-    patch: { ...patch, believed: leader },
+    patch: { ...patch, leaderHint: leader },
     effects: [...effects, note('clientFollows', { server: from, leader }, 'routine')],
   }
 }
 
-/** Nobody to ask, but retries left: it waits until its time is up, so that a new leader may be found meanwhile. */
-const wait = ({ pending }: ClientContext): Decision => ({
-  patch: { pending: pending && { ...pending, turnedAway: true } },
+/** Defers the retry of a rejected request until the timeout, which gives the cluster time to elect a leader. */
+const waitToRetry = ({ pending }: ClientContext): Decision => ({
+  patch: { pending: pending && { ...pending, isRejected: true } },
 })
 
-function turnAway(context: ClientContext, event: On<'redirect'>): Decision {
-  return end(context, { ...event, turnedAway: true })
+function handleRejection(context: ClientContext, event: On<'redirect'>): Decision {
+  return abandonRequest(context, { ...event, isRejected: true })
 }
 
-function giveUp(context: ClientContext, event: On<'requestTimeout'>): Decision {
-  return end(context, { ...event, turnedAway: context.pending?.turnedAway ?? false })
+function handleTimeout(context: ClientContext, event: On<'requestTimeout'>): Decision {
+  return abandonRequest(context, { ...event, isRejected: context.pending?.isRejected ?? false })
 }
 
-/** `failed` only where every attempt was turned away. Whom it asked last was of no use: the next one is believed in. */
-function end(context: ClientContext, event: EventContext<Config> & { readonly turnedAway: boolean }): Decision {
+/** Reports `failed` if every attempt was rejected, otherwise `unknown`. Later requests go to the next server. */
+function abandonRequest(
+  context: ClientContext,
+  event: EventContext<Config> & { readonly isRejected: boolean },
+): Decision {
   const { pending } = context
   if (!pending) return {}
-  const failed = event.turnedAway && !pending.inDoubt
-  const values = { server: pending.asked, op: pending.op.op }
+  const failed = event.isRejected && !pending.isInDoubt
+  const values = { server: pending.server, op: pending.op.op }
   return {
     patch: {
       pending: null,
-      believed: nextAfter(pending.asked, context.servers),
-      ...(!failed && { unknown: [...context.unknown, pending.op.id].slice(-MAX_UNKNOWN) }),
+      leaderHint: nextServer(pending.server, context.servers),
+      ...(!failed && { unknownOpIds: [...context.unknownOpIds, pending.op.id].slice(-MAX_UNKNOWN_OPS) }),
     },
     effects: [
       stopTimer('request'),
       reply(pending.op.id, failed ? 'failed' : 'unknown'),
       failed
         ? note('clientTurnedAway', values)
-        : event.turnedAway
+        : event.isRejected
           ? note('clientInDoubt', values)
           : note('clientGaveUp', { ...values, waitedMs: waitedMs(pending, event.mono) }),
     ],
   }
 }
 
-function askAgain(context: ClientContext, { mono, config }: On<'requestTimeout'>): Decision {
+function retry(context: ClientContext, { mono, config }: On<'requestTimeout'>): Decision {
   const { pending } = context
   if (!pending) return {}
-  const next = nextAfter(pending.asked, context.servers)
-  const again: Pending = {
+  const next = nextServer(pending.server, context.servers)
+  const retried: PendingRequest = {
     ...pending,
-    asked: next,
-    askedAt: mono,
-    hops: 0,
+    server: next,
+    sentAt: mono,
+    redirects: 0,
     retriesLeft: pending.retriesLeft - 1,
-    turnedAway: false,
-    inDoubt: pending.inDoubt || !pending.turnedAway,
+    isRejected: false,
+    isInDoubt: pending.isInDoubt || !pending.isRejected,
   }
-  const { patch, effects = [] } = attempt(context, again, config)
-  const values = { server: pending.asked, op: pending.op.op, next }
-  const why = pending.turnedAway
+  const { patch, effects = [] } = sendAttempt(context, retried, config)
+  const values = { server: pending.server, op: pending.op.op, next }
+  const retryNote = pending.isRejected
     ? note('clientAsksAnother', values)
     : note('clientAsksAgain', { ...values, waitedMs: waitedMs(pending, mono) })
-  return { patch: { ...patch, believed: next }, effects: [...effects, why] }
+  return { patch: { ...patch, leaderHint: next }, effects: [...effects, retryNote] }
 }
 
-const waitedMs = ({ askedAt }: Pending, mono: Micros): number => Math.round(microsToMs(mono - askedAt))
+const waitedMs = ({ sentAt }: PendingRequest, mono: Micros): number => Math.round(microsToMs(mono - sentAt))
 
-function nextAfter(server: NodeId, servers: readonly NodeId[]): NodeId {
+function nextServer(server: NodeId, servers: readonly NodeId[]): NodeId {
   return servers[(servers.indexOf(server) + 1) % servers.length] ?? server
 }
 
-const isMine = ({ pending }: ClientContext, { message }: On<'response'>): boolean => message.id === pending?.op.id
+const isPendingResponse = ({ pending }: ClientContext, { message }: On<'response'>): boolean =>
+  message.id === pending?.op.id
 
-const isLate = ({ unknown }: ClientContext, { message }: On<'response'>): boolean => unknown.includes(message.id)
+const isLateResponse = ({ unknownOpIds }: ClientContext, { message }: On<'response'>): boolean =>
+  unknownOpIds.includes(message.id)
 
-/** A redirect counts if it answers what is being asked now, not an attempt that was given up. */
-const isFromAsked = ({ pending }: ClientContext, { from, message }: On<'redirect'>): boolean =>
-  pending !== null && message.id === pending.op.id && from === pending.asked && !isCopy(pending, message)
+/** Returns true if the redirect is for the current attempt and not for an abandoned one. */
+const isCurrentRedirect = ({ pending }: ClientContext, { from, message }: On<'redirect'>): boolean =>
+  pending !== null && message.id === pending.op.id && from === pending.server && !isDuplicateRedirect(pending, message)
 
-/** It has been heard before, of an earlier attempt: where all were answered, a first answer can only be to the last. */
-const isCopy = ({ attempts, inDoubt }: Pending, message: On<'redirect'>['message']): boolean =>
-  !inDoubt && message.attempt !== undefined && message.attempt !== attempts
+/** If every earlier attempt was answered, a redirect that names one of them must be a network duplicate. */
+const isDuplicateRedirect = ({ attempts, isInDoubt }: PendingRequest, message: On<'redirect'>['message']): boolean =>
+  !isInDoubt && message.attempt !== undefined && message.attempt !== attempts
 
-const leadsOn = ({ pending }: ClientContext, { from, message }: On<'redirect'>): boolean =>
-  message.leader !== undefined && message.leader !== from && (pending?.hops ?? 0) < MAX_HOPS
+const hasUsableLeader = ({ pending }: ClientContext, { from, message }: On<'redirect'>): boolean =>
+  message.leader !== undefined && message.leader !== from && (pending?.redirects ?? 0) < MAX_REDIRECTS
 
 const hasRetries = ({ pending }: ClientContext): boolean => (pending?.retriesLeft ?? 0) > 0
 
-const canFollow = (context: ClientContext, event: On<'redirect'>): boolean =>
-  isFromAsked(context, event) && leadsOn(context, event)
+const canFollowRedirect = (context: ClientContext, event: On<'redirect'>): boolean =>
+  isCurrentRedirect(context, event) && hasUsableLeader(context, event)
 
-const mustWait = (context: ClientContext, event: On<'redirect'>): boolean =>
-  isFromAsked(context, event) && hasRetries(context)
+const shouldWaitToRetry = (context: ClientContext, event: On<'redirect'>): boolean =>
+  isCurrentRedirect(context, event) && hasRetries(context)
 
-const rulesWith = (manner?: AnyManner) => ({
-  begin,
-  ask: ask(manner),
-  hear: hear(manner),
-  hearLate,
-  follow,
-  wait,
-  turnAway,
-  giveUp,
-  askAgain,
-  isMine,
-  isLate,
-  isFromAsked,
-  canFollow,
-  mustWait,
+const createRules = (extension?: AnyExtension) => ({
+  startSession,
+  startRequest: startRequest(extension),
+  handleResponse: handleResponse(extension),
+  handleLateResponse,
+  followRedirect,
+  waitToRetry,
+  handleRejection,
+  handleTimeout,
+  retry,
+  isPendingResponse,
+  isLateResponse,
+  isCurrentRedirect,
+  canFollowRedirect,
+  shouldWaitToRetry,
   hasRetries,
 })
 
-/** Whom it may ask; a scenario that says nothing lets it ask everybody. */
-const knownSchema = (nodeId: v.GenericSchema<string>) => v.pipe(v.array(nodeId), v.minLength(1))
-type Known = readonly NodeId[]
+/** Schema of the list of servers that a client may contact. Without a list, it may contact all of them. */
+const serverListSchema = (nodeId: v.GenericSchema<string>) => v.pipe(v.array(nodeId), v.minLength(1))
+type ServerList = readonly NodeId[]
 
-const startWith =
-  (manner?: AnyManner) =>
+const createInitialState =
+  (extension?: AnyExtension) =>
   ({ self, members, disk }: BootInfo<Config>): ClientContext => {
-    const servers = (disk as Known | undefined) ?? members
+    const servers = (disk as ServerList | undefined) ?? members
     return {
       self,
       servers,
       session: '',
       serial: 0,
-      believed: servers[0] ?? self,
+      leaderHint: servers[0] ?? self,
       pending: null,
-      unknown: [],
-      ...remembered(manner?.memory),
+      unknownOpIds: [],
+      ...memoryPatch(extension?.memory),
     }
   }
 
-/** A client that also does what its protocol asks of it. */
-export const clientRoleWith = (manner?: AnyManner): Role =>
-  role(client, rulesWith(manner), {
-    start: startWith(manner),
-    diskSchema: knownSchema,
+/** Creates the role of the default client, with an optional protocol-specific extension. */
+export const createClientRole = (extension?: AnyExtension): Role =>
+  defineRole(clientSpec, createRules(extension), {
+    start: createInitialState(extension),
+    diskSchema: serverListSchema,
     chart: {
       initial: 'idle',
       states: {
         idle: {
           on: {
-            start: { actions: 'begin' },
-            op: { target: 'waiting', actions: 'ask' },
-            response: { guard: 'isLate', actions: 'hearLate' },
+            start: { actions: 'startSession' },
+            op: { target: 'waiting', actions: 'startRequest' },
+            response: { guard: 'isLateResponse', actions: 'handleLateResponse' },
           },
         },
         waiting: {
           on: {
             response: [
-              { guard: 'isMine', target: 'idle', actions: 'hear' },
-              { guard: 'isLate', actions: 'hearLate' },
+              { guard: 'isPendingResponse', target: 'idle', actions: 'handleResponse' },
+              { guard: 'isLateResponse', actions: 'handleLateResponse' },
             ],
             redirect: [
-              { guard: 'canFollow', actions: 'follow' },
-              { guard: 'mustWait', actions: 'wait' },
-              { guard: 'isFromAsked', target: 'idle', actions: 'turnAway' },
+              { guard: 'canFollowRedirect', actions: 'followRedirect' },
+              { guard: 'shouldWaitToRetry', actions: 'waitToRetry' },
+              { guard: 'isCurrentRedirect', target: 'idle', actions: 'handleRejection' },
             ],
             requestTimeout: [
-              { guard: 'hasRetries', actions: 'askAgain' },
-              { target: 'idle', actions: 'giveUp' },
+              { guard: 'hasRetries', actions: 'retry' },
+              { target: 'idle', actions: 'handleTimeout' },
             ],
           },
         },
@@ -366,4 +372,4 @@ export const clientRoleWith = (manner?: AnyManner): Role =>
     },
   })
 
-export const clientView = ({ leaf }: NodeState): View => ({ kind: 'client', label: leaf.path })
+export const defaultClientView = ({ leaf }: NodeState): View => ({ kind: 'client', label: leaf.path })

@@ -5,15 +5,15 @@ import { applyVariant } from '../engine/parse-scenario.ts'
 import { loadProtocol } from '../../content/protocol-registry.ts'
 import { finish } from '../../runtime/verdicts.ts'
 
-/** Of a story, `K12` or `K12 fixed`, with these acts. */
-async function standing(name: string, check: string, acts: readonly Intervention[] = []) {
+/** Runs a scenario (`K12` or `K12 fixed`). Returns whether `check` holds, or the reason why it is vacuous. */
+async function getVerdict(name: string, check: string, interventions: readonly Intervention[] = []) {
   const [id = '', variant] = name.split(' ')
-  const origin = await loadScenario(id)
-  const scenario = variant === undefined ? origin : applyVariant(origin, variant)
-  const script = [...scenario.script, ...acts].toSorted((a, b) => a.atMs - b.atMs)
+  const base = await loadScenario(id)
+  const scenario = variant === undefined ? base : applyVariant(base, variant)
+  const script = [...scenario.script, ...interventions].toSorted((a, b) => a.atMs - b.atMs)
   const { verdicts } = finish({ ...scenario, script }, await loadProtocol(scenario.protocol))
-  const { holds, isVacuous: isUntested, why } = verdicts.find((verdict) => verdict.check === check) ?? {}
-  return isUntested ? why : holds
+  const { holds, isVacuous, why } = verdicts.find((verdict) => verdict.check === check) ?? {}
+  return isVacuous ? why : holds
 }
 
 const crash = (node: string): Intervention => ({ atMs: 300, do: 'crash', node })
@@ -32,6 +32,6 @@ test.each<[string, string, readonly Intervention[], boolean | string]>([
   ['G2 fixed', 'quorums-meet', [], true],
   ['F11 fixed', 'order-obeyed', [], true],
   ['F11 two-tongues', 'order-obeyed', [], 'n1 lied.'],
-])('%s, %s: a condition that was never met is no promise kept', async (name, check, acts, stands) => {
-  expect(await standing(name, check, acts)).toBe(stands)
+])('%s, %s: is vacuous only if its precondition was never met', async (name, check, interventions, expected) => {
+  expect(await getVerdict(name, check, interventions)).toBe(expected)
 })

@@ -3,11 +3,12 @@ import type { ClientMessage, RequestMessage } from './client-messages.ts'
 import type { Decision } from './protocol-spec.ts'
 
 /**
- * The network may bring a request twice. A client that was turned away says `failed`, so no other copy of that attempt may have an
- * effect on the server that did so, whatever has become of it since; and an attempt that was taken is not turned away any more.
+ * Protects servers from requests that the network duplicates. A rejected client reports `failed`, so once a server
+ * rejects an attempt, no duplicate of it may take effect there, even if the server's role has changed. Likewise, a
+ * server never rejects a duplicate of an attempt that it accepted.
  */
 
-/** Half as many are more than reach a server while a copy is under way. */
+/** Size limit of the attempt history. Even half of it outlasts any duplicate that is still in flight. */
 const MAX_ATTEMPTS = 100
 const NONE: readonly never[] = []
 
@@ -15,91 +16,96 @@ interface Attempt {
   readonly id: string
   readonly serial: number
   readonly attempt: number
-  readonly isTurnedAway: boolean
+  readonly isRejected: boolean
 }
 
-/** A server's state, as far as it is the same in all protocols. */
-interface Server {
+/** The deduplication fields that every protocol's server state has. */
+interface DedupState {
   readonly attempts?: readonly Attempt[]
 }
 
 /**
- * A server that crashes forgets whom it has answered, but the copies come by the same connection, which ended with its process: the
- * next life is no more asked by them than the last one was. Otherwise a client might hear `failed`, and then `ok`.
+ * Returns the attempt history to keep across a restart. A real server would forget it, but duplicates would also be
+ * lost with its TCP connection. Keeping the history models that; otherwise a client could get `failed` and then `ok`.
  */
-export const connectionsOf = (before: unknown): Server => {
-  const { attempts } = (before ?? {}) as Server
+export const carryOverAttempts = (previousState: unknown): DedupState => {
+  const { attempts } = (previousState ?? {}) as DedupState
   return attempts ? { attempts } : {}
 }
 
-interface Happening {
+interface IncomingEvent {
   readonly type: string
   readonly message?: unknown
 }
 
 /**
- * What a server decides, unless it was a copy that made it do so. Who is turned away reads which attempt that was. Whoever turns a
- * request away does nothing else about it.
+ * Returns a handler's `decision`, or an empty one if it must be ignored because the request is a duplicate. Records
+ * each attempt, and adds the attempt number to redirects. Assumes that a handler that rejects a request does nothing
+ * else with it.
  */
-export function heedCopies(server: Server, event: Happening, decision: Decision<object>): Decision<object> {
+export function deduplicateRequests(
+  server: DedupState,
+  event: IncomingEvent,
+  decision: Decision<object>,
+): Decision<object> {
   const request = event.type === 'request' ? (event.message as RequestMessage) : undefined
-  // Whoever turns a request away later has kept it until then, and forgets it now. Nearly all that a server does is neither.
+  // Fast path. A delayed rejection removes the pending request from the state, so it always has a patch.
   if (!request && !(decision.patch && server.attempts)) return decision
   const { patch, effects = NONE } = decision
-  const isTurningAway = turnsAnybodyAway(effects)
-  if (!request && !isTurningAway) return decision
+  const isRejecting = hasRejection(effects)
+  if (!request && !isRejecting) return decision
   const { attempts = NONE } = server
-  const known = request && attemptOf(request, attempts)
-  if (known?.isTurnedAway) return {}
-  const received = known ? attempts : withNew(attempts, request)
-  if (received.length === 0) return decision
-  if (!isTurningAway) return { patch: Object.assign({}, patch, { attempts: received }), effects }
-  const turnedAway = new Set(effects.filter(turnsAway).map(({ params }) => params.message.id))
-  if (known && turnedAway.has(known.id)) return {}
+  const known = request && findAttempt(request, attempts)
+  if (known?.isRejected) return {}
+  const history = known ? attempts : recordAttempt(attempts, request)
+  if (history.length === 0) return decision
+  if (!isRejecting) return { patch: Object.assign({}, patch, { attempts: history }), effects }
+  const rejectedIds = new Set(effects.filter(isRejection).map(({ params }) => params.message.id))
+  if (known && rejectedIds.has(known.id)) return {}
   return {
     patch: {
       ...patch,
-      attempts: received.map((each) => (turnedAway.has(each.id) ? { ...each, isTurnedAway: true } : each)),
+      attempts: history.map((attempt) => (rejectedIds.has(attempt.id) ? { ...attempt, isRejected: true } : attempt)),
     },
-    effects: effects.map((effect) => (turnsAway(effect) ? numbered(effect, received) : effect)),
+    effects: effects.map((effect) => (isRejection(effect) ? withAttemptNumber(effect, history) : effect)),
   }
 }
 
-/** Serials first: they nearly always differ, and comparing ids takes ten times as long. */
-function attemptOf({ serial, attempt, id }: RequestMessage, attempts: readonly Attempt[]): Attempt | undefined {
-  for (const each of attempts) {
-    if (each.serial === serial && each.attempt === attempt && each.id === id) return each
+/** Finds a request in the attempt history. Compares serials first, because comparing ids is ten times slower. */
+function findAttempt({ serial, attempt, id }: RequestMessage, attempts: readonly Attempt[]): Attempt | undefined {
+  for (const seen of attempts) {
+    if (seen.serial === serial && seen.attempt === attempt && seen.id === id) return seen
   }
   return undefined
 }
 
-function withNew(attempts: readonly Attempt[], request?: RequestMessage): readonly Attempt[] {
+function recordAttempt(attempts: readonly Attempt[], request?: RequestMessage): readonly Attempt[] {
   if (request?.attempt === undefined) return attempts
   const { id, serial, attempt } = request
-  // Half of them at once: to forget one each time takes longer than all the rest.
+  // Evict half at once: evicting one per request would cost more than the rest of this module.
   const latest = attempts.length < MAX_ATTEMPTS ? attempts : attempts.slice(-MAX_ATTEMPTS / 2)
-  return latest.toSpliced(latest.length, 0, { id, serial, attempt, isTurnedAway: false })
+  return latest.toSpliced(latest.length, 0, { id, serial, attempt, isRejected: false })
 }
 
-type TurningAway = Extract<EngineEffect, { readonly type: 'send' }> & {
+type Rejection = Extract<EngineEffect, { readonly type: 'send' }> & {
   readonly params: { readonly message: Exclude<ClientMessage, RequestMessage> }
 }
 
-function turnsAnybodyAway(effects: readonly EngineEffect[]): boolean {
-  for (const effect of effects) if (turnsAway(effect)) return true
+function hasRejection(effects: readonly EngineEffect[]): boolean {
+  for (const effect of effects) if (isRejection(effect)) return true
   return false
 }
 
-function turnsAway(effect: EngineEffect): effect is TurningAway {
+function isRejection(effect: EngineEffect): effect is Rejection {
   if (effect.type !== 'send') return false
   const message = effect.params.message as ClientMessage
   return message.type === 'redirect' || (message.type === 'response' && message.outcome === 'failed')
 }
 
-function numbered(effect: TurningAway, received: readonly Attempt[]): EngineEffect {
+function withAttemptNumber(effect: Rejection, history: readonly Attempt[]): EngineEffect {
   const { message } = effect.params
-  const attempt = received.findLast(({ id }) => id === message.id)?.attempt
+  const attempt = history.findLast(({ id }) => id === message.id)?.attempt
   if (message.type !== 'redirect' || attempt === undefined) return effect
-  const told: ClientMessage = { ...message, attempt }
-  return { ...effect, params: { ...effect.params, message: told } }
+  const redirect: ClientMessage = { ...message, attempt }
+  return { ...effect, params: { ...effect.params, message: redirect } }
 }

@@ -15,16 +15,16 @@ import type {
 } from '../engine/protocol.ts'
 import type { ClientMessage, RequestMessage } from './client-messages.ts'
 
-/** The terms of one protocol: what its servers remember and say, and the names of all that its rules refer to. */
-interface Terms {
-  /** Types alone: write `{} as { state: …; messages: … }`. */
+/** The declarations of one protocol: state and message types, timers, settings, safety rules and notes. */
+interface Definitions {
+  /** Used only for type inference. Write `{} as { state: …; messages: … }`. */
   readonly types: { readonly state: object; readonly messages: Message }
   readonly timers: readonly string[]
-  /** Constrained loosely: `define` checks each by itself, so that a mistake is reported where it stands. */
+  /** Loosely typed: `defineProtocol` checks each setting separately, so a type error points at that setting. */
   readonly settings: Readonly<Record<string, { readonly kind: Knob['kind'] }>>
-  /** Rules that can be switched off, with what goes wrong without each, and the paper's section. */
+  /** Safety rules that can be switched off, each with its rationale and its section in the paper. */
   readonly safety: Readonly<Record<string, SafetyRule>>
-  /** A sentence for each note, cause first, with named placeholders; `{node}` is whoever tells it. */
+  /** A text template for each note, cause first. The placeholder `{node}` is the node that emits the note. */
   readonly sentences: Readonly<Record<string, string>>
 }
 
@@ -34,48 +34,48 @@ interface SafetyRule {
   readonly source: string
 }
 
-/** What a rule answers: the changed part of the state, and what to do, in order. */
+/** The result of a handler: a partial state update and the effects to perform, in order. */
 export interface Decision<State> {
   readonly patch?: Partial<State>
   readonly effects?: readonly EngineEffect[]
 }
 
 type Placeholder<Text> = Text extends `${string}{${infer Name}}${infer Rest}` ? Name | Placeholder<Rest> : never
-type ValuesOf<Text> = { readonly [Name in Exclude<Placeholder<Text>, 'node'>]: string | number }
-type Telling<Text> = [Exclude<Placeholder<Text>, 'node'>] extends [never]
+type PlaceholderValues<Text> = { readonly [Name in Exclude<Placeholder<Text>, 'node'>]: string | number }
+type NoteArgs<Text> = [Exclude<Placeholder<Text>, 'node'>] extends [never]
   ? [values?: Readonly<Record<string, never>>, tier?: NoteTier]
-  : [values: ValuesOf<Text>, tier?: NoteTier]
+  : [values: PlaceholderValues<Text>, tier?: NoteTier]
 
-/** What the rules of one protocol ask of the engine, in its own terms. */
-export interface ProtocolSpec<T extends Terms = Terms> {
-  readonly terms: T
-  /** `bytes` count against a link's bandwidth. */
+/** A protocol's definitions, plus typed effect constructors for its handlers. */
+export interface ProtocolSpec<T extends Definitions = Definitions> {
+  readonly definitions: T
+  /** Sends a message. `bytes` counts against the link's bandwidth. */
   send(this: void, to: NodeId, message: T['types']['messages'] | ClientMessage, bytes?: number): EngineEffect
-  /** A timer of `ms`, or one drawn from `[ms, mostMs]`. Restarting a running one replaces it. */
-  startTimer(this: void, name: T['timers'][number], ms: number, mostMs?: number): EngineEffect
-  /** A timer that ends at this time of the node's own clock, or at once. */
+  /** Starts a timer of `ms`, or of a random duration in `[ms, maxMs]`. Replaces a running timer of that name. */
+  startTimer(this: void, name: T['timers'][number], ms: number, maxMs?: number): EngineEffect
+  /** Starts a timer that fires at `until` on the node's monotonic clock, or immediately if that has passed. */
   startTimerUntil(this: void, name: T['timers'][number], until: Micros, mono: Micros): EngineEffect
   stopTimer(this: void, name: T['timers'][number]): EngineEffect
-  /** Clients only: ends the operation. */
+  /** Completes the operation `id`. For clients only. */
   reply(this: void, id: string, outcome: Outcome, value?: Value): EngineEffect
-  /** Tells one of the sentences. Significant if `tier` is left out. */
+  /** Emits a note from `sentences` into the trace. `tier` defaults to `significant`. */
   note<Name extends keyof T['sentences'] & string>(
     this: void,
     name: Name,
-    ...telling: Telling<T['sentences'][Name]>
+    ...args: NoteArgs<T['sentences'][Name]>
   ): EngineEffect
 }
 
-export function protocolSpec<const T extends Terms>(terms: T): ProtocolSpec<T> {
+export function protocolSpec<const T extends Definitions>(definitions: T): ProtocolSpec<T> {
   return {
-    terms,
+    definitions,
     send: (to, message, bytes) => ({
       type: 'send',
       params: bytes === undefined ? { to, message } : { to, message, bytes },
     }),
-    startTimer: (name, ms, mostMs = ms) => ({
+    startTimer: (name, ms, maxMs = ms) => ({
       type: 'startTimer',
-      params: { name, range: [msToMicros(ms), msToMicros(mostMs)] },
+      params: { name, range: [msToMicros(ms), msToMicros(maxMs)] },
     }),
     startTimerUntil(name, until, mono) {
       const us = Math.max(0, until - mono)
@@ -86,7 +86,7 @@ export function protocolSpec<const T extends Terms>(terms: T): ProtocolSpec<T> {
       type: 'reply',
       params: { id, outcome, ...(value !== undefined && { value }) },
     }),
-    // Not by its rest, which takes time: rules tell much.
+    // Avoids a rest parameter for speed: handlers emit many notes.
     note: (name: string, values: Readonly<Record<string, string | number>> = {}, tier: NoteTier = 'significant') => ({
       type: 'note',
       params: { note: name, values, tier },
@@ -94,9 +94,7 @@ export function protocolSpec<const T extends Terms>(terms: T): ProtocolSpec<T> {
   }
 }
 
-// ------------------------------------------------------------- what follows from the terms
-
-type ValueOf<S> = S extends { readonly kind: 'number' }
+type KnobValue<S> = S extends { readonly kind: 'number' }
   ? number
   : S extends { readonly kind: 'range' }
     ? readonly [min: number, max: number]
@@ -106,21 +104,21 @@ type ValueOf<S> = S extends { readonly kind: 'number' }
         ? Choice
         : never
 
-/** The present settings, and each safety rule: on or switched off. */
-export type ConfigOf<V extends ProtocolSpec> = {
-  readonly [Name in keyof V['terms']['settings']]: ValueOf<V['terms']['settings'][Name]>
-} & { readonly rules: { readonly [Id in keyof V['terms']['safety']]: boolean } }
+/** A protocol's configuration: the value of each setting, and whether each safety rule is on. */
+export type ConfigOf<Spec extends ProtocolSpec> = {
+  readonly [Name in keyof Spec['definitions']['settings']]: KnobValue<Spec['definitions']['settings'][Name]>
+} & { readonly rules: { readonly [Id in keyof Spec['definitions']['safety']]: boolean } }
 
-type Heard<M extends Message> = 'request' extends M['type'] ? M : M | RequestMessage
+type Incoming<M extends Message> = 'request' extends M['type'] ? M : M | RequestMessage
 type TimeoutOf<Timer extends string, C> = Timer extends string
   ? EventContext<C> & { readonly type: `${Timer}Timeout` }
   : never
 
-/** Everything that a node of this protocol may have to handle. `op` is a client's wish, or an operator's act on a server. */
-export type EventOf<V extends ProtocolSpec> =
-  | StartEvent<ConfigOf<V>>
-  | OpEvent<ConfigOf<V>>
-  | MessageEventOf<Heard<V['terms']['types']['messages']>, ConfigOf<V>>
-  | TimeoutOf<V['terms']['timers'][number], ConfigOf<V>>
+/** Any event that a node of this protocol can receive. `op` is a client operation or an operator command. */
+export type EventOf<Spec extends ProtocolSpec> =
+  | StartEvent<ConfigOf<Spec>>
+  | OpEvent<ConfigOf<Spec>>
+  | MessageEventOf<Incoming<Spec['definitions']['types']['messages']>, ConfigOf<Spec>>
+  | TimeoutOf<Spec['definitions']['timers'][number], ConfigOf<Spec>>
 
-export type StateOf<V extends ProtocolSpec> = V['terms']['types']['state']
+export type StateOf<Spec extends ProtocolSpec> = Spec['definitions']['types']['state']

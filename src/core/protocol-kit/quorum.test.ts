@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { raftTable, testCases } from '../../testing/test-cases.ts'
-import { countBallots, majorityOf, reachedByMajority } from './quorum.ts'
-import type { Ballot, Count } from './quorum.ts'
+import { getVoteResult, majorityOf, highestReachedByMajority } from './quorum.ts'
+import type { Vote, VoteResult } from './quorum.ts'
 
 interface Row {
   readonly cfg?: string
@@ -11,25 +11,25 @@ interface Row {
   readonly votes?: string
   readonly result: string
 }
-const rowsOf = (...tables: string[]): Row[] => tables.flatMap((table) => raftTable(table).rows)
-const items = (list: string | undefined) =>
+const loadRows = (...tables: string[]): Row[] => tables.flatMap((table) => raftTable(table).rows)
+const parseList = (list: string | undefined) =>
   list === undefined || list === 'zero' ? [] : list.replace(/[() ]/g, '').split(',')
 
-/** What each of the two configurations sees of a list that runs over all members in order. */
-function seenBy<T>({ cfg, cfgj }: Row, values: readonly T[]): [T[], T[]] {
-  const members = [...new Set([...items(cfg), ...items(cfgj)])].sort()
-  const seen = (config: string | undefined) => items(config).map((id) => values[members.indexOf(id)] as T)
-  return [seen(cfg), seen(cfgj)]
+/** Splits one value per member (in sorted order) into the values of each of the two configurations. */
+function splitByConfig<T>({ cfg, cfgj }: Row, values: readonly T[]): [T[], T[]] {
+  const members = [...new Set([...parseList(cfg), ...parseList(cfgj)])].sort()
+  const valuesFor = (config: string | undefined) => parseList(config).map((id) => values[members.indexOf(id)] as T)
+  return [valuesFor(cfg), valuesFor(cfgj)]
 }
 
-const indexes = (row: Row) => items(row.idx).map((item) => (item === '_' ? 0 : Number(item)))
-const ballots = (row: Row) => items(row.votes).map((item): Ballot => (item === '_' ? null : item === 'y'))
-const asIndex = (result: string) => (result.endsWith('∞') ? Infinity : Number(result))
-const asCount = (result: string) => result.replace('Vote', '').toLowerCase()
+const parseIndexes = (row: Row) => parseList(row.idx).map((item) => (item === '_' ? 0 : Number(item)))
+const parseVotes = (row: Row) => parseList(row.votes).map((item): Vote => (item === '_' ? null : item === 'y'))
+const parseIndexResult = (result: string) => (result.endsWith('∞') ? Infinity : Number(result))
+const parseVoteResult = (result: string) => result.replace('Vote', '').toLowerCase()
 
 // A joint configuration (Raft §6) needs a majority of each of its two configurations. An empty configuration constrains nothing.
 testCases(
-  'the highest index that a majority of each configuration has stored',
+  'finds the highest index stored on a majority of each configuration',
   [
     { configs: [[]], index: Infinity },
     { configs: [[7]], index: 7 },
@@ -48,16 +48,16 @@ testCases(
     { configs: [[4, 6, 5], []], index: 5 },
   ],
   () =>
-    rowsOf('quorum_majority_commit', 'quorum_joint_commit').map((row) => ({
-      configs: seenBy(row, indexes(row)),
-      index: asIndex(row.result),
+    loadRows('quorum_majority_commit', 'quorum_joint_commit').map((row) => ({
+      configs: splitByConfig(row, parseIndexes(row)),
+      index: parseIndexResult(row.result),
     })),
   ({ configs, index }) => {
-    expect(Math.min(...configs.map(reachedByMajority))).toBe(index)
+    expect(Math.min(...configs.map(highestReachedByMajority))).toBe(index)
   },
 )
 
-testCases<{ configs: Ballot[][]; count: string }>(
+testCases<{ configs: Vote[][]; count: string }>(
   'an election needs a majority of each configuration',
   [
     { configs: [[]], count: 'won' },
@@ -84,27 +84,27 @@ testCases<{ configs: Ballot[][]; count: string }>(
     },
   ],
   () =>
-    rowsOf('quorum_majority_vote', 'quorum_joint_vote').map((row) => ({
-      configs: seenBy(row, ballots(row)),
-      count: asCount(row.result),
+    loadRows('quorum_majority_vote', 'quorum_joint_vote').map((row) => ({
+      configs: splitByConfig(row, parseVotes(row)),
+      count: parseVoteResult(row.result),
     })),
   ({ configs, count }) => {
-    const counts = configs.map(countBallots)
-    const all: Count = counts.includes('lost') ? 'lost' : counts.includes('pending') ? 'pending' : 'won'
-    expect(all).toBe(count)
+    const results = configs.map(getVoteResult)
+    const joint: VoteResult = results.includes('lost') ? 'lost' : results.includes('pending') ? 'pending' : 'won'
+    expect(joint).toBe(count)
   },
 )
 
-describe('a majority', () => {
-  test('always meets another majority', () => {
+describe('majority', () => {
+  test('any two majorities intersect', () => {
     for (let members = 1; members < 20; members++) expect(2 * majorityOf(members)).toBeGreaterThan(members)
   })
 
-  test('has reached the value in the middle of the sorted ones', () => {
+  test('highestReachedByMajority returns the value at the majority position in sorted order', () => {
     fc.assert(
       fc.property(fc.array(fc.integer(), { minLength: 1, maxLength: 9 }), (values) => {
         const sorted = [...values].sort((a, b) => b - a)
-        expect(reachedByMajority(values)).toBe(sorted[majorityOf(values.length) - 1])
+        expect(highestReachedByMajority(values)).toBe(sorted[majorityOf(values.length) - 1])
       }),
     )
   })

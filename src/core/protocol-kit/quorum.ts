@@ -1,21 +1,21 @@
-/** Votes that outnumber what any disjoint group can gather. */
-export const majorityOf = (members: number): number => Math.floor(members / 2) + 1
+export const majorityOf = (clusterSize: number): number => Math.floor(clusterSize / 2) + 1
 
-/** An even cluster pays for a server that it does not gain by. */
-export const doubtEven = (members: number): readonly string[] =>
-  members % 2 === 1
+/** Returns a warning if the cluster size is even: it tolerates no more failures than one server fewer would. */
+export const warnIfEvenClusterSize = (clusterSize: number): readonly string[] =>
+  clusterSize % 2 === 1
     ? []
-    : [`A majority of ${members} servers is ${majorityOf(members)}: with one server fewer, as many may fail.`]
+    : [`A majority of ${clusterSize} servers is ${majorityOf(clusterSize)}: with one server fewer, as many may fail.`]
 
 /**
- * The highest value that a majority has reached: with match indexes, what is stored on a majority; with times, since when a
- * majority has been heard. Without members there is nothing to wait for: Infinity.
+ * Returns the highest value that a majority of `values` has reached, or `Infinity` if there are none. For match
+ * indexes, that is the last index stored on a majority; for response times, the latest time since which a majority has
+ * responded.
  */
-export function reachedByMajority(values: readonly number[]): number {
+export function highestReachedByMajority(values: readonly number[]): number {
   const needed = majorityOf(values.length)
   let best = values.length === 0 ? Infinity : -Infinity
-  // Counting beats sorting for the few members of a cluster, and leaves nothing to collect. Not by iterators, which V8 makes anew for
-  // each value here, since these lists are of several kinds.
+  // For a small cluster, counting is faster than sorting and allocates nothing. Index loops are used because the arrays
+  // have mixed element kinds, so V8 would allocate an iterator for each value.
   for (let i = 0; i < values.length; i++) {
     const value = values[i] as number
     if (value <= best) continue
@@ -26,20 +26,20 @@ export function reachedByMajority(values: readonly number[]): number {
   return best
 }
 
-/** A member's answer to a candidate; null while there is none. */
-export type Ballot = boolean | null
+/** A member's vote: granted, denied, or `null` if it has not responded. */
+export type Vote = boolean | null
 
-export function ballotsCast(ballots: readonly Ballot[], answer: boolean): number {
-  let cast = 0
-  for (const ballot of ballots) if (ballot === answer) cast++
-  return cast
+export function countVotes(votes: readonly Vote[], granted: boolean): number {
+  let count = 0
+  for (const vote of votes) if (vote === granted) count++
+  return count
 }
 
-export type Count = 'won' | 'lost' | 'pending'
+export type VoteResult = 'won' | 'lost' | 'pending'
 
-/** `lost` once a majority can no longer be reached. Nobody to ask is won. */
-export function countBallots(ballots: readonly Ballot[]): Count {
-  const needed = majorityOf(ballots.length)
-  if (ballots.length === 0 || ballotsCast(ballots, true) >= needed) return 'won'
-  return ballots.length - ballotsCast(ballots, false) < needed ? 'lost' : 'pending'
+/** Returns `won` with a majority (or with no voters), `lost` once a majority is impossible, else `pending`. */
+export function getVoteResult(votes: readonly Vote[]): VoteResult {
+  const needed = majorityOf(votes.length)
+  if (votes.length === 0 || countVotes(votes, true) >= needed) return 'won'
+  return votes.length - countVotes(votes, false) < needed ? 'lost' : 'pending'
 }

@@ -1,102 +1,97 @@
 import type { BootInfo, Role } from '../engine/protocol.ts'
 import { buildMachine } from '../engine/statechart/machine.ts'
 import type { ActionHandler } from '../engine/statechart/machine.ts'
-import { connectionsOf, heedCopies } from './duplicate-requests.ts'
+import { carryOverAttempts, deduplicateRequests } from './duplicate-requests.ts'
 import type { ConfigOf, Decision, EventOf, ProtocolSpec } from './protocol-spec.ts'
 
-// ------------------------------------------------------------- the statechart
-
-/** The names of the functions in `Rules` that take this state and event and give `Answer`. */
-type Answering<Rules, State, Event, Answer> = {
-  [Name in keyof Rules]: Rules[Name] extends (state: State, event: Event) => Answer ? Name : never
+/** The names of the functions in `Rules` that accept `State` and `Event` and return `Result`. */
+type NamesReturning<Rules, State, Event, Result> = {
+  [Name in keyof Rules]: Rules[Name] extends (state: State, event: Event) => Result ? Name : never
 }[keyof Rules]
 
-interface Names {
+interface RuleNames {
   readonly actions: unknown
   readonly guards: unknown
 }
 
-interface NamesFor<Rules, State, Event> {
-  readonly actions: Answering<Rules, State, Event, Decision<State>>
-  readonly guards: Answering<Rules, State, Event, boolean>
+interface RuleNamesFor<Rules, State, Event> {
+  readonly actions: NamesReturning<Rules, State, Event, Decision<State>>
+  readonly guards: NamesReturning<Rules, State, Event, boolean>
 }
 
-/** By type of event, what may stand under it: looked up, so that an error lists names and not the type that made them. */
-type Menu<Rules, State, Event extends { readonly type: string }> = {
-  readonly [Type in Event['type']]: NamesFor<Rules, State, Extract<Event, { readonly type: Type }>>
+/** The actions and guards allowed for each event type. A lookup table, so that type errors list the names. */
+type RuleNamesByEvent<Rules, State, Event extends { readonly type: string }> = {
+  readonly [Type in Event['type']]: RuleNamesFor<Rules, State, Extract<Event, { readonly type: Type }>>
 }
 
 type OneOrMore<T> = T | readonly T[]
 
-interface Edge<N extends Names> {
+interface TransitionConfig<N extends RuleNames> {
   readonly guard?: N['guards']
-  /** Left out: it stays where it is. */
   readonly target?: string
   readonly actions?: OneOrMore<N['actions']>
-  /** Back into the state that it leaves, through exit and entry. */
+  /** Runs the exit and entry actions on a self-transition. */
   readonly reenter?: true
 }
 
-/** What stands at entry and exit and under `always` must take whatever event led there. */
-interface Place<M extends Readonly<Record<string, Names>>, Any extends Names> {
-  /** As the target `#id` it is found from anywhere. */
+/** A statechart state. Rules under `entry`, `exit` and `always` must accept every event type. */
+interface StateConfig<M extends Readonly<Record<string, RuleNames>>, AnyEvent extends RuleNames> {
+  /** Lets any transition target this state as `#id`. */
   readonly id?: string
-  readonly on?: { readonly [Type in keyof M]?: OneOrMore<Edge<M[Type]>> }
-  readonly always?: OneOrMore<Edge<Any>>
-  readonly entry?: OneOrMore<Any['actions']>
-  readonly exit?: OneOrMore<Any['actions']>
+  readonly on?: { readonly [Type in keyof M]?: OneOrMore<TransitionConfig<M[Type]>> }
+  readonly always?: OneOrMore<TransitionConfig<AnyEvent>>
+  readonly entry?: OneOrMore<AnyEvent['actions']>
+  readonly exit?: OneOrMore<AnyEvent['actions']>
   readonly initial?: string
-  readonly states?: Readonly<Record<string, Place<M, Any>>>
+  readonly states?: Readonly<Record<string, StateConfig<M, AnyEvent>>>
 }
 
-// ------------------------------------------------------------- one kind of node
-
-/** How one kind of node works. */
-export interface Part<V extends ProtocolSpec, State, Rules> extends Pick<Role, 'whenDiskIsFull'> {
-  /** The state of a node that boots. A part named `disk` is what survives a crash. */
-  start(this: void, boot: BootInfo<ConfigOf<V>>): State
-  /** Checks the `disk` that a scenario gives. Left out: it gives none. */
+/** The definition of one kind of node: initial state, persistence and statechart. */
+export interface RoleDefinition<Spec extends ProtocolSpec, State, Rules> extends Pick<Role, 'whenDiskIsFull'> {
+  /** Returns the state of a booting node. By default, only its `disk` field survives a crash. */
+  start(this: void, boot: BootInfo<ConfigOf<Spec>>): State
+  /** Validates an initial `disk` given by a scenario. If omitted, scenarios cannot give one. */
   readonly diskSchema?: Role['disk']
   /**
-   * What must be on disk once `patch` has changed `state`, as far as the rules about durability are on; undefined: nothing new. It
-   * is written before anything of that decision is sent. Left out: a changed `disk`.
+   * Returns the data to persist after `patch` is applied to `state`, given the enabled durability rules, or `undefined`
+   * if there is nothing new. The write precedes the decision's messages. Defaults to `patch.disk`.
    */
-  persistent?(this: void, state: State, patch: Partial<State>, config: ConfigOf<V>): unknown
-  /** The guards choose the state, the other rules decide the rest: both by their names in `rules`. */
-  readonly chart: Place<Menu<Rules, State, EventOf<V>>, NamesFor<Rules, State, EventOf<V>>>
+  persistent?(this: void, state: State, patch: Partial<State>, config: ConfigOf<Spec>): unknown
+  /** The statechart. Refers to guards and actions by their names in `rules`. */
+  readonly chart: StateConfig<RuleNamesByEvent<Rules, State, EventOf<Spec>>, RuleNamesFor<Rules, State, EventOf<Spec>>>
 }
 
-/** A kind of node with a state and rules of its own. */
-export function role<V extends ProtocolSpec, State extends object, Rules extends object>(
-  _vocabulary: V,
+/** Builds a `Role` (one kind of node) from its handlers and its statechart. */
+export function defineRole<Spec extends ProtocolSpec, State extends object, Rules extends object>(
+  _spec: Spec,
   rules: Rules,
-  { start, diskSchema, persistent = changedDisk, chart, whenDiskIsFull }: Part<V, State, Rules>,
+  { start, diskSchema, persistent = changedDisk, chart, whenDiskIsFull }: RoleDefinition<Spec, State, Rules>,
 ): Role {
   const named = Object.entries(rules).filter(([, rule]) => typeof rule === 'function') as [string, AnyRule][]
-  const actions = named.map(([name, rule]) => [name, decide(rule, persistent as Persistent)])
+  const actions = named.map(([name, rule]) => [name, toAction(rule, persistent as GetPersistentState)])
   return {
     machine: buildMachine(chart, Object.fromEntries(actions), Object.fromEntries(named)),
-    start: (boot) => Object.assign(start(boot), connectionsOf(boot.previousContext)),
+    start: (boot) => Object.assign(start(boot), carryOverAttempts(boot.previousContext)),
     ...(diskSchema && { disk: diskSchema }),
     ...(whenDiskIsFull && { whenDiskIsFull }),
   }
 }
 
-interface Happening {
+interface RuleEvent {
   readonly type: string
   readonly config?: unknown
 }
-type AnyRule = (state: object, event: Happening) => unknown
-type Persistent = (state: object, patch: object, config: unknown) => unknown
+type AnyRule = (state: object, event: RuleEvent) => unknown
+type GetPersistentState = (state: object, patch: object, config: unknown) => unknown
 
 const diskOf = (state: object): unknown => (state as { readonly disk?: unknown }).disk
 const changedDisk = (_state: object, patch: object): unknown => diskOf(patch)
 
-/** Makes a rule the action of a statechart: it changes the state once, then gives its effects. */
-const decide =
-  (rule: AnyRule, persistent: Persistent): ActionHandler =>
-  (context, event: Happening, step) => {
-    const { patch, effects } = heedCopies(context, event, rule(context, event) as Decision<object>)
+/** Wraps a handler as a statechart action that applies the patch, persists, and then emits the effects. */
+const toAction =
+  (rule: AnyRule, persistent: GetPersistentState): ActionHandler =>
+  (context, event: RuleEvent, step) => {
+    const { patch, effects } = deduplicateRequests(context, event, rule(context, event) as Decision<object>)
     let next = context
     if (patch) {
       const disk = persistent(context, patch, event.config)

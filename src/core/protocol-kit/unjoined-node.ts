@@ -1,13 +1,13 @@
 import type { NodeState, Protocol, Role, View } from '../engine/protocol.ts'
-import { role } from './role.ts'
+import { defineRole } from './role.ts'
 import { protocolSpec } from './protocol-spec.ts'
 import type { Decision as DecisionOf, EventOf } from './protocol-spec.ts'
 
 /**
- * A server that is plugged in while the others are at work. Nobody has told them of it, and it has no list of them: if it took itself
- * for one of them, a majority as it counts and a majority as they count need not share a server.
+ * A server that was added at run time and has not joined the cluster. It takes no part in the protocol: if it counted
+ * itself as a member, its majorities might not overlap with those of the real members.
  */
-export const newcomer = protocolSpec({
+export const unjoinedNodeSpec = protocolSpec({
   types: {} as { state: object; messages: never },
   timers: [],
   settings: {},
@@ -18,73 +18,81 @@ export const newcomer = protocolSpec({
     newcomerOrdered: '{node} belongs to no cluster yet, so there is nothing that it could change.',
   },
 })
-const { note, send } = newcomer
+const { note, send } = unjoinedNodeSpec
 
-type On<Type extends string> = Extract<EventOf<typeof newcomer>, { readonly type: Type }>
+type On<Type extends string> = Extract<EventOf<typeof unjoinedNodeSpec>, { readonly type: Type }>
 type Decision = DecisionOf<object>
 
 const rules = {
-  standBy: (): Decision => ({ effects: [note('belongsNowhere')] }),
-  sendAway: (_state: object, { from, message }: On<'request'>): Decision => ({
+  noteUnjoined: (): Decision => ({ effects: [note('belongsNowhere')] }),
+  rejectRequest: (_state: object, { from, message }: On<'request'>): Decision => ({
     effects: [send(from, { type: 'redirect', id: message.id }), note('newcomerAsked', { client: from })],
   }),
-  changeNothing: (): Decision => ({ effects: [note('newcomerOrdered')] }),
+  ignoreCommand: (): Decision => ({ effects: [note('newcomerOrdered')] }),
 }
 
-export const newcomerRole: Role = role(newcomer, rules, {
+export const unjoinedNodeRole: Role = defineRole(unjoinedNodeSpec, rules, {
   start: () => ({}),
   chart: {
     initial: 'outside',
     states: {
       outside: {
         on: {
-          start: { actions: 'standBy' },
-          request: { actions: 'sendAway' },
-          op: { actions: 'changeNothing' },
+          start: { actions: 'noteUnjoined' },
+          request: { actions: 'rejectRequest' },
+          op: { actions: 'ignoreCommand' },
         },
       },
     },
   },
 })
 
-export const viewOfNewcomer: View = { kind: 'other', label: 'in no cluster yet' }
+export const unjoinedNodeView: View = { kind: 'other', label: 'in no cluster yet' }
 
-export const isMember = (node: NodeState): boolean => node.role !== 'newcomer'
+export const hasJoinedCluster = (node: NodeState): boolean => node.role !== 'newcomer'
 
-/** What is to be said of a node that is none of a protocol's own. */
-const ofOthers = {
-  marks: [],
+/** The result of each per-node query for a node that does not belong to the protocol. */
+const DEFAULT_RESULTS = {
+  visuals: [],
   replica: [],
-  replicaInPieces: [],
-  copiesOf: 0,
-  owes: [],
-  takesWrites: false,
+  replicaChunks: [],
+  replicationFactor: 0,
+  pendingPeers: [],
+  acceptsWrites: false,
   clusterOf: undefined,
 } as const
 
-type Question = keyof typeof ofOthers
+type NodeQuery = keyof typeof DEFAULT_RESULTS
 
-/** A protocol is asked about no newcomer, and about no node that it does not know. */
-export function aboutOwnNodes(protocol: Protocol, knows: (node: NodeState, asked?: Question) => boolean): Protocol {
-  const about = Object.entries(ofOthers).flatMap(([name, answer]) => {
-    const asked = name as Question
-    const ask = protocol[asked] as ((node: NodeState, key: string) => unknown) | undefined
-    const answerOf = (node: NodeState, key: string) =>
-      isMember(node) && knows(node, asked) ? ask?.(node, key) : answer
-    return ask ? [[name, answerOf]] : []
+/** Wraps a protocol's per-node queries to return defaults for unjoined nodes and where `isOwnNode` is false. */
+export function restrictToOwnNodes(
+  protocol: Protocol,
+  isOwnNode: (node: NodeState, query?: NodeQuery) => boolean,
+): Protocol {
+  const wrapped = Object.entries(DEFAULT_RESULTS).flatMap(([name, fallback]) => {
+    const query = name as NodeQuery
+    const original = protocol[query] as ((node: NodeState, key: string) => unknown) | undefined
+    const guarded = (node: NodeState, key: string) =>
+      hasJoinedCluster(node) && isOwnNode(node, query) ? original?.(node, key) : fallback
+    return original ? [[name, guarded]] : []
   })
   return {
     ...protocol,
-    ...(Object.fromEntries(about) as Partial<Protocol>),
-    view: (node) => (isMember(node) ? protocol.view(node) : viewOfNewcomer),
+    ...(Object.fromEntries(wrapped) as Partial<Protocol>),
+    view: (node) => (hasJoinedCluster(node) ? protocol.view(node) : unjoinedNodeView),
     isReplica: (node, key, servers) =>
-      isMember(node) && knows(node) && (protocol.isReplica?.(node, key, servers?.filter(isMember)) ?? true),
+      hasJoinedCluster(node) &&
+      isOwnNode(node) &&
+      (protocol.isReplica?.(node, key, servers?.filter(hasJoinedCluster)) ?? true),
     operations: protocol.operations.map((operation) => {
-      const { serverArgument: names } = operation
-      if (!names?.candidates) return operation
+      const { serverArgument } = operation
+      if (!serverArgument?.candidates) return operation
       return {
         ...operation,
-        serverArgument: { ...names, candidates: (node) => (isMember(node) ? (names.candidates?.(node) ?? []) : []) },
+        serverArgument: {
+          ...serverArgument,
+          candidates: (node) => (hasJoinedCluster(node) ? (serverArgument.candidates?.(node) ?? []) : []),
+        },
       }
     }),
   }

@@ -1,7 +1,7 @@
 import type { Invariant } from '../engine/protocol.ts'
 import type { OptionalCheckSpec, OptionalCheckId } from '../engine/optional-checks.ts'
 import { NO_ERRORS_INVARIANT_ID } from '../engine/user-program.ts'
-import { oneLeaderATerm } from '../protocol-kit/one-leader.ts'
+import { electionSafetyInvariant } from '../protocol-kit/election-safety.ts'
 import { fieldOf, placeOf, type Server } from './definitions.ts'
 
 export const noMistakes: Invariant<null, Server> = {
@@ -22,14 +22,14 @@ const termLedBy = (server: Server): number | undefined => {
   return placeOf(server) === 'leader' && typeof term === 'number' ? term : undefined
 }
 
-const electionSafety = oneLeaderATerm<Server>({
+const electionSafety = electionSafetyInvariant<Server>({
   id: 'one-leader-per-term',
   title: 'At most one leader in a term',
-  claimed(before, after) {
+  getClaimedTerm(before, after) {
     const term = termLedBy(after.context)
     return term === termLedBy(before.context) ? undefined : term
   },
-  deed: 'led term',
+  verbPhrase: 'led term',
 })
 
 /** For a program that starts with a role or a term. */

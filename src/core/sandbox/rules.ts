@@ -1,6 +1,6 @@
 import { microsToMs, type EngineEffect, type EventContext, type Message, type NodeId } from '../engine/protocol.ts'
 import type { ProgramFailure } from '../engine/user-program.ts'
-import { heedCopies } from '../protocol-kit/duplicate-requests.ts'
+import { deduplicateRequests } from '../protocol-kit/duplicate-requests.ts'
 import type { RequestMessage } from '../protocol-kit/client-messages.ts'
 import type { Decision } from '../protocol-kit/protocol-spec.ts'
 import { limits } from './limits.ts'
@@ -80,7 +80,7 @@ function effectsOf(terms: Terms, { me, peers }: Server, wish: ProgramEffect): re
 
 /** What a server decides about the copy of a request may be thrown away, and with it the count of what that has cost. */
 const isIgnored = (server: object, event: Happening, decision: Decision<Server>): boolean =>
-  event.type === 'request' && heedCopies(server, event, decision).patch === undefined
+  event.type === 'request' && deduplicateRequests(server, event, decision).patch === undefined
 
 export function reactionOf(sandbox: Sandbox, terms: Terms) {
   const die = (died: ProgramFailure, spent: Server['spent']): Decision<Server> => ({

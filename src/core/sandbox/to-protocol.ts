@@ -1,7 +1,7 @@
 import type { BootInfo, ReplicaEntry, Message, NodeState, OperationSpec } from '../engine/protocol.ts'
 import type { ProgramProtocol } from '../engine/program-readability.ts'
 import { PROGRAM_PROTOCOL_ID } from '../engine/user-program.ts'
-import { defineProtocol } from '../protocol-kit/define.ts'
+import { defineProtocol } from '../protocol-kit/define-protocol.ts'
 import type { Data } from './guest-output.ts'
 import { furtherFor, noMistakes, oneLeaderPerTerm } from './invariants.ts'
 import { createReadability } from './readability.ts'

@@ -2,7 +2,7 @@ import type { ReplicaEntry, MessageLabel, Message, View } from '../engine/protoc
 import { isRecord } from '../engine/errors.ts'
 import { createRow, type Visual, type Item } from '../engine/visuals.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
-import { clientLabel, type ClientMessage } from '../protocol-kit/client-messages.ts'
+import { labelClientMessage, type ClientMessage } from '../protocol-kit/client-messages.ts'
 import type { Declared } from './guest-output.ts'
 import { fieldOf, placeOf, textOf, valueOf, type Server } from './definitions.ts'
 import { legible } from './error-messages.ts'
@@ -28,7 +28,7 @@ export function viewOf(server: Server): View {
 
 export function labelOf(message: Message): MessageLabel {
   if (!['request', 'response', 'redirect'].includes(message.type)) return { text: message.type, routine: false }
-  const label = clientLabel(message as ClientMessage)
+  const label = labelClientMessage(message as ClientMessage)
   return { ...label, text: short(label.text) }
 }
 

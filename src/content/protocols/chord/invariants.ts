@@ -1,6 +1,6 @@
 import type { Invariant, Metric, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { amongServers, measuredAmongServers } from '../../../core/protocol-kit/define.ts'
-import { whenever } from '../../../core/protocol-kit/conditional-invariant.ts'
+import { serverOnlyInvariant, serverOnlyMetric } from '../../../core/protocol-kit/define-protocol.ts'
+import { conditionalInvariant } from '../../../core/protocol-kit/conditional-invariant.ts'
 import { isStuck } from './rules/searching.ts'
 import { stepsOf } from './definitions.ts'
 import type { Peer, Search } from './definitions.ts'
@@ -49,20 +49,20 @@ const oneDeathPartsNobody: Invariant<Missed, Peer> = {
   },
 }
 
-const halvesWhileAllAnswer = whenever(
+const halvesWhileAllAnswer = conditionalInvariant(
   halvesTheWay,
   ([silent]) =>
     silent === undefined ? 'No search has ended yet.' : `${silent} fell silent before any search had ended.`,
   (missed, _event, last, peer) => missed.length === 0 && foundIn(last, peer) !== null,
 )
 
-const partsNobodyIfOneDies = whenever(
+const partsNobodyIfOneDies = conditionalInvariant(
   oneDeathPartsNobody,
   ([silent]) => (silent === undefined ? 'No peer has missed another one.' : 'Several fell silent at once.'),
   (missed) => missed.length === 1,
 )
 
-export const invariants = [amongServers(halvesWhileAllAnswer), amongServers(partsNobodyIfOneDies)]
+export const invariants = [serverOnlyInvariant(halvesWhileAllAnswer), serverOnlyInvariant(partsNobodyIfOneDies)]
 
 interface Sum {
   readonly searches: number
@@ -98,4 +98,4 @@ const peersKnown: Metric<number, Peer> = {
   value: (h) => h,
 }
 
-export const measures = [measuredAmongServers(stepsOnAverage), measuredAmongServers(peersKnown)]
+export const measures = [serverOnlyMetric(stepsOnAverage), serverOnlyMetric(peersKnown)]

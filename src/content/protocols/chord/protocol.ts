@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { Manner } from '../../../core/protocol-kit/client.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define.ts'
+import type { ClientExtension } from '../../../core/protocol-kit/client.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { boot } from './knowing.ts'
 import { invariants, measures } from './invariants.ts'
 import * as repairing from './rules/repairing.ts'
@@ -9,9 +9,9 @@ import { chord, type Answer } from './definitions.ts'
 import { label, marks, view } from './view.ts'
 
 /** A client remembers which way its last search went. */
-const searcher: Manner<readonly NodeId[], Answer> = {
+const searcher: ClientExtension<readonly NodeId[], Answer> = {
   memory: [],
-  learn: (_memory, _op, { way }) => way,
+  onResponse: (_memory, _op, { way }) => way,
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { MessageLabel, NodeId, NodeState, View } from '../../../core/engine/protocol.ts'
 import { createRow, type Visual } from '../../../core/engine/visuals.ts'
-import { clientView } from '../../../core/protocol-kit/client.ts'
+import { defaultClientView } from '../../../core/protocol-kit/client.ts'
 import type { ClientContext } from '../../../core/protocol-kit/client.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { distance, pointOf } from './circle.ts'
@@ -9,7 +9,7 @@ import type { ChordMessage, Peer } from './definitions.ts'
 
 export const view = (node: NodeState<Peer>): View =>
   isClient(node)
-    ? clientView(node)
+    ? defaultClientView(node)
     : {
         kind: 'other',
         label: isStuck(node.context) ? 'stuck' : `point ${pointOf(node.context.members, node.id)}`,

@@ -1,5 +1,5 @@
-import { defineProtocol } from '../../../core/protocol-kit/define.ts'
-import { allButAmnesiaAndLies } from '../../../core/protocol-kit/faults.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { invariants, measures } from './invariants.ts'
 import * as rules from './rules.ts'
 import { boot, crdt } from './definitions.ts'
@@ -50,7 +50,7 @@ export const protocol = defineProtocol(crdt, rules, {
     { op: 'read', label: 'Read', by: 'client', takes: ['key'], semantics: 'read' },
   ],
   // A lost disk loses what nobody else had, but what is left stays right: whoever lost it begins a new entry.
-  tolerates: [...allButAmnesiaAndLies, 'wipe'],
+  tolerates: [...DEFAULT_TOLERATED_FAULTS, 'wipe'],
   invariants,
   optionalChecks: [
     { check: 'counts-add-up', requests: { change: 'increment', undo: 'decrement', read: 'count' } },

@@ -1,16 +1,16 @@
 import { msToMicros, microsToMs } from '../../../core/engine/protocol.ts'
 import type { Invariant, Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { oneLeaderATerm } from '../../../core/protocol-kit/one-leader.ts'
+import { electionSafetyInvariant } from '../../../core/protocol-kit/election-safety.ts'
 import { isDrone } from './definitions.ts'
 import type { Member } from './definitions.ts'
 
 const isCommanding = ({ leaf }: NodeState<Member>): boolean => leaf.path === 'alive.commanding'
 
-const oneControllerPerTerm = oneLeaderATerm<Member>({
+const oneControllerPerTerm = electionSafetyInvariant<Member>({
   id: 'one-controller-per-term',
   title: 'A term has at most one controller',
-  claimed: (_before, after) => (isCommanding(after) ? after.context.disk.term : undefined),
-  deed: 'been in command in term',
+  getClaimedTerm: (_before, after) => (isCommanding(after) ? after.context.disk.term : undefined),
+  verbPhrase: 'been in command in term',
   isResolved: (_violation, before, after) => isCommanding(before) && !isCommanding(after),
 })
 

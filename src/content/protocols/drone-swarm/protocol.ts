@@ -1,5 +1,5 @@
-import { defineProtocol } from '../../../core/protocol-kit/define.ts'
-import { allButAmnesiaAndLies } from '../../../core/protocol-kit/faults.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { invariants, measures } from './invariants.ts'
 import * as rules from './rules.ts'
 import { boot, swarm } from './definitions.ts'
@@ -17,7 +17,7 @@ export const protocol = defineProtocol(swarm, rules, {
   role: 'member',
   operations: [{ op: 'ask', label: 'Ask a drone what it does', by: 'client', takes: [], changes: false }],
   // A slow machine is slow to stop, too.
-  tolerates: allButAmnesiaAndLies.filter((kind) => kind !== 'slow'),
+  tolerates: DEFAULT_TOLERATED_FAULTS.filter((kind) => kind !== 'slow'),
   invariants,
   optionalChecks: [{ check: 'somebody-leads' }],
   metrics: measures,

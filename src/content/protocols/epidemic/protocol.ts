@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/protocol-kit/define.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { measures } from './invariants.ts'
 import * as rules from './rules.ts'
 import { boot, epidemic } from './definitions.ts'

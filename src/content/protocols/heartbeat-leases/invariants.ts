@@ -8,7 +8,7 @@ import type {
   NodeState,
   Violation,
 } from '../../../core/engine/protocol.ts'
-import { crashNoticedMs, falselyAccused } from '../../../core/protocol-kit/measures.ts'
+import { crashDetectionTimeMetric, falseSuspicionMetric } from '../../../core/protocol-kit/metrics.ts'
 import { learntOf } from './definitions.ts'
 import type { Config, Node } from './definitions.ts'
 import { viewOf } from './view.ts'
@@ -194,8 +194,8 @@ const longestOf = ({ since, longest }: Idle, at: Micros): Micros =>
 
 export const measures = [
   views,
-  falselyAccused('falseSuspicions', 'False suspicions', 'suspicions', droppedIn),
-  crashNoticedMs('crashDetectedMs', 'Time until the crash was noticed', droppedIn),
+  falseSuspicionMetric('falseSuspicions', 'False suspicions', 'suspicions', droppedIn),
+  crashDetectionTimeMetric('crashDetectedMs', 'Time until the crash was noticed', droppedIn),
   probeMsgs,
   ownersAtOnce,
   ownerlessMs,

@@ -1,6 +1,6 @@
 import type { Invariant, Metric, NodeId, NodeState, Violation } from '../../../core/engine/protocol.ts'
-import { amongServers } from '../../../core/protocol-kit/define.ts'
-import { pausedMs } from '../../../core/protocol-kit/measures.ts'
+import { serverOnlyInvariant } from '../../../core/protocol-kit/define-protocol.ts'
+import { pausedTimeMetric } from '../../../core/protocol-kit/metrics.ts'
 import type { File, LockMessage, Server } from './definitions.ts'
 import { lockBelievedOwn } from './view.ts'
 
@@ -78,7 +78,7 @@ const nothingOverwritten = ofChanges(
   },
 )
 
-export const invariants = [uniqueTokens, amongServers(inOrder), amongServers(nothingOverwritten)]
+export const invariants = [uniqueTokens, serverOnlyInvariant(inOrder), serverOnlyInvariant(nothingOverwritten)]
 
 // ---------------------------------------------------------------- measures
 
@@ -121,5 +121,5 @@ export const measures = [
   told('refusedWrites', 'Writes refused', 'refused', 'requests'),
   told('wakeUps', 'Waiting clients woken', 'free', 'messages'),
   holdersAtOnce,
-  pausedMs('Time that clients were stopped', isClient),
+  pausedTimeMetric('Time that clients were stopped', isClient),
 ]

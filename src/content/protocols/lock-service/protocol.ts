@@ -1,6 +1,6 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define.ts'
-import { role } from '../../../core/protocol-kit/role.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineRole } from '../../../core/protocol-kit/role.ts'
 import { invariants, measures } from './invariants.ts'
 import * as editing from './rules/editing.ts'
 import { keepsLocks } from './rules/locking.ts'
@@ -75,7 +75,7 @@ export const protocol = defineProtocol(
       },
     },
 
-    client: role(lockService, editing, {
+    client: defineRole(lockService, editing, {
       start: bootClient,
       chart: {
         initial: 'idle',

@@ -31,7 +31,7 @@ function story(rack: Rack, hours: number, areWatched = true): readonly Seen[] {
   const config = {
     services: 1,
     machines: 2,
-    afrPct: fleet.terms.settings.afrPct.min,
+    afrPct: fleet.definitions.settings.afrPct.min,
     ttrHours: 24,
     failoverSeconds: 30,
     repairs: 'even' as const,

@@ -11,8 +11,8 @@ import type {
   NodeState,
   Violation,
 } from '../../../core/engine/protocol.ts'
-import { measuredAmongServers } from '../../../core/protocol-kit/define.ts'
-import { whenever } from '../../../core/protocol-kit/conditional-invariant.ts'
+import { serverOnlyMetric } from '../../../core/protocol-kit/define-protocol.ts'
+import { conditionalInvariant } from '../../../core/protocol-kit/conditional-invariant.ts'
 import { listed, text } from './definitions.ts'
 import type { Client, Effect, Server } from './definitions.ts'
 
@@ -131,7 +131,7 @@ const shownInOrder = ofStreams(
   },
 )
 
-const shownInOrderWhereEarlyWait = whenever(
+const shownInOrderWhereEarlyWait = conditionalInvariant(
   shownInOrder,
   () => 'No message has been shown where early ones wait.',
   (_h, _event, before, after, config) =>
@@ -288,13 +288,13 @@ const miscounted: Metric<number | null, Server> = {
 }
 
 export const measures = [
-  measuredAmongServers(delivered),
-  measuredAmongServers(gapsSeen),
-  measuredAmongServers(lastDeliveredAtMs),
+  serverOnlyMetric(delivered),
+  serverOnlyMetric(gapsSeen),
+  serverOnlyMetric(lastDeliveredAtMs),
   messages,
-  measuredAmongServers(charges),
-  measuredAmongServers(chargesOfOne),
+  serverOnlyMetric(charges),
+  serverOnlyMetric(chargesOfOne),
   overpaid,
-  measuredAmongServers(keysKept),
-  measuredAmongServers(miscounted),
+  serverOnlyMetric(keysKept),
+  serverOnlyMetric(miscounted),
 ]

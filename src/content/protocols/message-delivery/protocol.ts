@@ -1,5 +1,5 @@
-import { defineProtocol } from '../../../core/protocol-kit/define.ts'
-import { role } from '../../../core/protocol-kit/role.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineRole } from '../../../core/protocol-kit/role.ts'
 import { invariants, measures } from './invariants.ts'
 import * as asking from './rules/asking.ts'
 import * as charging from './rules/charging.ts'
@@ -71,7 +71,7 @@ export const protocol = defineProtocol(channel, rules, {
     },
   },
 
-  client: role(channel, rules, {
+  client: defineRole(channel, rules, {
     start: bootClient,
     chart: {
       initial: 'booting',

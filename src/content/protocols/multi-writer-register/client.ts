@@ -1,5 +1,5 @@
 import { drawUniform } from '../../../core/engine/random.ts'
-import type { Manner } from '../../../core/protocol-kit/client.ts'
+import type { ClientExtension } from '../../../core/protocol-kit/client.ts'
 import { union } from './causality.ts'
 import { counterStamp, later, risingStamp } from './stamps.ts'
 import type { Stamp } from './stamps.ts'
@@ -14,11 +14,11 @@ export interface Memory {
   readonly seen: Readonly<Record<string, Seen>>
 }
 
-export const client: Manner<Memory, RegisterResponse, Config> = {
+export const client: ClientExtension<Memory, RegisterResponse, Config> = {
   memory: { last: null, seen: {} },
 
-  inscribe(memory, { op, key = DEFAULT_KEY }, { wall, random, config }) {
-    if (op !== 'write') return { memory, inscription: {} }
+  onRequest(memory, { op, key = DEFAULT_KEY }, { wall, random, config }) {
+    if (op !== 'write') return { memory, extraFields: {} }
     const own = config.rules['stamps-rise'] ? memory.last : null
     const stamp =
       config.order === 'client clock'
@@ -29,11 +29,11 @@ export const client: Manner<Memory, RegisterResponse, Config> = {
     const seen = config.after === 'client' ? memory.seen[key] : undefined
     return {
       memory: stamp ? { ...memory, last: stamp } : memory,
-      inscription: { lot: drawUniform(random(), 'lot'), ...(stamp && { stamp }), ...(seen && { seen }) },
+      extraFields: { lot: drawUniform(random(), 'lot'), ...(stamp && { stamp }), ...(seen && { seen }) },
     }
   },
 
-  learn(memory, { key = DEFAULT_KEY }, { seen }, { config }) {
+  onResponse(memory, { key = DEFAULT_KEY }, { seen }, { config }) {
     if (config.after !== 'client' || seen === undefined) return memory
     const before = memory.seen[key]
     const both = before

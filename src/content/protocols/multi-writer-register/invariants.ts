@@ -1,6 +1,6 @@
 import type { StepInfo, Invariant, Metric, NodeId, NodeState, Violation } from '../../../core/engine/protocol.ts'
 import type { ClientContext } from '../../../core/protocol-kit/client.ts'
-import { whenever } from '../../../core/protocol-kit/conditional-invariant.ts'
+import { conditionalInvariant } from '../../../core/protocol-kit/conditional-invariant.ts'
 import { vectorOf } from './causality.ts'
 import type { Memory } from './client.ts'
 import { compareStamps, later, stampText } from './stamps.ts'
@@ -132,7 +132,7 @@ const stampsRise: Invariant<Readonly<Record<NodeId, Stamp>>> = {
   },
 }
 
-const causesComeFirstByLogicalClocks = whenever(
+const causesComeFirstByLogicalClocks = conditionalInvariant(
   causesComeFirst,
   () => 'No write has been stamped by a logical clock.',
   (_h, event, before, after, config) =>

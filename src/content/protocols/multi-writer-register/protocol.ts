@@ -1,5 +1,5 @@
-import { clientView } from '../../../core/protocol-kit/client.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define.ts'
+import { defaultClientView } from '../../../core/protocol-kit/client.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { client } from './client.ts'
 import { invariants, measures } from './invariants.ts'
 import * as merging from './rules/merging.ts'
@@ -21,7 +21,7 @@ export const protocol = defineProtocol(register, rules, {
   wallClockOps: ['write'],
   clientClockFaults: ({ order }) => (order === 'client clock' ? ['skew', 'drift'] : []),
   client,
-  clientView: clientView,
+  clientView: defaultClientView,
   operations: [
     { op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'], semantics: 'write' },
     { op: 'read', label: 'Read', by: 'client', takes: ['key'], semantics: 'read' },

@@ -1,7 +1,7 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { createRandomScript } from '../../../core/engine/testing/random-script.ts'
-import { allButAmnesiaAndLies } from '../../../core/protocol-kit/faults.ts'
+import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { breaks } from '../testing/breaks.ts'
 import { survives } from '../testing/survives.ts'
 import type { Storms } from '../testing/survives.ts'
@@ -51,7 +51,7 @@ const storms: Storms = {
       script: [
         ...createRandomScript({
           seed,
-          kinds: allButAmnesiaAndLies,
+          kinds: DEFAULT_TOLERATED_FAULTS,
           servers,
           clients,
           timers: ['heartbeat', 'flush'],

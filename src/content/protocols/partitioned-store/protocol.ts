@@ -1,5 +1,5 @@
-import { defineProtocol } from '../../../core/protocol-kit/define.ts'
-import { allButAmnesiaAndLies } from '../../../core/protocol-kit/faults.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { invariants, measures } from './invariants.ts'
 import * as calls from './rules/calls.ts'
 import * as everywhere from './rules/everywhere.ts'
@@ -38,7 +38,7 @@ export const protocol = defineProtocol(partitionedStore, rules, {
     { op: 'rejoin', label: 'Start afresh, with the data of the others', by: 'operator', takes: [] },
   ],
   // A disk that forgets is none that was relied on: without a log it is all in memory.
-  tolerates: [...allButAmnesiaAndLies, 'wipe', 'noFsync'],
+  tolerates: [...DEFAULT_TOLERATED_FAULTS, 'wipe', 'noFsync'],
   invariants,
   metrics: measures,
   view,

@@ -1,5 +1,5 @@
-import { defineProtocol } from '../../../core/protocol-kit/define.ts'
-import { doubtEven } from '../../../core/protocol-kit/quorum.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { warnIfEvenClusterSize } from '../../../core/protocol-kit/quorum.ts'
 import { invariants, measures } from './invariants.ts'
 import * as rules from './rules.ts'
 import { boot, paxos } from './definitions.ts'
@@ -16,7 +16,7 @@ export const protocol = defineProtocol(paxos, rules, {
   invariants,
   metrics: measures,
   optionalChecks: [{ check: 'falls-silent' }],
-  configWarnings: (_config, servers) => doubtEven(servers),
+  configWarnings: (_config, servers) => warnIfEvenClusterSize(servers),
   view,
   label,
   visuals: marks,

@@ -1,6 +1,6 @@
 import type { NodeState, Value, View } from '../../../core/engine/protocol.ts'
-import { clientView } from '../../../core/protocol-kit/client.ts'
-import type { ClientContext, Manner } from '../../../core/protocol-kit/client.ts'
+import { defaultClientView } from '../../../core/protocol-kit/client.ts'
+import type { ClientContext, ClientExtension } from '../../../core/protocol-kit/client.ts'
 import type { ResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
 
 /** Who inserts rows keeps their ids, as everything does that is not the database: a page, a cache, a link in a mail. */
@@ -11,9 +11,9 @@ interface Memory {
   readonly seen: { readonly id: string; readonly value: Value }
 }
 
-export const manner: Manner<Memory | undefined, ResponseMessage> = {
+export const manner: ClientExtension<Memory | undefined, ResponseMessage> = {
   memory: undefined,
-  learn(memory, { op, key = '', value = null }, response) {
+  onResponse(memory, { op, key = '', value = null }, response) {
     const rows = memory?.rows ?? {}
     if (op === 'insert' && response.key !== undefined) {
       return { rows: { ...rows, [response.key]: value }, seen: { id: response.key, value } }
@@ -25,8 +25,8 @@ export const manner: Manner<Memory | undefined, ResponseMessage> = {
 
 export function viewOfClient(node: NodeState): View {
   const { memory } = node.context as ClientContext & { readonly memory?: Memory }
-  if (!memory) return clientView(node)
+  if (!memory) return defaultClientView(node)
   const { id, value } = memory.seen
   const amiss = JSON.stringify(value) !== JSON.stringify(memory.rows[id])
-  return { ...clientView(node), badge: `${id} ${String(value ?? '–')}`, isBadgeError: amiss }
+  return { ...defaultClientView(node), badge: `${id} ${String(value ?? '–')}`, isBadgeError: amiss }
 }

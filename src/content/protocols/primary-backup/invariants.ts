@@ -1,15 +1,16 @@
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { oneLeaderATerm } from '../../../core/protocol-kit/one-leader.ts'
+import { electionSafetyInvariant } from '../../../core/protocol-kit/election-safety.ts'
 import type { Server } from './definitions.ts'
 
 export const isPrimary = ({ leaf }: NodeState): boolean => leaf.path === 'primary'
 
-const onePrimaryPerEpoch = oneLeaderATerm<Server>({
+const onePrimaryPerEpoch = electionSafetyInvariant<Server>({
   id: 'one-primary-per-epoch',
   title: 'Each term has at most one primary',
-  claimed: (before, after) => (after.leaf !== before.leaf && isPrimary(after) ? after.context.disk.epoch : undefined),
-  deed: 'been primary of term',
+  getClaimedTerm: (before, after) =>
+    after.leaf !== before.leaf && isPrimary(after) ? after.context.disk.epoch : undefined,
+  verbPhrase: 'been primary of term',
   prefix: 'E',
   isResolved: ({ entries }, before, after) =>
     entries?.[0] === `E${before.context.disk.epoch}` &&

@@ -1,5 +1,5 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { manner, viewOfClient } from './client.ts'
 import { invariants, isPrimary, measures } from './invariants.ts'
 import * as elections from './rules/elections.ts'

@@ -1,6 +1,6 @@
 import type { BootInfo, Micros, NodeId, Outcome, Value } from '../../../core/engine/protocol.ts'
 import type { RequestMessage, ResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { client } from '../../../core/protocol-kit/client.ts'
+import { clientSpec } from '../../../core/protocol-kit/client.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { Stored, Version } from './versions.ts'
@@ -237,7 +237,7 @@ export const quorum = protocolSpec({
       label: 'Anti-entropy: a server sends the others all that it holds every (0: never)',
       costs: 'Shorter: more messages, even while nothing changes.',
     },
-    clientTimeoutMs: client.terms.settings.clientTimeoutMs,
+    clientTimeoutMs: clientSpec.definitions.settings.clientTimeoutMs,
   },
   safety: {
     'newest-stays': {

@@ -11,7 +11,7 @@ import type {
   Violation,
 } from '../../../core/engine/protocol.ts'
 import { hashId } from '../../../core/engine/random.ts'
-import { pausedMs } from '../../../core/protocol-kit/measures.ts'
+import { pausedTimeMetric } from '../../../core/protocol-kit/metrics.ts'
 import type { Ending, Node, QuorumMessage, Task } from './definitions.ts'
 import { isNewer } from './versions.ts'
 import type { Stored, Version } from './versions.ts'
@@ -378,5 +378,5 @@ export const measures = [
   messagesPerRead,
   leastAnsweredShare,
   casWinners,
-  pausedMs('Time that servers were stopped', ({ role }) => role !== 'client'),
+  pausedTimeMetric('Time that servers were stopped', ({ role }) => role !== 'client'),
 ]

@@ -1,5 +1,5 @@
-import { defineProtocol } from '../../../core/protocol-kit/define.ts'
-import { role } from '../../../core/protocol-kit/role.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineRole } from '../../../core/protocol-kit/role.ts'
 import { invariants, measures } from './invariants.ts'
 import * as coordinating from './rules/coordinating.ts'
 import * as phases from './rules/phases.ts'
@@ -10,7 +10,7 @@ import { label, marks, repairOverwrites, replica, view } from './view.ts'
 const rules = { ...coordinating, ...replicating, ...phases }
 
 /** The rounds of the operation that it has been asked for, one after the other. */
-const client = role(quorum, rules, {
+const client = defineRole(quorum, rules, {
   start: bootClient,
   chart: {
     initial: 'idle',

@@ -1,6 +1,6 @@
 import { emptyChunkedList, toChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { BootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
-import type { Ballot } from '../../../core/protocol-kit/quorum.ts'
+import type { Vote } from '../../../core/protocol-kit/quorum.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 import { givenEntry, type GivenDisk } from './given-disk.ts'
@@ -46,7 +46,7 @@ export interface Server extends Disk {
   readonly ledUntil: Micros
 
   // Volatile state on candidates, and on those who ask whether they could be one
-  readonly ballots: readonly Ballot[]
+  readonly ballots: readonly Vote[]
 
   // Volatile state on leaders, reinitialized after election
   /** For each server, the index of the next log entry to send to it. */

@@ -15,7 +15,7 @@ import type {
   NodeState,
   Violation,
 } from '../../../core/engine/protocol.ts'
-import { oneLeaderATerm } from '../../../core/protocol-kit/one-leader.ts'
+import { electionSafetyInvariant } from '../../../core/protocol-kit/election-safety.ts'
 import { entryAt, firstDifference, isSameEntry, spoken, termAt } from './log.ts'
 import type { Entry } from './log.ts'
 import type { Server } from './definitions.ts'
@@ -41,11 +41,11 @@ const toldAt = (entry: Entry | undefined): string => (entry ? told(entry) : 'not
 
 // ------------------------------------------------------------- election safety
 
-const oneLeaderPerTerm = oneLeaderATerm<Server>({
+const oneLeaderPerTerm = electionSafetyInvariant<Server>({
   id: 'one-leader-per-term',
   title: 'Election safety: at most one leader in a term',
-  claimed: (before, after) => (tookOffice(before, after) ? after.context.currentTerm : undefined),
-  deed: 'led term',
+  getClaimedTerm: (before, after) => (tookOffice(before, after) ? after.context.currentTerm : undefined),
+  verbPhrase: 'led term',
   isResolved: ({ entries }, before, after) =>
     entries?.[0] === `term ${before.context.currentTerm}` &&
     leads(before) &&

@@ -1,6 +1,6 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define.ts'
-import { doubtEven } from '../../../core/protocol-kit/quorum.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { warnIfEvenClusterSize } from '../../../core/protocol-kit/quorum.ts'
 import { invariants, measures } from './invariants.ts'
 import * as elections from './rules/elections.ts'
 import * as leaders from './rules/leaders.ts'
@@ -68,7 +68,7 @@ export const protocol = defineProtocol(
     metrics: measures,
     /** §5.6: broadcastTime ≪ electionTimeout. */
     configWarnings: ({ heartbeatMs, electionTimeoutMs: [shortest] }, count, disks = new Map()) => [
-      ...doubtEven(count),
+      ...warnIfEvenClusterSize(count),
       ...unelectedLeaderWarnings(disks as ReadonlyMap<string, GivenDisk | undefined>),
       ...(heartbeatMs < shortest
         ? []

@@ -1,8 +1,8 @@
 import type { ReplicaEntry, MessageLabel, NodeState, Value, View } from '../../../core/engine/protocol.ts'
 import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { viewOfNewcomer } from '../../../core/protocol-kit/unjoined-node.ts'
-import { ballotsCast, majorityOf } from '../../../core/protocol-kit/quorum.ts'
+import { unjoinedNodeView } from '../../../core/protocol-kit/unjoined-node.ts'
+import { countVotes, majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { entryAt, expectedAndNext, isUpToDate, spoken, spokenValue, termAt, type Command, type Entry } from './log.ts'
 import { isOutsider } from './rules/servers.ts'
 import { read } from './store.ts'
@@ -20,12 +20,12 @@ export function view({ leaf, context }: NodeState<Server>): View {
     case 'preCandidate':
       return { kind: 'candidate', epoch: term, label: `pre-candidate T${term}`, badge: votes(context) }
     default:
-      return isOutsider(context) ? viewOfNewcomer : { kind: 'follower', epoch: term, label: `follower T${term}` }
+      return isOutsider(context) ? unjoinedNodeView : { kind: 'follower', epoch: term, label: `follower T${term}` }
   }
 }
 
 /** `2/3`: two of the three votes that it takes. */
-const votes = ({ ballots, members }: Server): string => `${ballotsCast(ballots, true)}/${majorityOf(members.length)}`
+const votes = ({ ballots, members }: Server): string => `${countVotes(ballots, true)}/${majorityOf(members.length)}`
 
 /** The log, and the state machine that the committed entries have come to. Only a leader answers reads from it. */
 export const marks = ({ context }: NodeState<Server>): readonly Visual[] => [

@@ -1,7 +1,7 @@
 import type { Invariant, Metric, NodeId, NodeState, Violation, StepInfo, Value } from '../../../core/engine/protocol.ts'
 import type { ResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { ClientContext } from '../../../core/protocol-kit/client.ts'
-import { measuredAmongServers } from '../../../core/protocol-kit/define.ts'
+import { serverOnlyMetric } from '../../../core/protocol-kit/define-protocol.ts'
 import type { Reading } from './reader.ts'
 import type { File, Put, Server, Contents } from './definitions.ts'
 
@@ -156,5 +156,5 @@ export const measures = [
   ofLastCount('counted', 'Records counted', 'records', ({ counted }) => counted),
   ofLastCount('countedWrong', 'Mistakes in the latest count', 'mistakes', mistakesIn),
   ofLastCount('idsRemembered', 'Ids that the reader remembers', 'ids', ({ known }) => known.length),
-  measuredAmongServers(mostOften),
+  serverOnlyMetric(mostOften),
 ]

@@ -1,4 +1,4 @@
-import type { Manner } from '../../../core/protocol-kit/client.ts'
+import type { ClientExtension } from '../../../core/protocol-kit/client.ts'
 import type { Config, Contents } from './definitions.ts'
 
 /** What a client makes of the copy that it was last given. Null: it has not read. */
@@ -12,9 +12,9 @@ export interface Reading {
 }
 
 /** §2.7.2: whoever reads can tell gaps by a checksum, and repetitions by the ids that writers give their records. */
-export const reader: Manner<Reading | null, Contents, Config> = {
+export const reader: ClientExtension<Reading | null, Contents, Config> = {
   memory: null,
-  learn(memory, { op }, { file }, { config }) {
+  onResponse(memory, { op }, { file }, { config }) {
     if (op !== 'read') return memory
     const ids = new Set(file.flatMap((entry) => entry?.id ?? []))
     return config.rules['readers-check']

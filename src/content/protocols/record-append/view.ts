@@ -1,6 +1,6 @@
 import type { MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
 import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
-import { clientView } from '../../../core/protocol-kit/client.ts'
+import { defaultClientView } from '../../../core/protocol-kit/client.ts'
 import type { ClientContext } from '../../../core/protocol-kit/client.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { Reading } from './reader.ts'
@@ -25,8 +25,8 @@ export const marks = ({ context: { disk } }: NodeState<Server>): readonly Visual
 
 export function viewOfClient(node: NodeState): View {
   const reading = (node.context as ClientContext).memory as Reading | null
-  if (reading === null) return clientView(node)
-  return { ...clientView(node), badge: `counts ${reading.counted}`, isBadgeError: reading.wrong > 0 }
+  if (reading === null) return defaultClientView(node)
+  return { ...defaultClientView(node), badge: `counts ${reading.counted}`, isBadgeError: reading.wrong > 0 }
 }
 
 export function label(sent: AppendMessage | ClientMessage): MessageLabel | undefined {

@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/protocol-kit/define.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { invariants, measures } from './invariants.ts'
 import * as asking from './rules/asking.ts'
 import * as finding from './rules/finding.ts'

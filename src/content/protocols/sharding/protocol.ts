@@ -1,5 +1,5 @@
 import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { invariants, measures } from './invariants.ts'
 import * as rules from './rules.ts'
 import { boot, sharding } from './definitions.ts'

@@ -1,6 +1,6 @@
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Invariant, Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { crashNoticedMs, falselyAccused } from '../../../core/protocol-kit/measures.ts'
+import { crashDetectionTimeMetric, falseSuspicionMetric } from '../../../core/protocol-kit/metrics.ts'
 import { livingOf } from './definitions.ts'
 import type { Member } from './definitions.ts'
 
@@ -52,7 +52,7 @@ const load: Metric<{ readonly messages: number; readonly periods: number }, Memb
 interface Crash {
   readonly node: NodeId
   readonly at: Micros
-  readonly took: Micros | null
+  readonly detectedAfter: Micros | null
 }
 
 /** Whose probe this step has ended without an answer. */
@@ -66,14 +66,14 @@ const firstDetection: Metric<Crash | null, Member> = {
   unit: 'ms',
   start: () => null,
   step(h, { at, node, type }, before) {
-    if (type === 'crash') return { node, at, took: null }
-    if (h?.took !== null) return h
+    if (type === 'crash') return { node, at, detectedAfter: null }
+    if (h?.detectedAfter !== null) return h
     // It came back before anybody had noticed.
     if (type === 'restart' && node === h.node) return null
-    return missedIn(type, before) === h.node ? { ...h, took: at - h.at } : h
+    return missedIn(type, before) === h.node ? { ...h, detectedAfter: at - h.at } : h
   },
-  value: (h) => (h === null || h.took === null ? null : microsToMs(h.took)),
-  lowerBound: (h, at) => (h?.took === null ? microsToMs(at - h.at) : null),
+  value: (h) => (h === null || h.detectedAfter === null ? null : microsToMs(h.detectedAfter)),
+  lowerBound: (h, at) => (h?.detectedAfter === null ? microsToMs(at - h.at) : null),
 }
 
 interface Probes {
@@ -119,8 +119,8 @@ const groupSize: Metric<Readonly<Record<NodeId, number>>, Member> = {
 }
 
 export const measures = [
-  falselyAccused('buriedAlive', 'Times that a living node was taken for dead', 'times', buriedIn),
-  crashNoticedMs('crashKnownMs', 'Time until all knew of the crash', buriedIn),
+  falseSuspicionMetric('buriedAlive', 'Times that a living node was taken for dead', 'times', buriedIn),
+  crashDetectionTimeMetric('crashKnownMs', 'Time until all knew of the crash', buriedIn),
   firstDetection,
   load,
   falsePositives,

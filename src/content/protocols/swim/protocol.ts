@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/protocol-kit/define.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { invariants, measures } from './invariants.ts'
 import * as rules from './rules.ts'
 import { boot, swim } from './definitions.ts'

@@ -1,6 +1,6 @@
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Invariant, Metric, Micros, NodeId } from '../../../core/engine/protocol.ts'
-import { amongServers, measuredAmongServers } from '../../../core/protocol-kit/define.ts'
+import { serverOnlyInvariant, serverOnlyMetric } from '../../../core/protocol-kit/define-protocol.ts'
 import { stepAt } from './rules/steps.ts'
 import type { ResultMessage, Server, Session, Told } from './definitions.ts'
 
@@ -41,7 +41,7 @@ const commitsStay: Invariant<Commits, Server> = {
   },
 }
 
-export const invariants = [amongServers(noDirtyWrites), amongServers(commitsStay)]
+export const invariants = [serverOnlyInvariant(noDirtyWrites), serverOnlyInvariant(commitsStay)]
 
 // ---------------------------------------------------------------- measures
 
@@ -130,9 +130,9 @@ const seenTotal: Metric<number | null, Session> = {
 const rowsIn = ([does, ...row]: Told): readonly Told[] => (does === 'select' ? (row[1] as readonly Told[]) : [row])
 
 export const measures = [
-  measuredAmongServers(total),
-  measuredAmongServers(counted('commits')),
-  measuredAmongServers(counted('aborts')),
-  measuredAmongServers(waitMs),
+  serverOnlyMetric(total),
+  serverOnlyMetric(counted('commits')),
+  serverOnlyMetric(counted('aborts')),
+  serverOnlyMetric(waitMs),
   seenTotal,
 ]

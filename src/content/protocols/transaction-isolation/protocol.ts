@@ -1,5 +1,5 @@
-import { defineProtocol } from '../../../core/protocol-kit/define.ts'
-import { role } from '../../../core/protocol-kit/role.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineRole } from '../../../core/protocol-kit/role.ts'
 import { invariants, measures } from './invariants.ts'
 import * as rules from './rules/serving.ts'
 import * as sessions from './rules/session.ts'
@@ -89,7 +89,7 @@ export const protocol = defineProtocol(transactions, rules, {
     },
   },
 
-  client: role(transactions, sessions, {
+  client: defineRole(transactions, sessions, {
     start: bootSession,
     chart: {
       initial: 'idle',

@@ -1,7 +1,7 @@
 import { chunkedSlice } from '../../../../core/engine/chunked-list.ts'
 import { msToMicros, microsToMs } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros, NodeId } from '../../../../core/engine/protocol.ts'
-import { reachedByMajority } from '../../../../core/protocol-kit/quorum.ts'
+import { highestReachedByMajority } from '../../../../core/protocol-kit/quorum.ts'
 import { commonLength, epochAt } from '../log.ts'
 import { primaryBackup } from '../definitions.ts'
 import type { Config, Decision, Event, Office, On, Peer, Server, ShipAck, Waiting } from '../definitions.ts'
@@ -109,7 +109,7 @@ export function copied(primary: Primary, ack: Config['ack']): number {
       return Math.min(own, ...standbysOf(primary).map((id) => office.peers[id]?.acked ?? own))
     default: {
       // An entry of an older epoch counts once one of this epoch stands behind it (Raft §5.4.2).
-      const reached = reachedByMajority([own, ...acked])
+      const reached = highestReachedByMajority([own, ...acked])
       return epochAt(disk.log, reached) === disk.epoch ? reached : 0
     }
   }
@@ -206,7 +206,7 @@ function followedSince(before: Office, after: Office, mono: Micros, config: Conf
 }
 
 const majorityHeardAt = ({ peers }: Office, mono: Micros): Micros =>
-  reachedByMajority([mono, ...Object.values(peers).map(({ heardAt }) => heardAt)])
+  highestReachedByMajority([mono, ...Object.values(peers).map(({ heardAt }) => heardAt)])
 
 /** Cut off from a majority, it must expect that the majority has another primary. Open writes stay unanswered: who knows? */
 export function stepDown({ disk, office }: Server, { mono, config }: On<'stepDownTimeout'>): Decision {

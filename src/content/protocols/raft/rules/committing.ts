@@ -1,5 +1,5 @@
 import type { EngineEffect, Micros } from '../../../../core/engine/protocol.ts'
-import { reachedByMajority } from '../../../../core/protocol-kit/quorum.ts'
+import { highestReachedByMajority } from '../../../../core/protocol-kit/quorum.ts'
 import { termAt } from '../log.ts'
 import type { Log } from '../log.ts'
 import { raft } from '../definitions.ts'
@@ -25,7 +25,7 @@ export function advanceCommitIndex(
 ): Omit<Applied, 'answers'> {
   const { commitIndex, store, currentTerm, members } = server
   const needsMajority = config.rules['majority-to-commit']
-  const index = needsMajority ? reachedByMajority(matchIndex) : log.length
+  const index = needsMajority ? highestReachedByMajority(matchIndex) : log.length
   const term = termAt(log, index)
   if (index <= commitIndex || (config.rules['count-only-current-term'] && term !== currentTerm)) {
     return { commitIndex, store, effects: [] }

@@ -1,5 +1,5 @@
 import type { EngineEffect } from '../../../../core/engine/protocol.ts'
-import { ballotsCast, countBallots } from '../../../../core/protocol-kit/quorum.ts'
+import { countVotes, getVoteResult } from '../../../../core/protocol-kit/quorum.ts'
 import { isUpToDate, termAt } from '../log.ts'
 import { raft } from '../definitions.ts'
 import type { Decision, Event, On, RequestVote, Server } from '../definitions.ts'
@@ -157,13 +157,13 @@ export const countVote = ({ ballots, members }: Server, { from, message }: On<'r
 })
 
 /** If votes received from majority of servers: become leader. */
-export const hasMajority = ({ ballots }: Server): boolean => ballots.length > 0 && countBallots(ballots) === 'won'
+export const hasMajority = ({ ballots }: Server): boolean => ballots.length > 0 && getVoteResult(ballots) === 'won'
 
-export const isRefusedByMajority = ({ ballots }: Server): boolean => countBallots(ballots) === 'lost'
+export const isRefusedByMajority = ({ ballots }: Server): boolean => getVoteResult(ballots) === 'lost'
 
 const tally = ({ ballots, members, currentTerm }: Server) => ({
-  granted: ballotsCast(ballots, true),
-  refused: ballotsCast(ballots, false),
+  granted: countVotes(ballots, true),
+  refused: countVotes(ballots, false),
   size: members.length,
   term: currentTerm,
 })

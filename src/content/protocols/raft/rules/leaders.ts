@@ -1,7 +1,7 @@
 import { chunkedPush } from '../../../../core/engine/chunked-list.ts'
 import type { EngineEffect, Micros } from '../../../../core/engine/protocol.ts'
 import type { RequestMessage } from '../../../../core/protocol-kit/client-messages.ts'
-import { ballotsCast } from '../../../../core/protocol-kit/quorum.ts'
+import { countVotes } from '../../../../core/protocol-kit/quorum.ts'
 import { spoken } from '../log.ts'
 import type { Command } from '../log.ts'
 import { raft } from '../definitions.ts'
@@ -46,7 +46,7 @@ export function becomeLeader(server: Server, { mono, config }: Event): Decision 
     effects: [
       stopTimer('election'),
       heartbeatTimer(config),
-      note('becameLeader', { granted: ballotsCast(ballots, true), size: members.length, term }),
+      note('becameLeader', { granted: countVotes(ballots, true), size: members.length, term }),
       ...replicate({ ...server, ...patch }, mono),
       ...effects,
     ],

@@ -1,6 +1,6 @@
 import { msToMicros, microsToMs } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros, NodeId } from '../../../../core/engine/protocol.ts'
-import { reachedByMajority } from '../../../../core/protocol-kit/quorum.ts'
+import { highestReachedByMajority } from '../../../../core/protocol-kit/quorum.ts'
 import { entryAt, isListedIn, membersIn } from '../log.ts'
 import type { Log } from '../log.ts'
 import { apply, emptyStore } from '../store.ts'
@@ -108,7 +108,7 @@ function silence(server: Server, { mono }: Event): Micros {
 }
 
 /** At this time of its own clock a leader was still followed by a majority: it sent what that majority has answered. */
-export const followedAt = ({ answeredAt }: Server): Micros => reachedByMajority(answeredAt)
+export const followedAt = ({ answeredAt }: Server): Micros => highestReachedByMajority(answeredAt)
 
 // ------------------------------------------------------------- members
 

@@ -3,11 +3,11 @@ import type { Invariant, NodeState, View } from '../engine/protocol.ts'
 import { runTestScenario } from '../engine/testing/test-run.ts'
 import { finish } from '../../runtime/verdicts.ts'
 import { cluster } from '../../content/protocols/testing/cluster.ts'
-import { defineProtocol } from './define.ts'
+import { defineProtocol } from './define-protocol.ts'
 import { protocolSpec } from './protocol-spec.ts'
 import type { ConfigOf, Decision, EventOf } from './protocol-spec.ts'
 
-// A lamp that burns for a while once a client has asked for it, and remembers on its disk how often it was lit.
+// A toy protocol: a lamp that stays lit for a while after a request, and persists how often it was lit.
 
 interface Lamp {
   readonly disk: number
@@ -18,7 +18,7 @@ interface Wave {
   readonly times: number
 }
 
-const terms = {
+const definitions = {
   types: {} as { state: Lamp; messages: Wave },
   timers: ['out'],
   settings: { burnsMs: { kind: 'number', default: 50, min: 1, max: 100, label: 'A lamp burns for' } },
@@ -28,7 +28,7 @@ const terms = {
     dark: '{node} goes out.',
   },
 } as const
-const lamp = protocolSpec(terms)
+const lamp = protocolSpec(definitions)
 
 type Event = EventOf<typeof lamp>
 type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
@@ -42,18 +42,18 @@ const rules = {
       lamp.note('lit', { client: from, nth: disk + 1 }),
     ],
   }),
-  goOut: (): Decision<Lamp> => ({ effects: [lamp.note('dark')] }),
+  turnOff: (): Decision<Lamp> => ({ effects: [lamp.note('dark')] }),
   isNew: ({ disk }: Lamp): boolean => disk === 0,
 }
 
-const asked: string[] = []
-const watching: Invariant<null, Lamp> = {
+const checkedRoles: string[] = []
+const roleRecorder: Invariant<null, Lamp> = {
   id: 'watching',
   title: 'Clients have no part in it',
   start: () => null,
-  step(h, _event, _before, after) {
-    asked.push(after.role)
-    return { state: h }
+  step(state, _event, _before, after) {
+    checkedRoles.push(after.role)
+    return { state }
   },
 }
 
@@ -62,7 +62,7 @@ const definition = {
   version: 1,
   title: 'A lamp',
   operations: [{ op: 'light', label: 'Light', by: 'client', takes: [] }],
-  invariants: [watching],
+  invariants: [roleRecorder],
   metrics: [],
   view: ({ leaf, context }: NodeState<Lamp>): View => ({
     kind: 'other',
@@ -74,12 +74,12 @@ const definition = {
     initial: 'dark',
     states: {
       dark: { on: { request: [{ guard: 'isNew', target: 'lit', actions: 'light' }] } },
-      lit: { on: { outTimeout: { target: 'dark', actions: 'goOut' } } },
+      lit: { on: { outTimeout: { target: 'dark', actions: 'turnOff' } } },
     },
   },
 } as const
 
-test('what a rule changes on the disk is there after a crash, and the default client is served', () => {
+test('persists `disk` across a crash and adds the default client', () => {
   const protocol = defineProtocol(lamp, rules, definition)
   const script = [
     { atMs: 200, do: 'crash', node: 'n1' },
@@ -91,10 +91,10 @@ test('what a rule changes on the disk is there after a crash, and the default cl
   expect(run.view('c1').kind).toBe('client')
   expect(protocol.label({ type: 'wave' }).text).toBe('waves')
   finish(scenario, protocol)
-  expect(new Set(asked)).toEqual(new Set(['server']))
+  expect(new Set(checkedRoles)).toEqual(new Set(['server']))
 })
 
-test('`persistent` says what is written: nothing while a rule is off', () => {
+test('writes nothing to disk when `persistent` returns undefined', () => {
   const forgetful = defineProtocol(lamp, rules, {
     ...definition,
     persistent: (_lamp, { disk }, config) => (config.rules.counts ? disk : undefined),
@@ -103,34 +103,34 @@ test('`persistent` says what is written: nothing while a rule is off', () => {
   expect(runTestScenario(scenario, forgetful).node('n1').disk).toBeUndefined()
 })
 
-test('the compiler holds rules, sentences, settings and the statechart to the vocabulary', () => {
-  const on = <const Edge>(request: Edge) => ({
+test('type-checks notes, timers, messages, settings and the statechart against the spec', () => {
+  const on = <const Transitions>(request: Transitions) => ({
     ...definition,
     chart: { initial: 'dark', states: { dark: { on: request } } },
   })
-  const attempts = () => {
-    // @ts-expect-error -- the sentence asks for `nth`
+  const invalidCalls = () => {
+    // @ts-expect-error -- the template requires `nth`
     lamp.note('lit', { client: 'c1' })
-    // @ts-expect-error -- there is no such sentence
+    // @ts-expect-error -- unknown note
     lamp.note('lid')
-    // @ts-expect-error -- there is no such timer
+    // @ts-expect-error -- unknown timer
     lamp.startTimer('in', 1)
-    // @ts-expect-error -- a wave has a number
+    // @ts-expect-error -- `times` is missing
     lamp.send('n1', { type: 'wave' })
-    // @ts-expect-error -- there is no such safety rule
+    // @ts-expect-error -- unknown safety rule
     void ((config: ConfigOf<typeof lamp>) => config.rules.count)
     defineProtocol(
-      // @ts-expect-error -- a number has a range
-      protocolSpec({ ...terms, settings: { burnsMs: { kind: 'number', default: 1 } } }),
+      // @ts-expect-error -- a number setting needs `min` and `max`
+      protocolSpec({ ...definitions, settings: { burnsMs: { kind: 'number', default: 1 } } }),
       rules,
       definition,
     )
-    // @ts-expect-error -- there is no such rule
+    // @ts-expect-error -- unknown action
     defineProtocol(lamp, rules, on({ request: { actions: 'lights' } }))
-    // @ts-expect-error -- it wants a request, and gets a wave
+    // @ts-expect-error -- `light` handles a request, not a wave
     defineProtocol(lamp, rules, on({ wave: { actions: 'light' } }))
-    // @ts-expect-error -- a guard answers yes or no
-    defineProtocol(lamp, rules, on({ request: { guard: 'goOut' } }))
+    // @ts-expect-error -- a guard must return a boolean
+    defineProtocol(lamp, rules, on({ request: { guard: 'turnOff' } }))
   }
-  expect(attempts).toBeTypeOf('function')
+  expect(invalidCalls).toBeTypeOf('function')
 })

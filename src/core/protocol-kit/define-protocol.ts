@@ -1,0 +1,137 @@
+import type { Invariant, Knob, MessageLabel, Metric, NodeState, Protocol, Role, View } from '../engine/protocol.ts'
+import { labelClientMessage } from './client-messages.ts'
+import type { ClientMessage } from './client-messages.ts'
+import { clientSpec, createClientRole, defaultClientView } from './client.ts'
+import type { ClientExtension } from './client.ts'
+import { DEFAULT_TOLERATED_FAULTS } from './tolerated-faults.ts'
+import { restrictToOwnNodes, hasJoinedCluster, unjoinedNodeSpec, unjoinedNodeRole } from './unjoined-node.ts'
+import { defineRole } from './role.ts'
+import type { RoleDefinition } from './role.ts'
+import type { ConfigOf, StateOf, ProtocolSpec } from './protocol-spec.ts'
+
+type PassThroughKey =
+  | 'id'
+  | 'version'
+  | 'title'
+  | 'timeUnit'
+  | 'wallClockOps'
+  | 'clientClockFaults'
+  | 'clientsPickServer'
+  | 'leaderTitle'
+  | 'operations'
+  | 'takesIn'
+  | 'optionalChecks'
+  | 'repairOverwrites'
+type NodeQueryKey =
+  | 'visuals'
+  | 'replicaChunks'
+  | 'isReplica'
+  | 'replicationFactor'
+  | 'pendingPeers'
+  | 'acceptsWrites'
+  | 'clusterOf'
+  | 'replicates'
+
+interface ProtocolDefinition<Spec extends ProtocolSpec, Rules>
+  extends Pick<Protocol, PassThroughKey | NodeQueryKey>, RoleDefinition<Spec, StateOf<Spec>, Rules> {
+  /** The role id that scenarios use for non-client nodes. Defaults to `server`. */
+  readonly role?: string
+  /** The faults that the protocol is designed to tolerate. Defaults to all but storage loss and forged messages. */
+  readonly tolerates?: Protocol['tolerates']
+  /**
+   * A custom client role, or an extension of the default client. If omitted, the default client is used, and client
+   * nodes are not passed to invariants, metrics or `view`.
+   */
+  // oxlint-disable-next-line no-explicit-any -- each protocol has its own state type
+  readonly client?: Role | ClientExtension<any, any, any>
+  /** Returns the view of a custom client. If given, `view`, `visuals` and `replica` receive only servers. */
+  // oxlint-disable-next-line no-explicit-any
+  clientView?(this: void, node: NodeState<any>): View
+  // oxlint-disable-next-line no-explicit-any -- each reducer has its own state type
+  readonly invariants: readonly Invariant<any>[]
+  // oxlint-disable-next-line no-explicit-any
+  readonly metrics: readonly Metric<any>[]
+  configWarnings?(config: ConfigOf<Spec>, servers: number, disks?: ReadonlyMap<string, unknown>): readonly string[]
+  view(node: NodeState<StateOf<Spec>>): ReturnType<Protocol['view']>
+  /** Returns a message's label on the stage, or `undefined` to use the default label for client messages. */
+  label(message: Spec['definitions']['types']['messages'] | ClientMessage): MessageLabel | undefined
+  /** Returns the data that a node stores. If omitted, no node stores any. */
+  replica?: Protocol['replica']
+}
+
+/** Checks each setting separately, so that a wrong setting causes one type error at its own location. */
+type CheckedSettings<Settings> = { readonly [Name in keyof Settings]: Settings[Name] extends Knob ? unknown : Knob }
+
+/** Builds a `Protocol` from its spec, its handlers, and its statechart, invariants, metrics and views. */
+export function defineProtocol<Spec extends ProtocolSpec, Rules extends object>(
+  spec: Spec & { readonly definitions: { readonly settings: CheckedSettings<Spec['definitions']['settings']> } },
+  rules: Rules,
+  definition: ProtocolDefinition<Spec, Rules>,
+): Protocol {
+  const { timers, settings, safety, sentences } = spec.definitions as ProtocolSpec['definitions']
+  const {
+    role: roleId = 'server',
+    start,
+    diskSchema,
+    persistent,
+    whenDiskIsFull,
+    chart,
+    client,
+    clientView = defaultClientView,
+    ...rest
+  } = definition
+  const serverRole = { start, diskSchema, persistent, whenDiskIsFull, chart: { id: definition.id, ...chart } }
+  const customClient = client !== undefined && 'machine' in client ? client : undefined
+  const {
+    view,
+    label,
+    replica = () => [],
+  } = rest as Pick<Protocol, 'view'> & Pick<ProtocolDefinition<ProtocolSpec, Rules>, 'label' | 'replica'>
+  const isOwnNode = client === undefined || definition.clientView ? isNotClient : () => true
+  const isChecked = client ? hasJoinedCluster : isServer
+  const protocol: Protocol = {
+    tolerates: DEFAULT_TOLERATED_FAULTS,
+    ...rest,
+    roles: {
+      [roleId]: defineRole(spec as Spec, rules, serverRole as RoleDefinition<Spec, StateOf<Spec>, Rules>),
+      client: customClient ?? createClientRole(client as ClientExtension<unknown, never> | undefined),
+      newcomer: unjoinedNodeRole,
+    },
+    knobs: { ...(settings as Protocol['knobs']), ...(!customClient && clientSpec.definitions.settings) },
+    rules: Object.entries(safety).map(([id, rule]) => ({ id, ...rule })),
+    timers: customClient ? timers : [...timers, ...clientSpec.definitions.timers],
+    noteTemplates: {
+      ...unjoinedNodeSpec.definitions.sentences,
+      ...(!customClient && clientSpec.definitions.sentences),
+      ...sentences,
+    },
+    invariants: rest.invariants.map((invariant) => serverOnlyInvariant(invariant, isChecked)),
+    metrics: rest.metrics.map((metric) => serverOnlyMetric(metric, isChecked)),
+    view: (node) => (isOwnNode(node) ? view(node) : clientView(node)),
+    replica,
+    label: (message) => label(message) ?? labelClientMessage(message as ClientMessage),
+  }
+  // A custom client may be able to write on its own, for example while it holds a lock.
+  return restrictToOwnNodes(
+    protocol,
+    (node, query) => isOwnNode(node) || (query === 'acceptsWrites' && customClient !== undefined),
+  )
+}
+
+const isNotClient = (node: NodeState): boolean => node.role !== 'client'
+const isServer = (node: NodeState): boolean => isNotClient(node) && hasJoinedCluster(node)
+
+/** Restricts an invariant to server nodes. For protocols with a custom client. */
+export const serverOnlyInvariant = <H>(invariant: Invariant<H>, isIncluded = isServer): Invariant<H> => ({
+  ...invariant,
+  start: (nodes, config) => invariant.start(nodes.filter(isIncluded), config),
+  step: (state, event, before, after, config) =>
+    isIncluded(after) ? invariant.step(state, event, before, after, config) : { state },
+})
+
+export const serverOnlyMetric = <H>(metric: Metric<H>, isIncluded = isServer): Metric<H> => ({
+  ...metric,
+  start: (nodes, config) => metric.start(nodes.filter(isIncluded), config),
+  step: (state, event, before, after, config) =>
+    isIncluded(after) ? metric.step(state, event, before, after, config) : state,
+})

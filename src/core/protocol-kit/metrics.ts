@@ -1,0 +1,78 @@
+import { microsToMs, type Metric, type Micros, type NodeId, type NodeState } from '../engine/protocol.ts'
+
+/** Returns the nodes that a failure detector started to suspect in one step. */
+type GetNewSuspects<State> = (before: NodeState<State>, after: NodeState<State>) => readonly NodeId[]
+
+interface SuspicionCount {
+  readonly down: readonly NodeId[]
+  readonly count: number
+}
+
+/** Creates a metric that counts how often a live node was suspected of having crashed. */
+export const falseSuspicionMetric = <State>(
+  id: string,
+  title: string,
+  unit: string,
+  getNewSuspects: GetNewSuspects<State>,
+): Metric<SuspicionCount, State> => ({
+  id,
+  title,
+  unit,
+  start: () => ({ down: [], count: 0 }),
+  step(state, _event, before, after) {
+    const isDown = after.up === 'down'
+    if (isDown !== state.down.includes(after.id)) {
+      return { ...state, down: isDown ? [...state.down, after.id] : state.down.filter((node) => node !== after.id) }
+    }
+    const falseSuspects = getNewSuspects(before, after).filter((node) => !state.down.includes(node))
+    return falseSuspects.length === 0 ? state : { ...state, count: state.count + falseSuspects.length }
+  },
+  value: ({ count }) => count,
+})
+
+interface LastCrash {
+  readonly node: NodeId
+  readonly at: Micros
+  readonly detectedAfter: Micros | null
+}
+
+/** Creates a metric for the time from the most recent crash until its latest detection by any node. */
+export const crashDetectionTimeMetric = <State>(
+  id: string,
+  title: string,
+  getNewSuspects: GetNewSuspects<State>,
+): Metric<LastCrash | null, State> => ({
+  id,
+  title,
+  unit: 'ms',
+  start: () => null,
+  step(state, { at, node, type }, before, after) {
+    if (type === 'crash') return { node, at, detectedAfter: null }
+    return state && getNewSuspects(before, after).includes(state.node)
+      ? { ...state, detectedAfter: at - state.at }
+      : state
+  },
+  value: (state) => (state === null || state.detectedAfter === null ? null : microsToMs(state.detectedAfter)),
+  lowerBound: (state, at) => (state?.detectedAfter === null ? microsToMs(at - state.at) : null),
+})
+
+interface PauseTotals {
+  readonly since: Readonly<Record<NodeId, Micros>>
+  readonly total: Micros
+}
+
+/** Creates a metric for the total time that the included nodes were paused. */
+export const pausedTimeMetric = (title: string, isIncluded: (node: NodeState) => boolean): Metric<PauseTotals> => ({
+  id: 'pausedMs',
+  title,
+  unit: 'ms',
+  start: () => ({ since: {}, total: 0 }),
+  step(state, { type, at }, before, after) {
+    if (before.up === after.up || !isIncluded(after)) return state
+    if (type === 'pause') return { ...state, since: { ...state.since, [after.id]: at } }
+    const { [after.id]: since, ...others } = state.since
+    return since === undefined ? state : { since: others, total: state.total + at - since }
+  },
+  value: ({ since, total }, at) =>
+    microsToMs(Object.values(since).reduce((sum, pausedAt) => sum + at - pausedAt, total)),
+})
