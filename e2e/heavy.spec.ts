@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test'
-import { scenarioOf } from '../src/core/sandbox/testing/scenario.ts'
+import { createProgramScenario } from '../src/core/sandbox/testing/program-scenario.ts'
 import { linkOf } from './clusters.ts'
 import { heading, open, openDrawer } from './pages/page.ts'
 import { runChecksum } from './pages/share.ts'
@@ -60,7 +60,10 @@ for (const [name, text] of Object.entries(attacks)) {
     const network = { delayMs: name.includes('no time') ? ([0, 0] as const) : ([10, 10] as const) }
     const startedAt = Date.now()
 
-    await open(page, linkOf(scenarioOf(`state.role = 'peer'\n${text}`, { nodes: 3, endMs: END_MS, network }), 0))
+    await open(
+      page,
+      linkOf(createProgramScenario(`state.role = 'peer'\n${text}`, { nodes: 3, endMs: END_MS, network }), 0),
+    )
     await expect(heading(page)).toContainText('A program', long)
     await toEnd(page)
     await isAt(END_MS)

@@ -69,7 +69,7 @@ function neededBy(page) {
 const first = chunksOf(lab, needed)
 const editor = Object.keys(lab).find((key) => lab[key]?.name === 'codemirror')
 if (!editor) throw new Error('The build has no chunk named codemirror: see scripts/config/chunks.js')
-const workshop = [editor, 'src/core/sandbox/load.ts', 'node_modules/quickjs-wasi/quickjs.wasm']
+const workshop = [editor, 'src/core/sandbox/load-program.ts', 'node_modules/quickjs-wasi/quickjs.wasm']
 const early = workshop.find((key) => first.includes(key))
 if (early) throw new Error(`The first paint loads ${early}, which only the workshop needs`)
 

@@ -1,4 +1,4 @@
-import { scenarioOf } from '../../src/core/sandbox/testing/scenario.ts'
+import { createProgramScenario } from '../../src/core/sandbox/testing/program-scenario.ts'
 import corpus from '../../src/runtime/share-link/corpus.json' with { type: 'json' }
 import { linkOf } from '../clusters.ts'
 import type { Visitor } from './visitor.ts'
@@ -33,7 +33,7 @@ every('further', 10, () => { tries[me](++state.n) })`
 
 const links = [
   ...corpus.filter(({ name }) => name.startsWith('a program')).map(({ link }) => link),
-  linkOf(scenarioOf(toTheEdge, { nodes: 5 }), 0),
+  linkOf(createProgramScenario(toTheEdge, { nodes: 5 }), 0),
 ]
 
 export async function openPrograms(visitor: Visitor, address: string): Promise<void> {

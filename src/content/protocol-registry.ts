@@ -39,7 +39,7 @@ export async function protocolOf({ protocol, program }: Pick<Scenario, 'protocol
   }
   if (!isNamed)
     throw new ScenarioError('protocol', formatValue(protocol), `"${PROGRAM_PROTOCOL_ID}", as the scenario holds one`)
-  const { openProgram } = await import('../core/sandbox/load.ts')
+  const { loadProgram: openProgram } = await import('../core/sandbox/load-program.ts')
   return openProgram(program.text)
 }
 

@@ -88,7 +88,7 @@ export type UnmetCondition =
  * The result of evaluating a run against a goal. `state` is:
  * - `open`: not decided yet.
  * - `reached`, `missed`: decided at the end of the run, or earlier by a violation, which is permanent.
- * - `tooMuch`: the learner made a change that the goal does not allow.
+ * - `limitMessages`: the learner made a change that the goal does not allow.
  */
 export interface GoalAttempt {
   readonly state: 'open' | 'reached' | 'missed' | 'tooMuch'

@@ -1,4 +1,4 @@
-/** What the bundler makes of these two imports; the pure folders do without its other types. */
+/** Types for two Vite asset imports, because `src/core` does not include Vite's client types. */
 declare module '*/world.js?raw' {
   const text: string
   export default text

@@ -1,24 +1,24 @@
-/** What was worked out lately, by a text. Once their weights add up to more than `most`, it begins anew. */
-export class Recent<T> {
-  readonly #known = new Map<string, T>()
-  readonly #most: number
+/** A cache with string keys that is cleared whenever the total weight of its entries exceeds `maxWeight`. */
+export class BoundedCache<T> {
+  readonly #entries = new Map<string, T>()
+  readonly #maxWeight: number
   #weight = 0
 
-  constructor(most: number) {
-    this.#most = most
+  constructor(maxWeight: number) {
+    this.#maxWeight = maxWeight
   }
 
   get(key: string): T | undefined {
-    return this.#known.get(key)
+    return this.#entries.get(key)
   }
 
-  keep(key: string, value: T, weight: number): T {
+  set(key: string, value: T, weight: number): T {
     this.#weight += weight
-    if (this.#weight > this.#most) {
-      this.#known.clear()
+    if (this.#weight > this.#maxWeight) {
+      this.#entries.clear()
       this.#weight = weight
     }
-    this.#known.set(key, value)
+    this.#entries.set(key, value)
     return value
   }
 }

@@ -2,67 +2,74 @@ import type { NodeId, Value } from '../engine/protocol.ts'
 import { toXmlSafeText } from '../engine/xml-safe-text.ts'
 import type { ProgramFailure } from '../engine/user-program.ts'
 import { protocolSpec } from '../protocol-kit/protocol-spec.ts'
-import type { Data, Declared, Top } from './guest-output.ts'
-import { legible } from './error-messages.ts'
+import type { ProgramData, ProgramDeclaration, ProgramManifest } from './guest-output.ts'
+import { toDisplayLine } from './error-messages.ts'
 
-/** One server of a program: all of it is data. */
-export interface Server {
+export interface ProgramServer {
   readonly me: NodeId
   readonly peers: readonly NodeId[]
-  /** Left out until its first event: they are what the top of the program makes. */
-  readonly state?: Data
-  readonly disk?: Data
-  /** It has died of a mistake, and does nothing until it is started again. */
+  /** Undefined until the first event, which initializes `state` and `disk` from the top-level code. */
+  readonly state?: ProgramData
+  readonly disk?: ProgramData
+  /** The program error that stopped this server. It ignores events until it restarts. */
   readonly died?: ProgramFailure
-  /** What it has used of its share of the run, in all its lives: see `limits.ts`. */
-  readonly spent: { readonly fuel: number; readonly acts: number }
+  /** The resources used across all incarnations, counted against the run limits in `limits.ts`. */
+  readonly spent: { readonly fuel: number; readonly actions: number }
 }
 
-export const declaredAs = ({ declared }: Top, kind: Declared['kind']): readonly Declared[] =>
-  declared.filter((each) => each.kind === kind)
+export const getDeclarations = (
+  { declared }: ProgramManifest,
+  kind: ProgramDeclaration['kind'],
+): readonly ProgramDeclaration[] => declared.filter((declaration) => declaration.kind === kind)
 
-const knobOf = ({ value, label }: Declared) =>
+const toKnob = ({ value, label }: ProgramDeclaration) =>
   ({
     kind: 'number',
     default: value,
     min: Math.min(0, value),
     max: Math.max(100_000, value),
-    label: legible(label, 80),
+    label: toDisplayLine(label, 80),
   }) as const
 
-export const termsOf = (top: Top) =>
+export const createProgramSpec = (manifest: ProgramManifest) =>
   protocolSpec({
-    types: {} as { state: Server; messages: { readonly type: string } },
-    timers: declaredAs(top, 'timer').map(({ name }) => name),
-    settings: Object.fromEntries(declaredAs(top, 'setting').map((each) => [each.name, knobOf(each)])),
+    types: {} as { state: ProgramServer; messages: { readonly type: string } },
+    timers: getDeclarations(manifest, 'timer').map(({ name }) => name),
+    settings: Object.fromEntries(
+      getDeclarations(manifest, 'setting').map((declaration) => [declaration.name, toKnob(declaration)]),
+    ),
     safety: {},
     sentences: {
       said: '{node}: {text}',
       diedOfMistake: '{node} died in line {line} of the program: {text}.',
     },
   })
-export type Terms = ReturnType<typeof termsOf>
+export type ProgramSpec = ReturnType<typeof createProgramSpec>
 
-/** On its disk or in its head: whoever moves a field need not say so again. */
-export const fieldOf = ({ disk, state }: Pick<Server, 'state' | 'disk'>, name: string): unknown =>
+/** Looks up a field in `disk`, then in `state`, so that `holds()` works wherever the program stores it. */
+export const getProgramField = ({ disk, state }: Pick<ProgramServer, 'state' | 'disk'>, name: string): unknown =>
   disk?.[name] ?? state?.[name]
 
-/** Any data of a program as text, which `String` cannot make of an object that has a field `toString`. */
-export const textOf = (data: unknown): string => (typeof data === 'string' ? data : (JSON.stringify(data) ?? ''))
+/** Converts program data to text. `String()` would throw for an object with a `toString` data field. */
+export const stringifyProgramData = (data: unknown): string =>
+  typeof data === 'string' ? data : (JSON.stringify(data) ?? '')
 
-/** Any data of a program as clients and checks know values: an object is its JSON. */
-export function valueOf(data: unknown): Value {
-  if (Array.isArray(data)) return data.map(valueOf)
+/** Converts program data to a `Value` for clients and checkers. Objects become JSON strings. */
+export function toClientValue(data: unknown): Value {
+  if (Array.isArray(data)) return data.map(toClientValue)
   if (typeof data === 'number' || typeof data === 'boolean') return data
-  return data === null || data === undefined ? null : toXmlSafeText(textOf(data))
+  return data === null || data === undefined ? null : toXmlSafeText(stringifyProgramData(data))
 }
 
-/** The page's lanes and elections follow the statechart, so `state.role` must be a state of it. */
-export const places = ['running', 'follower', 'candidate', 'leader', 'died'] as const
+/** The states of a program's statechart. `state.role` selects one, because the UI reads roles from the chart. */
+export const programStates = ['running', 'follower', 'candidate', 'leader', 'died'] as const
 
 export const LEADER_ROLES: readonly unknown[] = ['leader', 'primary', 'master']
 
-export function placeOf({ state, died }: Pick<Server, 'state' | 'died'>): (typeof places)[number] {
+export function getProgramState({
+  state,
+  died,
+}: Pick<ProgramServer, 'state' | 'died'>): (typeof programStates)[number] {
   const role = state?.['role']
   if (died) return 'died'
   if (role === undefined) return 'running'

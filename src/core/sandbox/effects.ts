@@ -1,18 +1,21 @@
 import type { Message } from '../engine/protocol.ts'
 import { toXmlSafeText } from '../engine/xml-safe-text.ts'
 import { isRecord } from '../engine/errors.ts'
-import { limits } from './limits.ts'
+import { sandboxLimits } from './limits.ts'
 
-/** What a handler asks for. It is read by hand: with a schema that took a tenth of an event's time. */
+/** Program effects are validated by hand, because a schema library took a tenth of the time per event. */
 
-/** `stack`: the interpreter's calls at that moment. `losesType`: the message had a field `type` of its own. */
+/**
+ * A side effect of a student's program. `stack` is its call site. `overwritesType` is set if `send` replaced the
+ * message's own `type` field.
+ */
 export type ProgramEffect =
   | {
       readonly do: 'send'
       readonly stack: string
       readonly to: unknown
       readonly message: Message
-      readonly losesType: boolean
+      readonly overwritesType: boolean
     }
   | {
       readonly do: 'reply' | 'refuse'
@@ -22,47 +25,49 @@ export type ProgramEffect =
       readonly value: unknown
       readonly leader: unknown
     }
-  | { readonly do: 'start'; readonly timer: string; readonly ms: number; readonly mostMs: number }
+  | { readonly do: 'start'; readonly timer: string; readonly ms: number; readonly maxMs: number }
   | { readonly do: 'stop'; readonly timer: string }
   | { readonly do: 'note'; readonly text: string }
 
 const PLAIN_NAME = /^[\w -]+$/
 
-/** Whatever is kept by name must not find what every object has. */
-export const isName = (name: unknown): name is string =>
+/** Whether a name is short, printable and safe as an object key (not inherited from `Object.prototype`). */
+export const isValidProgramName = (name: unknown): name is string =>
   typeof name === 'string' &&
-  name.length <= limits.nameLength &&
+  name.length <= sandboxLimits.nameLength &&
   (PLAIN_NAME.test(name) || (/^[^\t\n\r]+$/.test(name) && toXmlSafeText(name) === name)) &&
   !(name in {})
 
-const NOT_BETWEEN_SERVERS = new Set(['start', 'op', 'request', 'response', 'redirect'])
+const RESERVED_TYPES = new Set(['start', 'op', 'request', 'response', 'redirect'])
 
 const isMessage = (message: unknown): message is Message =>
-  isRecord(message) && isName(message['type']) && !NOT_BETWEEN_SERVERS.has(message['type'])
+  isRecord(message) && isValidProgramName(message['type']) && !RESERVED_TYPES.has(message['type'])
 
 const isTime = (ms: unknown): ms is number => Number.isFinite(ms)
 
-/** Of the list that `world.js` hands out; undefined if that is no wish. */
-export function wishOf(list: unknown): ProgramEffect | undefined {
+/** Parses an effect from the array that `world.js` emits. Returns `undefined` if it is malformed. */
+export function parseProgramEffect(list: unknown): ProgramEffect | undefined {
   if (!Array.isArray(list)) return undefined
-  const [word, first, second, third, fourth] = list as readonly unknown[]
+  const [kind, first, second, third, fourth] = list as readonly unknown[]
   const stack = typeof first === 'string' ? first : ''
-  switch (word) {
+  switch (kind) {
     case 'send':
-      return isMessage(third) ? { do: word, stack, to: second, message: third, losesType: fourth === true } : undefined
+      return isMessage(third)
+        ? { do: kind, stack, to: second, message: third, overwritesType: fourth === true }
+        : undefined
     case 'reply':
     case 'refuse': {
       const { value, leader } = isRecord(fourth) ? fourth : {}
-      return { do: word, stack, id: second, client: third, value, leader }
+      return { do: kind, stack, id: second, client: third, value, leader }
     }
     case 'start':
-      return isName(first) && isTime(second) && isTime(third)
-        ? { do: word, timer: first, ms: second, mostMs: third }
+      return isValidProgramName(first) && isTime(second) && isTime(third)
+        ? { do: kind, timer: first, ms: second, maxMs: third }
         : undefined
     case 'stop':
-      return isName(first) ? { do: word, timer: first } : undefined
+      return isValidProgramName(first) ? { do: kind, timer: first } : undefined
     case 'note':
-      return typeof first === 'string' ? { do: word, text: first } : undefined
+      return typeof first === 'string' ? { do: kind, text: first } : undefined
     default:
       return undefined
   }

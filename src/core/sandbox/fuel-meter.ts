@@ -1,13 +1,13 @@
 /**
- * Puts a meter into the interpreter's WebAssembly. QuickJS can be interrupted between the statements of a program, but not inside most of
- * its built-ins, and `Array(2 ** 32 - 1).includes(1)` is one call. So every loop of the interpreter itself pays for each turn, and stops
- * when its fuel is gone. Fuel is counted, not timed: it ends at the same instruction on every machine.
+ * Instruments QuickJS's WebAssembly with a fuel meter. QuickJS can be interrupted between statements but not inside
+ * most built-ins, such as `Array(2 ** 32 - 1).includes(1)`. So every loop in the interpreter consumes fuel per
+ * iteration and traps when it runs out, at the same instruction on every machine.
  *
- * The format is that of the WebAssembly Core Specification 2.0, chapter 5.
+ * See the WebAssembly Core Specification 2.0, chapter 5, for the binary format.
  */
 
-/** The globals that are added and exported, all of them `i32`. `sealed` is 1 once memory may not grow, and 2 after an attempt. */
-const added = ['fuel', 'sealed', 'spare'] as const
+/** The `i32` globals added to the module. `sealed` is 1 once memory may not grow, and 2 after an attempt to grow. */
+const addedGlobals = ['fuel', 'sealed', 'spare'] as const
 
 const [GLOBALS, EXPORTS, CODE] = [6, 7, 10]
 const [UNREACHABLE, LOOP, IF, END, BR_TABLE, GET, SET, GROW, CONST] = [0, 3, 4, 11, 14, 35, 36, 64, 65]
@@ -30,8 +30,8 @@ class Reader {
     return this.bytes[this.at++] ?? 0
   }
 
-  /** LEB128. What is signed, or longer than 32 bits, is only passed over. */
-  number(): number {
+  /** Reads an unsigned LEB128 number. Signed and 64-bit numbers are skipped correctly but not decoded. */
+  leb128(): number {
     for (let value = 0, shift = 0; ; shift += 7) {
       const byte = this.byte()
       value |= (byte & 127) << shift
@@ -39,8 +39,8 @@ class Reader {
     }
   }
 
-  skip(numbers: number): void {
-    for (let i = 0; i < numbers; i++) this.number()
+  skip(count: number): void {
+    for (let i = 0; i < count; i++) this.leb128()
   }
 
   take(length = this.bytes.length - this.at): Uint8Array {
@@ -51,112 +51,116 @@ class Reader {
 
 type Bytes = ArrayLike<number>
 
-const leb = (n: number): number[] => (n < 128 ? [n] : [(n & 127) | 128, ...leb(n >>> 7)])
+const encodeLeb128 = (n: number): number[] => (n < 128 ? [n] : [(n & 127) | 128, ...encodeLeb128(n >>> 7)])
 
-function joined(parts: readonly Bytes[]): Uint8Array {
-  const whole = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0))
+function concat(parts: readonly Bytes[]): Uint8Array {
+  const result = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0))
   let at = 0
   for (const part of parts) {
-    whole.set(part, at)
+    result.set(part, at)
     at += part.length
   }
-  return whole
+  return result
 }
 
-const sized = (bytes: Bytes): readonly Bytes[] => [leb(bytes.length), bytes]
+const withLength = (bytes: Bytes): readonly Bytes[] => [encodeLeb128(bytes.length), bytes]
 
-/** The same module with the meter in it. It must import no globals. Throws for an instruction that is not known here. */
-export function metered(wasm: Uint8Array): Uint8Array {
+/** Returns the module with fuel metering added. It must not import globals. Throws on an unknown opcode. */
+export function injectFuelMeter(wasm: Uint8Array): Uint8Array {
   const reader = new Reader(wasm)
   const parts: Bytes[] = [reader.take(8)]
-  let first = 0
+  let firstGlobal = 0
   while (!reader.isDone) {
     const id = reader.byte()
-    const section = reader.take(reader.number())
-    if (id === GLOBALS) first = new Reader(section).number()
-    parts.push([id], ...sized(changed(id, section, first)))
+    const section = reader.take(reader.leb128())
+    if (id === GLOBALS) firstGlobal = new Reader(section).leb128()
+    parts.push([id], ...withLength(rewriteSection(id, section, firstGlobal)))
   }
-  return joined(parts)
+  return concat(parts)
 }
 
-/** `first`: the index of the first global that is added. */
-function changed(id: number, section: Uint8Array, first: number): Uint8Array {
-  const exported = (name: string, i: number) => [
+function rewriteSection(id: number, section: Uint8Array, firstGlobal: number): Uint8Array {
+  const exportEntry = (name: string, i: number) => [
     name.length,
-    ...Array.from(name, (letter) => letter.charCodeAt(0)),
+    ...Array.from(name, (char) => char.charCodeAt(0)),
     3,
-    ...leb(first + i),
+    ...encodeLeb128(firstGlobal + i),
   ]
-  if (id === GLOBALS) return extended(section, () => [I32, 1, CONST, 0, END])
-  if (id === EXPORTS) return extended(section, exported)
+  if (id === GLOBALS) return appendEntries(section, () => [I32, 1, CONST, 0, END])
+  if (id === EXPORTS) return appendEntries(section, exportEntry)
   if (id !== CODE) return section
   const reader = new Reader(section)
-  const count = reader.number()
-  const tolls = tollsOf(first)
-  const bodies = Array.from({ length: count }, () => sized(bodyOf(reader.take(reader.number()), tolls)))
-  return joined([leb(count), ...bodies.flat()])
+  const count = reader.leb128()
+  const snippets = createSnippets(firstGlobal)
+  const bodies = Array.from({ length: count }, () => withLength(instrumentBody(reader.take(reader.leb128()), snippets)))
+  return concat([encodeLeb128(count), ...bodies.flat()])
 }
 
-function extended(section: Uint8Array, entry: (name: string, i: number) => Bytes): Uint8Array {
+function appendEntries(section: Uint8Array, entry: (name: string, i: number) => Bytes): Uint8Array {
   const reader = new Reader(section)
-  return joined([leb(reader.number() + added.length), reader.take(), ...added.map(entry)])
+  return concat([encodeLeb128(reader.leb128() + addedGlobals.length), reader.take(), ...addedGlobals.map(entry)])
 }
 
-function tollsOf(first: number) {
-  const [fuel, sealed, spare] = [leb(first), leb(first + 1), leb(first + 2)]
-  const pay = (amount: readonly number[]) => [GET, ...fuel, ...amount, MINUS, SET, ...fuel]
-  const stopIfEmpty = [GET, ...fuel, CONST, 0, LESS, IF, NO_RESULT, UNREACHABLE, END]
+function createSnippets(firstGlobal: number) {
+  const [fuel, sealed, spare] = [
+    encodeLeb128(firstGlobal),
+    encodeLeb128(firstGlobal + 1),
+    encodeLeb128(firstGlobal + 2),
+  ]
+  const charge = (amount: readonly number[]) => [GET, ...fuel, ...amount, MINUS, SET, ...fuel]
+  const trapIfEmpty = [GET, ...fuel, CONST, 0, LESS, IF, NO_RESULT, UNREACHABLE, END]
   return {
-    turn: [...pay([CONST, 1]), ...stopIfEmpty],
-    /** Copying or filling 32 bytes takes about as long as a turn. Their number is on top of the stack. */
-    bulk: [SET, ...spare, ...pay([GET, ...spare, CONST, 5, SHIFT]), ...stopIfEmpty, GET, ...spare],
-    growth: [GET, ...sealed, IF, NO_RESULT, CONST, 2, SET, ...sealed, UNREACHABLE, END],
+    loop: [...charge([CONST, 1]), ...trapIfEmpty],
+    /** Bulk copy and fill cost one unit per 32 bytes. The byte count is on top of the stack. */
+    bulk: [SET, ...spare, ...charge([GET, ...spare, CONST, 5, SHIFT]), ...trapIfEmpty, GET, ...spare],
+    grow: [GET, ...sealed, IF, NO_RESULT, CONST, 2, SET, ...sealed, UNREACHABLE, END],
   }
 }
 
-function bodyOf(body: Uint8Array, tolls: ReturnType<typeof tollsOf>): Uint8Array {
+function instrumentBody(body: Uint8Array, snippets: ReturnType<typeof createSnippets>): Uint8Array {
   const reader = new Reader(body)
   const parts: Bytes[] = []
   let copied = 0
-  const insert = (at: number, toll: Bytes) => {
-    parts.push(body.subarray(copied, at), toll)
+  const insert = (at: number, snippet: Bytes) => {
+    parts.push(body.subarray(copied, at), snippet)
     copied = at
   }
-  // Its local variables: how many, of which type.
-  reader.skip(2 * reader.number())
+  // Skip the local declarations, which are (count, type) pairs.
+  reader.skip(2 * reader.leb128())
   while (!reader.isDone) {
     const { at } = reader
-    const code = reader.byte()
-    const second = passOperands(code, reader)
-    if (code === LOOP) insert(reader.at, tolls.turn)
-    else if (code === GROW) insert(at, tolls.growth)
-    else if (second === COPY || second === FILL) insert(at, tolls.bulk)
+    const opcode = reader.byte()
+    const subOpcode = skipOperands(opcode, reader)
+    if (opcode === LOOP) insert(reader.at, snippets.loop)
+    else if (opcode === GROW) insert(at, snippets.grow)
+    else if (subOpcode === COPY || subOpcode === FILL) insert(at, snippets.bulk)
   }
-  return joined([...parts, body.subarray(copied)])
+  return concat([...parts, body.subarray(copied)])
 }
 
-/** Gives the second code of an instruction that has two. */
-function passOperands(code: number, reader: Reader): number | undefined {
-  if (code === PREFIX) {
-    const second = reader.number()
-    if (second > FILL || second === 8 || second === 9) throw unknown(code)
-    reader.skip(second === COPY ? 2 : second === FILL ? 1 : 0)
-    return second
+/** Skips an instruction's operands. Returns the second opcode if the instruction is prefixed. */
+function skipOperands(opcode: number, reader: Reader): number | undefined {
+  if (opcode === PREFIX) {
+    const subOpcode = reader.leb128()
+    if (subOpcode > FILL || subOpcode === 8 || subOpcode === 9) throw unknownOpcodeError(opcode)
+    reader.skip(subOpcode === COPY ? 2 : subOpcode === FILL ? 1 : 0)
+    return subOpcode
   }
-  if (code === F32 || code === F64) reader.take(code === F32 ? 4 : 8)
-  else reader.skip(code === BR_TABLE ? reader.number() + 1 : operandsOf(code))
+  if (opcode === F32 || opcode === F64) reader.take(opcode === F32 ? 4 : 8)
+  else reader.skip(opcode === BR_TABLE ? reader.leb128() + 1 : countOperands(opcode))
   return undefined
 }
 
-/** How many numbers follow an instruction (section 5.4). */
-function operandsOf(code: number): number {
-  // Calculations; then loads, stores and indirect calls; then variables, memory's size and constants; then what leads elsewhere.
-  if (code >= 69 && code <= 196) return 0
-  if ((code >= 40 && code <= 62) || code === 17) return 2
-  if ((code >= 32 && code <= 36) || (code >= 63 && code <= 66)) return 1
-  if ([2, 3, 4, 12, 13, 16].includes(code)) return 1
-  if ([0, 1, 5, 11, 15, 26, 27].includes(code)) return 0
-  throw unknown(code)
+/** Returns the number of LEB128 operands of an instruction (section 5.4 of the specification). */
+function countOperands(opcode: number): number {
+  // In order: arithmetic; loads, stores and indirect calls; variables, memory size and constants; control flow.
+  if (opcode >= 69 && opcode <= 196) return 0
+  if ((opcode >= 40 && opcode <= 62) || opcode === 17) return 2
+  if ((opcode >= 32 && opcode <= 36) || (opcode >= 63 && opcode <= 66)) return 1
+  if ([2, 3, 4, 12, 13, 16].includes(opcode)) return 1
+  if ([0, 1, 5, 11, 15, 26, 27].includes(opcode)) return 0
+  throw unknownOpcodeError(opcode)
 }
 
-const unknown = (code: number): Error => new Error(`The meter does not know WebAssembly's instruction ${code}`)
+const unknownOpcodeError = (opcode: number): Error =>
+  new Error(`The meter does not know WebAssembly's instruction ${opcode}`)

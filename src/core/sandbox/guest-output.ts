@@ -1,132 +1,132 @@
 import * as v from 'valibot'
 import { isRecord } from '../engine/errors.ts'
-import { limits } from './limits.ts'
-import type { Unpacked } from './unpack.ts'
-import { isName, wishOf, type ProgramEffect } from './effects.ts'
-import { badName, garbled, inWords, tooMuch } from './error-messages.ts'
+import { sandboxLimits } from './limits.ts'
+import type { DecodedValue } from './quickjs-decoder.ts'
+import { isValidProgramName, parseProgramEffect, type ProgramEffect } from './effects.ts'
+import { formatInvalidName, GARBLED_OUTPUT_MESSAGE, formatProgramError, limitMessages } from './error-messages.ts'
 
-/** What comes out of the interpreter is a stranger's text: here it becomes data of a known shape and size, or a `Refusal`. */
+/** Validates the shape and size of untrusted output from the sandbox. Invalid output throws `GuestError`. */
 
-export type Data = Readonly<Record<string, unknown>>
+export type ProgramData = Readonly<Record<string, unknown>>
 
-/** `calls`: the interpreter's calls at that moment, where they are known. */
-export class Refusal extends Error {
-  readonly calls: string
+/** An exception or invalid output from a program. `guestStack` is its QuickJS stack trace, if known. */
+export class GuestError extends Error {
+  readonly guestStack: string
 
-  constructor(text: string, calls = '') {
+  constructor(text: string, guestStack = '') {
     super(text)
-    this.calls = calls
+    this.guestStack = guestStack
   }
 }
 
 const stack = v.fallback(v.string(), '')
 const time = v.pipe(v.number(), v.finite())
-const data = v.custom<Data>(isRecord)
+const data = v.custom<ProgramData>(isRecord)
 
 const declaredSchema = v.object({
   kind: v.picklist(['serve', 'on', 'timer', 'setting', 'holds']),
   name: v.string(),
   stack,
-  /** Of a setting. */
+  /** The default value of a setting. */
   value: v.optional(time, 0),
   label: v.optional(v.string(), ''),
-  /** Of what it holds: the field that counts how many of them cannot change any more. */
+  /** For `holds()`: the name of the field that stores the number of committed entries. */
   sure: v.fallback(v.optional(v.string()), undefined),
 })
-export type Declared = v.InferOutput<typeof declaredSchema>
+export type ProgramDeclaration = v.InferOutput<typeof declaredSchema>
 
-const topSchema = v.object({ declared: v.array(declaredSchema), state: data, disk: data })
-export type Top = v.InferOutput<typeof topSchema>
+const manifestSchema = v.object({ declared: v.array(declaredSchema), state: data, disk: data })
+export type ProgramManifest = v.InferOutput<typeof manifestSchema>
 
 const thrownSchema = v.object({ thrown: v.object({ text: v.string(), stack }) })
 
-/** `depth`: at which it stands. Throws a `Refusal`. */
-function parsed(text: string, depth = 0): unknown {
+/** Parses JSON whose root counts as nesting level `depth`. Throws `GuestError`. */
+function parseJson(text: string, depth = 0): unknown {
   let value: unknown
   try {
     value = JSON.parse(text)
   } catch {
-    throw new Refusal(garbled)
+    throw new GuestError(GARBLED_OUTPUT_MESSAGE)
   }
-  if (isTooDeep(value, depth)) throw new Refusal(tooMuch.depth)
+  if (isTooDeep(value, depth)) throw new GuestError(limitMessages.depth)
   return value
 }
 
 function isTooDeep(value: unknown, depth: number): boolean {
   if (typeof value !== 'object' || value === null) return false
-  return depth >= limits.depth || Object.values(value).some((each) => isTooDeep(each, depth + 1))
+  return depth >= sandboxLimits.depth || Object.values(value).some((child) => isTooDeep(child, depth + 1))
 }
 
-function checked<T>(schema: v.GenericSchema<unknown, T>, value: unknown): T {
+function validate<T>(schema: v.GenericSchema<unknown, T>, value: unknown): T {
   const result = v.safeParse(schema, value, { abortEarly: true })
-  if (!result.success) throw new Refusal(garbled)
+  if (!result.success) throw new GuestError(GARBLED_OUTPUT_MESSAGE)
   return result.output
 }
 
-/** What was thrown inside, if this is the answer that tells of it. */
-export const thrownIn = (answer: string) =>
-  answer.startsWith('{"thrown"') ? checked(thrownSchema, parsed(answer)).thrown : undefined
+export const parseGuestException = (returned: string) =>
+  returned.startsWith('{"thrown"') ? validate(thrownSchema, parseJson(returned)).thrown : undefined
 
-function refuseThrown(answer: string): void {
-  const thrown = thrownIn(answer)
-  if (thrown) throw new Refusal(inWords(thrown.text), thrown.stack)
+function assertNoException(returned: string): void {
+  const thrown = parseGuestException(returned)
+  if (thrown) throw new GuestError(formatProgramError(thrown.text), thrown.stack)
 }
 
-/** What the top of a program declares. Throws a `Refusal`. */
-export function readTop(answer: string): Top {
-  refuseThrown(answer)
-  if (answer.length > 2 * limits.dataLength) throw new Refusal(tooMuch.data)
-  const top = checked(topSchema, parsed(answer))
+/** Parses the declarations and initial data from a program's top-level code. Throws `GuestError`. */
+export function parseManifest(returned: string): ProgramManifest {
+  assertNoException(returned)
+  if (returned.length > 2 * sandboxLimits.dataLength) throw new GuestError(limitMessages.data)
+  const manifest = validate(manifestSchema, parseJson(returned))
   const counts = new Map<string, number>()
-  for (const each of top.declared) {
-    const count = (counts.get(each.kind) ?? 0) + 1
-    counts.set(each.kind, count)
-    if (count > limits.names) throw new Refusal(tooMuch.names, each.stack)
-    // The settings of a run have a field `rules` of their own.
-    const isTaken = each.kind === 'setting' && each.name === 'rules'
-    if (!isName(each.name) || isTaken) throw new Refusal(badName(each.name), each.stack)
+  for (const declaration of manifest.declared) {
+    const count = (counts.get(declaration.kind) ?? 0) + 1
+    counts.set(declaration.kind, count)
+    if (count > sandboxLimits.names) throw new GuestError(limitMessages.names, declaration.stack)
+    // `rules` is already a key of the run's configuration.
+    const isReserved = declaration.kind === 'setting' && declaration.name === 'rules'
+    if (!isValidProgramName(declaration.name) || isReserved)
+      throw new GuestError(formatInvalidName(declaration.name), declaration.stack)
   }
-  return top
+  return manifest
 }
 
-/** `state` or `disk` after an event: the names of its fields, and those of them that are not as they were, each with its JSON. */
-export interface Fields {
+/** The field names of `state` or `disk` after an event, and the value and JSON of each changed field. */
+export interface FieldChanges {
   readonly names: readonly string[]
   readonly changed: ReadonlyMap<string, { readonly value: unknown; readonly text: string }>
-  /** The large fields that it has neither read nor written. */
+  /** The large fields that the handler neither read nor wrote. */
   readonly unread: ReadonlySet<string>
 }
 
-export interface Answer {
-  readonly state: Fields
-  readonly disk: Fields
-  readonly wishes: readonly ProgramEffect[]
+export interface HandlerResult {
+  readonly state: FieldChanges
+  readonly disk: FieldChanges
+  readonly effects: readonly ProgramEffect[]
 }
 
-/** `state` or `disk` before an event. */
-export interface Before {
-  readonly data: Data | undefined
+/** `state` or `disk` before an event, with the JSON of each field. */
+export interface PreviousProgramData {
+  readonly data: ProgramData | undefined
   readonly texts: ReadonlyMap<string, string>
 }
 
-/** Such a field is read only if the handler asks for it: a heartbeat does not pay for the log. */
-export const isLarge = (text = ''): boolean => text.length >= 100
+/** Returns true if a field's JSON is long enough to load lazily, so that a heartbeat need not load the log. */
+export const isLargeField = (text = ''): boolean => text.length >= 100
 
-function refuseGarbled(): never {
-  throw new Refusal(garbled)
+function throwGarbled(): never {
+  throw new GuestError(GARBLED_OUTPUT_MESSAGE)
 }
 
-const dataOf = ({ value }: Unpacked, depth: number): unknown =>
-  typeof value === 'string' ? parsed(value, depth) : value
+const toData = ({ value }: DecodedValue, depth: number): unknown =>
+  typeof value === 'string' ? parseJson(value, depth) : value
 
-function fieldsOf(now: unknown, unasked: unknown, { data: old, texts }: Before): Fields {
-  if (!isRecord(now) || !isRecord(unasked)) throw new Refusal(garbled)
-  const names = Object.keys(now)
+function diffFields(current: unknown, unreadFlags: unknown, { data: old, texts }: PreviousProgramData): FieldChanges {
+  if (!isRecord(current) || !isRecord(unreadFlags)) throw new GuestError(GARBLED_OUTPUT_MESSAGE)
+  const names = Object.keys(current)
   const changed = new Map<string, { value: unknown; text: string }>()
   const unread = new Set<string>()
   for (const field of names) {
-    const value = now[field]
-    if (unasked[field] === true && isLarge(texts.get(field))) unread.add(field)
+    const value = current[field]
+    if (unreadFlags[field] === true && isLargeField(texts.get(field))) unread.add(field)
     else if (value !== old?.[field]) {
       const text = JSON.stringify(value)
       if (text !== texts.get(field)) changed.set(field, { value, text })
@@ -135,18 +135,24 @@ function fieldsOf(now: unknown, unasked: unknown, { data: old, texts }: Before):
   return { names, changed, unread }
 }
 
-/** What a handler has come to. `given`: its wishes, and then what it remembers. Throws a `Refusal`. */
-export function readAnswer(answer: string, given: readonly Unpacked[], state: Before, disk: Before): Answer {
-  refuseThrown(answer)
-  const last = given.at(-1)
-  if (answer !== 'done' || !last) throw new Refusal(garbled)
-  const said = given.slice(0, -1)
-  if (lengthOf(said) > limits.dataLength) throw new Refusal(tooMuch.said)
-  if (last.length > 2 * limits.dataLength) throw new Refusal(tooMuch.data)
-  const wishes = said.map((each) => wishOf(dataOf(each, 1)) ?? refuseGarbled())
-  const memory = dataOf(last, -2)
-  if (!Array.isArray(memory)) throw new Refusal(garbled)
-  return { state: fieldsOf(memory[0], memory[2], state), disk: fieldsOf(memory[1], memory[3], disk), wishes }
+/** Parses a handler's `outputs`: its effects, then its new `state` and `disk`. Throws `GuestError`. */
+export function parseHandlerResult(
+  returned: string,
+  outputs: readonly DecodedValue[],
+  state: PreviousProgramData,
+  disk: PreviousProgramData,
+): HandlerResult {
+  assertNoException(returned)
+  const last = outputs.at(-1)
+  if (returned !== 'done' || !last) throw new GuestError(GARBLED_OUTPUT_MESSAGE)
+  const emitted = outputs.slice(0, -1)
+  if (sumDecodedLengths(emitted) > sandboxLimits.dataLength) throw new GuestError(limitMessages.effects)
+  if (last.length > 2 * sandboxLimits.dataLength) throw new GuestError(limitMessages.data)
+  const effects = emitted.map((output) => parseProgramEffect(toData(output, 1)) ?? throwGarbled())
+  const memory = toData(last, -2)
+  if (!Array.isArray(memory)) throw new GuestError(GARBLED_OUTPUT_MESSAGE)
+  return { state: diffFields(memory[0], memory[2], state), disk: diffFields(memory[1], memory[3], disk), effects }
 }
 
-export const lengthOf = (given: readonly Unpacked[]): number => given.reduce((sum, { length }) => sum + length, 0)
+export const sumDecodedLengths = (outputs: readonly DecodedValue[]): number =>
+  outputs.reduce((sum, { length }) => sum + length, 0)

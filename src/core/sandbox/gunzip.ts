@@ -1,4 +1,4 @@
 import { gunzipSync } from 'fflate'
 
-/** In a file of its own, which a page that is served never loads: there the interpreter does not come packed. */
+/** Decompresses gzip data. Kept in its own module so that only builds with an inlined interpreter load it. */
 export const gunzip = (bytes: Uint8Array): Uint8Array => gunzipSync(bytes)

@@ -1,26 +1,27 @@
 const KiB = 1024
 
 /**
- * What a program may take. All of it is counted and none of it timed, so a program that goes too far ends at the same place on every
- * machine. These numbers are a part of version 1 of the interface: a link whose run meets one of them opens differently if it changes.
+ * Resource limits for students' programs. They count work instead of measuring time, so a program fails at the same
+ * point on every machine. They are part of version 1 of the program API: changing one changes the outcome of shared
+ * links that reach it.
  */
-export const limits = {
-  /** Turns of the interpreter's loops (see `fuel-meter.ts`) for one event: some 30 ms. */
+export const sandboxLimits = {
+  /** Fuel per event, in iterations of the interpreter's loops (see `fuel-meter.ts`). Equals about 30 ms. */
   eventFuel: 5_000_000,
-  /** The same for a whole run, in equal shares for its servers. */
+  /** Fuel per run, divided equally among the servers. */
   runFuel: 1_000_000_000,
-  /** Events handled, messages sent and notes made in a whole run, in equal shares: fewer than the steps that a link may take. */
-  runActs: 60_000,
+  /** Events, messages and notes per run, divided equally among the servers. Below a shared link's step budget. */
+  runActions: 60_000,
 
   memoryBytes: 8 * KiB * KiB,
-  /** So little that the browser's own stack does not end first, at a depth that nobody knows. */
+  /** The VM's stack size. Small enough to overflow before the browser's own stack, whose size is unknown. */
   stackBytes: 64 * KiB,
 
-  /** Characters of `state` and `disk` together, as JSON; and of all that one event says. */
+  /** Maximum JSON length of `state` and `disk` together, and of the effects of one event. */
   dataLength: 256 * KiB,
-  /** Lists and objects inside each other. */
+  /** Maximum nesting depth of arrays and objects. */
   depth: 32,
-  /** Handlers, timers and settings, of each kind; and the characters of a name. */
+  /** Maximum number of declarations of each kind (handlers, timers, settings). */
   names: 100,
   nameLength: 40,
 } as const

@@ -1,4 +1,4 @@
-/** What browsers, workers and Node all have, and the types of the pure folders leave out: no more of it than the interpreter needs. */
+/** The globals that QuickJS needs. Every runtime has them, but the types of `src/core` omit them. */
 interface Platform {
   readonly WebAssembly: {
     instantiate(bytes: Uint8Array, imports: object): Promise<{ readonly instance: { readonly exports: unknown } }>
@@ -11,4 +11,4 @@ interface Platform {
   fetch(url: string): Promise<{ readonly ok: boolean; arrayBuffer(): Promise<ArrayBuffer> }>
 }
 
-export const platform = globalThis as unknown as Platform
+export const platformGlobals = globalThis as unknown as Platform

@@ -1,278 +1,278 @@
-import { limits } from './limits.ts'
-import { metered } from './fuel-meter.ts'
-import { Unpacker, type Unpacked } from './unpack.ts'
-import { platform } from './platform.ts'
+import { sandboxLimits } from './limits.ts'
+import { injectFuelMeter } from './fuel-meter.ts'
+import { QuickJsDecoder, type DecodedValue } from './quickjs-decoder.ts'
+import { platformGlobals } from './platform.ts'
 
 /**
- * QuickJS as a machine that forgets: its whole memory can be kept as an image and put back. Each event begins from such an image, so
- * nothing that a program did outlives it, wherever it was hidden; one machine serves all programs; and nothing need ever be freed.
+ * A QuickJS VM whose memory can be snapshotted and restored. Each event starts from a snapshot, so no hidden state
+ * survives an event, one VM serves all programs, and nothing needs to be freed.
  */
 
-/** The address of a value inside. It holds in every image that was taken after it was made. */
-export type Handle = number
-export type Image = Uint8Array
+/** The address of a value in VM memory. Valid in every snapshot taken after the value was created. */
+export type VmHandle = number
+export type VmSnapshot = Uint8Array
 
-interface Counter {
+interface WasmGlobal {
   value: number
 }
-/** The C functions of `quickjs-wasi`, at the exact version that `package.json` names, and the counters of `fuel-meter.ts`. */
+/** The C functions of the pinned version of `quickjs-wasi`, and the globals added by `fuel-meter.ts`. */
 interface Exports {
   readonly memory: { readonly buffer: ArrayBuffer }
-  readonly ['__stack_pointer']: Counter
-  readonly fuel: Counter
-  readonly sealed: Counter
+  readonly ['__stack_pointer']: WasmGlobal
+  readonly fuel: WasmGlobal
+  readonly sealed: WasmGlobal
   ['_initialize'](): void
   malloc(bytes: number): number
   free(address: number): void
   qjs_init2(intrinsics: number): number
   qjs_set_max_stack_size(bytes: number): void
   qjs_set_gc_threshold(bytes: number): void
-  qjs_eval(code: number, length: number, file: number, flags: number): Handle
-  qjs_call(callee: Handle, self: Handle, count: number, values: number): Handle
-  qjs_new_string(text: number, length: number): Handle
-  qjs_get_string_len(value: Handle, length: number): number
-  qjs_get_prop_string(value: Handle, name: number): Handle
-  qjs_new_host_function(name: number, length: number, count: number): Handle
-  qjs_is_exception(value: Handle): number
-  qjs_get_exception(): Handle
+  qjs_eval(code: number, length: number, file: number, flags: number): VmHandle
+  qjs_call(callee: VmHandle, self: VmHandle, count: number, values: number): VmHandle
+  qjs_new_string(text: number, length: number): VmHandle
+  qjs_get_string_len(value: VmHandle, length: number): number
+  qjs_get_prop_string(value: VmHandle, name: number): VmHandle
+  qjs_new_host_function(name: number, length: number, count: number): VmHandle
+  qjs_is_exception(value: VmHandle): number
+  qjs_get_exception(): VmHandle
   qjs_get_context_ptr(): number
-  qjs_get_float64(value: Handle): number
-  qjs_is_string(value: Handle): number
-  qjs_get_true(): Handle
-  qjs_get_false(): Handle
-  qjs_free_value(value: Handle): void
+  qjs_get_float64(value: VmHandle): number
+  qjs_is_string(value: VmHandle): number
+  qjs_get_true(): VmHandle
+  qjs_get_false(): VmHandle
+  qjs_free_value(value: VmHandle): void
   js_free(context: number, address: number): void
   JS_WriteObject(context: number, length: number, value: bigint, flags: number): number
   JS_ReadObject(context: number, bytes: number, length: number, flags: number): bigint
   JS_AtomToValue(context: number, atom: number): bigint
 }
 
-/** Dates, `eval`, regular expressions, JSON, proxies, maps, typed arrays, promises, big integers; no weak references, no `performance`. */
+/**
+ * A mask of QuickJS built-ins: Date, eval, RegExp, JSON, Proxy, Map, typed arrays, Promise and BigInt. Excludes WeakRef
+ * and `performance`.
+ */
 const INTRINSICS = 0x1ff
-const PLENTY = 0x7fff_ffff
-/** Kept back, so that a machine whose memory is full can still tell where it stands. */
+const UNLIMITED = 0x7fff_ffff
+/** Memory reserved so that a VM that ran out of memory can still produce a stack trace. */
 const RESERVE_BYTES = 16 * 1024
-/** So much of what lies above the stack is the interpreter's constants, at least: no image needs them. */
+/** A lower bound on the size of QuickJS's constants, which lie above the stack. Snapshots skip them. */
 const CONSTANT_BYTES = 110 * 1024
-/** Of what the allocator writes before and after its free space. */
+/** Space for the allocator's bookkeeping around its free block. */
 const HEADER_BYTES = 64
 
-/** What leads out of the machine does nothing, but for `host_call`: no clock, no chance, no files, no modules. */
-const leadingTo = (called: (...given: number[]) => Handle) =>
-  new Proxy({}, { get: (_all, name) => (name === 'host_call' ? called : () => 0) })
+/** Stubs every import except `host_call`, so the VM has no clock, randomness, files or modules. */
+const createImports = (onHostCall: (...args: number[]) => VmHandle) =>
+  new Proxy({}, { get: (_all, name) => (name === 'host_call' ? onHostCall : () => 0) })
 
-/** All that the inside can learn, and say, in the middle of a call. */
-export interface Outside {
-  /** See `pack.ts`. */
-  fetch(place: number): Uint8Array
-  /** What it is likely to give next, or much of it. */
-  readonly expected: unknown
-  /** Plain data; or a text, which is the JSON of what was not plain. */
-  take(given: Unpacked): void
+/** The host's interface to the VM, through which a running program reads inputs and emits outputs. */
+export interface VmHost {
+  /** Returns an input, encoded by `encodeForQuickJs`. */
+  fetch(inputId: number): Uint8Array
+  /** The value that the next output probably resembles. The decoder reuses its unchanged parts. */
+  readonly baseValue: unknown
+  /** Receives an output: plain data, or a JSON string for a value that was not plain. */
+  receive(decoded: DecodedValue): void
 }
 
-/** The functions for the inside are told apart by the lengths of their names. */
-const ways = { fetch: 'fetch', give: 'give' } as const
+/** The names of the host functions. They must differ in length, because calls are dispatched by name length. */
+const hostFunctions = { fetch: 'fetch', give: 'give' } as const
 
-/** What comes near the limits, or goes beyond them, is judged as JSON. */
-const PLAIN = { depth: limits.depth - 2, length: 2 * limits.dataLength }
+/** Data near or beyond the sandbox limits falls back to JSON, where the limits are enforced. */
+const DECODE_LIMITS = { depth: sandboxLimits.depth - 2, length: 2 * sandboxLimits.dataLength }
 
-/** Why a machine has stopped in the middle of its work. */
-export type Halt = 'fuel' | 'memory' | 'stack'
+export type HaltReason = 'fuel' | 'memory' | 'stack'
 
-export class Machine {
-  readonly #inside: Exports
+export class QuickJsVm {
+  readonly #exports: Exports
   readonly #bytes: Uint8Array
-  readonly #words: DataView
-  /** The stack lies below it and is empty between calls; all else lies above. */
-  readonly #floor: number
+  readonly #view: DataView
+  /** The initial stack pointer. The stack lies below it and is empty between calls. */
+  readonly #stackTop: number
   readonly #reserve: number
-  /** Room for one number that is passed by its address. */
+  /** Scratch space for one value that is passed by pointer. */
   readonly #slot: number
-  readonly #encoder = new platform.TextEncoder()
-  readonly #decoder = new platform.TextDecoder()
+  readonly #encoder = new platformGlobals.TextEncoder()
+  readonly #decoder = new platformGlobals.TextDecoder()
 
   readonly #context: number
-  readonly #unpacker: Unpacker
-  #outside: Outside | undefined
+  readonly #valueDecoder: QuickJsDecoder
+  #host: VmHost | undefined
   #hasRefunded = false
 
-  static async of(wasm: Uint8Array): Promise<Machine> {
-    const out = leadingTo((_name, length, _self, _count, values = 0) =>
-      machine.#called(length === ways.give.length, values),
+  static async create(wasm: Uint8Array): Promise<QuickJsVm> {
+    const stubs = createImports((_name, length, _self, _count, values = 0) =>
+      vm.#onHostCall(length === hostFunctions.give.length, values),
     )
-    const imports = { env: out, wasi_snapshot_preview1: out }
-    const { instance } = await platform.WebAssembly.instantiate(metered(wasm), imports)
-    const machine: Machine = new Machine(instance.exports as Exports)
-    return machine
+    const imports = { env: stubs, wasi_snapshot_preview1: stubs }
+    const { instance } = await platformGlobals.WebAssembly.instantiate(injectFuelMeter(wasm), imports)
+    const vm: QuickJsVm = new QuickJsVm(instance.exports as Exports)
+    return vm
   }
 
-  private constructor(inside: Exports) {
-    this.#inside = inside
-    this.#floor = inside['__stack_pointer'].value
-    inside.fuel.value = PLENTY
-    inside['_initialize']()
-    // The allocator takes all the memory that it will ever have, and keeps it.
-    inside.free(inside.malloc(limits.memoryBytes))
-    inside.sealed.value = 1
-    this.#bytes = new Uint8Array(inside.memory.buffer)
-    this.#words = new DataView(inside.memory.buffer)
-    this.#reserve = inside.malloc(RESERVE_BYTES)
-    this.#slot = inside.malloc(8)
-    inside.qjs_init2(INTRINSICS)
-    inside.qjs_set_max_stack_size(limits.stackBytes)
-    inside.qjs_set_gc_threshold(limits.memoryBytes / 2)
-    this.#context = inside.qjs_get_context_ptr()
-    this.#unpacker = new Unpacker(this.#bytes, this.#numberedNames(), PLAIN)
+  private constructor(exports: Exports) {
+    this.#exports = exports
+    this.#stackTop = exports['__stack_pointer'].value
+    exports.fuel.value = UNLIMITED
+    exports['_initialize']()
+    // Grow the heap to its final size now. The allocator keeps the memory after `free`.
+    exports.free(exports.malloc(sandboxLimits.memoryBytes))
+    exports.sealed.value = 1
+    this.#bytes = new Uint8Array(exports.memory.buffer)
+    this.#view = new DataView(exports.memory.buffer)
+    this.#reserve = exports.malloc(RESERVE_BYTES)
+    this.#slot = exports.malloc(8)
+    exports.qjs_init2(INTRINSICS)
+    exports.qjs_set_max_stack_size(sandboxLimits.stackBytes)
+    exports.qjs_set_gc_threshold(sandboxLimits.memoryBytes / 2)
+    this.#context = exports.qjs_get_context_ptr()
+    this.#valueDecoder = new QuickJsDecoder(this.#bytes, this.#readBuiltinAtoms(), DECODE_LIMITS)
   }
 
-  /** The names that the interpreter is born with. They end where its symbols begin. */
-  #numberedNames(): readonly (string | undefined)[] {
+  /** Returns QuickJS's predefined string atoms, which end at its first symbol atom. */
+  #readBuiltinAtoms(): readonly (string | undefined)[] {
     const names: (string | undefined)[] = [undefined]
     for (;;) {
-      this.#words.setBigInt64(this.#slot, this.#inside.JS_AtomToValue(this.#context, names.length), true)
-      if (this.#inside.qjs_is_string(this.#slot) === 0) return names
-      const text = this.#inside.qjs_get_string_len(this.#slot, this.#reserve)
-      names.push(this.#read(text, this.#words.getUint32(this.#reserve, true)))
+      this.#view.setBigInt64(this.#slot, this.#exports.JS_AtomToValue(this.#context, names.length), true)
+      if (this.#exports.qjs_is_string(this.#slot) === 0) return names
+      const text = this.#exports.qjs_get_string_len(this.#slot, this.#reserve)
+      names.push(this.#readUtf8(text, this.#view.getUint32(this.#reserve, true)))
     }
   }
 
-  /** What is left of it; below 0 once it has run out. */
+  /** The remaining fuel. Negative once it has run out. */
   get fuel(): number {
-    return this.#inside.fuel.value
+    return this.#exports.fuel.value
   }
 
-  /** Undefined where more than half of the memory is in use. */
-  image(): Image | undefined {
-    const inside = this.#inside
-    inside.fuel.value = PLENTY
+  /** Copies the VM's memory. Returns `undefined` if more than half of it is in use. */
+  snapshot(): VmSnapshot | undefined {
+    const exports = this.#exports
+    exports.fuel.value = UNLIMITED
     try {
-      // So large a block is found only where the free space begins.
-      const top = inside.malloc(limits.memoryBytes / 2)
-      inside.free(top)
-      return this.#bytes.slice(this.#floor + CONSTANT_BYTES, top + HEADER_BYTES)
+      // A block this large fits only at the end of the used heap, so its address marks that end.
+      const top = exports.malloc(sandboxLimits.memoryBytes / 2)
+      exports.free(top)
+      return this.#bytes.slice(this.#stackTop + CONSTANT_BYTES, top + HEADER_BYTES)
     } catch {
       return undefined
     }
   }
 
-  /** A function for the inside. These two are its only ways out. */
-  way(name: keyof typeof ways): Handle {
-    return this.#inside.qjs_new_host_function(...this.#written(ways[name]), 1)
+  /** Creates `fetch` or `give`, the only two functions through which a program can reach the host. */
+  createHostFunction(name: keyof typeof hostFunctions): VmHandle {
+    return this.#exports.qjs_new_host_function(...this.#writeUtf8(hostFunctions[name]), 1)
   }
 
-  #called(isGiving: boolean, values: number): Handle {
-    const inside = this.#inside
-    const value = this.#words.getUint32(values, true)
-    if (!isGiving) return this.#built(this.#outside?.fetch(inside.qjs_get_float64(value)) ?? new Uint8Array())
+  #onHostCall(isGive: boolean, values: number): VmHandle {
+    const exports = this.#exports
+    const value = this.#view.getUint32(values, true)
+    if (!isGive) return this.#newValue(this.#host?.fetch(exports.qjs_get_float64(value)) ?? new Uint8Array())
     const { fuel } = this
-    const given = inside.qjs_is_string(value) === 0 ? this.#unpacked(value) : this.#whole(value)
-    if (given.value === undefined) {
-      // Nobody pays for the attempt beside the JSON that follows it; but once is enough.
-      if (!this.#hasRefunded) inside.fuel.value = fuel
+    const decoded = exports.qjs_is_string(value) === 0 ? this.#decodeValue(value) : this.#decodeString(value)
+    if (decoded.value === undefined) {
+      // Refund the fuel of the failed attempt, since the JSON fallback is charged. Only once per event.
+      if (!this.#hasRefunded) exports.fuel.value = fuel
       this.#hasRefunded = true
-      return inside.qjs_get_false()
+      return exports.qjs_get_false()
     }
-    this.#outside?.take(given)
-    return inside.qjs_get_true()
+    this.#host?.receive(decoded)
+    return exports.qjs_get_true()
   }
 
-  #built(bytes: Uint8Array): Handle {
-    const inside = this.#inside
-    // A handle is the address of a value's eight bytes.
-    const [value, at] = [inside.malloc(8), inside.malloc(bytes.length)]
+  #newValue(bytes: Uint8Array): VmHandle {
+    const exports = this.#exports
+    // A handle is the address of an 8-byte `JSValue`.
+    const [value, at] = [exports.malloc(8), exports.malloc(bytes.length)]
     this.#bytes.set(bytes, at)
-    this.#words.setBigInt64(value, inside.JS_ReadObject(this.#context, at, bytes.length, 0), true)
-    inside.free(at)
+    this.#view.setBigInt64(value, exports.JS_ReadObject(this.#context, at, bytes.length, 0), true)
+    exports.free(at)
     return value
   }
 
-  #whole(value: Handle): Unpacked {
-    const text = this.#textOf(value)
+  #decodeString(value: VmHandle): DecodedValue {
+    const text = this.#readString(value)
     return { value: text, length: text.length }
   }
 
-  #unpacked(value: Handle): Unpacked {
-    const inside = this.#inside
-    const at = inside.JS_WriteObject(this.#context, this.#slot, this.#words.getBigInt64(value, true), 0)
+  #decodeValue(value: VmHandle): DecodedValue {
+    const exports = this.#exports
+    const at = exports.JS_WriteObject(this.#context, this.#slot, this.#view.getBigInt64(value, true), 0)
     if (at === 0) {
-      inside.qjs_free_value(inside.qjs_get_exception())
+      exports.qjs_free_value(exports.qjs_get_exception())
       return { value: undefined, length: 0 }
     }
-    const given = this.#unpacker.read(at, this.#outside?.expected)
-    inside.js_free(this.#context, at)
-    // Reading it is work as well.
-    inside.fuel.value -= given.length
-    return given
+    const decoded = this.#valueDecoder.read(at, this.#host?.baseValue)
+    exports.js_free(this.#context, at)
+    // Charge fuel for decoding the value.
+    exports.fuel.value -= decoded.length
+    return decoded
   }
 
-  /** Begins from an image, with so much fuel. */
-  resume(image: Image, fuel: number, outside: Outside): void {
-    this.#outside = outside
+  resume(snapshot: VmSnapshot, fuel: number, host: VmHost): void {
+    this.#host = host
     this.#hasRefunded = false
-    this.#bytes.set(image, this.#floor + CONSTANT_BYTES)
-    this.#inside['__stack_pointer'].value = this.#floor
-    this.#inside.sealed.value = 1
-    this.#inside.fuel.value = fuel
+    this.#bytes.set(snapshot, this.#stackTop + CONSTANT_BYTES)
+    this.#exports['__stack_pointer'].value = this.#stackTop
+    this.#exports.sealed.value = 1
+    this.#exports.fuel.value = fuel
   }
 
-  /** After any of the following has thrown. */
-  whyHalted(): Halt {
+  /** Returns why the VM trapped. Call this after `evaluate` or `call` has thrown. */
+  getHaltReason(): HaltReason {
     if (this.fuel < 0) return 'fuel'
-    return this.#inside.sealed.value === 2 ? 'memory' : 'stack'
+    return this.#exports.sealed.value === 2 ? 'memory' : 'stack'
   }
 
-  /** Lets a machine that has halted answer one more call. Its calls so far are still on its stack, so it can tell where it stood. */
+  /** Allows one more call after a trap. The interrupted frames remain, so it can get a stack trace. */
   revive(fuel: number): void {
-    this.#inside.fuel.value = fuel
-    this.#inside.qjs_set_gc_threshold(PLENTY)
-    this.#inside.qjs_set_max_stack_size(2 * limits.stackBytes)
-    this.#inside.free(this.#reserve)
+    this.#exports.fuel.value = fuel
+    this.#exports.qjs_set_gc_threshold(UNLIMITED)
+    this.#exports.qjs_set_max_stack_size(2 * sandboxLimits.stackBytes)
+    this.#exports.free(this.#reserve)
   }
 
-  /** The value of a script, or what it has thrown. */
-  evaluate(code: string, file: string): { readonly value: Handle; readonly isThrown: boolean } {
-    const inside = this.#inside
-    const [at, length] = this.#written(code, this.#encoder.encode(code).length)
-    const value = inside.qjs_eval(at, length, this.#written(file)[0], 0)
-    // Whatever stays is in every image, and is put back before every event.
-    inside.free(at)
-    const isThrown = inside.qjs_is_exception(value) !== 0
-    return { value: isThrown ? inside.qjs_get_exception() : value, isThrown }
+  evaluate(code: string, file: string): { readonly value: VmHandle; readonly isThrown: boolean } {
+    const exports = this.#exports
+    const [at, length] = this.#writeUtf8(code, this.#encoder.encode(code).length)
+    const value = exports.qjs_eval(at, length, this.#writeUtf8(file)[0], 0)
+    // Free the source, or it would be copied with the snapshot before every event.
+    exports.free(at)
+    const isThrown = exports.qjs_is_exception(value) !== 0
+    return { value: isThrown ? exports.qjs_get_exception() : value, isThrown }
   }
 
-  field(object: Handle, name: string): Handle {
-    return this.#inside.qjs_get_prop_string(object, this.#written(name)[0])
+  getProperty(object: VmHandle, name: string): VmHandle {
+    return this.#exports.qjs_get_prop_string(object, this.#writeUtf8(name)[0])
   }
 
-  /** What a function answers, as text; empty if it throws. */
-  call(callee: Handle, given: Handle | string): string {
-    const inside = this.#inside
-    this.#words.setUint32(this.#slot, typeof given === 'string' ? this.#string(given) : given, true)
-    const answer = inside.qjs_call(callee, callee, 1, this.#slot)
-    return inside.qjs_is_exception(answer) === 0 ? this.#textOf(answer) : ''
+  /** Calls a function in the VM and returns its result as a string, or `''` if it throws. */
+  call(callee: VmHandle, arg: VmHandle | string): string {
+    const exports = this.#exports
+    this.#view.setUint32(this.#slot, typeof arg === 'string' ? this.#newString(arg) : arg, true)
+    const result = exports.qjs_call(callee, callee, 1, this.#slot)
+    return exports.qjs_is_exception(result) === 0 ? this.#readString(result) : ''
   }
 
-  #textOf(value: Handle): string {
-    const at = this.#inside.qjs_get_string_len(value, this.#slot)
-    return at === 0 ? '' : this.#read(at, this.#words.getUint32(this.#slot, true))
+  #readString(value: VmHandle): string {
+    const at = this.#exports.qjs_get_string_len(value, this.#slot)
+    return at === 0 ? '' : this.#readUtf8(at, this.#view.getUint32(this.#slot, true))
   }
 
-  #read(address: number, length: number): string {
+  #readUtf8(address: number, length: number): string {
     return this.#decoder.decode(this.#bytes.subarray(address, address + length))
   }
 
-  #string(text: string): Handle {
-    const [at, length] = this.#written(text)
-    const value = this.#inside.qjs_new_string(at, length)
-    this.#inside.free(at)
+  #newString(text: string): VmHandle {
+    const [at, length] = this.#writeUtf8(text)
+    const value = this.#exports.qjs_new_string(at, length)
+    this.#exports.free(at)
     return value
   }
 
-  /** `most`: its bytes in UTF-8, where no unit takes more than three. */
-  #written(text: string, most = 3 * text.length): [address: number, length: number] {
-    const at = this.#inside.malloc(most + 1)
-    const { written } = this.#encoder.encodeInto(text, this.#bytes.subarray(at, at + most))
+  /** Writes a NUL-terminated string to VM memory. One UTF-16 code unit needs at most 3 bytes of UTF-8. */
+  #writeUtf8(text: string, maxBytes = 3 * text.length): [address: number, length: number] {
+    const at = this.#exports.malloc(maxBytes + 1)
+    const { written } = this.#encoder.encodeInto(text, this.#bytes.subarray(at, at + maxBytes))
     this.#bytes[at + written] = 0
     return [at, written]
   }

@@ -1,36 +1,36 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { Outcomes } from './result-cache.ts'
+import { ResultCache } from './result-cache.ts'
 
-/** Each answer says what is asked next, or that nothing is. */
-function compute(first: number, answers: readonly number[]) {
-  const asked = new Set<number>()
-  for (let at = first; at < answers.length && !asked.has(at); at = answers[at] as number) asked.add(at)
-  return { asked, outcome: [...asked].map((at) => `${at}: ${answers[at]}`).join() }
+/** A computation in which each input's value is the id of the next input to read. */
+function compute(first: number, inputs: readonly number[]) {
+  const read = new Set<number>()
+  for (let at = first; at < inputs.length && !read.has(at); at = inputs[at] as number) read.add(at)
+  return { read, result: [...read].map((at) => `${at}: ${inputs[at]}`).join() }
 }
 
-const place = fc.nat(4)
-const computations = fc.array(fc.tuple(place, fc.array(place, { minLength: 4, maxLength: 4 })), {
+const inputId = fc.nat(4)
+const computations = fc.array(fc.tuple(inputId, fc.array(inputId, { minLength: 4, maxLength: 4 })), {
   size: '+1',
 })
 
-test('what is found is always what would be computed, however little room there is', () => {
+test('a cached result always equals the computed one, for any cache size', () => {
   fc.assert(
-    fc.property(computations, fc.nat(5000), (all, mostBytes) => {
-      const outcomes = new Outcomes<string>(mostBytes)
-      for (const [first, answers] of all) {
-        const replyTo = (at: number) => answers[at] as number
-        const { asked, outcome } = compute(first, answers)
-        const found = outcomes.get(`${first}`, replyTo)
-        expect(found ?? outcomes.keep(`${first}`, asked, replyTo, outcome, 0)).toBe(outcome)
+    fc.property(computations, fc.nat(5000), (cases, maxBytes) => {
+      const cache = new ResultCache<string>(maxBytes)
+      for (const [first, inputs] of cases) {
+        const fingerprint = (at: number) => inputs[at] as number
+        const { read, result } = compute(first, inputs)
+        const cached = cache.get(`${first}`, fingerprint)
+        expect(cached ?? cache.set(`${first}`, read, fingerprint, result, 0)).toBe(result)
       }
     }),
   )
 })
 
-test('it is found again where only that differs which nobody asked for', () => {
-  const outcomes = new Outcomes<string>(Infinity)
-  outcomes.keep('key', [2, 0], (at) => 'abc'.charAt(at), 'known', 0)
-  expect(outcomes.get('key', (at) => 'axc'.charAt(at))).toBe('known')
-  expect(outcomes.get('key', (at) => 'xbc'.charAt(at))).toBeUndefined()
+test('hits the cache when only unread inputs differ', () => {
+  const cache = new ResultCache<string>(Infinity)
+  cache.set('key', [2, 0], (at) => 'abc'.charAt(at), 'known', 0)
+  expect(cache.get('key', (at) => 'axc'.charAt(at))).toBe('known')
+  expect(cache.get('key', (at) => 'xbc'.charAt(at))).toBeUndefined()
 })

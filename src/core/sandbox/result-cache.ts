@@ -1,51 +1,52 @@
-import { Recent } from './bounded-cache.ts'
+import { BoundedCache } from './bounded-cache.ts'
 
-/** A short text for what the answer to a question is now: the same text only for the same answer. */
-type Replies = (question: number) => string | number
+/** Returns a short key for an input's current value. Equal keys must imply equal values. */
+type Fingerprint = (inputId: number) => string | number
 
-/** On the way to an outcome. No other has the same `serial`. */
-interface Fork {
-  readonly question: number
+/** A decision tree node that branches on one input. `serial` is unique. */
+interface Branch {
+  readonly inputId: number
   readonly serial: number
 }
 
-/** What it takes to keep a fork or an outcome, beside its key. */
+/** The estimated overhead of a cache entry, excluding its key. */
 const ENTRY_BYTES = 100
 
 /**
- * What pure computations have come to, as a decision tree. Each began from a key, and asked for more as it went. Another that begins from
- * the same key and gets the same answers asks the same questions and comes to the same, whatever else is different.
+ * Memoizes pure computations that read inputs on demand. Results are stored in a decision tree over the inputs that
+ * were read, so a lookup hits even if the other inputs differ.
  */
-export class Outcomes<T> {
-  readonly #known: Recent<Fork | { readonly outcome: T }>
-  #serials = 0
+export class ResultCache<T> {
+  readonly #entries: BoundedCache<Branch | { readonly result: T }>
+  #nextSerial = 0
 
-  constructor(mostBytes: number) {
-    this.#known = new Recent(mostBytes)
+  constructor(maxBytes: number) {
+    this.#entries = new BoundedCache(maxBytes)
   }
 
-  /** `key`: does not begin with a question mark. */
-  get(key: string, replyTo: Replies): T | undefined {
-    let step = this.#known.get(key)
-    while (step && 'question' in step) step = this.#known.get(keyAfter(step, replyTo))
-    return step?.outcome
+  /** Returns the cached result, if any. `key` must not start with `?`, which is reserved for tree nodes. */
+  get(key: string, fingerprint: Fingerprint): T | undefined {
+    let node = this.#entries.get(key)
+    while (node && 'inputId' in node) node = this.#entries.get(getChildKey(node, fingerprint))
+    return node?.result
   }
 
-  /** `questions`: in the order in which they were asked. */
-  keep(key: string, questions: Iterable<number>, replyTo: Replies, outcome: T, bytes: number): T {
-    let at = key
-    for (const question of questions) at = keyAfter(this.#forkAt(at, question), replyTo)
-    this.#known.keep(at, { outcome }, at.length + ENTRY_BYTES + bytes)
-    return outcome
+  /** Stores and returns `result`. `inputIds` must be in the order in which the inputs were read. */
+  set(key: string, inputIds: Iterable<number>, fingerprint: Fingerprint, result: T, bytes: number): T {
+    let nodeKey = key
+    for (const inputId of inputIds) nodeKey = getChildKey(this.#getBranch(nodeKey, inputId), fingerprint)
+    this.#entries.set(nodeKey, { result }, nodeKey.length + ENTRY_BYTES + bytes)
+    return result
   }
 
-  #forkAt(key: string, question: number): Fork {
-    const known = this.#known.get(key)
-    if (known && 'question' in known && known.question === question) return known
-    const fork = { question, serial: this.#serials++ }
-    this.#known.keep(key, fork, key.length + ENTRY_BYTES)
-    return fork
+  #getBranch(key: string, inputId: number): Branch {
+    const existing = this.#entries.get(key)
+    if (existing && 'inputId' in existing && existing.inputId === inputId) return existing
+    const branch = { inputId, serial: this.#nextSerial++ }
+    this.#entries.set(key, branch, key.length + ENTRY_BYTES)
+    return branch
   }
 }
 
-const keyAfter = ({ question, serial }: Fork, replyTo: Replies): string => `?${serial} ${replyTo(question)}`
+const getChildKey = ({ inputId, serial }: Branch, fingerprint: Fingerprint): string =>
+  `?${serial} ${fingerprint(inputId)}`

@@ -1,330 +1,358 @@
 import { ProgramError, type ProgramFailure } from '../engine/user-program.ts'
-import { readTop, Refusal, thrownIn, type Answer, type Data, type Top } from './guest-output.ts'
-import { memoryAfter, writtenOf } from './data.ts'
-import { Exchange, MOMENT, replyIn, SEAT, type Moment, type Situation } from './exchange.ts'
-import { limits } from './limits.ts'
-import { endlessAmong, TURN, withCounters, type Turns } from './loops.ts'
-import { Machine, type Handle, type Image } from './quickjs-vm.ts'
-import { Outcomes } from './result-cache.ts'
+import {
+  parseManifest,
+  GuestError,
+  parseGuestException,
+  type HandlerResult,
+  type ProgramData,
+  type ProgramManifest,
+} from './guest-output.ts'
+import { applyMemoryChanges, getSerializedData } from './serialized-state.ts'
+import {
+  GuestChannel,
+  CLOCK_INPUT,
+  getInputFingerprint,
+  IDENTITY_INPUT,
+  type ClockAndSeed,
+  type GuestInputs,
+} from './guest-channel.ts'
+import { sandboxLimits } from './limits.ts'
+import { findInfiniteLoop, LOOP_COUNTER_NAME, addLoopCounters, type LoopCounts } from './infinite-loops.ts'
+import { QuickJsVm, type VmHandle, type VmSnapshot } from './quickjs-vm.ts'
+import { ResultCache } from './result-cache.ts'
 import type { ProgramEffect } from './effects.ts'
-import { garbled, halted, tooMuch, unreadable } from './error-messages.ts'
+import { GARBLED_OUTPUT_MESSAGE, haltMessages, limitMessages, formatCompileError } from './error-messages.ts'
 import world from './world.js?raw'
 import { type FuelUsage } from '../engine/cooperative-scheduler.ts'
 
-/** A program in the interpreter. Handling an event is a pure function: it begins from an image of the memory, and its work is counted. */
+/** Runs a student's program in QuickJS. Each event starts from a memory snapshot and is metered. */
 
-/** Who a server is: all that the top of a program can know. */
-interface Seat extends Pick<Situation, 'me' | 'peers'> {
+/** The server identity and settings that a program's top-level code can read. */
+interface ServerConfig extends Pick<GuestInputs, 'me' | 'peers'> {
   readonly settings: object
 }
 
-const ONE_OF_THREE: Seat = { me: 'n1', peers: ['n2', 'n3'], settings: {} }
+const SAMPLE_SERVER: ServerConfig = { me: 'n1', peers: ['n2', 'n3'], settings: {} }
 
-/** What the top is told without asking. */
-const givenToTop = ({ peers, settings }: Seat) => ({ most: Math.floor((peers.length + 1) / 2) + 1, settings })
+/** Returns the arguments for a program's top-level code. `most` is the size of a majority. */
+const getTopLevelArgs = ({ peers, settings }: ServerConfig) => ({
+  most: Math.floor((peers.length + 1) / 2) + 1,
+  settings,
+})
 
-export interface Input extends Seat, Situation {
-  /** The handler: `on` and `start` for a server that boots. */
+export interface HandlerInput extends ServerConfig, GuestInputs {
+  /** The kind of handler to call. A booting server gets kind `on` and name `start`. */
   readonly kind: 'serve' | 'on' | 'timer'
   readonly name: string
   readonly from?: string | undefined
   readonly message?: unknown
-  readonly moment: Moment
+  readonly clock: ClockAndSeed
 }
 
-/** `fuel`: what it has cost. */
-type Costly<T> = { readonly fuel: number } & (T | { readonly mistake: ProgramFailure })
-type Output = Costly<{ readonly state: Data; readonly disk: Data; readonly wishes: readonly ProgramEffect[] }>
+type Metered<T> = { readonly fuel: number } & (T | { readonly failure: ProgramFailure })
+type Output = Metered<{
+  readonly state: ProgramData
+  readonly disk: ProgramData
+  readonly effects: readonly ProgramEffect[]
+}>
 
-const doors = ['load', 'prepare', 'handle', 'told', 'here', 'turns'] as const
+/** Functions of `world.js`. `told` formats an error, `here` gives a stack trace, `turns` gives loop counts. */
+const entryPoints = ['load', 'prepare', 'handle', 'told', 'here', 'turns'] as const
 
-/** The machine with the world in it, and no program yet. */
-export interface Interpreter extends Readonly<Record<(typeof doors)[number], Handle>> {
-  readonly machine: Machine
-  readonly empty: Image
+/** A QuickJS VM with `world.js` loaded but no program. */
+export interface SandboxInterpreter extends Readonly<Record<(typeof entryPoints)[number], VmHandle>> {
+  readonly vm: QuickJsVm
+  readonly emptySnapshot: VmSnapshot
 }
 
-export async function interpreterOf(wasm: Uint8Array): Promise<Interpreter> {
-  const machine = await Machine.of(wasm)
-  const { value } = machine.evaluate(world, 'world.js')
-  machine.call(machine.field(value, 'fetchBy'), machine.way('fetch'))
-  machine.call(machine.field(value, 'giveBy'), machine.way('give'))
-  const handles = Object.fromEntries(doors.map((door) => [door, machine.field(value, door)]))
-  return { ...handles, machine, empty: machine.image() } as Interpreter
+export async function createInterpreter(wasm: Uint8Array): Promise<SandboxInterpreter> {
+  const vm = await QuickJsVm.create(wasm)
+  const { value } = vm.evaluate(world, 'world.js')
+  vm.call(vm.getProperty(value, 'fetchBy'), vm.createHostFunction('fetch'))
+  vm.call(vm.getProperty(value, 'giveBy'), vm.createHostFunction('give'))
+  const handles = Object.fromEntries(entryPoints.map((entry) => [entry, vm.getProperty(value, entry)]))
+  return { ...handles, vm, emptySnapshot: vm.snapshot() } as SandboxInterpreter
 }
 
-const words = 'serve, on, every, timer, setting, holds, send, reply, refuse, start, restart, stop, note'
+const apiNames = 'serve, on, every, timer, setting, holds, send, reply, refuse, start, restart, stop, note'
 
-/** The program begins on the first line, so that its lines keep their numbers; and in a function of its own, so that it may use any name. */
-const wrapped = (text: string): string =>
-  `'use strict'; (${TURN}) => ({ ${words} }, most) => (() => { let state = {}, disk = {}; ${text}
+/** Wraps a program in its own function scope. It starts on the first line to preserve its line numbers. */
+const wrapProgram = (text: string): string =>
+  `'use strict'; (${LOOP_COUNTER_NAME}) => ({ ${apiNames} }, most) => (() => { let state = {}, disk = {}; ${text}
 ;return (...given) => { if (given.length > 0) { state = given[0]; disk = given[1] } return [state, disk] } })()`
 
-/** What a machine that has halted is given to tell where it stood. */
-const LAST_FUEL = 200_000
-/** A top that leaves more than this is run anew for each event. */
-const READY_BYTES = 1024 * 1024
-/** What it takes to keep an answer, beside its text. */
-const ANSWER_BYTES = 400
+/** The fuel that a halted VM gets to report its stack trace or loop counts. */
+const DIAGNOSTIC_FUEL = 200_000
+/** Top-level code that leaves a larger snapshot is rerun for each event instead. */
+const MAX_SNAPSHOT_BYTES = 1024 * 1024
+/** The estimated overhead of a cached result, excluding its text. */
+const RESULT_BYTES = 400
 
-/** About what the engine takes for a step. */
+/** The approximate cost of one simulator step, in fuel. */
 const STEP_FUEL = 1000
 
-/** A long answer is cheap to forge, and dear to read. */
-const readingFuel = (length: number): number => 25 * Math.max(0, length - 32 * 1024)
+/** Returns the fuel charged for a large output, which is cheap to produce but expensive to parse. */
+const getParseFuel = (length: number): number => 25 * Math.max(0, length - 32 * 1024)
 
-/** `length`: about that of its JSON. */
-type Played = Costly<Answer> & { readonly length: number }
+/** The result of running a handler. `length` approximates its JSON size. */
+type Execution = Metered<HandlerResult> & { readonly length: number }
 
-/** The memory after the top has run. No image: it must run with each event. */
-interface Ready {
-  readonly image: Image | undefined
+/** The VM state after the top-level code has run. Without a snapshot, that code is rerun for each event. */
+interface Prepared {
+  readonly snapshot: VmSnapshot | undefined
   readonly fuel: number
-  /** No other has the same. */
   readonly serial: number
 }
 
-/**
- * Only a matter of speed: with or without them an event comes to the same, and costs the same fuel. Most events are heartbeats that find a
- * server as the last one did, followers are alike, and runs that are compared begin alike.
- */
-const tops = new Outcomes<Ready>(16 * READY_BYTES)
-const answers = new Outcomes<Played>(8 * 1024 * 1024)
-let serials = 0
+/** Caches that affect only speed, not results or fuel. Heartbeats and compared runs repeat many events. */
+const preparedCache = new ResultCache<Prepared>(16 * MAX_SNAPSHOT_BYTES)
+const resultCache = new ResultCache<Execution>(8 * 1024 * 1024)
+let nextSerial = 0
 
 interface Call {
-  readonly door: Handle
+  readonly entry: VmHandle
   readonly input: string
-  readonly outside: () => Exchange
+  readonly createChannel: () => GuestChannel
 }
 
 export class Sandbox {
   readonly text: string
-  /** What it declares when it is read as one of three servers. */
-  readonly top: Top
-  /** See `Source`. */
+  /** The program's declarations when it is loaded as one of three servers. */
+  readonly manifest: ProgramManifest
+  /** The line number of each handler, keyed by kind and name, e.g. `on start`. */
   readonly handlers: Readonly<Record<string, number>>
   readonly fuelUsage: FuelUsage = { total: 0, computed: 0 }
-  readonly #interpreter: Interpreter
+  readonly #interpreter: SandboxInterpreter
   readonly #lines: readonly string[]
-  readonly #compiled: Image
-  readonly #serial = serials++
-  /** Each life of a server has a list of peers of its own. */
-  readonly #lives = new WeakMap<object, { readonly settings: object; readonly key: string }>()
+  readonly #compiled: VmSnapshot
+  readonly #serial = nextSerial++
+  /** Keyed by the `peers` array, which is unique to each incarnation of a server. */
+  readonly #incarnations = new WeakMap<object, { readonly settings: object; readonly key: string }>()
 
-  /** Throws a `ProgramError`. */
-  constructor(interpreter: Interpreter, text: string) {
+  /** Compiles the program and runs its top-level code. Throws `ProgramError`. */
+  constructor(interpreter: SandboxInterpreter, text: string) {
     this.#interpreter = interpreter
     this.text = text
     this.#lines = text.split('\n')
     this.#compiled = this.#compile(text)
-    this.top = this.#readTop()
-    const handlers = this.top.declared.filter(({ kind }) => kind !== 'setting' && kind !== 'holds')
+    this.manifest = this.#readManifest()
+    const handlers = this.manifest.declared.filter(({ kind }) => kind !== 'setting' && kind !== 'holds')
     this.handlers = Object.fromEntries(
-      handlers.map(({ kind, name, stack }) => [`${kind} ${name}`, this.linesIn(stack)[0] ?? 1]),
+      handlers.map(({ kind, name, stack }) => [`${kind} ${name}`, this.getStackLines(stack)[0] ?? 1]),
     )
   }
 
-  /** The program's lines among the interpreter's calls, the innermost first. */
-  linesIn(stack: string): readonly number[] {
+  /** Returns the program's line numbers in a QuickJS stack trace, innermost first. */
+  getStackLines(stack: string): readonly number[] {
     const lines = [...stack.matchAll(/program\.js:(\d{1,6})/g)].map(([, line]) => Number(line))
-    // What calls the top stands after the last line.
+    // Exclude the wrapper code, which follows the program's last line.
     return lines.filter((line) => line >= 1 && line <= this.#lines.length)
   }
 
-  /** Where a mistake of this event is told that has no line of its own. */
-  lineOf({ kind, name }: Pick<Input, 'kind' | 'name'>): number {
+  /** Returns the line on which an event's handler is declared, for errors that have no line of their own. */
+  getHandlerLine({ kind, name }: Pick<HandlerInput, 'kind' | 'name'>): number {
     return this.handlers[`${kind} ${name}`] ?? 1
   }
 
-  /** `fuelLeft`: of this server's share of the run. */
-  handle(input: Input, fuelLeft: number): Output {
-    const answer = this.#answer(input, fuelLeft)
-    if ('mistake' in answer) return answer
-    const { fuel, wishes } = answer
+  /** Runs the handler for one event. `fuelLeft` is the remainder of this server's budget for the run. */
+  handle(input: HandlerInput, fuelLeft: number): Output {
+    const result = this.#executeCached(input, fuelLeft)
+    if ('failure' in result) return result
+    const { fuel, effects } = result
     try {
-      return { fuel, wishes, ...memoryAfter(input, answer) }
+      return { fuel, effects, ...applyMemoryChanges(input, result) }
     } catch (error) {
-      return { fuel, mistake: this.#refused(error, this.lineOf(input)) }
+      return { fuel, failure: this.#toFailure(error, this.getHandlerLine(input)) }
     }
   }
 
-  #answer(input: Input, fuelLeft: number): Costly<Answer> {
-    const ready = this.#readyFor(input)
+  #executeCached(input: HandlerInput, fuelLeft: number): Metered<HandlerResult> {
+    const prepared = this.#prepareCached(input)
     const { kind, name, from, message } = input
     const event = JSON.stringify({ kind, name, from, message })
-    const fuel = Math.min(limits.eventFuel, fuelLeft - ready.fuel)
-    const [state, disk] = [writtenOf(input.state), writtenOf(input.disk)]
-    // With less fuel than an event may have, it may end sooner.
-    const key = `${ready.serial} ${fuel} ${state.briefSerial} ${disk.briefSerial}${event}`
-    const replyTo = (place: number) => replyIn(input, place)
-    const known = answers.get(key, replyTo)
-    let answer = known
-    if (!answer) {
-      const exchange = new Exchange(input)
-      answer = this.#play(input, event, ready, fuel, exchange)
-      // What holds for this moment only is kept for replays: stepping back must not take as long as a slow program did.
-      answers.keep(key, exchange.asked, replyTo, answer, answer.length + ANSWER_BYTES)
+    const fuel = Math.min(sandboxLimits.eventFuel, fuelLeft - prepared.fuel)
+    const [state, disk] = [getSerializedData(input.state), getSerializedData(input.disk)]
+    // The key includes the fuel, because a smaller budget can stop the handler earlier.
+    const key = `${prepared.serial} ${fuel} ${state.summaryId} ${disk.summaryId}${event}`
+    const fingerprint = (inputId: number) => getInputFingerprint(input, inputId)
+    const cached = resultCache.get(key, fingerprint)
+    let result = cached
+    if (!result) {
+      const channel = new GuestChannel(input)
+      result = this.#execute(input, event, prepared, fuel, channel)
+      // Cache clock-dependent results too, so that stepping back through a slow program is fast.
+      resultCache.set(key, channel.dependencies, fingerprint, result, result.length + RESULT_BYTES)
     }
-    // What is sent and kept is work for the engine and the checks, too, and that is never remembered.
-    const carried = STEP_FUEL + event.length + answer.length + (state.length + disk.length) / 8
-    this.fuelUsage.total += answer.fuel + carried
-    this.fuelUsage.computed += (known ? 0 : answer.fuel) + carried
-    return answer
+    // The engine and the checkers also process the messages and state, and that work is never cached.
+    const overhead = STEP_FUEL + event.length + result.length + (state.length + disk.length) / 8
+    this.fuelUsage.total += result.fuel + overhead
+    this.fuelUsage.computed += (cached ? 0 : result.fuel) + overhead
+    return result
   }
 
-  #play(input: Input, event: string, ready: Ready, fuel: number, exchange: Exchange): Played {
-    const { machine, handle } = this.#interpreter
-    const line = this.lineOf(input)
-    const outside = () => new Exchange(input)
-    const failed = (spent: number, mistake: ProgramFailure): Played => {
-      exchange.dependOnAll()
-      return { fuel: ready.fuel + spent, mistake, length: 0 }
+  #execute(input: HandlerInput, event: string, prepared: Prepared, fuel: number, channel: GuestChannel): Execution {
+    const { vm, handle } = this.#interpreter
+    const line = this.getHandlerLine(input)
+    const createChannel = () => new GuestChannel(input)
+    const failed = (spent: number, failure: ProgramFailure): Execution => {
+      channel.dependOnAll()
+      return { fuel: prepared.fuel + spent, failure, length: 0 }
     }
-    let said: string
+    let returned: string
     try {
-      machine.resume(ready.image ?? this.#compiled, fuel, exchange)
-      said = machine.call(handle, written(input, event, ready.image === undefined))
+      vm.resume(prepared.snapshot ?? this.#compiled, fuel, channel)
+      returned = vm.call(handle, serializeInput(input, event, prepared.snapshot === undefined))
     } catch {
-      if (machine.fuel < 0 && fuel < limits.eventFuel) return failed(fuel, { line, text: tooMuch.fuel })
-      // Finding the line plays the event again.
-      return failed(3 * fuel, this.#halt({ door: handle, input: written(input, event, true), outside }, line))
+      if (vm.fuel < 0 && fuel < sandboxLimits.eventFuel) return failed(fuel, { line, text: limitMessages.fuel })
+      // Charge for the two replays that locate the error.
+      return failed(
+        3 * fuel,
+        this.#diagnoseHalt({ entry: handle, input: serializeInput(input, event, true), createChannel }, line),
+      )
     }
-    const used = fuel - machine.fuel
+    const used = fuel - vm.fuel
     try {
-      const { answer, length } = exchange.read(said)
-      const { state, disk, wishes } = answer
-      return { fuel: ready.fuel + used + readingFuel(length), state, disk, wishes, length }
+      const { result, length } = channel.read(returned)
+      const { state, disk, effects } = result
+      return { fuel: prepared.fuel + used + getParseFuel(length), state, disk, effects, length }
     } catch (error) {
-      return failed(used + readingFuel(said.length + exchange.length), this.#refused(error, line))
+      return failed(used + getParseFuel(returned.length + channel.length), this.#toFailure(error, line))
     }
   }
 
-  #compile(text: string): Image {
-    const { machine, empty, load, told } = this.#interpreter
-    let answer = ''
+  #compile(text: string): VmSnapshot {
+    const { vm, emptySnapshot, load, told } = this.#interpreter
+    let returned = ''
     try {
-      machine.resume(empty, 4 * limits.eventFuel, new Exchange(ONE_OF_THREE))
-      const { value, isThrown } = machine.evaluate(wrapped(text), 'program.js')
-      answer = machine.call(isThrown ? told : load, value)
-      const image = isThrown ? undefined : machine.image()
-      if (image) return image
+      vm.resume(emptySnapshot, 4 * sandboxLimits.eventFuel, new GuestChannel(SAMPLE_SERVER))
+      const { value, isThrown } = vm.evaluate(wrapProgram(text), 'program.js')
+      returned = vm.call(isThrown ? told : load, value)
+      const snapshot = isThrown ? undefined : vm.snapshot()
+      if (snapshot) return snapshot
     } catch {
-      throw new ProgramError({ line: 1, text: halted[machine.whyHalted()] })
+      throw new ProgramError({ line: 1, text: haltMessages[vm.getHaltReason()] })
     }
-    throw new ProgramError(this.#unreadable(answer))
+    throw new ProgramError(this.#toCompileFailure(returned))
   }
 
-  #unreadable(answer: string): ProgramFailure {
+  #toCompileFailure(returned: string): ProgramFailure {
     try {
-      const { text = garbled, stack = '' } = thrownIn(answer) ?? {}
-      // A bracket that is never closed is missed after the last line.
-      const line = this.linesIn(stack)[0] ?? this.text.trimEnd().split('\n').length
-      return { line, text: unreadable(text, this.#lines[line - 1] ?? '') }
+      const { text = GARBLED_OUTPUT_MESSAGE, stack = '' } = parseGuestException(returned) ?? {}
+      // An unclosed bracket is detected only in the wrapper, so report the last line.
+      const line = this.getStackLines(stack)[0] ?? this.text.trimEnd().split('\n').length
+      return { line, text: formatCompileError(text, this.#lines[line - 1] ?? '') }
     } catch (error) {
-      return this.#refused(error, 1)
+      return this.#toFailure(error, 1)
     }
   }
 
-  #readTop(): Top {
-    const { machine, prepare } = this.#interpreter
-    const input = JSON.stringify({ ...givenToTop(ONE_OF_THREE), isRead: true })
-    const outside = () => new Exchange(ONE_OF_THREE)
-    let answer: string
+  #readManifest(): ProgramManifest {
+    const { vm, prepare } = this.#interpreter
+    const input = JSON.stringify({ ...getTopLevelArgs(SAMPLE_SERVER), isRead: true })
+    const createChannel = () => new GuestChannel(SAMPLE_SERVER)
+    let returned: string
     try {
-      machine.resume(this.#compiled, limits.eventFuel, outside())
-      answer = machine.call(prepare, input)
+      vm.resume(this.#compiled, sandboxLimits.eventFuel, createChannel())
+      returned = vm.call(prepare, input)
     } catch {
-      throw new ProgramError(this.#halt({ door: prepare, input, outside }, 1))
+      throw new ProgramError(this.#diagnoseHalt({ entry: prepare, input, createChannel }, 1))
     }
     try {
-      return readTop(answer)
+      return parseManifest(returned)
     } catch (error) {
-      throw new ProgramError(this.#refused(error, 1))
+      throw new ProgramError(this.#toFailure(error, 1))
     }
   }
 
-  #readyFor(seat: Seat): Ready {
-    const { me, peers, settings } = seat
-    let life = this.#lives.get(peers)
-    if (life?.settings !== settings) {
-      life = { settings, key: JSON.stringify([this.#serial, givenToTop(seat)]) }
-      this.#lives.set(peers, life)
+  #prepareCached(server: ServerConfig): Prepared {
+    const { me, peers, settings } = server
+    let incarnation = this.#incarnations.get(peers)
+    if (incarnation?.settings !== settings) {
+      incarnation = { settings, key: JSON.stringify([this.#serial, getTopLevelArgs(server)]) }
+      this.#incarnations.set(peers, incarnation)
     }
-    const replyTo = () => replyIn(seat, SEAT)
-    const known = tops.get(life.key, replyTo)
-    if (known) return known
-    const exchange = new Exchange({ me, peers })
-    const { image, fuel } = this.#prepare(seat, exchange)
-    const { length } = image ?? this.#compiled
-    // Putting the memory back is work as well.
-    const ready = { image, fuel: fuel + (length >> 6), serial: serials++ }
-    return tops.keep(life.key, exchange.asked.has(SEAT) ? [SEAT] : [], replyTo, ready, length)
+    const fingerprint = () => getInputFingerprint(server, IDENTITY_INPUT)
+    const cached = preparedCache.get(incarnation.key, fingerprint)
+    if (cached) return cached
+    const channel = new GuestChannel({ me, peers })
+    const { snapshot, fuel } = this.#prepare(server, channel)
+    const { length } = snapshot ?? this.#compiled
+    // Charge fuel for restoring the snapshot.
+    const prepared = { snapshot, fuel: fuel + (length >> 6), serial: nextSerial++ }
+    return preparedCache.set(
+      incarnation.key,
+      channel.dependencies.has(IDENTITY_INPUT) ? [IDENTITY_INPUT] : [],
+      fingerprint,
+      prepared,
+      length,
+    )
   }
 
-  #prepare(seat: Seat, exchange: Exchange): Omit<Ready, 'serial'> {
-    const { machine, prepare } = this.#interpreter
+  #prepare(server: ServerConfig, channel: GuestChannel): Omit<Prepared, 'serial'> {
+    const { vm, prepare } = this.#interpreter
     try {
-      machine.resume(this.#compiled, limits.eventFuel, exchange)
-      const said = machine.call(prepare, JSON.stringify(givenToTop(seat)))
-      const isSteady = said === 'ready' && !exchange.asked.has(MOMENT)
-      const fuel = limits.eventFuel - machine.fuel
-      const image = isSteady ? machine.image() : undefined
-      return { fuel, image: image && image.length <= READY_BYTES ? image : undefined }
+      vm.resume(this.#compiled, sandboxLimits.eventFuel, channel)
+      const returned = vm.call(prepare, JSON.stringify(getTopLevelArgs(server)))
+      const isReusable = returned === 'ready' && !channel.dependencies.has(CLOCK_INPUT)
+      const fuel = sandboxLimits.eventFuel - vm.fuel
+      const snapshot = isReusable ? vm.snapshot() : undefined
+      return { fuel, snapshot: snapshot && snapshot.length <= MAX_SNAPSHOT_BYTES ? snapshot : undefined }
     } catch {
-      // The event meets the same end, and tells of it.
-      return { fuel: limits.eventFuel, image: undefined }
+      // The event will rerun the top-level code, fail the same way and report the error.
+      return { fuel: sandboxLimits.eventFuel, snapshot: undefined }
     }
   }
 
-  #refused(error: unknown, otherwise: number): ProgramFailure {
-    if (!(error instanceof Refusal)) throw error
-    return { line: this.linesIn(error.calls)[0] ?? otherwise, text: error.message }
+  #toFailure(error: unknown, fallbackLine: number): ProgramFailure {
+    if (!(error instanceof GuestError)) throw error
+    return { line: this.getStackLines(error.guestStack)[0] ?? fallbackLine, text: error.message }
   }
 
-  /** The machine has just halted in this call. */
-  #halt(call: Call, otherwise: number): ProgramFailure {
-    const { machine, here } = this.#interpreter
-    const why = machine.whyHalted()
-    // Where the browser's own stack ends differs from one to the next.
-    const [called] = why === 'stack' ? [] : this.linesIn(this.#lastWords(here))
-    const loop = why === 'fuel' ? this.#endlessLoop(call) : undefined
-    return { line: loop ?? called ?? otherwise, text: halted[why] }
+  #diagnoseHalt(call: Call, fallbackLine: number): ProgramFailure {
+    const { vm, here } = this.#interpreter
+    const reason = vm.getHaltReason()
+    // Ignore the trace of a stack overflow, because its depth differs between browsers.
+    const [callLine] = reason === 'stack' ? [] : this.getStackLines(this.#callAfterHalt(here))
+    const loop = reason === 'fuel' ? this.#findLoopLine(call) : undefined
+    return { line: loop ?? callLine ?? fallbackLine, text: haltMessages[reason] }
   }
 
-  #lastWords(door: Handle): string {
-    const { machine } = this.#interpreter
+  #callAfterHalt(entry: VmHandle): string {
+    const { vm } = this.#interpreter
     try {
-      machine.revive(LAST_FUEL)
-      return machine.call(door, '')
+      vm.revive(DIAGNOSTIC_FUEL)
+      return vm.call(entry, '')
     } catch {
       return ''
     }
   }
 
-  #endlessLoop({ door, input, outside }: Call): number | undefined {
-    const { machine, turns } = this.#interpreter
-    const turnsAfter = (image: Image, fuel: number): Turns => {
+  #findLoopLine({ entry, input, createChannel }: Call): number | undefined {
+    const { vm, turns } = this.#interpreter
+    const countLoops = (snapshot: VmSnapshot, fuel: number): LoopCounts => {
       try {
-        machine.resume(image, fuel, outside())
-        machine.call(door, input)
+        vm.resume(snapshot, fuel, createChannel())
+        vm.call(entry, input)
         return new Map()
       } catch {
-        return new Map(JSON.parse(this.#lastWords(turns)) as [unknown, unknown][])
+        return new Map(JSON.parse(this.#callAfterHalt(turns)) as [unknown, unknown][])
       }
     }
     try {
-      const image = this.#compile(withCounters(this.text))
-      const line = endlessAmong(turnsAfter(image, limits.eventFuel / 2), turnsAfter(image, limits.eventFuel))
-      return typeof line === 'number' ? this.linesIn(`program.js:${line}`)[0] : undefined
+      const snapshot = this.#compile(addLoopCounters(this.text))
+      const line = findInfiniteLoop(
+        countLoops(snapshot, sandboxLimits.eventFuel / 2),
+        countLoops(snapshot, sandboxLimits.eventFuel),
+      )
+      return typeof line === 'number' ? this.getStackLines(`program.js:${line}`)[0] : undefined
     } catch {
       return undefined
     }
   }
 }
 
-/** What `handle` in `world.js` is given. `event`: as JSON. */
-function written(input: Input, event: string, withTop: boolean): string {
-  const top = withTop ? `,${JSON.stringify(givenToTop(input))}` : ''
-  return `[${event},${writtenOf(input.state).brief},${writtenOf(input.disk).brief}${top}]`
+/** Builds the JSON argument of `handle` in `world.js`. `event` is already JSON. */
+function serializeInput(input: HandlerInput, event: string, runsTopLevel: boolean): string {
+  const topLevel = runsTopLevel ? `,${JSON.stringify(getTopLevelArgs(input))}` : ''
+  return `[${event},${getSerializedData(input.state).summary},${getSerializedData(input.disk).summary}${topLevel}]`
 }

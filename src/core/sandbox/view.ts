@@ -3,162 +3,179 @@ import { isRecord } from '../engine/errors.ts'
 import { createRow, type Visual, type Item } from '../engine/visuals.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import { labelClientMessage, type ClientMessage } from '../protocol-kit/client-messages.ts'
-import type { Declared } from './guest-output.ts'
-import { fieldOf, placeOf, textOf, valueOf, type Server } from './definitions.ts'
-import { legible } from './error-messages.ts'
+import type { ProgramDeclaration } from './guest-output.ts'
+import {
+  getProgramField,
+  getProgramState,
+  stringifyProgramData,
+  toClientValue,
+  type ProgramServer,
+} from './definitions.ts'
+import { toDisplayLine } from './error-messages.ts'
 
-/** What is shown of a server whose fields nobody knows beforehand. */
+/** Generic views of a program's servers, whose fields are not known in advance. */
 
-/** Characters of one thing, rows of one server, and the last things of one row: the stage has room for no more. */
-const [LONGEST, ROWS, THINGS] = [60, 12, 200]
+/** Limits that fit the stage: characters per item, rows per server, and latest items per row. */
+const [MAX_CHARS, MAX_ROWS, MAX_ITEMS] = [60, 12, 200]
 
-const short = (data: unknown): string => legible(textOf(data), LONGEST)
+const formatShort = (data: unknown): string => toDisplayLine(stringifyProgramData(data), MAX_CHARS)
 
-export function viewOf(server: Server): View {
+export function getProgramView(server: ProgramServer): View {
   if (server.died) return { kind: 'other', label: `died, line ${server.died.line}`, isBadgeError: true }
-  const place = placeOf(server)
-  const term = fieldOf(server, 'term')
-  const role = legible(textOf(server.state?.['role']), 20).toUpperCase()
+  const state = getProgramState(server)
+  const term = getProgramField(server, 'term')
+  const role = toDisplayLine(stringifyProgramData(server.state?.['role']), 20).toUpperCase()
   return {
-    kind: place === 'running' || place === 'died' ? 'other' : place,
-    label: place === 'running' || term === undefined ? role : `${role} T${legible(textOf(term), 12)}`,
+    kind: state === 'running' || state === 'died' ? 'other' : state,
+    label:
+      state === 'running' || term === undefined ? role : `${role} T${toDisplayLine(stringifyProgramData(term), 12)}`,
     ...(typeof term === 'number' && { epoch: term }),
   }
 }
 
-export function labelOf(message: Message): MessageLabel {
+export function labelProgramMessage(message: Message): MessageLabel {
   if (!['request', 'response', 'redirect'].includes(message.type)) return { text: message.type, routine: false }
   const label = labelClientMessage(message as ClientMessage)
-  return { ...label, text: short(label.text) }
+  return { ...label, text: formatShort(label.text) }
 }
 
-interface Kept {
+interface StoredRequest {
   readonly id: string
   readonly op?: unknown
   readonly key?: unknown
   readonly value?: unknown
 }
 
-/** The id of a request is its client and the time, such as `c1@250`. An id that the program made up is not one. */
-const isKept = (each: unknown): each is Kept =>
-  isRecord(each) && typeof each['id'] === 'string' && /^[^@]+@[\d.]+$/.test(each['id'])
+/** Whether a value has a request id, which is a client and a time such as `c1@250`. */
+const isStoredRequest = (value: unknown): value is StoredRequest =>
+  isRecord(value) && typeof value['id'] === 'string' && /^[^@]+@[\d.]+$/.test(value['id'])
 
-const nestedRequestsIn = memoizeWeak((entry: object): readonly Kept[] => {
-  const nested = inOrder(entry).flatMap(requestsIn)
+const findNestedRequests = memoizeWeak((entry: object): readonly StoredRequest[] => {
+  const nested = getOrderedValues(entry).flatMap(findStoredRequests)
   // A wrapper can have an id and an op too, but it has no key or value.
-  if (isKept(entry) && entry.op !== undefined && (entry.key ?? entry.value) !== undefined) {
-    // The entry comes first, unless its batch lists it too. Then it replaces that copy in the map below.
+  if (isStoredRequest(entry) && entry.op !== undefined && (entry.key ?? entry.value) !== undefined) {
+    // Put the entry before its nested requests. If they include a copy of it, put it last to replace that copy.
     if (nested.some(({ id, op }) => id === entry.id && op !== undefined)) nested.push(entry)
     else nested.unshift(entry)
   }
-  // An id next to a whole request, as in `replyTo: { id }`, is not another copy.
+  // An id next to a whole request, as in `replyTo: { id }`, does not count as another copy of it.
   const whole = nested.filter(({ op }) => op !== undefined)
-  const byId = new Map((whole.length > 0 ? whole : nested).map((each) => [each.id, each]))
-  return byId.size === 0 && isKept(entry) ? [entry] : [...byId.values()]
+  const byId = new Map((whole.length > 0 ? whole : nested).map((request) => [request.id, request]))
+  return byId.size === 0 && isStoredRequest(entry) ? [entry] : [...byId.values()]
 })
 
-/** The requests in an entry: the entry itself and those at any depth inside it, as in `{ term, command }` or a batch. */
-export const requestsIn = (entry: unknown): readonly Kept[] =>
-  typeof entry === 'object' && entry !== null ? nestedRequestsIn(entry) : []
+/** Returns the requests in a log entry, including nested ones, as in `{ term, command }` or a batch. */
+export const findStoredRequests = (entry: unknown): readonly StoredRequest[] =>
+  typeof entry === 'object' && entry !== null ? findNestedRequests(entry) : []
 
-/** The order in which names came into an object says nothing. */
-function inOrder(held: unknown): readonly unknown[] {
-  if (!isRecord(held)) return Array.isArray(held) ? held : []
+/** Returns an array's items, or an object's values sorted by key so that insertion order does not matter. */
+function getOrderedValues(collection: unknown): readonly unknown[] {
+  if (!isRecord(collection)) return Array.isArray(collection) ? collection : []
   // Keys that are log indexes sort as numbers.
   const indexOf = (name: string) => (/^\d+$/.test(name) ? Number(name) : Number.MAX_VALUE)
-  return Object.keys(held)
+  return Object.keys(collection)
     .sort()
     .sort((a, b) => indexOf(a) - indexOf(b))
-    .map((name) => held[name])
+    .map((name) => collection[name])
 }
 
-/** How many of the first cannot change any more. */
-function sureOf(server: Server, { sure }: Declared): number {
-  const count = sure === undefined ? 0 : fieldOf(server, sure)
+function getCommitCount(server: ProgramServer, { sure }: ProgramDeclaration): number {
+  const count = sure === undefined ? 0 : getProgramField(server, sure)
   return typeof count === 'number' ? count : 0
 }
 
 const NONE: readonly ReplicaEntry[] = []
 
-/** Reads may lie among what it keeps, and are no copies. A log that grows keeps its entries as the objects they are. */
-const copyOf = memoizeWeak((kept: Kept): Readonly<Record<'stored' | 'committed', ReplicaEntry>> | undefined => {
-  const key = legible(textOf(kept.key))
-  if (kept.op === 'read' || key in {}) return undefined
-  const [value, op] = [valueOf(kept.value), kept.id]
-  return { stored: { key, value, op, state: 'stored' }, committed: { key, value, op, state: 'committed' } }
-})
+/** Returns a write's stored and committed replica entries. Memoized so that the entries keep their identity. */
+const toReplicaEntry = memoizeWeak(
+  (request: StoredRequest): Readonly<Record<'stored' | 'committed', ReplicaEntry>> | undefined => {
+    const key = toDisplayLine(stringifyProgramData(request.key))
+    if (request.op === 'read' || key in {}) return undefined
+    const [value, op] = [toClientValue(request.value), request.id]
+    return { stored: { key, value, op, state: 'stored' }, committed: { key, value, op, state: 'committed' } }
+  },
+)
 
-function copiesOf(field: unknown, sure: number): readonly ReplicaEntry[] {
+function collectCopies(field: unknown, commitCount: number): readonly ReplicaEntry[] {
   const copies: ReplicaEntry[] = []
-  inOrder(field).forEach((each, place) => {
-    for (const request of requestsIn(each)) {
-      const copy = copyOf(request)
-      if (copy) copies.push(place < sure ? copy.committed : copy.stored)
+  getOrderedValues(field).forEach((entry, index) => {
+    for (const request of findStoredRequests(entry)) {
+      const copy = toReplicaEntry(request)
+      if (copy) copies.push(index < commitCount ? copy.committed : copy.stored)
     }
   })
   return copies
 }
 
-/** The checks ask after each event, and most events change no copy. */
-const lastCopies = new WeakMap<object, { readonly sure: number; readonly copies: readonly ReplicaEntry[] }>()
+/** Cached because checkers request the copies after every event, and most events do not change them. */
+const copiesCache = new WeakMap<object, { readonly commitCount: number; readonly copies: readonly ReplicaEntry[] }>()
 
-/** `holds('log', 'done')`: requests that it keeps as they came, in a list or by their keys. A piece for each such field. */
-export const copiesIn = (server: Server, held: readonly Declared[]): readonly (readonly ReplicaEntry[])[] =>
-  held.map((declared) => {
-    const field = fieldOf(server, declared.name)
+/** Returns the replica entries of each `holds()` field, which is a list or map of requests. */
+export const getProgramCopies = (
+  server: ProgramServer,
+  holds: readonly ProgramDeclaration[],
+): readonly (readonly ReplicaEntry[])[] =>
+  holds.map((declared) => {
+    const field = getProgramField(server, declared.name)
     if (typeof field !== 'object' || field === null) return NONE
-    const sure = sureOf(server, declared)
-    const last = lastCopies.get(field)
-    if (last?.sure === sure) return last.copies
-    const copies = copiesOf(field, sure)
-    lastCopies.set(field, { sure, copies })
+    const commitCount = getCommitCount(server, declared)
+    const cached = copiesCache.get(field)
+    if (cached?.commitCount === commitCount) return cached.copies
+    const copies = collectCopies(field, commitCount)
+    copiesCache.set(field, { commitCount, copies })
     return copies
   })
 
-/** A request is told by what it says, however it is filed. */
-function requestText({ op, key, value }: Kept): string {
-  if (value === undefined) return short(op)
-  return key === undefined ? short(value) : short(`${textOf(key)} = ${textOf(value)}`)
+function formatRequest({ op, key, value }: StoredRequest): string {
+  if (value === undefined) return formatShort(op)
+  return key === undefined
+    ? formatShort(value)
+    : formatShort(`${stringifyProgramData(key)} = ${stringifyProgramData(value)}`)
 }
 
-const named = (name: string, data: unknown): Item => ({
-  at: short(name),
-  text: short(data),
+const namedItem = (name: string, data: unknown): Item => ({
+  at: formatShort(name),
+  text: formatShort(data),
 })
 
-/** `sure` is left out where the program does not say which are. `isHeld`: the field is named in `holds()`. */
-function thingsIn(field: object, sure: number | undefined, isHeld: boolean): readonly Item[] {
+function buildItems(field: object, commitCount: number | undefined, isDeclared: boolean): readonly Item[] {
   const entries: readonly [string, unknown][] = Object.entries(field)
-  const first = Math.max(0, entries.length - THINGS)
-  return entries.slice(first).map(([name, each], i) => {
+  const first = Math.max(0, entries.length - MAX_ITEMS)
+  return entries.slice(first).map(([name, entry], i) => {
     const at = first + i
-    const state = sure !== undefined && { state: Number(name) < sure ? ('sure' as const) : ('open' as const) }
-    const [request, another] = requestsIn(each)
-    const isRequest = request && !another && (isHeld || request === each)
-    if (isRequest) return { at, text: requestText(request), op: request.id, ...state }
-    return { ...(Array.isArray(field) ? { at, text: short(each) } : named(name, each)), ...state }
+    const state = commitCount !== undefined && {
+      state: Number(name) < commitCount ? ('sure' as const) : ('open' as const),
+    }
+    const [request, another] = findStoredRequests(entry)
+    const isRequest = request && !another && (isDeclared || request === entry)
+    if (isRequest) return { at, text: formatRequest(request), op: request.id, ...state }
+    return { ...(Array.isArray(field) ? { at, text: formatShort(entry) } : namedItem(name, entry)), ...state }
   })
 }
 
-/** The fields of `disk` and `state`: lists and objects as rows, the rest in one. */
-export function marksOf(server: Server, held: readonly Declared[]): readonly Visual[] {
-  const all = Object.entries({ ...server.disk, ...server.state, ...server.disk }).filter(([name]) => name !== 'role')
+/** Draws the fields of `disk` and `state`: one row per list or object, and one row for all other values. */
+export function getProgramVisuals(server: ProgramServer, holds: readonly ProgramDeclaration[]): readonly Visual[] {
+  const fields = Object.entries({ ...server.disk, ...server.state, ...server.disk }).filter(([name]) => name !== 'role')
   const isRow = ([, field]: readonly [string, unknown]): boolean => typeof field === 'object' && field !== null
-  const rows = all
+  const rows = fields
     .filter(isRow)
-    .slice(0, ROWS)
+    .slice(0, MAX_ROWS)
     .map(([name, field]) => {
-      const declared = held.find((each) => each.name === name)
-      const sure = declared?.sure === undefined ? undefined : sureOf(server, declared)
-      return createRow(short(name), short(name), thingsIn(field as object, sure, declared !== undefined))
+      const declared = holds.find((declaration) => declaration.name === name)
+      const commitCount = declared?.sure === undefined ? undefined : getCommitCount(server, declared)
+      return createRow(
+        formatShort(name),
+        formatShort(name),
+        buildItems(field as object, commitCount, declared !== undefined),
+      )
     })
-  const rest = all.filter((each) => !isRow(each)).slice(0, THINGS)
+  const rest = fields.filter((entry) => !isRow(entry)).slice(0, MAX_ITEMS)
   return [
     ...rows,
     createRow(
       'the rest',
       'Variables',
-      rest.map(([name, field]) => named(name, field)),
+      rest.map(([name, field]) => namedItem(name, field)),
     ),
   ]
 }

@@ -4,7 +4,7 @@ import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import { inputLimits } from '../../core/engine/input-limits.ts'
 import { toProgramFields } from '../../core/engine/user-program.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import { scenarioOf } from '../../core/sandbox/testing/play.ts'
+import { createProgramScenario } from '../../core/sandbox/testing/run-program.ts'
 import { protocolOf } from '../../content/protocol-registry.ts'
 import { gradeLink, playDone } from '../../runtime/exercise-grading/grade.ts'
 import { makeLink } from '../../runtime/share-link/share.ts'
@@ -22,7 +22,7 @@ const text = `every('beat', 100, () => send(peers, 'news'))\non('news', () => {}
   inputLimits.programChars,
   '.',
 )
-const scenario = scenarioOf(text, {
+const scenario = createProgramScenario(text, {
   nodes: 2,
   script: [{ atMs: 50, do: 'cut', from: 'n1', to: 'n2', type: 'news' }],
 })
@@ -47,7 +47,7 @@ test('as a file, and as saved work with an act in it', async () => {
 test('as the editor’s text, where a mistake in it is told with the program’s own line', async () => {
   expect(await readText(textOf(scenario))).toMatchObject({ scenario: { program: { text } } })
   expect(hintIn(textOf(scenario), scenario, protocol)).toBeNull()
-  expect(JSON.stringify(await readText(textOf(scenarioOf('\n)'))))).toContain('line 2')
+  expect(JSON.stringify(await readText(textOf(createProgramScenario('\n)'))))).toContain('line 2')
 })
 
 test('handed in to an exercise, unless it is another program than the one that was given', async () => {

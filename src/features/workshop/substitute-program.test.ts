@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import { toProgramFields } from '../../core/engine/user-program.ts'
-import { play } from '../../core/sandbox/testing/play.ts'
+import { runProgram } from '../../core/sandbox/testing/run-program.ts'
 import { protocolOf } from '../../content/protocol-registry.ts'
 import { inPlace } from './substitute-program.ts'
 
@@ -24,7 +24,7 @@ it.runIf(process.env['LADDER'] === 'all')(
       const protocol = await protocolOf(toProgramFields(text))
       for (const given of scenarios) {
         const { scenario } = inPlace(given, protocol, text.includes("'silence'") ? 'silence' : undefined) ?? {}
-        const { mistakes = [] } = scenario ? await play(text, scenario) : {}
+        const { errors: mistakes = [] } = scenario ? await runProgram(text, scenario) : {}
         expect(mistakes, given.id).toEqual([])
       }
     }

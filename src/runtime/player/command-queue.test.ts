@@ -1,14 +1,16 @@
 import { expect, test } from 'vitest'
 import { defaultBudget } from '../../core/engine/budget.ts'
 import { createScheduler, Interrupted } from '../../core/engine/cooperative-scheduler.ts'
-import { scenarioOf } from '../../core/sandbox/testing/play.ts'
+import { createProgramScenario } from '../../core/sandbox/testing/run-program.ts'
 import { protocolOf } from '../../content/protocol-registry.ts'
 import { Run } from '../run.ts'
 import { createPlayer } from './player.ts'
 
 /** A page that lets a program compute for two or three of these events at a time. */
 async function onAPage(name: string) {
-  const scenario = scenarioOf(`every('${name}', 50, () => { state.at = Date.now(); Array(2000).includes(1) })`)
+  const scenario = createProgramScenario(
+    `every('${name}', 50, () => { state.at = Date.now(); Array(2000).includes(1) })`,
+  )
   const waiting: { attempt: () => void; stopped: (() => void) | undefined }[] = []
   const scheduler = createScheduler({
     nowMs: () => 0,

@@ -1,14 +1,14 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { play } from './testing/play.ts'
+import { runProgram } from './testing/run-program.ts'
 
-/** Data leaves and enters the interpreter in that one's own format, where it can. Nobody may see a difference from JSON. */
+/** Data enters and leaves the VM in QuickJS's binary format, which must behave exactly like JSON. */
 
 const PADDING = `'${'.'.repeat(100)}'`
 
-/** What a message brings, what is kept, and what the next event finds of it in a large field; beside what JSON makes of it inside. */
-async function fateOf(expression: string) {
-  const { trace, simulation, mistakes } = await play(`const made = () => (${expression})
+/** Asserts that a value equals its JSON round trip when sent, stored, and read from a large field. */
+async function expectRoundTrip(expression: string) {
+  const { trace, simulation, errors } = await runProgram(`const made = () => (${expression})
     on('start', () => {
       state = { kept: [made(), ${PADDING}], json: JSON.stringify([made()]) }
       send(me, 'm', { sent: [made()] })
@@ -19,10 +19,10 @@ async function fateOf(expression: string) {
       state.isFound = Object.keys(Object(kept)).every((name) => kept[name] !== undefined)
     })`)
   const { state } = simulation.snapshot().nodes[0]!.state.context as { state: Record<string, unknown[]> }
-  const { message } = trace.find((each) => each.kind === 'send')!
+  const { message } = trace.find((event) => event.kind === 'send')!
   const { sent } = message as unknown as { sent: unknown }
   const json = JSON.parse(String(state['json'])) as unknown
-  expect(mistakes).toEqual([])
+  expect(errors).toEqual([])
   expect([sent, state['kept']?.slice(0, 1)]).toEqual([json, json])
   expect(JSON.stringify(sent)).toBe(JSON.stringify(json))
   expect(state).toMatchObject({ found: state['json'], isFound: true })
@@ -37,31 +37,31 @@ test.each([
   '({ [Symbol()]: 1, [Symbol.iterator]: 2, get a() { return 3 } })',
   'new (class { a = 1; toJSON() { return 2 } })()',
   'new (class { a = 1; #b = 2 })()',
-])('%s', fateOf)
+])('%s', expectRoundTrip)
 
-test('whatever JSON can hold comes through', async () => {
+test('arbitrary JSON round-trips', async () => {
   const json = fc.json({ maxDepth: 4, stringUnit: 'grapheme' })
-  const passes = (text: string) => fateOf(`JSON.parse(decodeURIComponent("${encodeURIComponent(text)}"))`)
+  const passes = (text: string) => expectRoundTrip(`JSON.parse(decodeURIComponent("${encodeURIComponent(text)}"))`)
   await fc.assert(fc.asyncProperty(json, passes), { numRuns: 25 })
 })
 
-test('a large field is found as it is now, however the last event of the kind left it alone', async () => {
-  const { notes } = await play(`state = { list: [${PADDING}] }
+test('a handler reads the current value of a large field, not a cached one', async () => {
+  const { notes } = await runProgram(`state = { list: [${PADDING}] }
     every('grow', 300, () => { state.list.push(1) })
     every('look', 310, () => note(state.list.length))
     every('idle', 20, () => {})`)
   expect(notes).toEqual(['2', '3', '4'])
 })
 
-test('one that is written unread is written, though it once held that already', async () => {
-  const { notes } = await play(`state = { list: [${PADDING}] }
+test('applies a blind write to a large field even if the same write was a no-op before', async () => {
+  const { notes } = await runProgram(`state = { list: [${PADDING}] }
     every('reset', 200, () => { state.list = [${PADDING}] })
     every('grow', 450, () => note(state.list.push(1)))`)
   expect(notes).toEqual(['2', '2'])
 })
 
-test('of two large fields, the one that a handler reads is found as it is now, in `state` and on `disk`', async () => {
-  const { notes } = await play(`state = { still: [${PADDING}], list: [${PADDING}] }
+test('tracks several large fields separately, in both state and disk', async () => {
+  const { notes } = await runProgram(`state = { still: [${PADDING}], list: [${PADDING}] }
     disk = { still: [${PADDING}], list: [${PADDING}] }
     every('state', 300, () => { state.list.push(1) })
     every('disk', 500, () => { disk.list.push(1) })
@@ -69,8 +69,8 @@ test('of two large fields, the one that a handler reads is found as it is now, i
   expect(notes).toEqual(['1,1', '2,1', '2,2', '3,2', '4,2'])
 })
 
-test('what is changed deep inside is changed: a field gone, one more, another order', async () => {
-  const { notes } = await play(`state = { step: 0, of: { a: 1, b: 2 } }
+test('detects nested changes: removed, added and reordered fields', async () => {
+  const { notes } = await runProgram(`state = { step: 0, of: { a: 1, b: 2 } }
     const next = [{ a: 1 }, { a: 1, c: [1, 2] }, { c: [1, 2], a: 1 }, { c: [1], a: 1 }, {}]
     every('t', 190, () => { note(JSON.stringify(state.of)); state.of = next[state.step++] })`)
   expect(notes).toEqual(['{"a":1,"b":2}', '{"a":1}', '{"a":1,"c":[1,2]}', '{"c":[1,2],"a":1}', '{"c":[1],"a":1}'])

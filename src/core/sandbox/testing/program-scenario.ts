@@ -1,8 +1,8 @@
 import { toProgramFields } from '../../engine/user-program.ts'
 import type { Scenario } from '../../engine/scenario.ts'
 
-/** One server and a second, unless `more` says otherwise. */
-export const scenarioOf = (text: string, more: Partial<Scenario> = {}): Scenario => ({
+/** Creates a scenario that runs the program on one server for one second, unless overridden. */
+export const createProgramScenario = (text: string, overrides: Partial<Scenario> = {}): Scenario => ({
   v: 1,
   id: 'own',
   title: 'A program',
@@ -14,6 +14,6 @@ export const scenarioOf = (text: string, more: Partial<Scenario> = {}): Scenario
   endMs: 1000,
   script: [],
   expect: [],
-  ...more,
+  ...overrides,
   ...toProgramFields(text),
 })

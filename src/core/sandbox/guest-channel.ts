@@ -1,0 +1,104 @@
+import { memoizeWeak } from '../../lib/memoize.ts'
+import { sumDecodedLengths, parseHandlerResult, type HandlerResult, type FieldChanges } from './guest-output.ts'
+import { getSerializedData, type ProgramMemory, type SerializedProgramData } from './serialized-state.ts'
+import type { VmHost } from './quickjs-vm.ts'
+import { encodeForQuickJs } from './quickjs-encoder.ts'
+import type { DecodedValue } from './quickjs-decoder.ts'
+
+export interface ClockAndSeed {
+  readonly wallMs: number
+  readonly seed: number
+}
+
+/** The inputs that a program fetches on demand. A handler's result depends only on those that it fetched. */
+export interface GuestInputs extends ProgramMemory {
+  readonly me: string
+  readonly peers: readonly string[]
+  readonly clock?: ClockAndSeed
+}
+
+/** Input ids that `world.js` fetches. Ids from 0 up are the large fields of `state`, then of `disk`. */
+export const [IDENTITY_INPUT, CLOCK_INPUT] = [-2, -1]
+
+/** The clock and seed for running top-level code outside an event. */
+const DEFAULT_CLOCK: ClockAndSeed = { seed: 1, wallMs: 0 }
+
+const encodeCached = memoizeWeak((field: object) => encodeForQuickJs(field))
+const stringifyCached = memoizeWeak((peers: readonly string[]) => JSON.stringify(peers))
+
+function locateField({ state, disk }: GuestInputs, inputId: number): readonly [SerializedProgramData, number] {
+  const serialized = getSerializedData(state)
+  return inputId < serialized.large.length
+    ? [serialized, inputId]
+    : [getSerializedData(disk), inputId - serialized.large.length]
+}
+
+/** Returns a short cache key that identifies the current value of an input. */
+export function getInputFingerprint(inputs: GuestInputs, inputId: number): string | number {
+  const { me, peers, clock = DEFAULT_CLOCK } = inputs
+  if (inputId === IDENTITY_INPUT) return stringifyCached(peers) + me
+  if (inputId === CLOCK_INPUT) return `${clock.seed} ${clock.wallMs}`
+  const [{ largeIds }, at] = locateField(inputs, inputId)
+  return largeIds[at] ?? 0
+}
+
+const changedLength = ({ changed }: FieldChanges): number => {
+  let length = 0
+  for (const { text } of changed.values()) length += text.length
+  return length
+}
+
+/** Serves a program's inputs and collects its outputs during one call into the VM. */
+export class GuestChannel implements VmHost {
+  readonly baseValue: unknown
+  /** The ids of the inputs that the result depends on, in order of first use. */
+  readonly dependencies = new Set<number>()
+  readonly #inputs: GuestInputs
+  readonly #outputs: DecodedValue[] = []
+
+  constructor(inputs: GuestInputs) {
+    this.#inputs = inputs
+    this.baseValue = [inputs.state, inputs.disk]
+  }
+
+  fetch(inputId: number): Uint8Array {
+    this.dependencies.add(inputId)
+    const { me, peers, clock = DEFAULT_CLOCK } = this.#inputs
+    if (inputId === IDENTITY_INPUT) return encodeForQuickJs({ me, peers })
+    if (inputId === CLOCK_INPUT) return encodeForQuickJs(clock)
+    const [{ data, large }, at] = locateField(this.#inputs, inputId)
+    const field = data?.[large[at] ?? '']
+    return typeof field === 'object' && field !== null ? encodeCached(field) : encodeForQuickJs(field)
+  }
+
+  receive(output: DecodedValue): void {
+    this.#outputs.push(output)
+  }
+
+  get length(): number {
+    return sumDecodedLengths(this.#outputs)
+  }
+
+  /** Parses the result. `length` is the size of its effects and changed fields. Throws `GuestError`. */
+  read(returned: string): { readonly result: HandlerResult; readonly length: number } {
+    const [state, disk] = [getSerializedData(this.#inputs.state), getSerializedData(this.#inputs.disk)]
+    const result = parseHandlerResult(returned, this.#outputs, state, disk)
+    // A write without a read still depends on the old value, which decides whether the field has changed.
+    this.#dependOn(state, 0, result.state.unread)
+    this.#dependOn(disk, state.large.length, result.disk.unread)
+    const length =
+      sumDecodedLengths(this.#outputs.slice(0, -1)) + changedLength(result.state) + changedLength(result.disk)
+    return { result, length }
+  }
+
+  /** Marks every input as a dependency. Locating an error replays the event, which may fetch more inputs. */
+  dependOnAll(): void {
+    const [state, disk] = [getSerializedData(this.#inputs.state), getSerializedData(this.#inputs.disk)]
+    for (let inputId = IDENTITY_INPUT; inputId < state.large.length + disk.large.length; inputId++)
+      this.dependencies.add(inputId)
+  }
+
+  #dependOn({ large }: SerializedProgramData, offset: number, unread: ReadonlySet<string>): void {
+    large.forEach((name, i) => unread.has(name) || this.dependencies.add(offset + i))
+  }
+}

@@ -1,0 +1,26 @@
+import type { Protocol } from '../../engine/protocol.ts'
+import { createPlan } from '../../engine/plan.ts'
+import { getProgramCrashes } from '../../engine/user-program.ts'
+import type { Scenario } from '../../engine/scenario.ts'
+import { Simulation } from '../../engine/simulation.ts'
+import type { TraceEvent } from '../../engine/trace.ts'
+import { loadProgram } from '../load-program.ts'
+import { createProgramScenario } from './program-scenario.ts'
+import { unlimitedBudget } from '../../engine/budget.ts'
+
+export { createProgramScenario }
+
+export async function runProgram(text: string, overrides: Partial<Scenario> = {}) {
+  const protocol: Protocol = await loadProgram(text)
+  const plan = createPlan(createProgramScenario(text, overrides), protocol, undefined, unlimitedBudget)
+  const trace: TraceEvent[] = []
+  const simulation = new Simulation(plan, { trace })
+  simulation.runTo(plan.endsAt)
+  return {
+    protocol,
+    simulation,
+    trace,
+    errors: getProgramCrashes(trace).map(({ line, text: message }) => `${line}: ${message}`),
+    notes: trace.flatMap((event) => (event.kind === 'note' && event.note === 'said' ? [event.values['text']] : [])),
+  }
+}
