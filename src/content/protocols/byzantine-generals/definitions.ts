@@ -2,63 +2,57 @@ import type { BootInfo, NodeId } from '../../../core/engine/protocol.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
-export type Plan = 'attack' | 'retreat'
+export type BattlePlan = 'attack' | 'retreat'
 
-// ---------------------------------------------------------------- what generals say
-
-/** The commander's word. Its orders are numbered, so that nobody takes an old one for a new one. */
+/** The commander's order. Orders are numbered so that a stale one can be recognized. */
 interface Order {
   readonly type: 'order'
   readonly number: number
-  readonly plan: Plan
+  readonly plan: BattlePlan
 }
 
-/** An officer tells the others what the commander has told it, or says that it did. */
+/** A lieutenant relays the order that it received, or claims to have received, to the other lieutenants. */
 interface Report {
   readonly type: 'report'
   readonly number: number
-  readonly plan: Plan
+  readonly plan: BattlePlan
 }
 
 export type GeneralsMessage = Order | Report
 
-/** Whatever a liar says that is no plan counts as “retreat”. */
-export const planIn = ({ plan }: GeneralsMessage): Plan => (plan === 'attack' ? 'attack' : 'retreat')
+/** Returns the plan in a message. Any invalid value from a traitor counts as `retreat`. */
+export const getPlan = ({ plan }: GeneralsMessage): BattlePlan => (plan === 'attack' ? 'attack' : 'retreat')
 
-// ---------------------------------------------------------------- what a general knows
-
-/** The first of the servers commands, the others are its officers. */
+/** The state of a general. The first server is the commander, and the others are its lieutenants. */
 export interface General {
   readonly self: NodeId
   readonly members: readonly NodeId[]
-  /** The commander's: the number of its last order. */
+  /** The number of the last order issued. Used only by the commander. */
   readonly disk: { readonly number: number }
-  /** The order that it is at. */
+  /** The number of the current order. */
   readonly number: number
-  /** An officer's: who has told it what of that order. */
-  readonly voices: Readonly<Record<NodeId, Plan>>
-  /** Null: it has not made up its mind. */
-  readonly does: Plan | null
+  /** The plan that each other general has sent for the current order. Used only by lieutenants. */
+  readonly receivedOrders: Readonly<Record<NodeId, BattlePlan>>
+  /** The plan that this general follows, or `null` while it is undecided. */
+  readonly decision: BattlePlan | null
 }
 
-export function boot({ self, members, disk: left }: BootInfo<never>): General {
-  const disk = (left as General['disk'] | undefined) ?? { number: 0 }
-  return { self, members, disk, number: disk.number, voices: {}, does: null }
+export function initGeneral({ self, members, disk: stored }: BootInfo<never>): General {
+  const disk = (stored as General['disk'] | undefined) ?? { number: 0 }
+  return { self, members, disk, number: disk.number, receivedOrders: {}, decision: null }
 }
 
-export const commanderOf = ({ members, self }: General): NodeId => members[0] ?? self
+export const getCommander = ({ members, self }: General): NodeId => members[0] ?? self
 
-export const officersOf = ({ members }: General): readonly NodeId[] => members.slice(1)
+export const getLieutenants = ({ members }: General): readonly NodeId[] => members.slice(1)
 
-/** As many voices for one plan as for the other: whom to believe cannot be known. */
-export function isTied({ voices }: General): boolean {
-  const plans = Object.values(voices)
+/** Returns true if the general has received equally many `attack` and `retreat` values. */
+export function isTied({ receivedOrders }: General): boolean {
+  const plans = Object.values(receivedOrders)
   return plans.length > 0 && 2 * plans.filter((plan) => plan === 'attack').length === plans.length
 }
 
-// ---------------------------------------------------------------- what can be set, and what is told
-
-export const generals = protocolSpec({
+export const generalsSpec = protocolSpec({
   types: {} as { state: General; messages: GeneralsMessage },
   timers: [],
   settings: {
@@ -82,6 +76,6 @@ export const generals = protocolSpec({
   },
 })
 
-export type Event = EventOf<typeof generals>
+export type Event = EventOf<typeof generalsSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
 export type Decision = DecisionOf<General>

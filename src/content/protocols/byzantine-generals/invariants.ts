@@ -1,89 +1,108 @@
 import type { StepInfo, Invariant, Metric, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { commanderOf, officersOf, planIn } from './definitions.ts'
-import type { General, GeneralsMessage, Plan } from './definitions.ts'
+import { getCommander, getLieutenants, getPlan } from './definitions.ts'
+import type { General, GeneralsMessage, BattlePlan } from './definitions.ts'
 
-/** The last order, as somebody sees it who hears every word. */
-interface Council {
+/** A global view of the latest order: what was sent, which generals lied, and what each lieutenant decided. */
+interface OrderRound {
   readonly number: number
   readonly commander: NodeId
-  readonly ordered: Plan
-  readonly officers: readonly NodeId[]
-  /** What each officer was told by the commander. */
-  readonly told: Readonly<Record<NodeId, Plan>>
-  /** Who has said anything else than it ordered, or was told. */
-  readonly liars: readonly NodeId[]
-  /** An order before this one was honest. */
-  readonly wasHonest: boolean
-  readonly did: Readonly<Record<NodeId, Plan>>
+  readonly ordered: BattlePlan
+  readonly lieutenants: readonly NodeId[]
+  /** The order that each lieutenant received from the commander. */
+  readonly received: Readonly<Record<NodeId, BattlePlan>>
+  /** Generals that sent a plan other than the one that they ordered or received. */
+  readonly traitors: readonly NodeId[]
+  /** True if the commander issued some earlier order without lying. */
+  readonly hadLoyalOrder: boolean
+  readonly decisions: Readonly<Record<NodeId, BattlePlan>>
 }
 
-const isHonest = (h: Council | null): boolean => h !== null && (h.wasHonest || !h.liars.includes(h.commander))
+const hasLoyalOrder = (round: OrderRound | null): boolean =>
+  round !== null && (round.hadLoyalOrder || !round.traitors.includes(round.commander))
 
-/** After a general's step; the same where nothing was said or done. */
-function follow(
-  h: Council | null,
+/** Updates the round after a general's step. Returns the same object if nothing relevant happened. */
+function trackRound(
+  round: OrderRound | null,
   event: StepInfo,
   before: NodeState<General>,
   after: NodeState<General>,
-): Council | null {
+): OrderRound | null {
   const { id, context } = after
-  const { number, does } = context
-  const commander = commanderOf(context)
+  const { number, decision } = context
+  const commander = getCommander(context)
   if (id === commander) {
     // A commander that lost its disk reuses numbers, so a new order is recognized by the change of its own number.
-    if (does === null || number === before.context.number) return h
-    const wasHonest = isHonest(h)
-    const officers = officersOf(context)
-    return { number, commander, ordered: does, officers, told: {}, liars: [], wasHonest, did: {} }
+    if (decision === null || number === before.context.number) return round
+    const hadLoyalOrder = hasLoyalOrder(round)
+    const lieutenants = getLieutenants(context)
+    return {
+      number,
+      commander,
+      ordered: decision,
+      lieutenants,
+      received: {},
+      traitors: [],
+      hadLoyalOrder,
+      decisions: {},
+    }
   }
-  if (h === null || number !== h.number) return h
-  const heard = hearing(h, id, event)
-  return does === null || heard.did[id] === does ? heard : { ...heard, did: { ...heard.did, [id]: does } }
+  if (round === null || number !== round.number) return round
+  const updated = recordMessage(round, id, event)
+  return decision === null || updated.decisions[id] === decision
+    ? updated
+    : { ...updated, decisions: { ...updated.decisions, [id]: decision } }
 }
 
-function hearing(h: Council, id: NodeId, { from, message }: StepInfo): Council {
-  const said = message as GeneralsMessage | undefined
-  if (from === undefined || (said?.type !== 'order' && said?.type !== 'report') || said.number !== h.number) return h
-  const isOrder = said.type === 'order'
-  const plan = planIn(said)
-  const isLie = plan !== (isOrder ? h.ordered : h.told[from])
-  if (!isLie && (!isOrder || h.told[id] !== undefined)) return h
+function recordMessage(round: OrderRound, id: NodeId, { from, message }: StepInfo): OrderRound {
+  const incoming = message as GeneralsMessage | undefined
+  if (
+    from === undefined ||
+    (incoming?.type !== 'order' && incoming?.type !== 'report') ||
+    incoming.number !== round.number
+  )
+    return round
+  const isOrder = incoming.type === 'order'
+  const plan = getPlan(incoming)
+  const isLie = plan !== (isOrder ? round.ordered : round.received[from])
+  if (!isLie && (!isOrder || round.received[id] !== undefined)) return round
   return {
-    ...h,
-    // An officer acts on the first copy of an order and ignores later ones.
-    told: isOrder ? { [id]: plan, ...h.told } : h.told,
-    liars: isLie && !h.liars.includes(from) ? [...h.liars, from] : h.liars,
+    ...round,
+    // A lieutenant acts on the first copy of an order and ignores later ones.
+    received: isOrder ? { [id]: plan, ...round.received } : round.received,
+    traitors: isLie && !round.traitors.includes(from) ? [...round.traitors, from] : round.traitors,
   }
 }
 
-const loyalIn = ({ did, liars }: Council): readonly (readonly [NodeId, Plan])[] =>
-  Object.entries(did).filter(([id]) => !liars.includes(id))
+const getLoyalDecisions = ({ decisions, traitors }: OrderRound): readonly (readonly [NodeId, BattlePlan])[] =>
+  Object.entries(decisions).filter(([id]) => !traitors.includes(id))
 
-/** Lamport, Shostak & Pease 1982, §1: IC1 and IC2. Of liars nothing is promised. */
-const keeps = (
+/** Creates an invariant for IC1 or IC2 (Lamport, Shostak & Pease 1982, §1). Both apply only to loyal generals. */
+const consistencyCondition = (
   id: string,
   title: string,
-  breach: (h: Council) => { readonly why: string; readonly nodes: readonly NodeId[] } | undefined,
-): Invariant<Council | null, General> => ({
+  findViolation: (round: OrderRound) => { readonly why: string; readonly nodes: readonly NodeId[] } | undefined,
+): Invariant<OrderRound | null, General> => ({
   id,
   title,
   start: () => null,
-  step(before, event, was, after) {
-    const h = follow(before, event, was, after)
-    const violation = h === null || h.did === before?.did ? undefined : breach(h)
-    return violation ? { state: h, violation } : { state: h }
+  step(previous, event, before, after) {
+    const state = trackRound(previous, event, before, after)
+    const violation = state === null || state.decisions === previous?.decisions ? undefined : findViolation(state)
+    return violation ? { state, violation } : { state }
   },
-  // Another order is another matter.
-  isResolved: (_violation, _before, _after, h) => h === null || breach(h) === undefined,
-  whyOpen(h) {
-    const waiting = h?.officers.find((officer) => h.did[officer] === undefined && !h.liars.includes(officer))
+  // A new order starts a new round, which ends the violation.
+  isResolved: (_violation, _before, _after, round) => round === null || findViolation(round) === undefined,
+  whyOpen(round) {
+    const waiting = round?.lieutenants.find(
+      (lieutenant) => round.decisions[lieutenant] === undefined && !round.traitors.includes(lieutenant),
+    )
     return waiting && `${waiting} has not made up its mind.`
   },
 })
 
 export const invariants = [
-  keeps('officers-agree', 'All honest officers do the same', (h) => {
-    const [first, ...others] = loyalIn(h)
+  consistencyCondition('officers-agree', 'All honest officers do the same', (round) => {
+    const [first, ...others] = getLoyalDecisions(round)
     const other = others.find(([, plan]) => plan !== first?.[1])
     if (first === undefined || other === undefined) return undefined
     return {
@@ -92,49 +111,51 @@ export const invariants = [
     }
   }),
   {
-    ...keeps('order-obeyed', 'Honest officers do what an honest commander orders', (h) => {
-      const { commander, ordered, liars } = h
-      const astray = liars.includes(commander) ? undefined : loyalIn(h).find(([, plan]) => plan !== ordered)
-      if (astray === undefined) return undefined
-      const [officer, plan] = astray
+    ...consistencyCondition('order-obeyed', 'Honest officers do what an honest commander orders', (round) => {
+      const { commander, ordered, traitors } = round
+      const disobedient = traitors.includes(commander)
+        ? undefined
+        : getLoyalDecisions(round).find(([, plan]) => plan !== ordered)
+      if (disobedient === undefined) return undefined
+      const [lieutenant, plan] = disobedient
       return {
-        why: `${commander} ordered: ${ordered}. ${officer} chose to ${plan}.`,
-        nodes: [commander, officer],
+        why: `${commander} ordered: ${ordered}. ${lieutenant} chose to ${plan}.`,
+        nodes: [commander, lieutenant],
       }
     }),
-    whyVacuous: (h: Council | null) =>
-      isHonest(h) ? undefined : h === null ? 'Nobody has given an order.' : `${h.commander} lied.`,
+    whyVacuous: (round: OrderRound | null) =>
+      hasLoyalOrder(round) ? undefined : round === null ? 'Nobody has given an order.' : `${round.commander} lied.`,
   },
 ]
 
-interface Doings {
-  readonly ordered: Plan | null
-  /** What each officer does now, also while a new order is on its way. */
-  readonly did: Readonly<Record<NodeId, Plan | null>>
+interface Decisions {
+  readonly ordered: BattlePlan | null
+  /** Each lieutenant's current decision, which may still be for the previous order. */
+  readonly decisions: Readonly<Record<NodeId, BattlePlan | null>>
 }
 
-/** Officers who do not do what the commander does, whoever has lied. Whoever still waits does not, either. */
-const astray: Metric<Doings, General> = {
+/** Counts lieutenants, loyal or not, whose decision differs from the commander's. Includes undecided ones. */
+const disagreeingLieutenants: Metric<Decisions, General> = {
   id: 'astray',
   title: 'Officers who do not do as the commander does',
   unit: 'officers',
-  start: () => ({ ordered: null, did: {} }),
-  step(h, _event, _before, { id, context }) {
-    const { does } = context
-    if (commanderOf(context) === id) return does === h.ordered ? h : { ...h, ordered: does }
-    return does === h.did[id] ? h : { ...h, did: { ...h.did, [id]: does } }
+  start: () => ({ ordered: null, decisions: {} }),
+  step(state, _event, _before, { id, context }) {
+    const { decision } = context
+    if (getCommander(context) === id) return decision === state.ordered ? state : { ...state, ordered: decision }
+    return decision === state.decisions[id] ? state : { ...state, decisions: { ...state.decisions, [id]: decision } }
   },
-  value: ({ ordered, did }) => (ordered === null ? null : Object.values(did).filter((plan) => plan !== ordered).length),
+  value: ({ ordered, decisions }) =>
+    ordered === null ? null : Object.values(decisions).filter((plan) => plan !== ordered).length,
 }
 
-/** Orders and reports that have arrived. */
-const wordsHeard: Metric<number, General> = {
+const messagesReceived: Metric<number, General> = {
   id: 'wordsHeard',
   title: 'Orders and reports heard',
   unit: 'messages',
   start: () => 0,
-  step: (h, { type }) => (type === 'order' || type === 'report' ? h + 1 : h),
-  value: (h) => h,
+  step: (count, { type }) => (type === 'order' || type === 'report' ? count + 1 : count),
+  value: (count) => count,
 }
 
-export const measures = [astray, wordsHeard]
+export const metrics = [disagreeingLieutenants, messagesReceived]

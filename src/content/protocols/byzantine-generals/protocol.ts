@@ -1,14 +1,14 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { invariants, measures } from './invariants.ts'
+import { invariants, metrics } from './invariants.ts'
 import * as rules from './rules.ts'
-import { boot, generals } from './definitions.ts'
-import { label, marks, view } from './view.ts'
+import { initGeneral, generalsSpec } from './definitions.ts'
+import { label, visuals, view } from './view.ts'
 
 /**
- * Lamport, Shostak & Pease, "The Byzantine Generals Problem", 1982: oral messages with one traitor, OM(1). There a general who is silent
- * for too long counts as one who says “retreat”; here the others wait for it.
+ * The oral messages algorithm OM(1), for one traitor (Lamport, Shostak & Pease, "The Byzantine Generals Problem",
+ * 1982). In the paper a missing message counts as `retreat`; here lieutenants keep waiting for it.
  */
-export const protocol = defineProtocol(generals, rules, {
+export const protocol = defineProtocol(generalsSpec, rules, {
   id: 'generals',
   version: 1,
   title: 'Byzantine generals',
@@ -18,22 +18,22 @@ export const protocol = defineProtocol(generals, rules, {
     { op: 'retreat', label: 'Have them retreat', by: 'client', takes: [], template: 'have them retreat' },
   ],
   invariants,
-  metrics: measures,
+  metrics,
   view,
   label,
-  visuals: marks,
+  visuals,
   replicates: false,
-  start: boot,
+  start: initGeneral,
   chart: {
     initial: 'booting',
     states: {
       booting: { on: { start: [{ guard: 'isCommander', target: 'commander' }, { target: 'officer' }] } },
-      commander: { on: { request: { actions: 'command' } } },
+      commander: { on: { request: { actions: 'issueOrder' } } },
       officer: {
         on: {
-          order: { actions: 'hearOrder' },
-          report: { actions: 'hearReport' },
-          request: { actions: 'sendOn' },
+          order: { actions: 'handleOrder' },
+          report: { actions: 'handleReport' },
+          request: { actions: 'redirectToCommander' },
         },
       },
     },

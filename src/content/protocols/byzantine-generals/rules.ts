@@ -1,85 +1,83 @@
-import { commanderOf, generals, isTied, officersOf, planIn } from './definitions.ts'
-import type { Decision, Event, General, On, Plan } from './definitions.ts'
+import { getCommander, generalsSpec, isTied, getLieutenants, getPlan } from './definitions.ts'
+import type { Decision, Event, General, On, BattlePlan } from './definitions.ts'
 
-const { note, send } = generals
+const { note, send } = generalsSpec
 
-export const isCommander = (general: General): boolean => commanderOf(general) === general.self
+export const isCommander = (general: General): boolean => getCommander(general) === general.self
 
-// ---------------------------------------------------------------- the commander
-
-/** OM(1), step 1: it sends its order to every officer, and does itself what it orders. */
-export function command(general: General, { from, message: { id, op } }: On<'request'>): Decision {
-  const plan: Plan = op === 'attack' ? 'attack' : 'retreat'
+/** OM(1) step 1: the commander sends its order to every lieutenant and follows it too. */
+export function issueOrder(general: General, { from, message: { id, op } }: On<'request'>): Decision {
+  const plan: BattlePlan = op === 'attack' ? 'attack' : 'retreat'
   const number = general.disk.number + 1
-  const officers = officersOf(general)
+  const lieutenants = getLieutenants(general)
   return {
-    patch: { disk: { number }, number, does: plan },
+    patch: { disk: { number }, number, decision: plan },
     effects: [
-      ...(officers.length > 0 ? [note('orders', { officers: officers.join(', '), plan })] : []),
-      ...officers.map((officer) => send(officer, { type: 'order', number, plan })),
+      ...(lieutenants.length > 0 ? [note('orders', { officers: lieutenants.join(', '), plan })] : []),
+      ...lieutenants.map((lieutenant) => send(lieutenant, { type: 'order', number, plan })),
       send(from, { type: 'response', id, outcome: 'ok' }),
     ],
   }
 }
 
-// ---------------------------------------------------------------- officers
-
-export const sendOn = (general: General, { from, message: { id } }: On<'request'>): Decision => ({
-  effects: [send(from, { type: 'redirect', id, leader: commanderOf(general) })],
+export const redirectToCommander = (general: General, { from, message: { id } }: On<'request'>): Decision => ({
+  effects: [send(from, { type: 'redirect', id, leader: getCommander(general) })],
 })
 
-/** Step 2: it tells each other officer what it was told. */
-export function hearOrder(general: General, event: On<'order'>): Decision {
+/** OM(1) step 2: a lieutenant relays the commander's order to every other lieutenant. */
+export function handleOrder(general: General, event: On<'order'>): Decision {
   const { from, message } = event
-  const heard = hear(general, event)
-  if (heard === general) return {}
+  const updated = recordOrder(general, event)
+  if (updated === general) return {}
   const { number } = message
-  const plan = planIn(message)
-  const others = officersOf(general).filter((officer) => officer !== general.self)
-  const { patch, effects = [] } = decide(heard, event)
+  const plan = getPlan(message)
+  const others = getLieutenants(general).filter((lieutenant) => lieutenant !== general.self)
+  const { patch, effects = [] } = decideByMajority(updated, event)
   return {
-    patch: { ...heard, ...patch },
+    patch: { ...updated, ...patch },
     effects: [
       ...(others.length > 0 ? [note('passesOn', { from, plan, others: others.join(', ') })] : []),
-      ...others.map((officer) => send(officer, { type: 'report', number, plan })),
+      ...others.map((lieutenant) => send(lieutenant, { type: 'report', number, plan })),
       ...effects,
     ],
   }
 }
 
-export function hearReport(general: General, event: On<'report'>): Decision {
-  const heard = hear(general, event)
-  if (heard === general) return {}
-  const { patch, effects = [] } = decide(heard, event)
-  return { patch: { ...heard, ...patch }, effects }
+export function handleReport(general: General, event: On<'report'>): Decision {
+  const updated = recordOrder(general, event)
+  if (updated === general) return {}
+  const { patch, effects = [] } = decideByMajority(updated, event)
+  return { patch: { ...updated, ...patch }, effects }
 }
 
-/** What it is told of a new order makes it forget the old one; the first word of each counts. */
-function hear(general: General, { from, message }: On<'order' | 'report'>): General {
+/** Records the first value from each sender. A newer order resets the state, and an older one is ignored. */
+function recordOrder(general: General, { from, message }: On<'order' | 'report'>): General {
   const { number } = message
-  const plan = planIn(message)
+  const plan = getPlan(message)
   if (number < general.number) return general
-  if (number > general.number) return { ...general, number, voices: { [from]: plan }, does: null }
-  return general.voices[from] === undefined ? { ...general, voices: { ...general.voices, [from]: plan } } : general
+  if (number > general.number) return { ...general, number, receivedOrders: { [from]: plan }, decision: null }
+  return general.receivedOrders[from] === undefined
+    ? { ...general, receivedOrders: { ...general.receivedOrders, [from]: plan } }
+    : general
 }
 
-/** Step 3: once all have spoken it does what most of them say. */
-function decide(general: General, { config }: Event): Decision {
-  const { members, self, voices } = general
-  if (members.some((id) => id !== self && voices[id] === undefined)) return {}
-  const plans = Object.values(voices)
+/** OM(1) step 3: once it has a value from every other general, a lieutenant follows the majority. */
+function decideByMajority(general: General, { config }: Event): Decision {
+  const { members, self, receivedOrders } = general
+  if (members.some((id) => id !== self && receivedOrders[id] === undefined)) return {}
+  const plans = Object.values(receivedOrders)
   const attack = plans.filter((plan) => plan === 'attack').length
   if (isTied(general)) {
     if (config.tie === 'retreat') {
-      return { patch: { does: 'retreat' }, effects: [note('cannotTell', {}, 'surprising')] }
+      return { patch: { decision: 'retreat' }, effects: [note('cannotTell', {}, 'surprising')] }
     }
-    const commander = commanderOf(general)
-    const plan = voices[commander] ?? 'retreat'
-    return { patch: { does: plan }, effects: [note('believes', { commander, plan }, 'surprising')] }
+    const commander = getCommander(general)
+    const plan = receivedOrders[commander] ?? 'retreat'
+    return { patch: { decision: plan }, effects: [note('believes', { commander, plan }, 'surprising')] }
   }
   const plan = 2 * attack > plans.length ? 'attack' : 'retreat'
   return {
-    patch: { does: plan },
+    patch: { decision: plan },
     effects: [note('follows', { attack, retreat: plans.length - attack, plan })],
   }
 }

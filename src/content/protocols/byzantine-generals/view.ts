@@ -3,40 +3,40 @@ import { createRow, type Visual, type ItemState } from '../../../core/engine/vis
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { isCommander } from './rules.ts'
 import { isTied } from './definitions.ts'
-import type { General, GeneralsMessage, Plan } from './definitions.ts'
+import type { General, GeneralsMessage, BattlePlan } from './definitions.ts'
 
-const FACES = { attack: 'ATTACKS', retreat: 'RETREATS' } as const
+const DECISION_LABELS = { attack: 'ATTACKS', retreat: 'RETREATS' } as const
 
 export const view = ({ context }: NodeState<General>): View => ({
   kind: isCommander(context) ? 'leader' : 'follower',
-  label: context.does === null ? 'waits' : FACES[context.does],
+  label: context.decision === null ? 'waits' : DECISION_LABELS[context.decision],
 })
 
-/** What an officer has heard, and from whom. */
-export const marks = ({ context: general }: NodeState<General>): readonly Visual[] => [
+/** Returns the visual that lists the plan that a lieutenant received from each general. */
+export const visuals = ({ context: general }: NodeState<General>): readonly Visual[] => [
   createRow(
     'voices',
     'Was told',
     general.members.flatMap((id) => {
-      const plan = general.voices[id]
+      const plan = general.receivedOrders[id]
       if (plan === undefined) return []
-      return [{ at: id, text: plan, state: stateOf(general, plan), description: `${id} says: ${plan}.` }]
+      return [{ at: id, text: plan, state: getItemState(general, plan), description: `${id} says: ${plan}.` }]
     }),
   ),
 ]
 
-function stateOf(general: General, plan: Plan): ItemState {
-  if (general.does === null) return 'open'
+function getItemState(general: General, plan: BattlePlan): ItemState {
+  if (general.decision === null) return 'open'
   if (isTied(general)) return 'doubt'
-  return plan === general.does ? 'plain' : 'out'
+  return plan === general.decision ? 'plain' : 'out'
 }
 
-export function label(sent: GeneralsMessage | ClientMessage): MessageLabel | undefined {
-  switch (sent.type) {
+export function label(message: GeneralsMessage | ClientMessage): MessageLabel | undefined {
+  switch (message.type) {
     case 'order':
-      return { text: `${sent.plan}!`, routine: false }
+      return { text: `${message.plan}!`, routine: false }
     case 'report':
-      return { text: `I was told: ${sent.plan}`, routine: false }
+      return { text: `I was told: ${message.plan}`, routine: false }
     default:
       return undefined
   }
