@@ -2,10 +2,8 @@ import type { BootInfo, Micros, NodeId, Value } from '../../../core/engine/proto
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
-// ---------------------------------------------------------------- what nodes say
-
-/** An update, at its place in the history. */
-export interface Update {
+/** A client's write. `index` is its sequence number, assigned by the head. */
+export interface ChainUpdate {
   readonly index: number
   readonly id: string
   readonly key: string
@@ -13,101 +11,98 @@ export interface Update {
   readonly client: NodeId
 }
 
-/** The chain as the master has it: head first, tail last. */
-export interface Lineup {
+/** The chain configuration that the master maintains. `chain` lists the head first and the tail last. */
+export interface ChainMembership {
   readonly epoch: number
   readonly chain: readonly NodeId[]
-  /** So many, from the head on, are known to have all that was ever acknowledged. Whoever follows them has just joined. */
+  /** Number of servers, from the head, known to have every acknowledged update. The rest are still joining. */
   readonly full: number
 }
 
-/** From a server to its successor. */
+/** Updates that a server forwards to its successor. */
 interface Append {
   readonly type: 'append'
   readonly epoch: number
-  /** The index of the update sent before these; 0: whatever came before, the successor has. */
+  /** The index of the update that precedes `updates`, or 0 if the successor has all earlier updates. */
   readonly after: number
-  readonly updates: readonly Update[]
-  /** The tail has stored everything up to here. */
+  readonly updates: readonly ChainUpdate[]
+  /** The highest index that the tail has acknowledged. */
   readonly stored: number
 }
 
-/** From a server to its predecessor: the tail has stored everything up to `index`. The paper's `ack(r)`. */
-interface Stored {
+/** The paper's `ack(r)`, sent to the predecessor: the tail has stored every update up to `index`. */
+interface Ack {
   readonly type: 'stored'
   readonly epoch: number
   readonly index: number
 }
 
-/** From a server to the master: a sign of life, which also asks for the lease of the tail from `askedAt` on, on the server's own clock. */
-interface Beat {
+/** A heartbeat to the master. Also requests the tail's lease, starting at `askedAt` on the sender's clock. */
+interface Heartbeat {
   readonly type: 'beat'
   readonly askedAt: Micros
   readonly epoch: number
   readonly isCurrent: boolean
 }
 
-/** The master's answer, and its word to all when the chain changes. */
-interface LineupMessage extends Lineup {
+/** The master's response to a heartbeat. Also sent to every server in the chain when the chain changes. */
+interface MembershipMessage extends ChainMembership {
   readonly type: 'lineup'
   readonly askedAt: Micros
   readonly isLeased: boolean
 }
 
-export type ChainMessage = Append | Stored | Beat | LineupMessage
-
-// ---------------------------------------------------------------- what a node knows
+export type ChainMessage = Append | Ack | Heartbeat | MembershipMessage
 
 interface Disk {
-  readonly lineup: Lineup
-  /** Hist, §3.1: all updates that it has processed, in order. */
-  readonly hist: readonly Update[]
-  /** The tail has stored everything up to this index. */
-  readonly stored: number
-  /** It has all that was ever acknowledged: not so in whoever joins, until its predecessor has told it. */
+  readonly membership: ChainMembership
+  /** Hist (§3.1): all updates that this server has processed, in order. */
+  readonly hist: readonly ChainUpdate[]
+  /** The highest index that the tail has acknowledged. */
+  readonly ackedIndex: number
+  /** Whether the server has every acknowledged update. False while a joining server awaits the state transfer. */
   readonly isCurrent: boolean
-  /** The master's: the last that it lent the place of the tail to. */
-  readonly holder: NodeId | null
+  /** Master only: the last server that was granted the tail's lease. */
+  readonly leaseHolder: NodeId | null
 }
 
-export interface Node {
+export interface ChainNode {
   readonly self: NodeId
   readonly members: readonly NodeId[]
   readonly disk: Disk
-  /** Sent, §3.1: what it has forwarded, but the tail may not have processed. */
-  readonly sent: readonly Update[]
-  /** The tail may answer before this, on its own clock. */
+  /** Sent (§3.1): updates forwarded to the successor that the tail may not have processed yet. */
+  readonly sent: readonly ChainUpdate[]
+  /** Expiry time of the tail's lease, on this server's clock. */
   readonly leaseUntil: Micros
-  /** How many queries it has answered. */
-  readonly queries: number
-  /** The master's: when it last heard each server, and when it last granted the lease. */
-  readonly heardAt: Readonly<Record<NodeId, Micros>>
+  /** The number of queries served, which lets the invariants detect a step that served one. */
+  readonly queryCount: number
+  /** Master only: the time of each server's last heartbeat. */
+  readonly lastSeenAt: Readonly<Record<NodeId, Micros>>
+  /** Master only: the time at which it last granted or renewed the tail's lease. */
   readonly grantedAt: Micros
 }
 
-/** The first node is the master; the others stand in a row as they are listed. */
-export function boot({ self, members, disk }: BootInfo<never>): Node {
+/** Returns a node's initial state. The first member is the master; the others form the chain in order. */
+export function initChainNode({ self, members, disk }: BootInfo<never>): ChainNode {
   const chain = members.slice(1)
-  const lineup = { epoch: 1, chain, full: chain.length }
+  const membership = { epoch: 1, chain, full: chain.length }
   return {
     self,
     members,
-    disk: (disk as Disk | undefined) ?? { lineup, hist: [], stored: 0, isCurrent: true, holder: null },
+    disk: (disk as Disk | undefined) ?? { membership, hist: [], ackedIndex: 0, isCurrent: true, leaseHolder: null },
     sent: [],
     leaseUntil: 0,
-    queries: 0,
-    heardAt: {},
+    queryCount: 0,
+    lastSeenAt: {},
     grantedAt: 0,
   }
 }
 
-// ---------------------------------------------------------------- what can be set, and what is told
-
 const duration = { kind: 'number', min: 1, max: 60_000, unit: 'ms' } as const
 const paper = 'van Renesse & Schneider 2004, Chain Replication'
 
-export const chainReplication = protocolSpec({
-  types: {} as { state: Node; messages: ChainMessage },
+export const chainSpec = protocolSpec({
+  types: {} as { state: ChainNode; messages: ChainMessage },
   timers: ['beat', 'silence', 'resend'],
   settings: {
     repairedBy: {
@@ -179,7 +174,7 @@ export const chainReplication = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof chainReplication>
-export type Event = EventOf<typeof chainReplication>
+export type Config = ConfigOf<typeof chainSpec>
+export type Event = EventOf<typeof chainSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<Node>
+export type Decision = DecisionOf<ChainNode>

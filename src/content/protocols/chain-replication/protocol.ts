@@ -1,15 +1,15 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { invariants } from './invariants.ts'
 import * as rules from './rules.ts'
-import { boot, chainReplication } from './definitions.ts'
-import { label, marks, replica, view } from './view.ts'
+import { initChainNode, chainSpec } from './definitions.ts'
+import { label, visuals, replica, view } from './view.ts'
 
 /**
- * Chain replication (van Renesse & Schneider 2004): updates enter at the head and are acknowledged by the tail, which also answers
- * queries. A master, which must not fail for good, takes the silent out of the chain. Beyond the paper, whose servers stop when they
- * fail, the tail holds a lease, and links may lose messages.
+ * Chain replication (van Renesse & Schneider 2004): updates enter at the head and are acknowledged by the tail, which
+ * also serves queries. A master, which must not fail permanently, removes unresponsive servers. The paper assumes
+ * fail-stop servers and reliable links; here the tail holds a lease and lost messages are resent.
  */
-export const protocol = defineProtocol(chainReplication, rules, {
+export const protocol = defineProtocol(chainSpec, rules, {
   id: 'chain-replication',
   version: 1,
   title: 'Chain replication',
@@ -27,11 +27,11 @@ export const protocol = defineProtocol(chainReplication, rules, {
   ],
   metrics: [],
   view,
-  visuals: marks,
+  visuals,
   label,
   replica,
   isReplica: ({ leaf }) => leaf.path !== 'master',
-  start: boot,
+  start: initChainNode,
   whenDiskIsFull: 'refuse',
   chart: {
     initial: 'booting',
@@ -39,47 +39,47 @@ export const protocol = defineProtocol(chainReplication, rules, {
       booting: {
         on: {
           start: [
-            { guard: 'isMaster', target: 'master', actions: 'beginToWatch' },
-            { target: 'server', actions: 'begin' },
+            { guard: 'isMaster', target: 'master', actions: 'startMaster' },
+            { target: 'server', actions: 'startChainServer' },
           ],
         },
       },
       master: {
         on: {
-          beat: { actions: 'hear' },
-          silenceTimeout: { actions: 'missSigns' },
-          request: { actions: 'redirect' },
+          beat: { actions: 'handleHeartbeat' },
+          silenceTimeout: { actions: 'removeFailedServers' },
+          request: { actions: 'redirectClient' },
         },
       },
       server: {
         initial: 'placed',
         on: {
-          append: { actions: 'takeAppend' },
-          stored: { actions: 'takeStored' },
-          lineup: { target: '.placed', actions: 'takeLineup' },
-          beatTimeout: { actions: 'showLife' },
-          resendTimeout: { actions: 'resend' },
-          request: { actions: 'redirect' },
+          append: { actions: 'handleAppend' },
+          stored: { actions: 'handleAck' },
+          lineup: { target: '.placed', actions: 'handleMembership' },
+          beatTimeout: { actions: 'sendHeartbeat' },
+          resendTimeout: { actions: 'resendUpdates' },
+          request: { actions: 'redirectClient' },
         },
         states: {
           placed: {
             always: [
-              { guard: 'isAlone', target: 'alone' },
+              { guard: 'isHeadAndTail', target: 'alone' },
               { guard: 'isHead', target: 'head' },
               { guard: 'isTail', target: 'tail' },
-              { guard: 'isOutside', target: 'outside' },
+              { guard: 'isOutsideChain', target: 'outside' },
               { target: 'middle' },
             ],
           },
           alone: {
-            on: { request: [{ guard: 'isUpdate', actions: 'beginUpdate' }, { actions: 'answerQuery' }] },
+            on: { request: [{ guard: 'isUpdate', actions: 'handleUpdate' }, { actions: 'handleQuery' }] },
           },
           head: {
-            on: { request: [{ guard: 'isUpdate', actions: 'beginUpdate' }, { actions: 'redirect' }] },
+            on: { request: [{ guard: 'isUpdate', actions: 'handleUpdate' }, { actions: 'redirectClient' }] },
           },
           middle: {},
           tail: {
-            on: { request: [{ guard: 'isUpdate', actions: 'redirect' }, { actions: 'answerQuery' }] },
+            on: { request: [{ guard: 'isUpdate', actions: 'redirectClient' }, { actions: 'handleQuery' }] },
           },
           outside: {},
         },

@@ -1,16 +1,14 @@
 import type { ReplicaEntry, MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
 import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
-import type { ChainMessage, Node, Update } from './definitions.ts'
+import type { ChainMessage, ChainNode, ChainUpdate } from './definitions.ts'
 
-// ---------------------------------------------------------------- nodes
-
-export function view({ leaf, context }: NodeState<Node>): View {
-  const { lineup, isCurrent } = context.disk
-  const epoch = lineup.epoch
+export function view({ leaf, context }: NodeState<ChainNode>): View {
+  const { membership, isCurrent } = context.disk
+  const epoch = membership.epoch
   switch (leaf.path) {
     case 'master':
-      return { kind: 'other', epoch, label: `chain of ${lineup.chain.length}` }
+      return { kind: 'other', epoch, label: `chain of ${membership.chain.length}` }
     case 'server.alone':
       return { kind: 'leader', epoch, label: 'HEAD and TAIL' }
     case 'server.head':
@@ -26,16 +24,16 @@ export function view({ leaf, context }: NodeState<Node>): View {
   }
 }
 
-/** The master has the chain, servers have what came along it. */
-export function marks({ leaf, context }: NodeState<Node>): readonly Visual[] {
-  const { lineup, hist, stored } = context.disk
+/** Returns the visuals of a node: the chain for the master, the update log for a server. */
+export function visuals({ leaf, context }: NodeState<ChainNode>): readonly Visual[] {
+  const { membership, hist, ackedIndex } = context.disk
   if (leaf.path === 'master')
     return [
       {
         is: 'tie',
         key: 'chain',
         as: 'chain',
-        nodeIds: lineup.chain,
+        nodeIds: membership.chain,
         description: 'The chain, from its head to its tail',
       },
     ]
@@ -43,50 +41,48 @@ export function marks({ leaf, context }: NodeState<Node>): readonly Visual[] {
     createRow(
       'log',
       'Log',
-      hist.map((update) => thing(update, update.index <= stored)),
+      hist.map((update) => toItem(update, update.index <= ackedIndex)),
     ),
   ]
 }
 
-const textOf = ({ key, value }: Update): string => `${key} = ${String(value)}`
+const formatUpdate = ({ key, value }: ChainUpdate): string => `${key} = ${String(value)}`
 
-const thing = (update: Update, isStored: boolean): Item => ({
+const toItem = (update: ChainUpdate, isStored: boolean): Item => ({
   at: update.index,
-  text: textOf(update),
+  text: formatUpdate(update),
   state: isStored ? 'sure' : 'open',
-  description: `Update ${update.index}: ${textOf(update)}; ${isStored ? 'confirmed by the tail' : 'not confirmed by the tail'}.`,
+  description: `Update ${update.index}: ${formatUpdate(update)}; ${isStored ? 'confirmed by the tail' : 'not confirmed by the tail'}.`,
   op: update.id,
 })
 
-export function replica({ context }: NodeState<Node>): readonly ReplicaEntry[] {
-  const { hist, stored } = context.disk
+export function replica({ context }: NodeState<ChainNode>): readonly ReplicaEntry[] {
+  const { hist, ackedIndex } = context.disk
   return hist.map(({ index, id, key, value }) => ({
     key,
     value,
     op: id,
-    state: index <= stored ? 'committed' : 'stored',
+    state: index <= ackedIndex ? 'committed' : 'stored',
   }))
 }
 
-// ---------------------------------------------------------------- messages
-
-export function label(sent: ChainMessage | ClientMessage): MessageLabel | undefined {
-  switch (sent.type) {
+export function label(message: ChainMessage | ClientMessage): MessageLabel | undefined {
+  switch (message.type) {
     case 'append': {
-      const [first, second] = sent.updates
+      const [first, second] = message.updates
       if (first === undefined) return { text: 'nothing new', routine: true }
       return {
-        text: second === undefined ? textOf(first) : `${sent.updates.length} updates`,
+        text: second === undefined ? formatUpdate(first) : `${message.updates.length} updates`,
         routine: false,
-        carries: sent.updates.map(({ id }) => id),
+        carries: message.updates.map(({ id }) => id),
       }
     }
     case 'stored':
-      return { text: `stored up to ${sent.index}`, routine: false }
+      return { text: `stored up to ${message.index}`, routine: false }
     case 'beat':
       return { text: 'beat', routine: true }
     case 'lineup':
-      return { text: sent.isLeased ? 'lease' : `chain ${sent.epoch}`, routine: true }
+      return { text: message.isLeased ? 'lease' : `chain ${message.epoch}`, routine: true }
     default:
       return undefined
   }

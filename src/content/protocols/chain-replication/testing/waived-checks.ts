@@ -1,8 +1,8 @@
 import type { GivenUp } from '../../testing/waived-checks.ts'
 
-export const givenUp: GivenUp = ({ knobs, nodes }) => [
-  // An entry that was overtaken on its way is missed until its client asks once more, and that one may have given up. Later ones wait behind it.
+export const getWaivedChecks: GivenUp = ({ knobs, nodes }) => [
+  // A reordered update is resent only if its client retries, which it may never do. Later updates wait behind it.
   ...(knobs?.['repairedBy'] === 'client' ? ['replicas-converge', 'enough-answered'] : []),
-  // A master alone has no chain.
+  // A single node is only the master, so there is no chain.
   ...(nodes === 1 ? ['somebody-leads', 'enough-answered'] : []),
 ]
