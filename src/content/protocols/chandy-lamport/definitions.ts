@@ -2,110 +2,104 @@ import type { BootInfo, NodeId } from '../../../core/engine/protocol.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
-// ---------------------------------------------------------------- what banks say
-
 interface Payment {
   readonly type: 'payment'
   readonly amount: number
 }
 
-/** All that its sender sent before belongs to this count, or has arrived; what it sends later does not. */
+/** The Chandy-Lamport marker for snapshot `count`. Separates a channel's pre-snapshot messages from later ones. */
 interface Marker {
   readonly type: 'marker'
   readonly count: string
   readonly starter: NodeId
 }
 
-/** Which of all that went from one bank to another this is: 0, 1, 2, … */
-interface Numbered {
+/** A message's sequence number on its channel, starting at 0. */
+interface Sequenced {
   readonly nth: number
 }
 
-export type Posted = Payment | Marker
+export type ChannelMessage = Payment | Marker
 
-/** Something later has come: these, up to `until`, have not. */
-interface Missing {
+/** Asks the sender to resend the sequence numbers from `nth` up to, but not including, `until`. */
+interface ResendRequest {
   readonly type: 'missing'
   readonly nth: number
   readonly until: number
 }
 
-/** What one bank has found, for whoever began the count. */
+/** The total of one bank's local snapshot, sent to the initiator. */
 interface Report {
   readonly type: 'report'
   readonly count: string
   readonly sum: number
 }
 
-export type MoneyMessage = (Payment & Numbered) | (Marker & Numbered) | Missing | Report
+export type BankMessage = (Payment & Sequenced) | (Marker & Sequenced) | ResendRequest | Report
 
-// ---------------------------------------------------------------- what a bank knows
-
-/** Its part of one count. */
-export interface Part {
+/** One bank's part of a snapshot: its recorded balance and the state of its incoming channels. */
+export interface LocalSnapshot {
   readonly id: string
   readonly starter: NodeId
-  /** What it had when it was counted. */
-  readonly had: number
-  /** What has come since, and was sent before its sender was counted. */
-  readonly arrived: number
-  /** Whose markers have not come. */
-  readonly open: readonly NodeId[]
+  /** The bank's balance when it received its first marker or initiated the snapshot. */
+  readonly recordedBalance: number
+  /** The sum of the payments received after the balance was recorded, but before their channel's marker. */
+  readonly channelState: number
+  /** The senders whose marker has not arrived. Their channels are still being recorded. */
+  readonly openChannels: readonly NodeId[]
 }
 
-/** A count that it has begun. */
-export interface Tally {
+/** A snapshot that this bank initiated, with the sum of the reports so far. */
+export interface GlobalSnapshot {
   readonly id: string
   readonly client: NodeId
-  readonly request: string
-  readonly missing: readonly NodeId[]
+  readonly requestId: string
+  readonly awaitedBanks: readonly NodeId[]
   readonly sum: number
 }
 
-export interface Early {
+export interface BufferedMessage {
   readonly from: NodeId
   readonly nth: number
-  readonly message: Posted
+  readonly message: ChannelMessage
 }
 
-export interface Books {
+export interface BankDisk {
   readonly balance: number
-  /** All that it has sent to each other bank, in case that something is lost. */
-  readonly sent: Readonly<Record<NodeId, readonly Posted[]>>
-  /** How much it has taken from each. */
-  readonly taken: Readonly<Record<NodeId, number>>
-  /** What has overtaken something else. */
-  readonly early: readonly Early[]
-  readonly parts: readonly Part[]
-  readonly tallies: readonly Tally[]
+  /** Every message sent to each other bank, kept for retransmission. */
+  readonly sent: Readonly<Record<NodeId, readonly ChannelMessage[]>>
+  /** The number of messages delivered from each bank, which is also the next expected sequence number. */
+  readonly delivered: Readonly<Record<NodeId, number>>
+  /** Messages that arrived out of order and are waiting for earlier ones. */
+  readonly buffered: readonly BufferedMessage[]
+  readonly localSnapshots: readonly LocalSnapshot[]
+  readonly globalSnapshots: readonly GlobalSnapshot[]
 }
 
 export interface Bank {
   readonly self: NodeId
   readonly others: readonly NodeId[]
-  /** A bank writes down all that it does before anybody hears of it. */
-  readonly disk: Books
+  /** All mutable state. A bank persists every change before it sends any message. */
+  readonly disk: BankDisk
 }
 
-export const boot = ({ self, members, disk, config }: BootInfo<ConfigOf<typeof money>>): Bank => ({
+export const initBank = ({ self, members, disk, config }: BootInfo<ConfigOf<typeof chandyLamportSpec>>): Bank => ({
   self,
   others: members.filter((id) => id !== self),
-  disk: (disk as Books | undefined) ?? {
+  disk: (disk as BankDisk | undefined) ?? {
     balance: config.startsWith,
     sent: {},
-    taken: {},
-    early: [],
-    parts: [],
-    tallies: [],
+    delivered: {},
+    buffered: [],
+    localSnapshots: [],
+    globalSnapshots: [],
   },
 })
 
-// ---------------------------------------------------------------- what can be set, and what is told
-
 const paper = (section: string) => `Chandy & Lamport 1985, Distributed Snapshots, ${section}`
 
-export const money = protocolSpec({
-  types: {} as { state: Bank; messages: MoneyMessage },
+export const chandyLamportSpec = protocolSpec({
+  types: {} as { state: Bank; messages: BankMessage },
   timers: [],
   settings: {
     startsWith: {
@@ -149,6 +143,6 @@ export const money = protocolSpec({
   },
 })
 
-type Event = EventOf<typeof money>
+type Event = EventOf<typeof chandyLamportSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
 export type Decision = DecisionOf<Bank>

@@ -3,11 +3,11 @@ import { survives } from '../testing/survives.ts'
 import type { Storms } from '../testing/survives.ts'
 import { protocol } from './protocol.ts'
 
-/** Payments all the time, and a count now and then. */
-const storms: Storms = {
+/** Frequent payments and occasional snapshots. */
+const options: Storms = {
   protocol,
-  weather: ({ pick: one }) => ({
-    nodes: one('nodes', [2, 3, 5]),
+  weather: ({ pick }) => ({
+    nodes: pick('nodes', [2, 3, 5]),
     workload: [
       { client: 'c1', op: 'pay', value: 20, poissonPerSecond: 60, untilMs: 2000 },
       { client: 'c2', op: 'count', poissonPerSecond: 5, untilMs: 2000 },
@@ -15,12 +15,12 @@ const storms: Storms = {
   }),
 }
 
-survives('whatever is on its way, a count finds all the money', {
-  ...storms,
-  often: { 'messages of counts': [30, ({ measure }) => measure('countMessages')] },
+survives('a snapshot finds all the money under random faults', {
+  ...options,
+  often: { 'snapshot messages': [30, ({ measure: getMetric }) => getMetric('countMessages')] },
 })
 
-breaks(storms, {
+breaks(options, {
   markers: { seed: 4, by: 'counts-all-money' },
   'count-what-arrives': { seed: 1, by: 'counts-all-money' },
   'in-order': { seed: 2, by: 'counts-all-money' },

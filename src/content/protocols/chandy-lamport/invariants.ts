@@ -1,98 +1,101 @@
 import type { Invariant, Metric, NodeId, NodeState, StepInfo } from '../../../core/engine/protocol.ts'
-import type { Bank, On, Tally } from './definitions.ts'
+import type { Bank, On, GlobalSnapshot } from './definitions.ts'
 
-/** The count that this step has finished. */
-function finishedIn(before: NodeState<Bank>, after: NodeState<Bank>): Tally | undefined {
-  const { tallies } = before.context.disk
-  if (after.context.disk.tallies === tallies) return undefined
-  const wasOpen = ({ id }: Tally): boolean => tallies.find((each) => each.id === id)?.missing.length !== 0
-  return after.context.disk.tallies.find((tally) => tally.missing.length === 0 && wasOpen(tally))
+/** Returns the global snapshot that completed in this step, if any. */
+function getCompletedSnapshot(before: NodeState<Bank>, after: NodeState<Bank>): GlobalSnapshot | undefined {
+  const { globalSnapshots } = before.context.disk
+  if (after.context.disk.globalSnapshots === globalSnapshots) return undefined
+  const wasOpen = ({ id }: GlobalSnapshot): boolean =>
+    globalSnapshots.find((snapshot) => snapshot.id === id)?.awaitedBanks.length !== 0
+  return after.context.disk.globalSnapshots.find((snapshot) => snapshot.awaitedBanks.length === 0 && wasOpen(snapshot))
 }
 
-interface InFlight {
+interface InFlightPayment {
   readonly from: NodeId
   readonly to: NodeId
   readonly nth: number
   readonly amount: number
 }
 
-/** Follows the messages, not the balances: tampering, duplicates and lost disks also change a balance. */
-function inFlightAfter(
-  away: readonly InFlight[],
+/** Tracks in-flight payments by their messages, because tampering, duplicates and lost disks also change balances. */
+function trackInFlight(
+  inFlight: readonly InFlightPayment[],
   { type, from, message }: StepInfo,
   before: NodeState<Bank>,
   { id, context: { disk } }: NodeState<Bank>,
-): readonly InFlight[] {
+): readonly InFlightPayment[] {
   if (type === 'payment') {
     const { nth } = message as On<'payment'>['message']
-    const index = away.findLastIndex((each) => each.from === from && each.to === id && each.nth === nth)
-    return index < 0 ? away : away.toSpliced(index, 1)
+    const index = inFlight.findLastIndex((payment) => payment.from === from && payment.to === id && payment.nth === nth)
+    return index < 0 ? inFlight : inFlight.toSpliced(index, 1)
   }
-  if (type !== 'request') return away
-  const sent = Object.entries(disk.sent).flatMap(([to, posted]) => {
-    const last = posted === before.context.disk.sent[to] ? undefined : posted.at(-1)
-    return last?.type === 'payment' ? [{ from: id, to, nth: posted.length - 1, amount: last.amount }] : []
+  if (type !== 'request') return inFlight
+  const sent = Object.entries(disk.sent).flatMap(([to, messages]) => {
+    const last = messages === before.context.disk.sent[to] ? undefined : messages.at(-1)
+    return last?.type === 'payment' ? [{ from: id, to, nth: messages.length - 1, amount: last.amount }] : []
   })
-  return [...away, ...sent]
+  return [...inFlight, ...sent]
 }
 
-interface Counting {
-  /** Payments move it, and make none. */
-  readonly money: number
+interface MoneyLedger {
+  /** The sum of the initial balances. Payments do not change it. */
+  readonly total: number
   /** The payments that were sent and have not been delivered. */
-  readonly away: readonly InFlight[]
-  /** Some count is over. */
-  readonly isCounted: boolean
+  readonly inFlight: readonly InFlightPayment[]
+  /** True once any snapshot has completed. */
+  readonly hasSnapshot: boolean
 }
 
-/** It may be on its way still, or lost there: that shows in no bank. */
-const awayText = ({ away }: Counting): string =>
-  away.length > 0 ? `: ${away.reduce((sum, { amount }) => sum + amount, 0)} had been sent and had not arrived` : ''
+/** Describes money that is in flight or was lost in transit, and so appears in no balance. */
+const describeInFlight = ({ inFlight }: MoneyLedger): string =>
+  inFlight.length > 0
+    ? `: ${inFlight.reduce((sum, { amount }) => sum + amount, 0)} had been sent and had not arrived`
+    : ''
 
-const countsAll: Invariant<Counting, Bank> = {
+const snapshotConservesMoney: Invariant<MoneyLedger, Bank> = {
   id: 'counts-all-money',
   title: 'A count finds all the money that the banks began with',
   of: 'count',
   start: (banks) => ({
-    money: banks.reduce((sum, { context }) => sum + context.disk.balance, 0),
-    away: [],
-    isCounted: false,
+    total: banks.reduce((sum, { context }) => sum + context.disk.balance, 0),
+    inFlight: [],
+    hasSnapshot: false,
   }),
-  step(before, event, was, is) {
-    const away = inFlightAfter(before.away, event, was, is)
-    const h = away === before.away ? before : { ...before, away }
-    const found = finishedIn(was, is)
-    if (!found) return { state: h }
-    const counted = { ...h, isCounted: true }
-    if (found.sum === h.money) return { state: counted }
-    const why = `${is.id} counted ${found.sum}, but the banks began with ${h.money}${awayText(h)}.`
-    return { state: counted, violation: { why, nodes: [is.id] } }
+  step(previous, event, before, after) {
+    const inFlight = trackInFlight(previous.inFlight, event, before, after)
+    const state = inFlight === previous.inFlight ? previous : { ...previous, inFlight }
+    const snapshot = getCompletedSnapshot(before, after)
+    if (!snapshot) return { state }
+    const next = { ...state, hasSnapshot: true }
+    if (snapshot.sum === state.total) return { state: next }
+    const why = `${after.id} counted ${snapshot.sum}, but the banks began with ${state.total}${describeInFlight(state)}.`
+    return { state: next, violation: { why, nodes: [after.id] } }
   },
-  whyOpen: ({ isCounted }) => (isCounted ? undefined : 'No count is over yet.'),
+  whyOpen: ({ hasSnapshot }) => (hasSnapshot ? undefined : 'No count is over yet.'),
 }
 
-export const invariants = [countsAll]
+export const invariants = [snapshotConservesMoney]
 
-/** By the last count that is over. */
-const counted: Metric<number | null, Bank> = {
+/** The total found by the most recently completed snapshot. */
+const snapshotTotal: Metric<number | null, Bank> = {
   id: 'counted',
   title: 'Money counted',
   unit: 'euros',
   of: 'count',
   start: () => null,
-  step: (h, _event, before, after) => finishedIn(before, after)?.sum ?? h,
-  value: (h) => h,
+  step: (total, _event, before, after) => getCompletedSnapshot(before, after)?.sum ?? total,
+  value: (total) => total,
 }
 
-/** Markers and reports that have arrived. */
-const countMessages: Metric<number, Bank> = {
+/** The number of markers and reports received. */
+const snapshotMessages: Metric<number, Bank> = {
   id: 'countMessages',
   title: 'Messages for the count',
   unit: 'messages',
   of: 'count',
   start: () => 0,
-  step: (h, { type }) => (type === 'marker' || type === 'report' ? h + 1 : h),
-  value: (h) => h,
+  step: (count, { type }) => (type === 'marker' || type === 'report' ? count + 1 : count),
+  value: (count) => count,
 }
 
-export const measures = [counted, countMessages]
+export const metrics = [snapshotTotal, snapshotMessages]

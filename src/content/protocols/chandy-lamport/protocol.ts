@@ -1,11 +1,14 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { invariants, measures } from './invariants.ts'
+import { invariants, metrics } from './invariants.ts'
 import * as rules from './rules.ts'
-import { boot, money } from './definitions.ts'
-import { label, marks, view } from './view.ts'
+import { initBank, chandyLamportSpec } from './definitions.ts'
+import { label, visuals, view } from './view.ts'
 
-/** Chandy & Lamport, "Distributed Snapshots: Determining Global States of Distributed Systems", 1985, with banks that pay each other. */
-export const protocol = defineProtocol(money, rules, {
+/**
+ * Snapshots of banks that pay each other (Chandy & Lamport, "Distributed Snapshots: Determining Global States of
+ * Distributed Systems", 1985).
+ */
+export const protocol = defineProtocol(chandyLamportSpec, rules, {
   id: 'money',
   version: 1,
   title: 'Distributed snapshots (Chandy-Lamport)',
@@ -28,20 +31,20 @@ export const protocol = defineProtocol(money, rules, {
     },
   ],
   invariants,
-  metrics: measures,
+  metrics,
   view,
   label,
-  visuals: marks,
+  visuals,
   replicates: false,
-  start: boot,
+  start: initBank,
   chart: {
     initial: 'open',
     on: {
-      request: [{ guard: 'isCount', actions: 'beginCount' }, { actions: 'pay' }],
-      payment: { actions: 'receive' },
-      marker: { actions: 'receive' },
-      missing: { actions: 'sendAgain' },
-      report: { actions: 'hearReport' },
+      request: [{ guard: 'isSnapshotRequest', actions: 'initiateSnapshot' }, { actions: 'handlePayRequest' }],
+      payment: { actions: 'handleChannelMessage' },
+      marker: { actions: 'handleChannelMessage' },
+      missing: { actions: 'handleResendRequest' },
+      report: { actions: 'handleReport' },
     },
     states: { open: {} },
   },

@@ -1,41 +1,47 @@
 import type { MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
 import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
-import type { Bank, MoneyMessage } from './definitions.ts'
+import type { Bank, BankMessage } from './definitions.ts'
 
 export const view = ({ context }: NodeState<Bank>): View => ({
   kind: 'other',
   label: `has ${context.disk.balance}`,
 })
 
-/** Its part of the latest count. */
-export function marks({ context: { disk } }: NodeState<Bank>): readonly Visual[] {
-  const part = disk.parts.at(-1)
-  const had: readonly Item[] = part
-    ? [{ at: 'had', text: `${part.had}`, description: `It had ${part.had} when it was counted.` }]
-    : []
-  const arrived: readonly Item[] = part?.arrived
+/** Returns the visual of the bank's latest local snapshot. */
+export function visuals({ context: { disk } }: NodeState<Bank>): readonly Visual[] {
+  const snapshot = disk.localSnapshots.at(-1)
+  const recorded: readonly Item[] = snapshot
     ? [
         {
-          at: 'on the way',
-          text: `+ ${part.arrived}`,
-          description: `${part.arrived} was on its way here when the banks were counted.`,
+          at: 'had',
+          text: `${snapshot.recordedBalance}`,
+          description: `It had ${snapshot.recordedBalance} when it was counted.`,
         },
       ]
     : []
-  return [createRow('counted', 'Counted', [...had, ...arrived])]
+  const inFlight: readonly Item[] = snapshot?.channelState
+    ? [
+        {
+          at: 'on the way',
+          text: `+ ${snapshot.channelState}`,
+          description: `${snapshot.channelState} was on its way here when the banks were counted.`,
+        },
+      ]
+    : []
+  return [createRow('counted', 'Counted', [...recorded, ...inFlight])]
 }
 
-export function label(sent: MoneyMessage | ClientMessage): MessageLabel | undefined {
-  switch (sent.type) {
+export function label(message: BankMessage | ClientMessage): MessageLabel | undefined {
+  switch (message.type) {
     case 'payment':
-      return { text: `${sent.amount}`, routine: false }
+      return { text: `${message.amount}`, routine: false }
     case 'marker':
       return { text: 'count', routine: false }
     case 'missing':
       return { text: 'send again', routine: true }
     case 'report':
-      return { text: `counted ${sent.sum}`, routine: false }
+      return { text: `counted ${message.sum}`, routine: false }
     default:
       return undefined
   }
