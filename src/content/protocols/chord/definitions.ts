@@ -3,106 +3,100 @@ import type { ResponseMessage } from '../../../core/protocol-kit/client-messages
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
-// ---------------------------------------------------------------- what peers say
-
-/** Which peer is the first at or after `point`? */
-export interface Search {
+/** A lookup of the successor of `point`: the first peer at or after that point on the ring. */
+export interface ChordLookup {
   readonly point: number
-  /** Who has been asked, one after the other. */
+  /** The peers that the lookup has visited, in order. */
   readonly way: readonly NodeId[]
   readonly asker: NodeId
-  /** A client's request; or which of its fingers a peer looks up. */
+  /** The id of the client's request (a string), or the index of the finger being refreshed (a number). */
   readonly of: string | number
 }
 
-interface Find {
+interface FindMessage {
   readonly type: 'find'
   readonly nth: number
-  readonly search: Search
-  /** Whoever sends it knows that the search ends here. */
+  readonly search: ChordLookup
+  /** True if the sender knows that the receiver is the successor of the point. */
   readonly isLast: boolean
 }
 
-/** It has arrived, and is seen to. */
-interface Got {
+/** Acknowledges the `find` message with the same `nth`. */
+interface GotMessage {
   readonly type: 'got'
   readonly nth: number
 }
 
-interface Found {
+interface FoundMessage {
   readonly type: 'found'
   readonly finger: number
 }
 
-/** §5.1, stabilise and notify: whom do you take for your predecessor? It might be me. */
-interface Check {
+/** `stabilize` and `notify` (§5.1) in one message: requests the predecessor and offers the sender as a new one. */
+interface CheckMessage {
   readonly type: 'check'
   readonly nth: number
 }
 
-interface About {
+/** The response to a `check` message: the sender's predecessor and successor list. */
+interface AboutMessage {
   readonly type: 'about'
   readonly nth: number
   readonly predecessor: NodeId | null
-  /** So long ago it was heard. */
+  /** The time since the sender's last contact with its predecessor. */
   readonly heardUs: Micros
   readonly successors: readonly NodeId[]
 }
 
-/** For a client: who has the key, or where the search got stuck. */
-export interface Answer extends ResponseMessage {
+/** The response to a client's lookup. `way` ends at the key's owner, or where the lookup failed. */
+export interface ChordLookupResponse extends ResponseMessage {
   readonly way: readonly NodeId[]
 }
 
-export type ChordMessage = Answer | Find | Got | Found | Check | About
+export type ChordMessage = ChordLookupResponse | FindMessage | GotMessage | FoundMessage | CheckMessage | AboutMessage
 
-// ---------------------------------------------------------------- what a peer knows
-
-/** Something that another peer has to answer. */
-export interface Asked {
-  readonly nth: number
+export interface PendingRpc {
+  readonly rpcId: number
   readonly to: NodeId
-  readonly until: Micros
-  /** Null: it was only asked how it is. */
-  readonly search: Search | null
+  readonly deadline: Micros
+  /** The forwarded lookup, or `null` for a stabilization `check`. */
+  readonly lookup: ChordLookup | null
 }
 
 interface Predecessor {
   readonly id: NodeId
-  readonly heardAt: Micros
+  readonly lastContactAt: Micros
 }
 
-interface Silent {
+interface SuspectedPeer {
   readonly id: NodeId
   readonly since: Micros
 }
 
-export interface Peer {
+export interface ChordPeer {
   readonly self: NodeId
   readonly members: readonly NodeId[]
-  /** By which it knows whom it knows. */
+  /** The safety rules in force when `successors` and `fingers` were initialized. */
   readonly rules: Readonly<Record<'fingers' | 'several-successors', boolean>>
-  /** Those that follow it on the circle, the next one first. */
+  /** The successor list, nearest first. */
   readonly successors: readonly NodeId[]
   readonly predecessor: Predecessor | null
-  /** §4.3: the first peer that is at least 1, 2, 4, … points further on. */
+  /** §4.3: the finger table. Entry i is the first peer at least 2^i points clockwise. */
   readonly fingers: readonly NodeId[]
   readonly nextFinger: number
-  readonly asked: readonly Asked[]
-  readonly nth: number
-  /** Who has not answered, and has not been heard since. */
-  readonly silent: readonly Silent[]
-  /** The last search that ended here. */
-  readonly found: Search | null
+  readonly pending: readonly PendingRpc[]
+  readonly nextRpcId: number
+  /** Peers that missed a reply deadline and have not been heard from since. */
+  readonly suspected: readonly SuspectedPeer[]
+  /** The last client lookup that ended at this peer. */
+  readonly lastLookup: ChordLookup | null
 }
 
-// ---------------------------------------------------------------- what can be set, and what is told
-
 const paper = 'Stoica, Morris, Karger, Kaashoek & Balakrishnan 2001, Chord'
-const every = { kind: 'number', min: 10, max: 3_600_000, unit: 'ms' } as const
+const durationKnob = { kind: 'number', min: 10, max: 3_600_000, unit: 'ms' } as const
 
-export const chord = protocolSpec({
-  types: {} as { state: Peer; messages: ChordMessage },
+export const chordSpec = protocolSpec({
+  types: {} as { state: ChordPeer; messages: ChordMessage },
   timers: ['stabilise', 'fingers', 'answer'],
   settings: {
     successors: {
@@ -115,19 +109,19 @@ export const chord = protocolSpec({
       costs: 'Fewer: fewer neighbours that die together break the circle. More: more to keep up to date.',
     },
     stabiliseMs: {
-      ...every,
+      ...durationKnob,
       default: 500,
       label: 'A peer checks its successor every',
       costs: 'Shorter: more messages. Longer: a peer that comes or goes is noticed later.',
     },
     fingersMs: {
-      ...every,
+      ...durationKnob,
       default: 500,
       label: 'A peer refreshes one of its fingers every',
       costs: 'Shorter: more messages. Longer: after a change, searches take more steps.',
     },
     answerMs: {
-      ...every,
+      ...durationKnob,
       default: 200,
       label: 'A peer is passed over if it has not answered within',
       costs: 'Shorter: slow peers are taken for dead. Longer: a search waits longer for dead ones.',
@@ -154,9 +148,9 @@ export const chord = protocolSpec({
   },
 })
 
-export const stepsOf = ({ way }: Search): number => way.length - 1
+export const countLookupHops = ({ way }: ChordLookup): number => way.length - 1
 
-export type Config = ConfigOf<typeof chord>
-export type Event = EventOf<typeof chord>
+export type Config = ConfigOf<typeof chordSpec>
+export type Event = EventOf<typeof chordSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<Peer>
+export type Decision = DecisionOf<ChordPeer>

@@ -3,43 +3,43 @@ import { breaks } from '../testing/breaks.ts'
 import { survives } from '../testing/survives.ts'
 import type { Storms } from '../testing/survives.ts'
 import { protocol } from './protocol.ts'
-import { successorOf } from './rules/searching.ts'
-import type { Peer } from './definitions.ts'
+import { getLiveSuccessor } from './rules/lookup.ts'
+import type { ChordPeer } from './definitions.ts'
 
-/** On links that lose nothing by themselves: who misses an answer passes a peer over for a while, though it is well. */
-const storms: Storms = {
+/** The links have no random loss, because one lost reply makes a peer suspect a healthy peer for a while. */
+const options: Storms = {
   protocol,
-  weather: ({ pick: one }) => ({
-    nodes: one('nodes', [5, 9, 16]),
+  weather: ({ pick }) => ({
+    nodes: pick('nodes', [5, 9, 16]),
     network: { delayMs: [1, 20], clientDelayMs: [1, 10] },
   }),
 }
 
-survives('nobody is parted from all others by one death', {
-  ...storms,
+survives('a single failure leaves every peer with a successor', {
+  ...options,
   share: 0.3,
-  often: { 'searches answered': [40, ({ measure }) => measure('ok')] },
+  often: { 'searches answered': [40, ({ measure: getMetric }) => getMetric('ok')] },
 })
 
-/** Not after a cut: in the paper’s protocol, too, two circles may come of one, or one that goes round twice. */
-survives('once the dead are back, all stand in one circle again', {
-  ...storms,
+/** No partitions: as in the paper's protocol, they can split the ring in two or make it loop twice. */
+survives('the ring stabilizes after crashed peers restart', {
+  ...options,
   share: 0.2,
-  weather: (dice) => ({
-    ...storms.weather?.(dice),
+  weather: (rng) => ({
+    ...options.weather?.(rng),
     kinds: ['crash', 'restart', 'drop', 'duplicate', 'hold'],
     endMs: 12_000,
   }),
   and({ world }) {
-    const peers = world.nodes.flatMap(({ state: now, client }) =>
-      client || now.up !== 'up' ? [] : [now.context as Peer],
+    const peers = world.nodes.flatMap(({ state, client }) =>
+      client || state.up !== 'up' ? [] : [state.context as ChordPeer],
     )
-    const following = peers.map((_, i) => peers[(i + 1) % peers.length]?.self)
-    if (peers.length > 1) expect(peers.map(successorOf)).toEqual(following)
+    const expected = peers.map((_, i) => peers[(i + 1) % peers.length]?.self)
+    if (peers.length > 1) expect(peers.map(getLiveSuccessor)).toEqual(expected)
   },
 })
 
-breaks(storms, {
+breaks(options, {
   fingers: { seed: 19, by: 'halves-the-way' },
   'several-successors': { seed: 1, by: 'one-death-parts-nobody' },
 })

@@ -1,88 +1,88 @@
 import type { Invariant, Metric, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { serverOnlyInvariant, serverOnlyMetric } from '../../../core/protocol-kit/define-protocol.ts'
 import { conditionalInvariant } from '../../../core/protocol-kit/conditional-invariant.ts'
-import { isStuck } from './rules/searching.ts'
-import { stepsOf } from './definitions.ts'
-import type { Peer, Search } from './definitions.ts'
+import { hasLostAllSuccessors } from './rules/lookup.ts'
+import { countLookupHops } from './definitions.ts'
+import type { ChordPeer, ChordLookup } from './definitions.ts'
 
-/** Everybody whom somebody has ever missed. */
-type Missed = readonly NodeId[]
+/** All peers that any peer has suspected so far. */
+type Suspects = readonly NodeId[]
 
-function withSilent(missed: Missed, { context }: NodeState<Peer>): Missed {
-  const fresh = context.silent.flatMap(({ id }) => (missed.includes(id) ? [] : [id]))
-  return fresh.length === 0 ? missed : [...missed, ...fresh]
+function addSuspects(suspects: Suspects, { context }: NodeState<ChordPeer>): Suspects {
+  const added = context.suspected.flatMap(({ id }) => (suspects.includes(id) ? [] : [id]))
+  return added.length === 0 ? suspects : [...suspects, ...added]
 }
 
-const foundIn = (before: NodeState<Peer>, after: NodeState<Peer>): Search | null =>
-  after.context.found === before.context.found ? null : after.context.found
+const getFinishedLookup = (before: NodeState<ChordPeer>, after: NodeState<ChordPeer>): ChordLookup | null =>
+  after.context.lastLookup === before.context.lastLookup ? null : after.context.lastLookup
 
-/** §4.3: log₂, rounded up. Of peers at equal distances each step leaves less than half the way. */
-const stepsAmong = (peers: number): number => 32 - Math.clz32(peers - 1)
+/** §4.3: returns ⌈log₂ peers⌉. With evenly spaced peers, each hop at least halves the remaining distance. */
+const getMaxHops = (peers: number): number => 32 - Math.clz32(peers - 1)
 
-const halvesTheWay: Invariant<Missed, Peer> = {
+const logarithmicHops: Invariant<Suspects, ChordPeer> = {
   id: 'halves-the-way',
   title: 'While all peers answer, each step of a search halves the way',
   start: () => [],
-  step(before, _event, last, peer) {
-    const h = withSilent(before, peer)
-    const found = foundIn(last, peer)
+  step(suspects, _event, last, peer) {
+    const state = addSuspects(suspects, peer)
+    const lookup = getFinishedLookup(last, peer)
     const { members } = peer.context
-    // A restarted peer does not know its predecessor yet. Its search for one of its own keys goes round the ring, which takes one more step.
-    const most = stepsAmong(members.length) + (found?.way[0] === peer.id ? 1 : 0)
-    if (h.length > 0 || !found || stepsOf(found) <= most) return { state: h }
-    const why = `It took ${stepsOf(found)} steps to find ${peer.id}; among ${members.length} peers ${most} ${most === 1 ? 'is' : 'are'} enough.`
-    return { state: h, violation: { why, nodes: [peer.id] } }
+    // A restarted peer has no predecessor yet, so a lookup of its own key circles the ring and takes one extra hop.
+    const maxHops = getMaxHops(members.length) + (lookup?.way[0] === peer.id ? 1 : 0)
+    if (state.length > 0 || !lookup || countLookupHops(lookup) <= maxHops) return { state }
+    const why = `It took ${countLookupHops(lookup)} steps to find ${peer.id}; among ${members.length} peers ${maxHops} ${maxHops === 1 ? 'is' : 'are'} enough.`
+    return { state, violation: { why, nodes: [peer.id] } }
   },
 }
 
-/** §5.2. Of two peers, one is alone without the other. */
-const oneDeathPartsNobody: Invariant<Missed, Peer> = {
+/** The successor-list invariant (§5.2). Needs three or more peers: with two, one failure leaves no successor. */
+const survivesOneFailure: Invariant<Suspects, ChordPeer> = {
   id: 'one-death-parts-nobody',
   title: 'If one peer falls silent, all others still know who follows them',
   start: () => [],
-  step(before, _event, _last, peer) {
-    const h = withSilent(before, peer)
+  step(suspects, _event, _last, peer) {
+    const state = addSuspects(suspects, peer)
     const { context, id } = peer
-    if (h === before || h.length > 1 || context.members.length < 3 || !isStuck(context)) return { state: h }
-    const why = `${h.join()} did not answer, and ${id} knew nobody else that followed it.`
-    return { state: h, violation: { why, nodes: [id, ...h] } }
+    if (state === suspects || state.length > 1 || context.members.length < 3 || !hasLostAllSuccessors(context))
+      return { state }
+    const why = `${state.join()} did not answer, and ${id} knew nobody else that followed it.`
+    return { state, violation: { why, nodes: [id, ...state] } }
   },
 }
 
-const halvesWhileAllAnswer = conditionalInvariant(
-  halvesTheWay,
-  ([silent]) =>
-    silent === undefined ? 'No search has ended yet.' : `${silent} fell silent before any search had ended.`,
-  (missed, _event, last, peer) => missed.length === 0 && foundIn(last, peer) !== null,
+const conditionalHops = conditionalInvariant(
+  logarithmicHops,
+  ([suspect]) =>
+    suspect === undefined ? 'No search has ended yet.' : `${suspect} fell silent before any search had ended.`,
+  (suspects, _event, last, peer) => suspects.length === 0 && getFinishedLookup(last, peer) !== null,
 )
 
-const partsNobodyIfOneDies = conditionalInvariant(
-  oneDeathPartsNobody,
-  ([silent]) => (silent === undefined ? 'No peer has missed another one.' : 'Several fell silent at once.'),
-  (missed) => missed.length === 1,
+const conditionalSurvival = conditionalInvariant(
+  survivesOneFailure,
+  ([suspect]) => (suspect === undefined ? 'No peer has missed another one.' : 'Several fell silent at once.'),
+  (suspects) => suspects.length === 1,
 )
 
-export const invariants = [serverOnlyInvariant(halvesWhileAllAnswer), serverOnlyInvariant(partsNobodyIfOneDies)]
+export const invariants = [serverOnlyInvariant(conditionalHops), serverOnlyInvariant(conditionalSurvival)]
 
-interface Sum {
-  readonly searches: number
-  readonly steps: number
+interface HopTotals {
+  readonly lookups: number
+  readonly hops: number
 }
 
-const stepsOnAverage: Metric<Sum, Peer> = {
+const meanHops: Metric<HopTotals, ChordPeer> = {
   id: 'meanSteps',
   title: 'Steps to find a key, on average',
   unit: 'steps',
-  start: () => ({ searches: 0, steps: 0 }),
-  step(h, _event, before, after) {
-    const found = foundIn(before, after)
-    return found ? { searches: h.searches + 1, steps: h.steps + stepsOf(found) } : h
+  start: () => ({ lookups: 0, hops: 0 }),
+  step(state, _event, before, after) {
+    const lookup = getFinishedLookup(before, after)
+    return lookup ? { lookups: state.lookups + 1, hops: state.hops + countLookupHops(lookup) } : state
   },
-  value: ({ searches, steps }) => (searches === 0 ? null : Math.round((10 * steps) / searches) / 10),
+  value: ({ lookups, hops }) => (lookups === 0 ? null : Math.round((10 * hops) / lookups) / 10),
 }
 
-/** Of whoever knows most. */
-const peersKnown: Metric<number, Peer> = {
+const maxKnownPeers: Metric<number, ChordPeer> = {
   id: 'peersKnown',
   title: 'Peers that one peer knows, at most',
   unit: 'peers',
@@ -94,8 +94,8 @@ const peersKnown: Metric<number, Peer> = {
         return known.size
       }),
     ),
-  step: (h) => h,
-  value: (h) => h,
+  step: (state) => state,
+  value: (state) => state,
 }
 
-export const measures = [serverOnlyMetric(stepsOnAverage), serverOnlyMetric(peersKnown)]
+export const metrics = [serverOnlyMetric(meanHops), serverOnlyMetric(maxKnownPeers)]

@@ -1,32 +1,32 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { ClientExtension } from '../../../core/protocol-kit/client.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { boot } from './knowing.ts'
-import { invariants, measures } from './invariants.ts'
-import * as repairing from './rules/repairing.ts'
-import * as searching from './rules/searching.ts'
-import { chord, type Answer } from './definitions.ts'
-import { label, marks, view } from './view.ts'
+import { initChordPeer } from './routing-table.ts'
+import { invariants, metrics } from './invariants.ts'
+import * as stabilization from './rules/stabilization.ts'
+import * as lookup from './rules/lookup.ts'
+import { chordSpec, type ChordLookupResponse } from './definitions.ts'
+import { label, visuals, view } from './view.ts'
 
-/** A client remembers which way its last search went. */
-const searcher: ClientExtension<readonly NodeId[], Answer> = {
+/** A client extension that stores the path of the last lookup. */
+const lookupClient: ClientExtension<readonly NodeId[], ChordLookupResponse> = {
   memory: [],
   onResponse: (_memory, _op, { way }) => way,
 }
 
 /**
- * Stoica and others, "Chord: A Scalable Peer-to-peer Lookup Service for Internet Applications", 2001. Here peers pass a search on (the
- * paper's recursive style), stand at equal distances, and know the circle when they begin; what they keep is no part of it.
+ * Stoica et al., "Chord: A Scalable Peer-to-peer Lookup Service for Internet Applications", 2001. Here lookups are
+ * recursive, peers are evenly spaced and know the ring at boot, and stored data is not modeled.
  */
 export const protocol = defineProtocol(
-  chord,
-  { ...searching, ...repairing },
+  chordSpec,
+  { ...lookup, ...stabilization },
   {
     id: 'chord',
     version: 1,
     title: 'Chord',
     role: 'peer',
-    client: searcher,
+    client: lookupClient,
     operations: [
       {
         op: 'find',
@@ -38,25 +38,25 @@ export const protocol = defineProtocol(
       },
     ],
     invariants,
-    metrics: measures,
+    metrics,
     view,
     label,
-    visuals: marks,
+    visuals,
     replicates: false,
-    start: boot,
+    start: initChordPeer,
     chart: {
       initial: 'searching',
       on: {
-        start: { actions: 'begin' },
-        request: { actions: 'beginSearch' },
-        find: { actions: 'takeSearch' },
-        got: { actions: 'hearGot' },
-        answerTimeout: { actions: 'missAnswers' },
-        stabiliseTimeout: { actions: 'stabilise' },
-        check: { actions: 'tellAbout' },
-        about: { actions: 'hearAbout' },
-        fingersTimeout: { actions: 'fixFinger' },
-        found: { actions: 'hearFound' },
+        start: { actions: 'startMaintenanceTimers' },
+        request: { actions: 'startLookup' },
+        find: { actions: 'findSuccessor' },
+        got: { actions: 'handleFindAck' },
+        answerTimeout: { actions: 'handleRpcTimeout' },
+        stabiliseTimeout: { actions: 'stabilize' },
+        check: { actions: 'handleNotify' },
+        about: { actions: 'updateSuccessorList' },
+        fingersTimeout: { actions: 'fixFingers' },
+        found: { actions: 'updateFinger' },
       },
       states: { searching: {} },
     },

@@ -3,21 +3,23 @@ import { createRow, type Visual } from '../../../core/engine/visuals.ts'
 import { defaultClientView } from '../../../core/protocol-kit/client.ts'
 import type { ClientContext } from '../../../core/protocol-kit/client.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { distance, pointOf } from './circle.ts'
-import { isStuck } from './rules/searching.ts'
-import type { ChordMessage, Peer } from './definitions.ts'
+import { clockwiseDistance, getPeerRingPoint } from './identifier-ring.ts'
+import { hasLostAllSuccessors } from './rules/lookup.ts'
+import type { ChordMessage, ChordPeer } from './definitions.ts'
 
-export const view = (node: NodeState<Peer>): View =>
+export const view = (node: NodeState<ChordPeer>): View =>
   isClient(node)
     ? defaultClientView(node)
     : {
         kind: 'other',
-        label: isStuck(node.context) ? 'stuck' : `point ${pointOf(node.context.members, node.id)}`,
+        label: hasLostAllSuccessors(node.context)
+          ? 'stuck'
+          : `point ${getPeerRingPoint(node.context.members, node.id)}`,
       }
 
-/** Whom it knows, and how far on they are. */
-export function marks(node: NodeState<Peer>): readonly Visual[] {
-  if (isClient(node)) return marksOfClient(node)
+/** Shows a peer's successors and fingers with their ring distances, or the path of a client's last lookup. */
+export function visuals(node: NodeState<ChordPeer>): readonly Visual[] {
+  if (isClient(node)) return lookupPathVisuals(node)
   const { self, members, successors, fingers } = node.context
   const known = [...new Set([...successors, ...fingers])].filter((id) => id !== self)
   return [
@@ -25,8 +27,8 @@ export function marks(node: NodeState<Peer>): readonly Visual[] {
       'knows',
       'Knows',
       known.map((id) => {
-        const far = distance(pointOf(members, self), pointOf(members, id))
-        return { at: `+${far}`, text: id, description: `${self} knows ${id}, ${far} points further on.` }
+        const distance = clockwiseDistance(getPeerRingPoint(members, self), getPeerRingPoint(members, id))
+        return { at: `+${distance}`, text: id, description: `${self} knows ${id}, ${distance} points further on.` }
       }),
     ),
   ]
@@ -34,17 +36,16 @@ export function marks(node: NodeState<Peer>): readonly Visual[] {
 
 const isClient = (node: NodeState): boolean => node.role === 'client'
 
-/** The way of its last search. */
-function marksOfClient({ context }: NodeState): readonly Visual[] {
-  const ends = (context as ClientContext).memory as readonly NodeId[]
-  if (ends.length < 2) return []
-  return [{ is: 'tie', key: 'way', as: 'chain', nodeIds: ends, description: 'The way of the search' }]
+function lookupPathVisuals({ context }: NodeState): readonly Visual[] {
+  const nodeIds = (context as ClientContext).memory as readonly NodeId[]
+  if (nodeIds.length < 2) return []
+  return [{ is: 'tie', key: 'way', as: 'chain', nodeIds, description: 'The way of the search' }]
 }
 
-export function label(sent: ChordMessage | ClientMessage): MessageLabel | undefined {
-  switch (sent.type) {
+export function label(message: ChordMessage | ClientMessage): MessageLabel | undefined {
+  switch (message.type) {
     case 'find':
-      return { text: `who has ${sent.search.point}?`, routine: typeof sent.search.of === 'number' }
+      return { text: `who has ${message.search.point}?`, routine: typeof message.search.of === 'number' }
     case 'found':
       return { text: 'I have it', routine: true }
     case 'got':

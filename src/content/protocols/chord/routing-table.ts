@@ -1,0 +1,46 @@
+import type { BootInfo, NodeId } from '../../../core/engine/protocol.ts'
+import { ID_BITS, getFingerStart, isInHalfOpenInterval, getPeerRingPoint } from './identifier-ring.ts'
+import type { Config, ChordPeer } from './definitions.ts'
+
+/** Creates a peer whose routing table describes the full ring, as if no peer had failed. */
+export function initChordPeer({ self, members, config }: BootInfo<Config>): ChordPeer {
+  const previous = members.at(members.indexOf(self) - 1)
+  return {
+    self,
+    members,
+    ...buildRoutingTable(self, members, config),
+    predecessor: previous === undefined || previous === self ? null : { id: previous, lastContactAt: 0 },
+    nextFinger: 0,
+    pending: [],
+    nextRpcId: 0,
+    suspected: [],
+    lastLookup: null,
+  }
+}
+
+type RoutingTable = Pick<ChordPeer, 'rules' | 'successors' | 'fingers'>
+
+function buildRoutingTable(self: NodeId, members: readonly NodeId[], config: Config): RoutingTable {
+  const selfIndex = members.indexOf(self)
+  const others = [...members.slice(selfIndex + 1), ...members.slice(0, selfIndex)]
+  const selfPoint = getPeerRingPoint(members, self)
+  const findSuccessor = (point: number): NodeId =>
+    others.find((other) => isInHalfOpenInterval(point, selfPoint, getPeerRingPoint(members, other))) ?? self
+  const fingers = Array.from({ length: ID_BITS }, (_, finger) => findSuccessor(getFingerStart(selfPoint, finger)))
+  return {
+    rules: config.rules,
+    successors: others.slice(0, getSuccessorListLength(config)),
+    fingers: config.rules.fingers ? fingers : [],
+  }
+}
+
+/** Rebuilds the peer's routing table if a safety rule was switched on or off since it was built. */
+export function syncRoutingTable(peer: ChordPeer, config: Config): ChordPeer {
+  const { self, members, rules } = peer
+  const isSame =
+    rules.fingers === config.rules.fingers && rules['several-successors'] === config.rules['several-successors']
+  return isSame ? peer : { ...peer, ...buildRoutingTable(self, members, config) }
+}
+
+export const getSuccessorListLength = ({ rules, successors }: Config): number =>
+  rules['several-successors'] ? successors : 1
