@@ -1,45 +1,44 @@
 import type { BootInfo } from '../../../core/engine/protocol.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import { schemes, type Placement } from './placement.ts'
+import { placementSchemes, type ReplicaPlacement } from './placement.ts'
 
-/** One node stands for a whole storage cluster: the paper's have thousands of machines, more than a run has nodes. */
+/** One node models a whole storage cluster, because the paper's clusters have more machines than a run allows. */
 
-export interface Outage {
+export interface PowerOutage {
   readonly nth: number
-  /** Machines that did not come back. */
+  /** The number of machines that did not come back after the outage. */
   readonly dead: number
-  /** A copyset among them; null: there was none, and nothing is lost. */
+  /** A copyset whose machines all died, or `null` if no data was lost. */
   readonly lost: readonly number[] | null
 }
 
-export interface Disk {
-  readonly placement: Placement
-  /** The latest, for whoever looks. */
-  readonly outages: readonly Outage[]
-  /** How many of all outages have lost data. */
+export interface CopysetsDisk {
+  readonly placement: ReplicaPlacement
+  /** The most recent outages, for display. */
+  readonly outages: readonly PowerOutage[]
   readonly losses: number
 }
 
-export interface Cluster {
-  /** Null before the first start. */
-  readonly disk: Disk | null
+export interface StorageCluster {
+  /** `null` before the first start. */
+  readonly disk: CopysetsDisk | null
 }
 
-export const boot = ({ disk }: BootInfo<never>): Cluster => ({ disk: (disk as Disk | undefined) ?? null })
+export const initStorageCluster = ({ disk }: BootInfo<never>): StorageCluster => ({
+  disk: (disk as CopysetsDisk | undefined) ?? null,
+})
 
-export const lastOutageOf = ({ disk }: Cluster): Outage | undefined => disk?.outages.at(-1)
+export const getLastOutage = ({ disk }: StorageCluster): PowerOutage | undefined => disk?.outages.at(-1)
 
-/** As people count them: `3, 17 and 240`. */
-export function named(machines: readonly number[]): string {
+/** Formats machine numbers for display, counting from 1: `3, 17 and 240`. */
+export function formatMachines(machines: readonly number[]): string {
   const numbers = machines.map((machine) => machine + 1)
   return `${numbers.slice(0, -1).join(', ')} and ${numbers.at(-1)}`
 }
 
-// ---------------------------------------------------------------- what can be set, and what is told
-
-export const copysets = protocolSpec({
-  types: {} as { state: Cluster; messages: never },
+export const copysetsSpec = protocolSpec({
+  types: {} as { state: StorageCluster; messages: never },
   timers: [],
   settings: {
     machines: { kind: 'number', default: 1000, min: 5, max: 10_000, step: 1, label: 'Machines in a cluster' },
@@ -55,7 +54,7 @@ export const copysets = protocolSpec({
     scheme: {
       kind: 'choice',
       default: 'window',
-      choices: schemes,
+      choices: placementSchemes,
       label:
         'The copies of a chunk lie (anywhere) on any machines, (window) on one machine and some of those that follow it, (copysets) on one of a few fixed sets',
       costs: 'The fewer sets there are, the rarer is a loss, and the more is lost at once.',
@@ -87,7 +86,7 @@ export const copysets = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof copysets>
-export type Event = EventOf<typeof copysets>
+export type Config = ConfigOf<typeof copysetsSpec>
+export type Event = EventOf<typeof copysetsSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<Cluster>
+export type Decision = DecisionOf<StorageCluster>

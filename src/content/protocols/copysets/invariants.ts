@@ -1,19 +1,19 @@
 import type { Metric } from '../../../core/engine/protocol.ts'
-import { hasLost } from './rules.ts'
-import { lastOutageOf } from './definitions.ts'
-import type { Cluster } from './definitions.ts'
+import { hasLostData } from './rules.ts'
+import { getLastOutage } from './definitions.ts'
+import type { StorageCluster } from './definitions.ts'
 
-/** No scheme promises that nothing is lost: they differ in how often. */
-const lossPct: Metric<{ readonly outages: number; readonly losses: number }, Cluster> = {
+/** Data loss is a metric, not an invariant: every scheme can lose data, and they differ in how often. */
+const lossPct: Metric<{ readonly outages: number; readonly losses: number }, StorageCluster> = {
   id: 'lossPct',
   title: 'Power outages that lost data, %',
   unit: '%',
   start: () => ({ outages: 0, losses: 0 }),
-  step(h, _event, { context: before }, { context: after }) {
-    const isOutage = (lastOutageOf(after)?.nth ?? 0) > (lastOutageOf(before)?.nth ?? 0)
-    return isOutage ? { outages: h.outages + 1, losses: h.losses + (hasLost(after) ? 1 : 0) } : h
+  step(state, _event, { context: before }, { context: after }) {
+    const isOutage = (getLastOutage(after)?.nth ?? 0) > (getLastOutage(before)?.nth ?? 0)
+    return isOutage ? { outages: state.outages + 1, losses: state.losses + (hasLostData(after) ? 1 : 0) } : state
   },
   value: ({ outages, losses }) => (outages === 0 ? null : (100 * losses) / outages),
 }
 
-export const measures = [lossPct]
+export const metrics = [lossPct]

@@ -1,61 +1,64 @@
 import { scaleToInteger, drawWithPrefix, hashDrawPrefix, drawUniform } from '../../../core/engine/random.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 
-export const schemes = ['anywhere', 'window', 'copysets'] as const
+export const placementSchemes = ['anywhere', 'window', 'copysets'] as const
 
-/** Which machines may hold the copies of one chunk. Machines are numbered from 0; all numbers are whole, and `replicas` ≤ `machines`. */
-export interface Placement {
-  readonly scheme: (typeof schemes)[number]
+/**
+ * Defines which machines may hold a chunk's replicas. Machines are numbered from 0. Counts are integers, and `replicas`
+ * ≤ `machines`.
+ */
+export interface ReplicaPlacement {
+  readonly scheme: (typeof placementSchemes)[number]
   readonly machines: number
   readonly replicas: number
   readonly scatterWidth: number
-  /** The draw from which the permutations follow. */
+  /** The random number that seeds the permutations. */
   readonly random: number
 }
 
-/** Machines, ascending. */
+/** Machine numbers in ascending order. */
 type Machines = readonly number[]
 
-/** So many different machines, any as likely as any other. At most about half of them: beyond that it takes long. */
-export function drawMachines(random: number, machines: number, count: number): Machines {
+/** Picks `count` distinct machines uniformly at random. Slow if `count` is well above half of `machines`. */
+export function sampleMachines(random: number, machines: number, count: number): Machines {
   const drawn = new Set<number>()
   for (let i = 0; drawn.size < count; i++) drawn.add(scaleToInteger(drawUniform(random, `${i}`), 0, machines - 1))
   return [...drawn].sort((a, b) => a - b)
 }
 
 /**
- * A copyset of which every machine is dead, if there is one. There are taken to be so many chunks that every set which the scheme allows
- * holds one (§3.2).
+ * Returns a copyset whose machines are all dead, if any. Assumes that there are enough chunks for every copyset that
+ * the scheme allows to hold one (§3.2).
  */
-export function deadCopyset(placement: Placement, dead: Machines): Machines | undefined {
+export function findDeadCopyset(placement: ReplicaPlacement, dead: Machines): Machines | undefined {
   if (dead.length < placement.replicas) return undefined
   switch (placement.scheme) {
     case 'anywhere':
       return dead.slice(0, placement.replicas)
     case 'window':
-      return inWindow(placement, dead)
+      return findInWindow(placement, dead)
     case 'copysets':
-      return inPermutations(placement, dead)
+      return findInPermutations(placement, dead)
   }
 }
 
-/** §2.1: the first copy is on any machine, the others on some of the S that follow it. */
-function inWindow({ machines, replicas, scatterWidth }: Placement, dead: Machines): Machines | undefined {
-  const round = [...dead, ...dead.slice(0, replicas - 1).map((machine) => machine + machines)]
-  const first = dead.findIndex((machine, i) => (round[i + replicas - 1] ?? Infinity) - machine <= scatterWidth)
-  return first < 0 ? undefined : ascending(round.slice(first, first + replicas).map((each) => each % machines))
+/** Finds a dead copyset if the first replica is anywhere and the others are on the next S machines (§2.1). */
+function findInWindow({ machines, replicas, scatterWidth }: ReplicaPlacement, dead: Machines): Machines | undefined {
+  const wrapped = [...dead, ...dead.slice(0, replicas - 1).map((machine) => machine + machines)]
+  const first = dead.findIndex((machine, i) => (wrapped[i + replicas - 1] ?? Infinity) - machine <= scatterWidth)
+  return first < 0 ? undefined : ascending(wrapped.slice(first, first + replicas).map((machine) => machine % machines))
 }
 
-/** §4: each permutation is cut into sets of R. A last set that is short is filled from the beginning. */
-function inPermutations(placement: Placement, dead: Machines): Machines | undefined {
+/** Finds a dead copyset if each permutation is split into sets of R machines (§4). A short last set wraps around. */
+function findInPermutations(placement: ReplicaPlacement, dead: Machines): Machines | undefined {
   const { machines, replicas } = placement
-  const isDead = new Set(dead)
-  for (const { order, places } of permutationsOf(placement)) {
+  const deadSet = new Set(dead)
+  for (const { order, indexes } of getPermutations(placement)) {
     for (const machine of dead) {
-      const place = places[machine] ?? 0
-      if (place % replicas !== 0 || !isDead.has(order[(place + 1) % machines] ?? 0)) continue
-      const set = Array.from({ length: replicas }, (_, i) => order[(place + i) % machines] ?? 0)
-      if (set.every((each) => isDead.has(each))) return ascending(set)
+      const index = indexes[machine] ?? 0
+      if (index % replicas !== 0 || !deadSet.has(order[(index + 1) % machines] ?? 0)) continue
+      const set = Array.from({ length: replicas }, (_, i) => order[(index + i) % machines] ?? 0)
+      if (set.every((member) => deadSet.has(member))) return ascending(set)
     }
   }
   return undefined
@@ -63,28 +66,28 @@ function inPermutations(placement: Placement, dead: Machines): Machines | undefi
 
 const ascending = (machines: Machines): Machines => machines.toSorted((a, b) => a - b)
 
-/** The machine at each place, and the place of each machine. */
+/** A permutation of the machines (`order`) and its inverse (`indexes`). */
 interface Permutation {
   readonly order: Uint16Array
-  readonly places: Uint16Array
+  readonly indexes: Uint16Array
 }
 
-/** §4: S / (R − 1) of them, rounded up. */
-const permutationsOf = memoizeWeak(({ machines, replicas, scatterWidth, random }: Placement) =>
+/** §4: returns ⌈S / (R − 1)⌉ permutations, for scatter width S and R replicas. */
+const getPermutations = memoizeWeak(({ machines, replicas, scatterWidth, random }: ReplicaPlacement) =>
   Array.from({ length: Math.ceil(scatterWidth / (replicas - 1)) }, (_, i) =>
-    shuffled(machines, drawUniform(random, `permutation ${i}`)),
+    shuffle(machines, drawUniform(random, `permutation ${i}`)),
   ),
 )
 
-/** Fisher and Yates' shuffle, from the inside out. */
-function shuffled(machines: number, random: number): Permutation {
-  const [order, places] = [new Uint16Array(machines), new Uint16Array(machines)]
-  const lanes = hashDrawPrefix(Math.floor(random * Number.MAX_SAFE_INTEGER), 0, 0, 0, 0)
+/** Returns a random permutation, using the inside-out Fisher–Yates shuffle. */
+function shuffle(machines: number, random: number): Permutation {
+  const [order, indexes] = [new Uint16Array(machines), new Uint16Array(machines)]
+  const prefix = hashDrawPrefix(Math.floor(random * Number.MAX_SAFE_INTEGER), 0, 0, 0, 0)
   for (let machine = 0; machine < machines; machine++) {
-    const place = scaleToInteger(drawWithPrefix(lanes, 0, machine, 0), 0, machine)
-    order[machine] = order[place] ?? 0
-    order[place] = machine
+    const index = scaleToInteger(drawWithPrefix(prefix, 0, machine, 0), 0, machine)
+    order[machine] = order[index] ?? 0
+    order[index] = machine
   }
-  for (let place = 0; place < machines; place++) places[order[place] ?? 0] = place
-  return { order, places }
+  for (let index = 0; index < machines; index++) indexes[order[index] ?? 0] = index
+  return { order, indexes }
 }

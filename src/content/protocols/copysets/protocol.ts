@@ -1,11 +1,11 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { measures } from './invariants.ts'
+import { metrics } from './invariants.ts'
 import * as rules from './rules.ts'
-import { boot, copysets } from './definitions.ts'
-import { marks, view } from './view.ts'
+import { initStorageCluster, copysetsSpec } from './definitions.ts'
+import { visuals, view } from './view.ts'
 
-/** Cidon and others, "Copysets: Reducing the Frequency of Data Loss in Cloud Storage", 2013. */
-export const protocol = defineProtocol(copysets, rules, {
+/** Cidon et al., "Copysets: Reducing the Frequency of Data Loss in Cloud Storage", 2013. */
+export const protocol = defineProtocol(copysetsSpec, rules, {
   id: 'copysets',
   version: 1,
   title: 'Copysets and power outages',
@@ -21,24 +21,24 @@ export const protocol = defineProtocol(copysets, rules, {
     { op: 'outage', label: 'Cut the power for a moment', by: 'operator', takes: [], template: 'cut the power' },
   ],
   invariants: [],
-  metrics: measures,
+  metrics,
   view,
-  visuals: marks,
+  visuals,
   label: () => undefined,
-  // The copies lie within a cluster: none holds a copy of another.
+  // Each node models a whole cluster, so nodes are not replicas of each other.
   replicates: false,
-  start: boot,
+  start: initStorageCluster,
   chart: {
     initial: 'whole',
     on: {
-      start: { target: '.counting', actions: 'begin' },
-      op: { target: '.counting', actions: 'losePower' },
-      request: { actions: 'serve' },
+      start: { target: '.counting', actions: 'startCluster' },
+      op: { target: '.counting', actions: 'handlePowerOutage' },
+      request: { actions: 'serveLossCount' },
     },
     states: {
-      counting: { always: [{ guard: 'hasLost', target: 'damaged' }, { target: 'whole' }] },
+      counting: { always: [{ guard: 'hasLostData', target: 'damaged' }, { target: 'whole' }] },
       whole: {},
-      /** The last outage has lost data. */
+      /** The last outage lost data. */
       damaged: {},
     },
   },

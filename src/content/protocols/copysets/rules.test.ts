@@ -7,7 +7,7 @@ import { protocol } from './protocol.ts'
 const lossPct = (script: Scenario['script']) =>
   finish(cluster(protocol, { nodes: 1, knobs: { scheme: 'anywhere' }, script }), protocol).measures['lossPct']
 
-test('§2.2 a crash and a restart are a power outage; the first start is none', () => {
+test('§2.2 a restart counts as a power outage, but the first start does not', () => {
   const outage: Scenario['script'] = [
     { atMs: 100, do: 'crash', node: 'n1' },
     { atMs: 200, do: 'restart', node: 'n1' },
@@ -15,7 +15,7 @@ test('§2.2 a crash and a restart are a power outage; the first start is none', 
   expect([lossPct([]), lossPct(outage)]).toEqual([null, 100])
 })
 
-test('a setting counts from the next outage: two dead machines never have all of three copies', () => {
+test('a changed setting applies from the next outage', () => {
   const script: Scenario['script'] = [
     { atMs: 100, do: 'op', node: 'n1', op: 'outage' },
     { atMs: 200, do: 'set', knob: 'machines', value: 200 },
