@@ -1,88 +1,81 @@
 import type { BootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import { nothing } from './types/state.ts'
-import type { State } from './types/state.ts'
+import { emptyCrdtState } from './types/crdt-state.ts'
+import type { CrdtState } from './types/crdt-state.ts'
 
-// ---------------------------------------------------------------- what replicas say
-
-/** What is confirmed: the news up to some number, of one life of its sender. */
-interface Receipt {
+/** The id of a delta: the sender's incarnation (`life`) and the last sequence number included (`upTo`). */
+interface DeltaId {
   readonly life: Micros
   readonly upTo: number
 }
 
-/** `state` is all that the sender knows, or with a receipt to be sent back what it has not been confirmed yet. */
-export interface Gossip {
+/** A gossip message with the sender's full state or, if `receipt` is set, a delta that must be acknowledged. */
+export interface GossipMessage {
   readonly type: 'gossip'
-  /** In whose name the sender counts: another one than before, and it has lost its disk. */
+  /** The sender's replica id. A changed id means that the sender has lost its disk. */
   readonly entry: string
-  readonly state: State
-  readonly receipt?: Receipt
+  readonly state: CrdtState
+  readonly receipt?: DeltaId
 }
 
 interface GossipAck {
   readonly type: 'gossipAck'
-  readonly receipt: Receipt
+  readonly receipt: DeltaId
 }
 
-export type CrdtMessage = Gossip | GossipAck
+export type CrdtMessage = GossipMessage | GossipAck
 
-// ---------------------------------------------------------------- what a replica knows
-
-/** What survives a crash. */
-export interface Disk {
-  /** The name in which it counts, adds and writes; empty until it has one. */
-  readonly entry: string
-  /** How many adds it has named. */
-  readonly dots: number
-  readonly state: State
-  /** What the last change of each client's session came to, so that a repeated request is recognised: here, and nowhere else. */
-  readonly sessions: Readonly<Record<string, Answered>>
+export interface CrdtDisk {
+  /** The replica id used in counter entries, dots and register writes. Empty until the first start. */
+  readonly replicaId: string
+  /** The number of dots (unique tags for adds) issued so far. */
+  readonly dotCount: number
+  readonly state: CrdtState
+  /** The result of each client session's last update, used to deduplicate retries. Not replicated. */
+  readonly sessions: Readonly<Record<string, SessionResult>>
 }
 
-interface Answered {
+interface SessionResult {
   readonly serial: number
   readonly outcome: 'ok' | 'failed'
 }
 
-export interface Replica {
+export interface CrdtReplica {
   readonly self: NodeId
-  /** All replicas, this one too. */
+  /** All replicas, including this one. */
   readonly members: readonly NodeId[]
-  readonly disk: Disk
-  /** When this life began, on its own clock. */
-  readonly life: Micros
-  /** What each other replica has yet to confirm. */
-  readonly owed: Readonly<Record<NodeId, Owed>>
-  /** In whose name each other replica last spoke. */
-  readonly names: Readonly<Record<NodeId, string>>
+  readonly disk: CrdtDisk
+  /** The boot time on the local clock, which identifies this incarnation. */
+  readonly incarnation: Micros
+  /** The changes that each peer has not acknowledged yet. */
+  readonly deltaBuffers: Readonly<Record<NodeId, DeltaBuffer>>
+  /** The replica id in each peer's latest gossip message. */
+  readonly peerReplicaIds: Readonly<Record<NodeId, string>>
 }
 
-export interface Owed {
-  readonly news: State
-  /** Counts what was added to it. */
-  readonly upTo: number
-  /** Nothing is left to be confirmed. */
-  readonly confirmed: boolean
+export interface DeltaBuffer {
+  readonly delta: CrdtState
+  /** A sequence number, incremented whenever a change is merged into `delta`. */
+  readonly seq: number
+  readonly isAcked: boolean
 }
 
-const NEW_DISK: Disk = { entry: '', dots: 0, state: nothing, sessions: {} }
+const NEW_DISK: CrdtDisk = { replicaId: '', dotCount: 0, state: emptyCrdtState, sessions: {} }
 
-export function boot({ self, members, disk: left }: BootInfo<never>): Replica {
-  const disk = (left as Disk | undefined) ?? NEW_DISK
-  return { self, members, disk, life: 0, owed: {}, names: {} }
+export function initCrdtReplica({ self, members, disk: saved }: BootInfo<never>): CrdtReplica {
+  const disk = (saved as CrdtDisk | undefined) ?? NEW_DISK
+  return { self, members, disk, incarnation: 0, deltaBuffers: {}, peerReplicaIds: {} }
 }
 
-export const othersOf = ({ self, members }: Replica): readonly NodeId[] => members.filter((member) => member !== self)
+export const getPeerIds = ({ self, members }: CrdtReplica): readonly NodeId[] =>
+  members.filter((member) => member !== self)
 
-// ---------------------------------------------------------------- what can be set, and what is told
+const cite = (section: string): string =>
+  `Shapiro, Preguiça, Baquero & Zawirski 2011, A comprehensive study of CRDTs, ${section}`
 
-const study = (place: string): string =>
-  `Shapiro, Preguiça, Baquero & Zawirski 2011, A comprehensive study of CRDTs, ${place}`
-
-export const crdt = protocolSpec({
-  types: {} as { state: Replica; messages: CrdtMessage },
+export const crdtSpec = protocolSpec({
+  types: {} as { state: CrdtReplica; messages: CrdtMessage },
   timers: ['gossip'],
   settings: {
     gossip: {
@@ -140,17 +133,17 @@ export const crdt = protocolSpec({
     'own-entry': {
       title: 'Each replica counts in an entry of its own',
       why: 'Replicas that share one number must choose between two when they merge: what only the smaller one counted is gone.',
-      source: study('Specification 6'),
+      source: cite('Specification 6'),
     },
     'larger-wins': {
       title: 'What arrives is compared, not added up',
       why: 'A replica that adds up what it hears counts a duplicated message twice.',
-      source: study('§2.3'),
+      source: cite('§2.3'),
     },
     'fresh-entry': {
       title: 'A replica that has lost its disk counts in a new entry',
       why: 'It starts again from zero in an entry where others hold more: what it counts is taken for old.',
-      source: study('Specification 6: an entry only grows'),
+      source: cite('Specification 6: an entry only grows'),
     },
     'repeat-until-confirmed': {
       title: 'News is told again until it is confirmed, and passed on',
@@ -160,7 +153,7 @@ export const crdt = protocolSpec({
     tombstones: {
       title: 'A removal is remembered',
       why: 'A replica that has not heard of the removal brings it back: having no element does not say that it was removed.',
-      source: study('Specification 15'),
+      source: cite('Specification 15'),
     },
   },
   sentences: {
@@ -176,7 +169,7 @@ export const crdt = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof crdt>
-type Event = EventOf<typeof crdt>
+export type Config = ConfigOf<typeof crdtSpec>
+type Event = EventOf<typeof crdtSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<Replica>
+export type Decision = DecisionOf<CrdtReplica>

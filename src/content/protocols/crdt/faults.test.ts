@@ -5,17 +5,17 @@ import { protocol } from './protocol.ts'
 
 const FAULTS_UNTIL_MS = 900
 
-/** Each client asks its own replica for all that there is. */
-const weather = ({ pick: one }: KeyedRng): Weather => {
-  const asks = (every: number, what: string, ops: readonly string[]) =>
-    [1, 2, 3].map((who) => ({
+/** Returns scenario overrides in which each client sends random updates to its own replica. */
+const overrides = ({ pick }: KeyedRng): Weather => {
+  const requests = (every: number, label: string, ops: readonly string[]) =>
+    [1, 2, 3].map((index) => ({
       every,
       untilMs: FAULTS_UNTIL_MS,
-      client: `c${who}`,
-      to: `n${who}`,
-      op: one(`${what} ${who}`, ops),
+      client: `c${index}`,
+      to: `n${index}`,
+      op: pick(`${label} ${index}`, ops),
       key: 'x',
-      value: one(`${what} value ${who}`, [1, 2, 3]),
+      value: pick(`${label} value ${index}`, [1, 2, 3]),
     }))
   return {
     nodes: 3,
@@ -24,23 +24,26 @@ const weather = ({ pick: one }: KeyedRng): Weather => {
     untilMs: FAULTS_UNTIL_MS,
     endMs: 1500,
     network: { delayMs: [1, 30], clientDelayMs: [1, 5], duplicatePct: 5, lossPct: 5 },
-    knobs: { gossipMs: 30, fanout: one('fanout', [1, 2]), clientTimeoutMs: 150 },
+    knobs: { gossipMs: 30, fanout: pick('fanout', [1, 2]), clientTimeoutMs: 150 },
     workload: [
-      ...asks(40, 'often', ['increment', 'decrement', 'add', 'write']),
-      ...asks(70, 'rarer', ['remove', 'increment', 'write']),
+      ...requests(40, 'often', ['increment', 'decrement', 'add', 'write']),
+      ...requests(70, 'rarer', ['remove', 'increment', 'write']),
     ],
   }
 }
 
-survives('nothing is forgotten, and who has heard of the same shows the same', { protocol, weather })
+survives('state grows monotonically, and replicas with the same updates have equal values', {
+  protocol,
+  weather: overrides,
+})
 
-survives('once all is well the replicas agree, and but for a register’s earlier write nothing acknowledged is lost', {
+survives('replicas converge and lose no acknowledged update, with multi-value registers', {
   protocol,
   checks: ['replicas-converge', 'acked-writes-survive'],
-  weather: (dice) => ({
-    ...weather(dice),
+  weather: (rng) => ({
+    ...overrides(rng),
     kinds: protocol.tolerates.filter((kind) => kind !== 'wipe'),
-    knobs: { ...weather(dice).knobs, register: 'multi-value' },
+    knobs: { ...overrides(rng).knobs, register: 'multi-value' },
     endMs: 5000,
     quietMs: 100,
   }),

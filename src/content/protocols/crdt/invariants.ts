@@ -1,127 +1,125 @@
 import type { Invariant, Metric, NodeId, NodeState, Value } from '../../../core/engine/protocol.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
-import type { CrdtMessage, Replica } from './definitions.ts'
-import { countOf, entriesOf } from './types/counter.ts'
-import { allSets, shownOf, sizeOf, tombstonesOf } from './types/state.ts'
-import type { State } from './types/state.ts'
+import type { CrdtMessage, CrdtReplica } from './definitions.ts'
+import { counterValue, countCounterEntries } from './types/pn-counter.ts'
+import { getAllOrSets, readCrdtValues, crdtStateSize, countTombstones } from './types/crdt-state.ts'
+import type { CrdtState } from './types/crdt-state.ts'
 
-/** Steps counted, adds, and removals, which do not take the place of the adds. */
-const knownIn = memoizeWeak((state: State): readonly string[] => [
+/** Returns an id for each increment, add and removal in a state. A removed add keeps its id. */
+const getUpdateIds = memoizeWeak((state: CrdtState): readonly string[] => [
   ...Object.values(state.counters).flatMap(({ plus, minus }) =>
-    [plus, minus].flatMap((tallies) =>
-      Object.entries(tallies).flatMap(([entry, { ops }]) => ops.map(({ op }) => `${op} in ${entry}`)),
+    [plus, minus].flatMap((side) =>
+      Object.entries(side).flatMap(([entry, { ops }]) => ops.map(({ op }) => `${op} in ${entry}`)),
     ),
   ),
-  ...allSets(state).flatMap(({ adds, removed }) => [
-    // A replica that lost its disk can reuse a dot, so the operation is part of the name.
+  ...getAllOrSets(state).flatMap(({ adds, removed }) => [
+    // A replica that lost its disk can reuse a dot, so the id includes the operation.
     ...Object.entries({ ...adds, ...removed }).map(([dot, { op }]) => `${op} as ${dot}`),
     ...Object.keys(removed).map((dot) => `removal of ${dot}`),
   ]),
 ])
 
-/** States only grow (Shapiro et al. 2011, §2.3). */
-const nothingForgotten: Invariant<null, Replica> = {
+/** The invariant that a replica's state grows monotonically (Shapiro et al. 2011, §2.3). */
+const monotonicState: Invariant<null, CrdtReplica> = {
   id: 'nothing-is-forgotten',
   title: 'A replica never forgets a change',
   start: () => null,
-  step(h, { type }, before, after) {
-    const [was, is] = [before.context.disk.state, after.context.disk.state]
+  step(state, { type }, before, after) {
+    const [oldState, newState] = [before.context.disk.state, after.context.disk.state]
     // The gossip timer only drops expired tombstones, with the adds that they removed. That is intended.
-    if (was === is || type === 'wipe' || type === 'gossipTimeout') return { state: h }
-    const left = new Set(knownIn(is))
-    const forgotten = knownIn(was).filter((op) => !left.has(op))
-    if (forgotten.length === 0) return { state: h }
+    if (oldState === newState || type === 'wipe' || type === 'gossipTimeout') return { state }
+    const remaining = new Set(getUpdateIds(newState))
+    const forgotten = getUpdateIds(oldState).filter((op) => !remaining.has(op))
+    if (forgotten.length === 0) return { state }
     const changes = forgotten.length === 1 ? 'a change' : `${forgotten.length} changes`
     const why = `${after.id} has forgotten ${changes} that it knew of.`
-    return { state: h, violation: { why, nodes: [after.id], entries: forgotten } }
+    return { state, violation: { why, nodes: [after.id], entries: forgotten } }
   },
 }
 
-/** What each replica knows, and what it shows. */
-type Known = Readonly<Record<NodeId, { readonly heard: string; readonly shown: string }>>
+/** For each replica, the updates that it has applied and the values that it returns, both serialized. */
+type ReplicaSummaries = Readonly<Record<NodeId, { readonly updates: string; readonly values: string }>>
 
-/** Strong eventual consistency: who has heard of the same shows the same (Shapiro et al. 2011, Definition 2.4). */
-const sameEffectsSameState: Invariant<Known, Replica> = {
+/** Strong convergence: replicas that applied the same updates have equal values (Shapiro et al. 2011, Def. 2.4). */
+const strongConvergence: Invariant<ReplicaSummaries, CrdtReplica> = {
   id: 'same-effects-same-state',
   title: 'Replicas that know of the same changes show the same',
   start: () => ({}),
-  step(h, _event, before, after) {
+  step(summaries, _event, before, after) {
     const { state } = after.context.disk
-    if (state === before.context.disk.state) return { state: h }
+    if (state === before.context.disk.state) return { state: summaries }
     const writes = Object.values(state.registers).map(({ op }) => op)
-    const own = {
-      heard: [...new Set([...knownIn(state), ...writes])].toSorted().join(),
-      // A key whose tombstones have expired shows the same as a key that was never written.
-      shown: JSON.stringify(shownOf(state).filter(([, value]) => !isEmpty(value))),
+    const summary = {
+      updates: [...new Set([...getUpdateIds(state), ...writes])].toSorted().join(),
+      // A key whose tombstones have expired reads the same as a key that was never written.
+      values: JSON.stringify(readCrdtValues(state).filter(([, value]) => !isEmpty(value))),
     }
-    const known = { ...h, [after.id]: own }
-    const other = Object.entries(h).find(([id, each]) => id !== after.id && disagree(each, own))
-    if (!other) return { state: known }
-    const [id, { shown }] = other
-    const why = `${id} and ${after.id} knew of the same changes, but ${id} showed ${shown} and ${after.id} ${own.shown}.`
-    return { state: known, violation: { why, nodes: [id, after.id] } }
+    const next = { ...summaries, [after.id]: summary }
+    const other = Object.entries(summaries).find(([id, peer]) => id !== after.id && disagree(peer, summary))
+    if (!other) return { state: next }
+    const [id, { values }] = other
+    const why = `${id} and ${after.id} knew of the same changes, but ${id} showed ${values} and ${after.id} ${summary.values}.`
+    return { state: next, violation: { why, nodes: [id, after.id] } }
   },
-  isResolved: ({ nodes: [one = '', other = ''] }, _before, _after, h) => !disagree(h[one], h[other]),
+  isResolved: ({ nodes: [a = '', b = ''] }, _before, _after, summaries) => !disagree(summaries[a], summaries[b]),
 }
 
 const isEmpty = (value: Value): boolean => value === null || (Array.isArray(value) && value.length === 0)
 
-const disagree = (one?: Known[NodeId], other?: Known[NodeId]): boolean =>
-  one?.heard === other?.heard && one?.shown !== other?.shown
+const disagree = (a?: ReplicaSummaries[NodeId], b?: ReplicaSummaries[NodeId]): boolean =>
+  a?.updates === b?.updates && a?.values !== b?.values
 
-export const invariants = [nothingForgotten, sameEffectsSameState]
+export const invariants = [monotonicState, strongConvergence]
 
-// ---------------------------------------------------------------- measures
+type Samples = Readonly<Record<NodeId, readonly number[]>>
 
-/** What each running replica shows of something, and over all of them the least or the most. */
-type Shown = Readonly<Record<NodeId, readonly number[]>>
-
-function overReplicas(
+/** Creates a metric that applies `read` to each running replica and aggregates all the results. */
+function createReplicaMetric(
   id: string,
   title: string,
   unit: string,
-  read: (state: State) => readonly number[],
-  pick: (...numbers: number[]) => number,
-): Metric<Shown, Replica> {
-  const readOf = ({ up, context }: NodeState<Replica>): readonly number[] =>
+  read: (state: CrdtState) => readonly number[],
+  aggregate: (...numbers: number[]) => number,
+): Metric<Samples, CrdtReplica> {
+  const sample = ({ up, context }: NodeState<CrdtReplica>): readonly number[] =>
     up === 'down' ? [] : read(context.disk.state)
   return {
     id,
     title,
     unit,
-    start: (nodes) => Object.fromEntries(nodes.map((node) => [node.id, readOf(node)])),
-    step(h, _event, before, after) {
+    start: (nodes) => Object.fromEntries(nodes.map((node) => [node.id, sample(node)])),
+    step(samples, _event, before, after) {
       const isSame = before.up === after.up && before.context.disk.state === after.context.disk.state
-      return isSame ? h : { ...h, [after.id]: readOf(after) }
+      return isSame ? samples : { ...samples, [after.id]: sample(after) }
     },
-    value(h) {
-      const numbers = Object.values(h).flat()
-      return numbers.length === 0 ? null : pick(...numbers)
+    value(samples) {
+      const numbers = Object.values(samples).flat()
+      return numbers.length === 0 ? null : aggregate(...numbers)
     },
   }
 }
 
-const counts = ({ counters }: State): readonly number[] => Object.values(counters).map(countOf)
-const entries = ({ counters }: State): readonly number[] => Object.values(counters).map(entriesOf)
+const counterValues = ({ counters }: CrdtState): readonly number[] => Object.values(counters).map(counterValue)
+const entryCounts = ({ counters }: CrdtState): readonly number[] => Object.values(counters).map(countCounterEntries)
 
-/** How long the messages were by which replicas told each other what they know. */
-const gossipEntries: Metric<number, Replica> = {
+/** The total size of all received gossip messages, in entries. */
+const gossipEntries: Metric<number, CrdtReplica> = {
   id: 'gossipEntries',
   title: 'Entries told in gossip',
   unit: 'entries',
   start: () => 0,
-  step(h, { message }) {
-    const heard = message as CrdtMessage | ClientMessage | undefined
-    return heard?.type === 'gossip' ? h + sizeOf(heard.state) : h
+  step(total, { message }) {
+    const received = message as CrdtMessage | ClientMessage | undefined
+    return received?.type === 'gossip' ? total + crdtStateSize(received.state) : total
   },
-  value: (h) => h,
+  value: (total) => total,
 }
 
-export const measures = [
-  overReplicas('leastCount', 'Lowest count on a replica', 'counted', counts, Math.min),
-  overReplicas('mostCount', 'Highest count on a replica', 'counted', counts, Math.max),
-  overReplicas('entriesPerCounter', 'Entries of one counter', 'entries', entries, Math.max),
-  overReplicas('tombstones', 'Tombstones', 'tombstones', (state) => [tombstonesOf(state)], Math.max),
+export const metrics = [
+  createReplicaMetric('leastCount', 'Lowest count on a replica', 'counted', counterValues, Math.min),
+  createReplicaMetric('mostCount', 'Highest count on a replica', 'counted', counterValues, Math.max),
+  createReplicaMetric('entriesPerCounter', 'Entries of one counter', 'entries', entryCounts, Math.max),
+  createReplicaMetric('tombstones', 'Tombstones', 'tombstones', (state) => [countTombstones(state)], Math.max),
   gossipEntries,
 ]

@@ -1,17 +1,19 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
-import { invariants, measures } from './invariants.ts'
+import { invariants, metrics } from './invariants.ts'
 import * as rules from './rules.ts'
-import { boot, crdt } from './definitions.ts'
-import { label, marks, owes, replica, view } from './view.ts'
+import { initCrdtReplica, crdtSpec } from './definitions.ts'
+import { label, visuals, pendingPeers, replica, view } from './view.ts'
 
 /**
- * Replicas that never ask each other first: each does what a client asks for at once, tells the others when it can, and merges what it
- * hears. Counters, sets and registers as in Shapiro et al. 2011; deltas and their confirmations as in Almeida, Shoker & Baquero 2018.
+ * Conflict-free replicated data types: each replica serves requests locally, gossips its changes and merges those of
+ * its peers. Counters, sets and registers follow Shapiro et al. 2011; deltas and their acknowledgements follow Almeida,
+ * Shoker & Baquero 2018.
  *
- * What counters and sets answer has no place in the clients' history: none of its models has an addend or a removal.
+ * Reads of counters and sets are left out of the client history, because no checker model supports increments or
+ * removals.
  */
-export const protocol = defineProtocol(crdt, rules, {
+export const protocol = defineProtocol(crdtSpec, rules, {
   id: 'crdt',
   version: 3,
   title: 'Conflict-free replicated data types',
@@ -49,30 +51,30 @@ export const protocol = defineProtocol(crdt, rules, {
     { op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'], semantics: 'write' },
     { op: 'read', label: 'Read', by: 'client', takes: ['key'], semantics: 'read' },
   ],
-  // A lost disk loses what nobody else had, but what is left stays right: whoever lost it begins a new entry.
+  // A wipe loses unreplicated updates, but the rest stays correct because the replica starts a new entry.
   tolerates: [...DEFAULT_TOLERATED_FAULTS, 'wipe'],
   invariants,
   optionalChecks: [
     { check: 'counts-add-up', requests: { change: 'increment', undo: 'decrement', read: 'count' } },
     { check: 'all-know-in-the-end', requests: { change: 'add', undo: 'remove', read: 'elements' } },
   ],
-  metrics: measures,
+  metrics,
   view,
   label,
-  visuals: marks,
+  visuals,
   replica,
-  pendingPeers: owes,
-  start: boot,
+  pendingPeers,
+  start: initCrdtReplica,
   chart: {
     initial: 'booting',
     states: {
-      booting: { on: { start: { target: 'serving', actions: 'begin' } } },
+      booting: { on: { start: { target: 'serving', actions: 'startReplica' } } },
       serving: {
         on: {
-          request: { actions: 'serve' },
-          gossipTimeout: { actions: 'gossip' },
-          gossip: { actions: 'hear' },
-          gossipAck: { actions: 'confirm' },
+          request: { actions: 'handleRequest' },
+          gossipTimeout: { actions: 'sendGossip' },
+          gossip: { actions: 'handleGossip' },
+          gossipAck: { actions: 'handleGossipAck' },
         },
       },
     },

@@ -1,46 +1,44 @@
 import type { ReplicaEntry, MessageLabel, NodeId, NodeState, Value, View } from '../../../core/engine/protocol.ts'
 import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
-import type { CrdtMessage, Gossip, Replica } from './definitions.ts'
-import { entryNamesOf, shareOf } from './types/counter.ts'
-import type { Counter } from './types/counter.ts'
-import type { Register } from './types/register.ts'
-import type { OrSet } from './types/set.ts'
-import { effectsOf, shownOf, sizeOf, textOf } from './types/state.ts'
+import type { CrdtMessage, GossipMessage, CrdtReplica } from './definitions.ts'
+import { getCounterEntryIds, getCounterShare } from './types/pn-counter.ts'
+import type { PnCounter } from './types/pn-counter.ts'
+import type { LwwRegister } from './types/lww-register.ts'
+import type { OrSet } from './types/or-set.ts'
+import { toReplicaEntries, readCrdtValues, crdtStateSize, formatCrdtValue } from './types/crdt-state.ts'
 
-// ---------------------------------------------------------------- nodes
-
-export const view = ({ context }: NodeState<Replica>): View => ({
+export const view = ({ context }: NodeState<CrdtReplica>): View => ({
   kind: 'other',
-  label: summary(context),
+  label: summarize(context),
 })
 
-const MOST_NAMED = 2
+const MAX_LABEL_KEYS = 2
 
-/** `likes = 5`. */
-function summary({ disk }: Replica): string {
-  const shown = shownOf(disk.state)
-  const named = shown.slice(0, MOST_NAMED).map(([key, value]) => `${key} = ${textOf(value)}`)
-  return [...named, ...(shown.length > MOST_NAMED ? ['…'] : [])].join(', ') || 'empty'
+/** Returns a short node label such as `likes = 5`. */
+function summarize({ disk }: CrdtReplica): string {
+  const values = readCrdtValues(disk.state)
+  const labels = values.slice(0, MAX_LABEL_KEYS).map(([key, value]) => `${key} = ${formatCrdtValue(value)}`)
+  return [...labels, ...(values.length > MAX_LABEL_KEYS ? ['…'] : [])].join(', ') || 'empty'
 }
 
-/** Each counter by its entries, each set by its elements, the removed ones struck out, and all registers by their keys. */
-export function marks({ context }: NodeState<Replica>): readonly Visual[] {
+/** Returns a row for each counter, set and multi-value register, and one row for all last-writer-wins registers. */
+export function visuals({ context }: NodeState<CrdtReplica>): readonly Visual[] {
   const { counters, sets, registers, siblings } = context.disk.state
   return [
     ...Object.entries(counters).map(([key, counter]) =>
-      createRow(`counter ${key}`, `Counter ${key}`, entriesOf(key, counter)),
+      createRow(`counter ${key}`, `Counter ${key}`, counterItems(key, counter)),
     ),
-    ...Object.entries(sets).map(([key, set]) => createRow(`set ${key}`, `Set ${key}`, elementsOf(key, set))),
-    createRow('registers', 'Registers', Object.entries(registers).map(registerThing)),
+    ...Object.entries(sets).map(([key, set]) => createRow(`set ${key}`, `Set ${key}`, setItems(key, set))),
+    createRow('registers', 'Registers', Object.entries(registers).map(registerItem)),
     ...Object.entries(siblings).map(([key, { adds }]) =>
-      createRow(`register ${key}`, `Register ${key}`, elementsOf(key, { adds, removed: {} })),
+      createRow(`register ${key}`, `Register ${key}`, setItems(key, { adds, removed: {} })),
     ),
   ]
 }
 
-const entriesOf = (key: string, counter: Counter): readonly Item[] =>
-  entryNamesOf(counter).map((entry): Item => {
+const counterItems = (key: string, counter: PnCounter): readonly Item[] =>
+  getCounterEntryIds(counter).map((entry): Item => {
     const [up, down] = [counter.plus[entry]?.sum ?? 0, counter.minus[entry]?.sum ?? 0]
     return {
       at: entry,
@@ -49,43 +47,42 @@ const entriesOf = (key: string, counter: Counter): readonly Item[] =>
     }
   })
 
-/** Elements that look the same share a column. One that was added again is there. */
-function elementsOf(key: string, { adds, removed }: OrSet): readonly Item[] {
-  const things = new Map<string, Item>()
+/** Returns one item per distinct element. An element that was removed and added again is shown as present. */
+function setItems(key: string, { adds, removed }: OrSet): readonly Item[] {
+  const items = new Map<string, Item>()
   for (const { element, op } of Object.values(removed)) {
-    const text = nameOf(element)
-    things.set(text, { at: text, text, state: 'out', description: `${text} was removed from ${key}.`, op })
+    const text = formatElement(element)
+    items.set(text, { at: text, text, state: 'out', description: `${text} was removed from ${key}.`, op })
   }
   for (const { element, op } of Object.values(adds)) {
-    const text = nameOf(element)
-    things.set(text, { at: text, text, description: `${text} is in ${key}.`, op })
+    const text = formatElement(element)
+    items.set(text, { at: text, text, description: `${text} is in ${key}.`, op })
   }
-  return [...things.values()]
+  return [...items.values()]
 }
 
-const nameOf = (element: Value): string => (element === '' ? '""' : textOf(element))
+const formatElement = (element: Value): string => (element === '' ? '""' : formatCrdtValue(element))
 
-const registerThing = ([key, { value, op }]: readonly [string, Register]): Item => ({
+const registerItem = ([key, { value, op }]: readonly [string, LwwRegister]): Item => ({
   at: key,
-  text: textOf(value),
-  description: `${key} = ${textOf(value)}.`,
+  text: formatCrdtValue(value),
+  description: `${key} = ${formatCrdtValue(value)}.`,
   op,
 })
 
-export const replica = ({ context }: NodeState<Replica>): readonly ReplicaEntry[] => effectsOf(context.disk.state)
+export const replica = ({ context }: NodeState<CrdtReplica>): readonly ReplicaEntry[] =>
+  toReplicaEntries(context.disk.state)
 
-export const owes = ({ context }: NodeState<Replica>): readonly NodeId[] =>
-  Object.entries(context.owed).flatMap(([id, { confirmed }]) => (confirmed ? [] : [id]))
+export const pendingPeers = ({ context }: NodeState<CrdtReplica>): readonly NodeId[] =>
+  Object.entries(context.deltaBuffers).flatMap(([id, { isAcked }]) => (isAcked ? [] : [id]))
 
-// ---------------------------------------------------------------- messages
-
-export function label(sent: CrdtMessage | ClientMessage): MessageLabel | undefined {
-  switch (sent.type) {
+export function label(message: CrdtMessage | ClientMessage): MessageLabel | undefined {
+  switch (message.type) {
     case 'gossip':
       return {
-        text: news(sent),
-        routine: sizeOf(sent.state) === 0,
-        carries: effectsOf({ ...sent.state, counters: {} }).flatMap(({ op }) => op ?? []),
+        text: describeGossip(message),
+        routine: crdtStateSize(message.state) === 0,
+        carries: toReplicaEntries({ ...message.state, counters: {} }).flatMap(({ op }) => op ?? []),
       }
     case 'gossipAck':
       return { text: 'got it', routine: true }
@@ -94,12 +91,12 @@ export function label(sent: CrdtMessage | ClientMessage): MessageLabel | undefin
   }
 }
 
-/** What it brings: of a counter its entries, of the rest what is shown of it. */
-function news({ state }: Gossip): string {
+/** Returns the label of a gossip message: its first counter entry or value, and how many more it carries. */
+function describeGossip({ state }: GossipMessage): string {
   const entries = Object.entries(state.counters).flatMap(([key, counter]) =>
-    entryNamesOf(counter).map((entry) => `${key}.${entry} = ${shareOf(counter, entry)}`),
+    getCounterEntryIds(counter).map((entry) => `${key}.${entry} = ${getCounterShare(counter, entry)}`),
   )
-  const rest = shownOf({ ...state, counters: {} }).map(([key, value]) => `${key} = ${textOf(value)}`)
+  const rest = readCrdtValues({ ...state, counters: {} }).map(([key, value]) => `${key} = ${formatCrdtValue(value)}`)
   const [first, ...more] = [...entries, ...rest]
   if (first === undefined) return 'no news'
   return more.length === 0 ? first : `${first} + ${more.length} more`

@@ -1,0 +1,50 @@
+import type { Value } from '../../../../core/engine/protocol.ts'
+import type { OpSpec, Scenario } from '../../../../core/engine/scenario.ts'
+import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
+import { cluster } from '../../testing/cluster.ts'
+import { split } from '../../testing/script.ts'
+import { protocol } from '../protocol.ts'
+import type { CrdtReplica } from '../definitions.ts'
+import { readCrdtValues } from '../types/crdt-state.ts'
+
+/** Returns a scenario with three replicas and one client for each. */
+export const crdtScenario = (overrides: Partial<Scenario> = {}): Scenario =>
+  cluster(protocol, { clients: 3 }, overrides)
+
+/** Returns an operation that client `c<index>` sends to replica `n<index>`. */
+export const replicaOp = (
+  atMs: number,
+  index: 1 | 2 | 3,
+  op: string,
+  value?: Value,
+  overrides: Partial<OpSpec> = {},
+): OpSpec => ({
+  atMs,
+  client: `c${index}`,
+  to: `n${index}`,
+  op,
+  key: 'x',
+  ...(value !== undefined && { value }),
+  ...overrides,
+})
+
+/** Returns a partition that leaves each replica connected only to its own client. */
+export const isolateReplicasAt = (atMs: number): Scenario['script'][number] => split(atMs, 'n1 c1', 'n2 c2', 'n3 c3')
+
+class CrdtRun extends TestRun {
+  replica(id: string, ms?: number): CrdtReplica {
+    return this.node(id, ms).state.context as CrdtReplica
+  }
+
+  /** Returns the value of the first key on each replica. */
+  values(ms?: number): readonly unknown[] {
+    return ['n1', 'n2', 'n3'].map((id) => readCrdtValues(this.replica(id, ms).disk.state)[0]?.[1])
+  }
+
+  override responses(): readonly unknown[] {
+    return this.operations().map(({ outcome, value }) => value ?? outcome)
+  }
+}
+
+export const runCrdt = (overrides?: Partial<Scenario>): CrdtRun =>
+  new CrdtRun(runTestScenario(crdtScenario(overrides), protocol).timeline)

@@ -1,0 +1,19 @@
+import type { Micros, Value } from '../../../../core/engine/protocol.ts'
+
+/** A last-writer-wins register (Shapiro et al. 2011, Specification 8). */
+export interface LwwRegister {
+  readonly value: Value
+  readonly op: string
+  /** The timestamp of the write. Ties are broken by `entry`, the writer's replica id. */
+  readonly at: Micros
+  readonly entry: string
+}
+
+export const joinRegisters = (local: LwwRegister, remote: LwwRegister): LwwRegister =>
+  isLater(remote, local) ? remote : local
+
+const isLater = (a: LwwRegister, b: LwwRegister): boolean => a.at > b.at || (a.at === b.at && a.entry > b.entry)
+
+/** Returns the wall clock, raised above the current value's timestamp if needed, so that the new write wins. */
+export const nextWriteTimestamp = (current: LwwRegister | undefined, wall: Micros): Micros =>
+  Math.max(wall, current === undefined ? 0 : current.at + 1)

@@ -1,0 +1,81 @@
+import { joinRecords } from './join-records.ts'
+
+/**
+ * A PN-Counter: two grow-only counters, in which each replica updates only its own entry (Shapiro, Preguiça, Baquero &
+ * Zawirski 2011, Specifications 6 and 7).
+ */
+export interface PnCounter {
+  readonly plus: GCounter
+  readonly minus: GCounter
+}
+type GCounter = Readonly<Record<string, CounterEntry>>
+
+/** One replica's entry in a G-Counter. A real CRDT stores only `sum`; `ops` is kept for the checkers and the UI. */
+interface CounterEntry {
+  readonly sum: number
+  readonly ops: readonly Increment[]
+}
+interface Increment {
+  readonly op: string
+  readonly by: number
+}
+
+/** The way two versions of a counter entry are merged. `larger` is idempotent; `sum` counts duplicates twice. */
+export type CounterJoinMode = 'larger' | 'sum'
+
+const JOINS: Readonly<Record<CounterJoinMode, (local: CounterEntry, remote: CounterEntry) => CounterEntry>> = {
+  larger: (local, remote) => (isLarger(remote, local) ? remote : local),
+  sum: (local, remote) => ({ sum: local.sum + remote.sum, ops: [...local.ops, ...remote.ops] }),
+}
+
+/** Compares entries by sum. Ties are broken by the last operation id, so that the merge is commutative. */
+const isLarger = (a: CounterEntry, b: CounterEntry): boolean =>
+  a.sum > b.sum || (a.sum === b.sum && (a.ops.at(-1)?.op ?? '') > (b.ops.at(-1)?.op ?? ''))
+
+export const emptyCounter: PnCounter = { plus: {}, minus: {} }
+
+export function joinCounters(local: PnCounter, remote: PnCounter, mode: CounterJoinMode): PnCounter {
+  const plus = joinRecords(local.plus, remote.plus, JOINS[mode])
+  const minus = joinRecords(local.minus, remote.minus, JOINS[mode])
+  return plus === local.plus && minus === local.minus ? local : { plus, minus }
+}
+
+export interface CounterUpdate {
+  readonly side: keyof PnCounter
+  readonly entry: string
+  readonly by: number
+  readonly op: string
+}
+
+/** Returns the delta for an update: the entry's new value in `larger` mode, only the increment in `sum` mode. */
+export function counterDelta(
+  counter: PnCounter,
+  { side, entry, by, op }: CounterUpdate,
+  mode: CounterJoinMode,
+): PnCounter {
+  const increment: CounterEntry = { sum: by, ops: [{ op, by }] }
+  const before = counter[side][entry]
+  return {
+    ...emptyCounter,
+    [side]: { [entry]: mode === 'larger' && before ? JOINS.sum(before, increment) : increment },
+  }
+}
+
+const sumOf = (counter: GCounter): number => Object.values(counter).reduce((sum, entry) => sum + entry.sum, 0)
+
+export const counterValue = ({ plus, minus }: PnCounter): number => sumOf(plus) - sumOf(minus)
+
+/** Returns an entry's net count: the share that its owner may spend without coordination (Balegas et al. 2015). */
+export const getCounterShare = ({ plus, minus }: PnCounter, entry: string): number =>
+  (plus[entry]?.sum ?? 0) - (minus[entry]?.sum ?? 0)
+
+export const countCounterEntries = ({ plus, minus }: PnCounter): number =>
+  Object.keys(plus).length + Object.keys(minus).length
+
+export const getCounterEntryIds = ({ plus, minus }: PnCounter): readonly string[] =>
+  [...new Set([...Object.keys(plus), ...Object.keys(minus)])].toSorted()
+
+export const getIncrements = ({ plus, minus }: PnCounter): readonly Increment[] => [
+  ...Object.values(plus).flatMap(({ ops }) => ops),
+  ...Object.values(minus).flatMap(({ ops }) => ops.map(({ op, by }) => ({ op, by: -by }))),
+]

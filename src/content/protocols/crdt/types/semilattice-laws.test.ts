@@ -1,0 +1,151 @@
+import { expect, test } from 'vitest'
+import fc from 'fast-check'
+import { counterValue, emptyCounter, counterDelta } from './pn-counter.ts'
+import { orSetAddDelta, getSetElements, orSetRemoveDelta } from './or-set.ts'
+import { nextWriteTimestamp } from './lww-register.ts'
+import { toReplicaEntries, joinCrdtStates, emptyCrdtState, readCrdtValues, crdtStateSize } from './crdt-state.ts'
+import type { CrdtState } from './crdt-state.ts'
+
+/** Property tests of the semilattice laws (Shapiro et al. 2011, §2.3). */
+
+type Step =
+  | { readonly do: 'plus' | 'minus'; readonly at: number; readonly by: number }
+  | { readonly do: 'add' | 'remove' | 'write'; readonly at: number; readonly element: number }
+  | { readonly do: 'hear'; readonly at: number; readonly from: number }
+
+const REPLICAS = 3
+const replicaArb = fc.nat(REPLICAS - 1)
+const stepArb: fc.Arbitrary<Step> = fc.oneof(
+  fc.record({ do: fc.constantFrom('plus', 'minus'), at: replicaArb, by: fc.nat(9) }),
+  fc.record({ do: fc.constantFrom('add', 'remove', 'write'), at: replicaArb, element: fc.nat(3) }),
+  fc.record({ do: fc.constant('hear'), at: replicaArb, from: replicaArb }),
+)
+const scriptArb = fc.array(stepArb, { maxLength: 40 })
+
+interface RunResult {
+  readonly states: readonly CrdtState[]
+  /** The delta produced by each update. */
+  readonly deltas: readonly CrdtState[]
+}
+
+/** Applies a script of updates and merges to three replicas. Each step gets a unique id and timestamp. */
+function run(script: readonly Step[]): RunResult {
+  const states: CrdtState[] = Array.from({ length: REPLICAS }, () => emptyCrdtState)
+  const deltas: CrdtState[] = []
+  script.forEach((step, i) => {
+    const local = states[step.at] ?? emptyCrdtState
+    const delta = step.do === 'hear' ? (states[step.from] ?? emptyCrdtState) : deltaOf(local, step, `op${i}`, i)
+    if (step.do !== 'hear') deltas.push(delta)
+    states[step.at] = joinCrdtStates(local, delta, 'larger')
+  })
+  return { states, deltas }
+}
+
+function deltaOf(
+  { counters, sets, registers }: CrdtState,
+  step: Exclude<Step, { do: 'hear' }>,
+  op: string,
+  i: number,
+): CrdtState {
+  const entry = `n${step.at}`
+  switch (step.do) {
+    case 'plus':
+    case 'minus': {
+      const update = { side: step.do, entry, by: step.by, op }
+      return { ...emptyCrdtState, counters: { x: counterDelta(counters['x'] ?? emptyCounter, update, 'larger') } }
+    }
+    case 'add':
+      return { ...emptyCrdtState, sets: { x: orSetAddDelta(`${entry}#${i}`, step.element, op) } }
+    case 'remove': {
+      const set = sets['x'] ?? { adds: {}, removed: {} }
+      return { ...emptyCrdtState, sets: { x: orSetRemoveDelta(set, (element) => element === step.element, i) } }
+    }
+    case 'write': {
+      const at = nextWriteTimestamp(registers['x'], i)
+      return { ...emptyCrdtState, registers: { x: { value: step.element, op, at, entry } } }
+    }
+  }
+}
+
+const joinAll = (states: readonly CrdtState[]): CrdtState =>
+  states.reduce((all, state) => joinCrdtStates(all, state, 'larger'), emptyCrdtState)
+
+test('merging is commutative, associative and idempotent', () => {
+  fc.assert(
+    fc.property(scriptArb, (script) => {
+      const [a = emptyCrdtState, b = emptyCrdtState, c = emptyCrdtState] = run(script).states
+      expect(joinAll([a, b])).toEqual(joinAll([b, a]))
+      expect(joinAll([joinAll([a, b]), c])).toEqual(joinAll([a, joinAll([b, c])]))
+      expect(joinCrdtStates(a, a, 'larger')).toBe(a)
+      expect(joinCrdtStates(joinAll([a, b]), b, 'larger')).toEqual(joinAll([a, b]))
+    }),
+  )
+})
+
+test('a merge that adds nothing returns the same object', () => {
+  fc.assert(
+    fc.property(scriptArb, (script) => {
+      const { states } = run(script)
+      const all = joinAll(states)
+      for (const state of states) expect(joinCrdtStates(all, state, 'larger')).toBe(all)
+    }),
+  )
+})
+
+test('reordered and duplicated deltas give the same result as states (Almeida et al. 2018)', () => {
+  const orders = fc.array(fc.nat(99), { minLength: 60, maxLength: 60 })
+  fc.assert(
+    fc.property(scriptArb, orders, (script, order) => {
+      const { states, deltas } = run(script)
+      const shuffled = deltas.toSorted((a, b) => (order[deltas.indexOf(a)] ?? 0) - (order[deltas.indexOf(b)] ?? 0))
+      expect(joinAll([...shuffled, ...deltas])).toEqual(joinAll(states))
+    }),
+  )
+})
+
+test('a counter counts every increment and decrement exactly once', () => {
+  fc.assert(
+    fc.property(scriptArb, (script) => {
+      const expected = script.reduce(
+        (sum, step) => sum + (step.do === 'plus' ? step.by : step.do === 'minus' ? -step.by : 0),
+        0,
+      )
+      expect(counterValue(joinAll(run(script).states).counters['x'] ?? emptyCounter)).toBe(expected)
+    }),
+  )
+})
+
+test('a set contains an element if one of its adds has no tombstone (add wins)', () => {
+  fc.assert(
+    fc.property(scriptArb, (script) => {
+      const all = joinAll(run(script).states).sets['x'] ?? { adds: {}, removed: {} }
+      const added = script.flatMap((step, i) =>
+        step.do === 'add' ? [[`n${step.at}#${i}`, step.element] as const] : [],
+      )
+      const live = added.filter(([dot]) => all.removed[dot] === undefined).map(([, element]) => element)
+      expect(getSetElements(all)).toEqual([...new Set(live)].toSorted((a, b) => a - b))
+    }),
+  )
+})
+
+test('the `sum` merge is not idempotent', () => {
+  const five = {
+    ...emptyCrdtState,
+    counters: { x: counterDelta(emptyCounter, { side: 'plus', entry: 'n1', by: 5, op: 'a' }, 'sum') },
+  }
+  const twice = joinCrdtStates(five, five, 'sum')
+  expect(readCrdtValues(twice)).toEqual([['x', 10]])
+  expect(toReplicaEntries(twice).map(({ op }) => op)).toEqual(['a', 'a'])
+})
+
+test('the size counts each counter entry, add, tombstone and register', () => {
+  const { states } = run([
+    { do: 'plus', at: 0, by: 1 },
+    { do: 'minus', at: 0, by: 1 },
+    { do: 'add', at: 0, element: 1 },
+    { do: 'add', at: 0, element: 2 },
+    { do: 'remove', at: 0, element: 1 },
+    { do: 'write', at: 0, element: 1 },
+  ])
+  expect(states.map(crdtStateSize)).toEqual([5, 0, 0])
+})
