@@ -2,19 +2,17 @@ import type { BootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
-// ---------------------------------------------------------------- what members say
-
-/** What a drone acts on, for as long as orders last. */
-export interface Order {
+/** A controller's order, which lets a drone act for `orderLastsMs`. */
+export interface ControllerOrder {
   readonly type: 'order'
   readonly term: number
-  /** How many rounds of orders its controller has given. */
+  /** The number of order broadcasts that the controller has made. */
   readonly round: number
-  /** On the controller’s own clock: only to tell a new order of its own from an old one that was late. */
+  /** The send time on the controller's clock. Used only to detect that its orders arrive out of order. */
   readonly givenAt: Micros
 }
 
-/** A healthy drone without orders asks the controller that it knows for one. */
+/** A request for an order, sent by an idle drone to its last known controller. */
 interface Ready {
   readonly type: 'ready'
 }
@@ -24,79 +22,75 @@ interface Ack {
   readonly term: number
 }
 
-/** A drone asks to be the controller of a term. */
-interface Candidacy {
+/** A vote request from a drone that wants to be the controller of `term`. */
+interface VoteRequest {
   readonly type: 'candidacy'
   readonly term: number
 }
 
-/** A yes; a no is silence. */
+/** A granted vote. There is no message for a denied vote. */
 interface Vote {
   readonly type: 'vote'
   readonly term: number
 }
 
-/** The answer to whoever commands, or stands, in a term that is over. */
+/** The rejection of an order or vote request from a stale term. */
 interface NewerTerm {
   readonly type: 'newerTerm'
   readonly term: number
 }
 
-export type SwarmMessage = Order | Ready | Ack | Candidacy | Vote | NewerTerm
-
-// ---------------------------------------------------------------- what a member remembers
+export type SwarmMessage = ControllerOrder | Ready | Ack | VoteRequest | Vote | NewerTerm
 
 interface Disk {
   readonly term: number
-  /** For whom this member has voted in that term. */
+  /** The candidate that this member voted for in `term`. */
   readonly vote: NodeId | null
 }
 
-/** The last order that a drone took. */
-interface OrderTaken extends Omit<Order, 'type'> {
+/** The latest order that a member accepted. */
+interface AcceptedOrder extends Omit<ControllerOrder, 'type'> {
   readonly from: NodeId
-  /** On the drone’s own clock: when it came, and until when it lasts. */
-  readonly heardAt: Micros
-  readonly until: Micros
-  /** This order stopped the `silence` timer, because elections were off. */
+  /** The receive time on the drone's clock, which `expiresAt` also uses. */
+  readonly receivedAt: Micros
+  readonly expiresAt: Micros
+  /** Whether this order stopped the `silence` timer because elections were off. */
   readonly stoppedSilenceTimer?: boolean
 }
 
-/** The first member is the command centre and has term 1 by appointment; the others are drones. All have a vote. */
-export interface Member {
+/** The state of a swarm member. The first is the command centre, which controls term 1. The rest are drones. */
+export interface SwarmMember {
   readonly self: NodeId
   readonly members: readonly NodeId[]
   readonly disk: Disk
-  readonly order: OrderTaken | null
-  /** It acts on that order. */
-  readonly acts: boolean
-  /** How many rounds of orders it has given, in command. */
+  readonly order: AcceptedOrder | null
+  readonly isActing: boolean
+  /** The number of order broadcasts since this member became the controller. */
   readonly round: number
-  /** A candidate’s votes; whoever has acknowledged a controller’s last order. Itself among them. */
-  readonly backers: readonly NodeId[]
-  /** On its own clock. */
+  /** The members that voted for this candidate or acknowledged this controller's last order, including itself. */
+  readonly supporters: readonly NodeId[]
+  /** The boot time on the member's own clock. */
   readonly startedAt: Micros
-  /** When it took command, or a majority last acknowledged an order of its own. */
-  readonly backedAt: Micros
+  /** The time when this member became the controller or a majority last acknowledged its order. */
+  readonly lastQuorumAt: Micros
 }
 
-export function boot({ self, members, disk: left }: BootInfo<never>): Member {
+export function initSwarmMember({ self, members, disk: stored }: BootInfo<never>): SwarmMember {
   const isCentre = members[0] === self
-  const disk = (left as Disk | undefined) ?? { term: 1, vote: isCentre ? self : null }
-  return { self, members, disk, order: null, acts: false, round: 0, backers: [], startedAt: 0, backedAt: 0 }
+  const disk = (stored as Disk | undefined) ?? { term: 1, vote: isCentre ? self : null }
+  return { self, members, disk, order: null, isActing: false, round: 0, supporters: [], startedAt: 0, lastQuorumAt: 0 }
 }
 
-export const isDrone = ({ self, members }: Member): boolean => members[0] !== self
+export const isDrone = ({ self, members }: SwarmMember): boolean => members[0] !== self
 
-export const othersOf = ({ self, members }: Member): readonly NodeId[] => members.filter((id) => id !== self)
-
-// ---------------------------------------------------------------- what can be set, and what is told
+export const getOtherMembers = ({ self, members }: SwarmMember): readonly NodeId[] =>
+  members.filter((id) => id !== self)
 
 const duration = { kind: 'number', min: 1, max: 60_000, unit: 'ms' } as const
-const raft = 'Ongaro & Ousterhout 2014, In Search of an Understandable Consensus Algorithm'
+const raftPaper = 'Ongaro & Ousterhout 2014, In Search of an Understandable Consensus Algorithm'
 
-export const swarm = protocolSpec({
-  types: {} as { state: Member; messages: SwarmMessage },
+export const swarmSpec = protocolSpec({
+  types: {} as { state: SwarmMember; messages: SwarmMessage },
   timers: ['nextOrder', 'majority', 'expiry', 'silence'],
   settings: {
     withoutOrders: {
@@ -146,38 +140,35 @@ export const swarm = protocolSpec({
     'old-terms-are-refused': {
       title: 'A drone that knows a newer controller refuses the old one',
       why: 'An old controller comes back, and the drones obey it and the new one by turns.',
-      source: `${raft}, §5.1`,
+      source: `${raftPaper}, §5.1`,
     },
     'one-vote-per-term': {
       title: 'Vote at most once per term',
       why: 'Two drones can both win a majority, and one term has two controllers.',
-      source: `${raft}, §5.2`,
+      source: `${raftPaper}, §5.2`,
     },
     'vote-is-durable': {
       title: 'A vote is on disk before it is given',
       why: 'A drone that restarts forgets its vote and gives it again, and one term has two controllers.',
-      source: `${raft}, §5.1`,
+      source: `${raftPaper}, §5.1`,
     },
     'majority-of-all': {
       title: 'A controller needs the votes of more than half of all',
       why: 'With a majority of those that answer, each part of a swarm that was cut in two elects its own.',
-      source: `${raft}, §5.2`,
+      source: `${raftPaper}, §5.2`,
     },
   },
   sentences: {
-    // In command
     commands: '{node} is in command, so it gives each of the {drones} drones an order every {everyMs} ms.',
     resigns: 'For {silentMs} ms fewer than {needed} of {size} have acknowledged an order, so {node} gives up command.',
     givesWay: '{from} knows of term {term}, so {node} gives way: term {old} is over.',
 
-    // A drone
     acts: '{controller} gives an order, so {node} acts.',
     stops: '{node} has had no order for {ageMs} ms, so it stops.',
     carriesOn: '{node} has had no order for {ageMs} ms, so it carries on by itself.',
     refusesOrder:
       '{controller} gives an order in term {old}, but {node} knows of term {term}: it does not obey, and says so.',
 
-    // Elections
     stands:
       '{node} has had no order for {silentMs} ms, so it stands for controller in term {term}. It needs {needed} of all {size} votes.',
     votes: '{candidate} asks first, so {node} votes for it in term {term}.',
@@ -187,7 +178,7 @@ export const swarm = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof swarm>
-export type Event = EventOf<typeof swarm>
+export type Config = ConfigOf<typeof swarmSpec>
+export type Event = EventOf<typeof swarmSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<Member>
+export type Decision = DecisionOf<SwarmMember>

@@ -5,10 +5,10 @@ import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
 import type { Weather } from '../testing/random-faults.ts'
 import type { Survived } from '../testing/survives.ts'
 import { protocol } from './protocol.ts'
-import type { Member } from './definitions.ts'
+import type { SwarmMember } from './definitions.ts'
 
-/** Orders ten times as fast as in a lesson. */
-const weather = ({ integer }: KeyedRng): Weather => ({
+/** Sends orders ten times as often as the default. */
+const overrides = ({ integer }: KeyedRng): Weather => ({
   nodes: integer('members', 3, 7),
   clients: 0,
   workload: [],
@@ -18,22 +18,22 @@ const weather = ({ integer }: KeyedRng): Weather => ({
   knobs: { withoutOrders: 'elect', orderEveryMs: 50, orderLastsMs: 200, electionTimeoutMs: [60, 120] },
 })
 
-const dronesOf = ({ world }: Survived) => world.nodes.slice(1).map(({ state: now }) => now.context as Member)
+const getDrones = ({ world }: Survived) => world.nodes.slice(1).map(({ state }) => state.context as SwarmMember)
 
-survives('one controller a term, no old orders and no way back, whatever is tolerated', {
+survives('the invariants hold under tolerated faults', {
   protocol,
-  weather,
-  often: { terms: [10, (run) => Math.max(...dronesOf(run).map(({ disk }) => disk.term))] },
+  weather: overrides,
+  often: { terms: [10, (run) => Math.max(...getDrones(run).map(({ disk }) => disk.term))] },
 })
 
-survives('once the faults are over every drone acts again', {
+survives('every drone acts again after the faults end', {
   protocol,
-  weather: (dice) => ({ ...weather(dice), network: { delayMs: [1, 15] } }),
-  and: (run) => expect(dronesOf(run).filter(({ acts }) => !acts)).toEqual([]),
+  weather: (rng) => ({ ...overrides(rng), network: { delayMs: [1, 15] } }),
+  and: (run) => expect(getDrones(run).filter(({ isActing }) => !isActing)).toEqual([]),
 })
 
 breaks(
-  { protocol, weather },
+  { protocol, weather: overrides },
   {
     'orders-expire': { seed: 1, by: 'no-old-orders' },
     'old-terms-are-refused': { seed: 1, by: 'no-way-back' },

@@ -2,11 +2,11 @@ import { msToMicros, microsToMs } from '../../../core/engine/protocol.ts'
 import type { Invariant, Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { electionSafetyInvariant } from '../../../core/protocol-kit/election-safety.ts'
 import { isDrone } from './definitions.ts'
-import type { Member } from './definitions.ts'
+import type { SwarmMember } from './definitions.ts'
 
-const isCommanding = ({ leaf }: NodeState<Member>): boolean => leaf.path === 'alive.commanding'
+const isCommanding = ({ leaf }: NodeState<SwarmMember>): boolean => leaf.path === 'alive.commanding'
 
-const oneControllerPerTerm = electionSafetyInvariant<Member>({
+const oneControllerPerTerm = electionSafetyInvariant<SwarmMember>({
   id: 'one-controller-per-term',
   title: 'A term has at most one controller',
   getClaimedTerm: (_before, after) => (isCommanding(after) ? after.context.disk.term : undefined),
@@ -14,22 +14,22 @@ const oneControllerPerTerm = electionSafetyInvariant<Member>({
   isResolved: (_violation, before, after) => isCommanding(before) && !isCommanding(after),
 })
 
-/** A timer is set in whole microseconds of a clock that may drift. */
-const ROUNDING = msToMicros(1)
+/** Timers are rounded to whole microseconds on a clock that may drift. */
+const ROUNDING_TOLERANCE = msToMicros(1)
 
-/** Since when those that slept are awake: asleep, a drone does not act, whatever it believes. */
-const noOldOrders: Invariant<Readonly<Record<NodeId, Micros>>, Member> = {
+/** Tracks when each paused drone resumed. A paused drone does not act, even if its state says so. */
+const noExpiredOrders: Invariant<Readonly<Record<NodeId, Micros>>, SwarmMember> = {
   id: 'no-old-orders',
   title: 'No drone acted on an order that was too old',
   start: () => ({}),
-  step(h, { type, at, mono }, before, after) {
-    if (type === 'resume') return { state: { ...h, [after.id]: at } }
-    const { acts, order } = before.context
-    if (before.up !== 'up' || h[after.id] === at) return { state: h }
-    if (!acts || order === null || mono <= order.until + ROUNDING) return { state: h }
-    const ageMs = Math.round(microsToMs(mono - order.heardAt))
+  step(state, { type, at, mono }, before, after) {
+    if (type === 'resume') return { state: { ...state, [after.id]: at } }
+    const { isActing, order } = before.context
+    if (before.up !== 'up' || state[after.id] === at) return { state }
+    if (!isActing || order === null || mono <= order.expiresAt + ROUNDING_TOLERANCE) return { state }
+    const ageMs = Math.round(microsToMs(mono - order.receivedAt))
     return {
-      state: h,
+      state,
       violation: {
         why: `${after.id} acted on an order that was ${ageMs} ms old${mono === at ? '' : ' by its own clock'}.`,
         nodes: [after.id],
@@ -38,161 +38,170 @@ const noOldOrders: Invariant<Readonly<Record<NodeId, Micros>>, Member> = {
   },
 }
 
-/** The highest term in which each drone has obeyed. */
-const noWayBack: Invariant<Readonly<Record<NodeId, number>>, Member> = {
+/** Tracks the highest term whose orders each drone has obeyed. */
+const obeyedTermsIncrease: Invariant<Readonly<Record<NodeId, number>>, SwarmMember> = {
   id: 'no-way-back',
   title: 'No drone goes back to an old controller',
   start: () => ({}),
-  step(h, _event, before, after) {
+  step(state, _event, before, after) {
     const { order } = after.context
-    if (before.context.order === order) return { state: h }
-    const highest = h[after.id] ?? 0
-    if (order === null || order.term === highest) return { state: h }
-    if (order.term > highest) return { state: { ...h, [after.id]: order.term } }
+    if (before.context.order === order) return { state }
+    const highest = state[after.id] ?? 0
+    if (order === null || order.term === highest) return { state }
+    if (order.term > highest) return { state: { ...state, [after.id]: order.term } }
     const why = `${after.id} obeyed the controller of term ${order.term} after that of term ${highest}.`
-    return { state: h, violation: { why, nodes: [after.id], entries: [`term ${order.term}`, `term ${highest}`] } }
+    return { state, violation: { why, nodes: [after.id], entries: [`term ${order.term}`, `term ${highest}`] } }
   },
 }
 
-export const invariants = [noOldOrders, oneControllerPerTerm, noWayBack]
+export const invariants = [noExpiredOrders, oneControllerPerTerm, obeyedTermsIncrease]
 
-// ---------------------------------------------------------------- measures
+const isHealthyDrone = ({ up, context }: NodeState<SwarmMember>): boolean => up === 'up' && isDrone(context)
 
-const isHealthyDrone = ({ up, context }: NodeState<Member>): boolean => up === 'up' && isDrone(context)
+/** The term of the controller that a drone obeys, `'its own'` if it acts autonomously, or `null` if it is idle. */
+type OrderSource = number | 'its own' | null
 
-/** Whose orders a drone acts on: a term has one controller. Null: on nobody’s, so it does not act. */
-type Lead = number | 'its own' | null
-
-function leadOf({ leaf, context }: NodeState<Member>): Lead {
+function getOrderSource({ leaf, context }: NodeState<SwarmMember>): OrderSource {
   if (leaf.path === 'alive.carryingOn') return 'its own'
-  return context.acts && context.order ? context.order.term : null
+  return context.isActing && context.order ? context.order.term : null
 }
 
-/** Whoever is down, or asleep, has none. */
-const doesAct = (lead: Lead | undefined): boolean => lead !== null && lead !== undefined
+/** Returns false for an idle drone (`null`) and for a crashed or paused one (`undefined`). */
+const isActive = (source: OrderSource | undefined): boolean => source !== null && source !== undefined
 
-interface Leads {
-  readonly now: Readonly<Record<NodeId, Lead>>
-  /** When a drone stopped last. */
+interface SwarmActivity {
+  readonly sources: Readonly<Record<NodeId, OrderSource>>
+  /** The last time that any drone stopped acting. */
   readonly stoppedAt: Micros | null
 }
 
-const leads = (
+const createActivityMetric = (
   id: string,
   title: string,
   unit: string,
-  value: (now: readonly Lead[], h: Leads, at: Micros) => number | null,
-): Metric<Leads, Member> => ({
+  value: (sources: readonly OrderSource[], state: SwarmActivity, at: Micros) => number | null,
+): Metric<SwarmActivity, SwarmMember> => ({
   id,
   title,
   unit,
   start: (nodes) => ({
-    now: Object.fromEntries(nodes.filter(isHealthyDrone).map((node) => [node.id, leadOf(node)])),
+    sources: Object.fromEntries(nodes.filter(isHealthyDrone).map((node) => [node.id, getOrderSource(node)])),
     stoppedAt: null,
   }),
-  step(h, { at }, before, after) {
-    if (before === after) return h
-    const was = h.now[after.id]
-    const is = isHealthyDrone(after) ? leadOf(after) : undefined
-    if (is === was) return h
-    const { [after.id]: _, ...others } = h.now
+  step(state, { at }, before, after) {
+    if (before === after) return state
+    const previous = state.sources[after.id]
+    const current = isHealthyDrone(after) ? getOrderSource(after) : undefined
+    if (current === previous) return state
+    const { [after.id]: _, ...others } = state.sources
     return {
-      now: is === undefined ? others : { ...others, [after.id]: is },
-      stoppedAt: doesAct(was) && !doesAct(is) ? at : h.stoppedAt,
+      sources: current === undefined ? others : { ...others, [after.id]: current },
+      stoppedAt: isActive(previous) && !isActive(current) ? at : state.stoppedAt,
     }
   },
-  value: (h, at) => value(Object.values(h.now), h, at),
+  value: (state, at) => value(Object.values(state.sources), state, at),
 })
 
-const activeDrones = leads('activeDrones', 'Drones at work', 'drones', (now) => now.filter(doesAct).length)
+const activeDrones = createActivityMetric(
+  'activeDrones',
+  'Drones at work',
+  'drones',
+  (sources) => sources.filter(isActive).length,
+)
 
-const idleHealthyDrones = leads(
+const idleHealthyDrones = createActivityMetric(
   'idleHealthyDrones',
   'Healthy drones with nothing to do',
   'drones',
-  (now) => now.filter((lead) => lead === null).length,
+  (sources) => sources.filter((source) => source === null).length,
 )
 
-/** Those that carry on without orders all do the same: what they were built to do. */
-const ordersFollowedAtOnce = leads(
+/** All autonomous drones together count as one controller, because they run the same built-in program. */
+const ordersFollowedAtOnce = createActivityMetric(
   'ordersFollowedAtOnce',
   'Controllers obeyed at once',
   'controllers',
-  (now) => new Set(now.filter(doesAct)).size,
+  (sources) => new Set(sources.filter(isActive)).size,
 )
 
-/** Until when some drone acted. */
-const activeUntilMs = leads('activeUntilMs', 'Time until the last drone stopped', 'ms', (now, { stoppedAt }, at) =>
-  now.some(doesAct) ? microsToMs(at) : stoppedAt === null ? null : microsToMs(stoppedAt),
+const activeUntilMs = createActivityMetric(
+  'activeUntilMs',
+  'Time until the last drone stopped',
+  'ms',
+  (sources, { stoppedAt }, at) =>
+    sources.some(isActive) ? microsToMs(at) : stoppedAt === null ? null : microsToMs(stoppedAt),
 )
 
 interface Gaps {
-  readonly heardAt: Readonly<Record<NodeId, Micros>>
+  readonly lastOrderAt: Readonly<Record<NodeId, Micros>>
   readonly longest: Micros
 }
 
-/** The longest time for which a healthy drone that had had an order got no new one. */
-const longestGapMs: Metric<Gaps, Member> = {
+/** The longest time that a healthy drone went without a new order, after its first. */
+const longestGapMs: Metric<Gaps, SwarmMember> = {
   id: 'longestGapMs',
   title: 'Longest time that a healthy drone had no order',
   unit: 'ms',
-  start: () => ({ heardAt: {}, longest: 0 }),
-  step(h, { at }, before, after) {
-    if (before === after) return h
-    const last = h.heardAt[after.id]
+  start: () => ({ lastOrderAt: {}, longest: 0 }),
+  step(state, { at }, before, after) {
+    if (before === after) return state
+    const last = state.lastOrderAt[after.id]
     if (!isHealthyDrone(after)) {
-      if (last === undefined) return h
-      const { [after.id]: _, ...heardAt } = h.heardAt
-      return { ...h, heardAt }
+      if (last === undefined) return state
+      const { [after.id]: _, ...lastOrderAt } = state.lastOrderAt
+      return { ...state, lastOrderAt }
     }
     const { order } = after.context
-    if (order === null || before.context.order === order) return h
-    return { heardAt: { ...h.heardAt, [after.id]: at }, longest: Math.max(h.longest, at - (last ?? at)) }
+    if (order === null || before.context.order === order) return state
+    return {
+      lastOrderAt: { ...state.lastOrderAt, [after.id]: at },
+      longest: Math.max(state.longest, at - (last ?? at)),
+    }
   },
-  value: ({ heardAt, longest }, at) =>
-    Object.keys(heardAt).length === 0 && longest === 0
+  value: ({ lastOrderAt, longest }, at) =>
+    Object.keys(lastOrderAt).length === 0 && longest === 0
       ? null
-      : microsToMs(Object.values(heardAt).reduce((most, last) => Math.max(most, at - last), longest)),
+      : microsToMs(Object.values(lastOrderAt).reduce((max, last) => Math.max(max, at - last), longest)),
 }
 
-/** Times that a drone stood for controller. */
-const candidacies: Metric<number, Member> = {
+const candidacies: Metric<number, SwarmMember> = {
   id: 'candidacies',
   unit: 'times',
   start: () => 0,
-  step: (h, { type }, _before, after) =>
-    type === 'silenceTimeout' && after.leaf.path === 'alive.standing' ? h + 1 : h,
-  value: (h) => h,
+  step: (state, { type }, _before, after) =>
+    type === 'silenceTimeout' && after.leaf.path === 'alive.standing' ? state + 1 : state,
+  value: (state) => state,
 }
 
 const SECOND: Micros = 1_000_000
 
-interface Calm {
+interface MessageRate {
   readonly second: number
-  readonly arrived: number
-  /** In the busiest whole second. */
-  readonly most: number
+  readonly count: number
+  /** The message count of the busiest complete second. */
+  readonly peak: number
   readonly isOver: boolean
 }
 
-/** Messages between members that arrived in a second, until something happens for the first time. */
-const msgsPerSecondCalm: Metric<Calm, Member> = {
+/** The peak number of messages delivered between members per second, before the first fault, expiry or election. */
+const msgsPerSecondCalm: Metric<MessageRate, SwarmMember> = {
   id: 'msgsPerSecondCalm',
   title: 'Messages a second while nothing is wrong',
   unit: 'messages',
-  start: () => ({ second: 0, arrived: 0, most: 0, isOver: false }),
-  step(h, { at, type, message }, _before, after) {
-    if (h.isOver) return h
+  start: () => ({ second: 0, count: 0, peak: 0, isOver: false }),
+  step(state, { at, type, message }, _before, after) {
+    if (state.isOver) return state
     const second = Math.floor(at / SECOND)
-    const now = second === h.second ? h : { ...h, second, arrived: 0, most: Math.max(h.most, h.arrived) }
+    const current =
+      second === state.second ? state : { ...state, second, count: 0, peak: Math.max(state.peak, state.count) }
     if (after.up !== 'up' || type === 'expiryTimeout' || after.leaf.path === 'alive.standing')
-      return { ...now, isOver: true }
-    return message && message.type !== 'request' ? { ...now, arrived: now.arrived + 1 } : now
+      return { ...current, isOver: true }
+    return message && message.type !== 'request' ? { ...current, count: current.count + 1 } : current
   },
-  value: ({ most }) => (most === 0 ? null : most),
+  value: ({ peak }) => (peak === 0 ? null : peak),
 }
 
-export const measures = [
+export const metrics = [
   activeDrones,
   idleHealthyDrones,
   activeUntilMs,

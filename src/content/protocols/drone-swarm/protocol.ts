@@ -1,26 +1,26 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
-import { invariants, measures } from './invariants.ts'
+import { invariants, metrics } from './invariants.ts'
 import * as rules from './rules.ts'
-import { boot, swarm } from './definitions.ts'
-import { label, marks, view } from './view.ts'
+import { initSwarmMember, swarmSpec } from './definitions.ts'
+import { label, visuals, view } from './view.ts'
 
 /**
- * One controller and drones that act on its orders. An order is a lease (Gray & Cheriton, SOSP 1989) on acting: it ends by itself, so
- * silence is enough to stop a drone. If they may, the drones then elect a controller among themselves.
+ * A controller and drones that act on its orders. An order is a lease (Gray & Cheriton, SOSP 1989): it expires, so a
+ * drone that gets no more orders stops. Optionally, the drones then elect a new controller among themselves.
  */
-export const protocol = defineProtocol(swarm, rules, {
+export const protocol = defineProtocol(swarmSpec, rules, {
   id: 'swarm',
   version: 3,
   title: 'Orders that expire',
   leaderTitle: 'in command',
   role: 'member',
   operations: [{ op: 'ask', label: 'Ask a drone what it does', by: 'client', takes: [], changes: false }],
-  // A slow machine is slow to stop, too.
+  // A slow node would notice too late that its order has expired.
   tolerates: DEFAULT_TOLERATED_FAULTS.filter((kind) => kind !== 'slow'),
   invariants,
   optionalChecks: [{ check: 'somebody-leads' }],
-  metrics: measures,
+  metrics,
   configWarnings: ({ withoutOrders, orderEveryMs, electionTimeoutMs: [shortest] }) =>
     withoutOrders !== 'elect' || orderEveryMs < shortest
       ? []
@@ -28,10 +28,10 @@ export const protocol = defineProtocol(swarm, rules, {
           `Orders come every ${orderEveryMs} ms, and a drone may stop waiting after ${shortest} ms: it can replace a healthy controller.`,
         ],
   view,
-  visuals: marks,
+  visuals,
   label,
-  start: boot,
-  /** Term 1 and its controller were appointed: no vote was given. */
+  start: initSwarmMember,
+  /** Term 1 is appointed and involves no vote, so it is stored even with `vote-is-durable` off. */
   persistent: (_member, { disk }, { rules: { 'vote-is-durable': isDurable } }) =>
     isDurable || disk?.vote === null || disk?.term === 1 ? disk : undefined,
   chart: {
@@ -40,8 +40,8 @@ export const protocol = defineProtocol(swarm, rules, {
       booting: {
         on: {
           start: [
-            { guard: 'hasCommand', target: 'alive.commanding', actions: 'open' },
-            { target: 'alive', actions: 'begin' },
+            { guard: 'isInitialController', target: 'alive.commanding', actions: 'startAsController' },
+            { target: 'alive', actions: 'startAsFollower' },
           ],
         },
       },
@@ -49,50 +49,50 @@ export const protocol = defineProtocol(swarm, rules, {
         initial: 'idle',
         on: {
           order: [
-            { guard: 'isOutdated', actions: 'refuse' },
-            { target: '.deciding', actions: 'obey' },
+            { guard: 'isStaleOrder', actions: 'rejectOrder' },
+            { target: '.deciding', actions: 'acceptOrder' },
           ],
           expiryTimeout: [
-            { guard: 'doOrdersExpire', target: '.deciding', actions: ['expire', 'listen'] },
-            { actions: 'actOn' },
+            { guard: 'doOrdersExpire', target: '.deciding', actions: ['expireOrder', 'awaitOrders'] },
+            { actions: 'keepExpiredOrder' },
           ],
           silenceTimeout: [
-            { guard: 'mayStand', target: '.standing', actions: 'stand' },
-            { target: '.deciding', actions: 'askForOrders' },
+            { guard: 'canStartElection', target: '.standing', actions: 'startElection' },
+            { target: '.deciding', actions: 'requestOrders' },
           ],
-          candidacy: [{ guard: 'mayVote', target: '.deciding', actions: 'giveVote' }, { actions: 'refuseVote' }],
-          newerTerm: { guard: 'isNewer', target: '.deciding', actions: 'giveWay' },
-          request: { actions: 'answer' },
+          candidacy: [{ guard: 'canGrantVote', target: '.deciding', actions: 'grantVote' }, { actions: 'denyVote' }],
+          newerTerm: { guard: 'hasNewerTerm', target: '.deciding', actions: 'stepDown' },
+          request: { actions: 'reportDroneStatus' },
         },
         states: {
           deciding: {
             always: [
-              { guard: 'hasOrder', target: 'acting' },
-              { guard: 'mayCarryOn', target: 'carryingOn' },
+              { guard: 'hasActiveOrder', target: 'acting' },
+              { guard: 'canActAutonomously', target: 'carryingOn' },
               { target: 'idle' },
             ],
           },
           idle: {},
           acting: {},
-          /** On what it was built to do, without orders. */
+          /** The drone runs its built-in program without orders. */
           carryingOn: {},
           standing: {
             on: {
-              vote: [{ guard: 'wins', target: 'commanding', actions: 'win' }, { actions: 'countVote' }],
-              expiryTimeout: [{ guard: 'doOrdersExpire', actions: 'expire' }, { actions: 'actOn' }],
+              vote: [{ guard: 'winsElection', target: 'commanding', actions: 'winElection' }, { actions: 'countVote' }],
+              expiryTimeout: [{ guard: 'doOrdersExpire', actions: 'expireOrder' }, { actions: 'keepExpiredOrder' }],
             },
           },
           commanding: {
-            exit: 'fallSilent',
+            exit: 'stopControllerTimers',
             on: {
-              nextOrderTimeout: { actions: 'giveOrder' },
-              ready: { actions: 'giveOrderTo' },
-              ack: { actions: 'countAck' },
+              nextOrderTimeout: { actions: 'broadcastOrder' },
+              ready: { actions: 'sendRequestedOrder' },
+              ack: { actions: 'recordOrderAck' },
               majorityTimeout: [
-                { guard: 'mustResign', target: 'deciding', actions: 'resign' },
-                { actions: 'keepCommand' },
+                { guard: 'isCheckQuorumOn', target: 'deciding', actions: 'stepDownWithoutQuorum' },
+                { actions: 'stayController' },
               ],
-              expiryTimeout: [{ guard: 'doOrdersExpire', actions: 'expire' }, { actions: 'actOn' }],
+              expiryTimeout: [{ guard: 'doOrdersExpire', actions: 'expireOrder' }, { actions: 'keepExpiredOrder' }],
             },
           },
         },

@@ -1,120 +1,130 @@
 import { msToMicros, microsToMs } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros } from '../../../core/engine/protocol.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { isDrone, othersOf, swarm } from './definitions.ts'
-import type { Config, Decision, Event, Member, On, Order } from './definitions.ts'
+import { isDrone, getOtherMembers, swarmSpec } from './definitions.ts'
+import type { Config, Decision, Event, SwarmMember, On, ControllerOrder } from './definitions.ts'
 
-const { note, send, startTimer, stopTimer } = swarm
+const { note, send, startTimer, stopTimer } = swarmSpec
 
-const awaitOrders = ({ electionTimeoutMs: [min, max] }: Config): EngineEffect => startTimer('silence', min, max)
+const resetSilenceTimer = ({ electionTimeoutMs: [min, max] }: Config): EngineEffect => startTimer('silence', min, max)
 
-// ---------------------------------------------------------------- commanding
+/** Returns whether this is the command centre in term 1. If a newer term exists, a `newerTerm` reply deposes it. */
+export const isInitialController = (member: SwarmMember): boolean => !isDrone(member) && member.disk.term === 1
 
-/** The command centre, or the drone that was elected in its place. */
-
-/** Term 1 is the centre’s for good: if there is a newer one it will be told. */
-export const hasCommand = (member: Member): boolean => !isDrone(member) && member.disk.term === 1
-
-export function open(member: Member, event: On<'start'>): Decision {
-  const { patch, effects } = takeCommand(member, event)
+export function startAsController(member: SwarmMember, event: On<'start'>): Decision {
+  const { patch, effects } = becomeController(member, event)
   return {
-    patch: { ...patch, ...asItBegins(member) },
-    effects: [...effects, note('commands', { drones: othersOf(member).length, everyMs: event.config.orderEveryMs })],
-  }
-}
-
-/** Stored anew at each start. */
-const asItBegins = ({ disk }: Member): Partial<Member> => ({ disk: { ...disk } })
-
-function takeCommand(member: Member, event: Event): Required<Decision> {
-  const { patch, effects } = giveOrder({ ...member, round: 0 }, event)
-  return {
-    patch: { ...patch, backedAt: event.mono },
-    effects: [stopTimer('silence'), awaitMajority(event.config), ...effects],
-  }
-}
-
-/** A drone in command acts on its own orders like all others. */
-export function giveOrder(member: Member, { mono, config }: Event): Required<Decision> {
-  const { self } = member
-  const own = isDrone(member)
-  const round = member.round + 1
-  const message = orderOf({ ...member, round }, mono)
-  const { term, givenAt } = message
-  const order = { from: self, term, round, givenAt, heardAt: mono, until: mono + msToMicros(config.orderLastsMs) }
-  return {
-    patch: { round, backers: [self], ...(own && { order, acts: true }) },
+    patch: { ...patch, ...rewriteDisk(member) },
     effects: [
-      startTimer('nextOrder', config.orderEveryMs),
-      ...(own ? [startTimer('expiry', config.orderLastsMs)] : []),
-      ...othersOf(member).map((id) => send(id, message)),
+      ...effects,
+      note('commands', { drones: getOtherMembers(member).length, everyMs: event.config.orderEveryMs }),
     ],
   }
 }
 
-const orderOf = ({ disk, round }: Member, givenAt: Micros): Order => ({
+/** Copies `disk`, so that it is written again at every boot. */
+const rewriteDisk = ({ disk }: SwarmMember): Partial<SwarmMember> => ({ disk: { ...disk } })
+
+function becomeController(member: SwarmMember, event: Event): Required<Decision> {
+  const { patch, effects } = broadcastOrder({ ...member, round: 0 }, event)
+  return {
+    patch: { ...patch, lastQuorumAt: event.mono },
+    effects: [stopTimer('silence'), resetQuorumTimer(event.config), ...effects],
+  }
+}
+
+/** Sends a new order to all other members. A drone that is the controller also obeys its own order. */
+export function broadcastOrder(member: SwarmMember, { mono, config }: Event): Required<Decision> {
+  const { self } = member
+  const obeysSelf = isDrone(member)
+  const round = member.round + 1
+  const message = createOrder({ ...member, round }, mono)
+  const { term, givenAt } = message
+  const order = {
+    from: self,
+    term,
+    round,
+    givenAt,
+    receivedAt: mono,
+    expiresAt: mono + msToMicros(config.orderLastsMs),
+  }
+  return {
+    patch: { round, supporters: [self], ...(obeysSelf && { order, isActing: true }) },
+    effects: [
+      startTimer('nextOrder', config.orderEveryMs),
+      ...(obeysSelf ? [startTimer('expiry', config.orderLastsMs)] : []),
+      ...getOtherMembers(member).map((id) => send(id, message)),
+    ],
+  }
+}
+
+const createOrder = ({ disk, round }: SwarmMember, givenAt: Micros): ControllerOrder => ({
   type: 'order',
   term: disk.term,
   round,
   givenAt,
 })
 
-/** Whoever asks need not wait for the next round. */
-export const giveOrderTo = (member: Member, { from, mono }: On<'ready'>): Decision => ({
-  effects: [send(from, orderOf(member, mono))],
+/** Sends an order immediately, so that the drone need not wait for the next broadcast. */
+export const sendRequestedOrder = (member: SwarmMember, { from, mono }: On<'ready'>): Decision => ({
+  effects: [send(from, createOrder(member, mono))],
 })
 
-const awaitMajority = ({ electionTimeoutMs: [, max] }: Config): EngineEffect => startTimer('majority', max)
+const resetQuorumTimer = ({ electionTimeoutMs: [, max] }: Config): EngineEffect => startTimer('majority', max)
 
-/** Each counts once for each order. */
-export function countAck({ backers, members, disk }: Member, { from, message, mono, config }: On<'ack'>): Decision {
-  if (message.term !== disk.term || backers.includes(from)) return {}
-  const all = [...backers, from]
-  if (all.length !== majorityOf(members.length)) return { patch: { backers: all } }
-  return { patch: { backers: all, backedAt: mono }, effects: [awaitMajority(config)] }
+/** Counts each member's acknowledgement once per order. */
+export function recordOrderAck(
+  { supporters, members, disk }: SwarmMember,
+  { from, message, mono, config }: On<'ack'>,
+): Decision {
+  if (message.term !== disk.term || supporters.includes(from)) return {}
+  const acked = [...supporters, from]
+  if (acked.length !== majorityOf(members.length)) return { patch: { supporters: acked } }
+  return { patch: { supporters: acked, lastQuorumAt: mono }, effects: [resetQuorumTimer(config)] }
 }
 
-/** Ongaro 2014, §6.2. Where nobody would take over, or nobody acknowledges, it would be wrong to give up. */
-export const mustResign = (_member: Member, { config }: On<'majorityTimeout'>): boolean =>
+/** Returns whether CheckQuorum (Ongaro 2014, §6.2) applies, which needs elections and acknowledgements to be on. */
+export const isCheckQuorumOn = (_member: SwarmMember, { config }: On<'majorityTimeout'>): boolean =>
   config.withoutOrders === 'elect' && config.acks
 
-export const keepCommand = (_member: Member, { config }: On<'majorityTimeout'>): Decision => ({
-  effects: [awaitMajority(config)],
+export const stayController = (_member: SwarmMember, { config }: On<'majorityTimeout'>): Decision => ({
+  effects: [resetQuorumTimer(config)],
 })
 
-export const resign = ({ members, backedAt }: Member, { mono, config }: On<'majorityTimeout'>): Decision => ({
-  patch: { backers: [] },
+export const stepDownWithoutQuorum = (
+  { members, lastQuorumAt }: SwarmMember,
+  { mono, config }: On<'majorityTimeout'>,
+): Decision => ({
+  patch: { supporters: [] },
   effects: [
-    awaitOrders(config),
+    resetSilenceTimer(config),
     note('resigns', {
       size: members.length,
       needed: majorityOf(members.length),
-      silentMs: Math.round(microsToMs(mono - backedAt)),
+      silentMs: Math.round(microsToMs(mono - lastQuorumAt)),
     }),
   ],
 })
 
-export const fallSilent = (): Decision => ({
+export const stopControllerTimers = (): Decision => ({
   effects: [stopTimer('nextOrder'), stopTimer('majority')],
 })
 
-// ---------------------------------------------------------------- obeying
+/** An order's lifetime is measured from its arrival, on the drone's own clock. */
 
-/** A drone acts on its last order for as long as that lasts, counted from when it came, on the drone’s own clock. */
-
-export const begin = (member: Member, { mono, config }: On<'start'>): Decision => ({
-  patch: { ...asItBegins(member), startedAt: mono },
-  effects: [awaitOrders(config)],
+export const startAsFollower = (member: SwarmMember, { mono, config }: On<'start'>): Decision => ({
+  patch: { ...rewriteDisk(member), startedAt: mono },
+  effects: [resetSilenceTimer(config)],
 })
 
-/** Of a term that is over, or overtaken on its way by a newer order. */
-export function isOutdated({ disk, order }: Member, { message, config }: On<'order'>): boolean {
+/** Returns true if the order is from a stale term or was overtaken by a newer order. */
+export function isStaleOrder({ disk, order }: SwarmMember, { message, config }: On<'order'>): boolean {
   const { term, givenAt } = message
   if (term < disk.term) return config.rules['old-terms-are-refused']
   return order?.term === term && givenAt <= order.givenAt
 }
 
-export function refuse({ disk }: Member, { from, message }: On<'order'>): Decision {
+export function rejectOrder({ disk }: SwarmMember, { from, message }: On<'order'>): Decision {
   const { term } = disk
   if (message.term === term) return {}
   return {
@@ -125,84 +135,82 @@ export function refuse({ disk }: Member, { from, message }: On<'order'>): Decisi
   }
 }
 
-export function obey(member: Member, { from, message, mono, config }: On<'order'>): Decision {
+export function acceptOrder(member: SwarmMember, { from, message, mono, config }: On<'order'>): Decision {
   const { term, round, givenAt } = message
-  const until = mono + msToMicros(config.orderLastsMs)
-  const acts = isDrone(member)
+  const expiresAt = mono + msToMicros(config.orderLastsMs)
+  const isActing = isDrone(member)
   const stoppedSilenceTimer = config.withoutOrders !== 'elect'
-  const order = { from, term, round, givenAt, heardAt: mono, until, stoppedSilenceTimer }
+  const order = { from, term, round, givenAt, receivedAt: mono, expiresAt, stoppedSilenceTimer }
   return {
-    patch: { ...adopted(member, term), acts, order },
+    patch: { ...adoptTerm(member, term), isActing, order },
     effects: [
-      ...(acts ? [startTimer('expiry', config.orderLastsMs)] : []),
-      // Otherwise it has nothing to do but to act, until the order is too old.
-      stoppedSilenceTimer ? stopTimer('silence') : awaitOrders(config),
+      ...(isActing ? [startTimer('expiry', config.orderLastsMs)] : []),
+      // Without elections, the drone needs no silence timer until the order expires.
+      stoppedSilenceTimer ? stopTimer('silence') : resetSilenceTimer(config),
       ...(config.acks ? [send(from, { type: 'ack', term })] : []),
-      ...(acts && !member.acts ? [note('acts', { controller: from })] : []),
+      ...(isActing && !member.isActing ? [note('acts', { controller: from })] : []),
     ],
   }
 }
 
-export const hasOrder = ({ acts }: Member): boolean => acts
+export const hasActiveOrder = ({ isActing }: SwarmMember): boolean => isActing
 
-export const doOrdersExpire = (_member: Member, { config }: On<'expiryTimeout'>): boolean =>
+export const doOrdersExpire = (_member: SwarmMember, { config }: On<'expiryTimeout'>): boolean =>
   config.rules['orders-expire']
 
-export function expire({ order }: Member, { mono, config }: On<'expiryTimeout'>): Decision {
-  const ageMs = Math.round(microsToMs(mono - (order?.heardAt ?? mono)))
-  const told = config.withoutOrders === 'carry on' ? 'carriesOn' : 'stops'
-  return { patch: { acts: false }, effects: [note(told, { ageMs })] }
+export function expireOrder({ order }: SwarmMember, { mono, config }: On<'expiryTimeout'>): Decision {
+  const ageMs = Math.round(microsToMs(mono - (order?.receivedAt ?? mono)))
+  const noteId = config.withoutOrders === 'carry on' ? 'carriesOn' : 'stops'
+  return { patch: { isActing: false }, effects: [note(noteId, { ageMs })] }
 }
 
 /**
- * The drone keeps acting on an expired order. If elections were turned on after that order, the drone starts its `silence` timer.
- * It does so only once, because a timer that is restarted on every call might never fire.
+ * Keeps acting on an expired order. If elections were turned on after that order, starts the `silence` timer, but only
+ * once: a timer that is restarted on every call might never fire.
  */
-export function actOn({ order }: Member, { config }: On<'expiryTimeout'>): Decision {
+export function keepExpiredOrder({ order }: SwarmMember, { config }: On<'expiryTimeout'>): Decision {
   const effects = [startTimer('expiry', config.orderEveryMs)]
   if (!order?.stoppedSilenceTimer || config.withoutOrders !== 'elect') return { effects }
   return {
     patch: { order: { ...order, stoppedSilenceTimer: false } },
-    effects: [...effects, awaitOrders(config)],
+    effects: [...effects, resetSilenceTimer(config)],
   }
 }
 
-export const listen = (_member: Member, { config }: On<'expiryTimeout'>): Decision => ({
-  effects: [awaitOrders(config)],
+export const awaitOrders = (_member: SwarmMember, { config }: On<'expiryTimeout'>): Decision => ({
+  effects: [resetSilenceTimer(config)],
 })
 
-/** Healthy as it is, all that it lacks is somebody who tells it what to do. */
-export function askForOrders(member: Member, { config }: On<'silenceTimeout'>): Decision {
+/** Asks the last known controller for an order. */
+export function requestOrders(member: SwarmMember, { config }: On<'silenceTimeout'>): Decision {
   const { self, order } = member
-  const isLed = isDrone(member) && order !== null && order.from !== self
-  return { effects: [awaitOrders(config), ...(isLed ? [send(order.from, { type: 'ready' })] : [])] }
+  const knowsController = isDrone(member) && order !== null && order.from !== self
+  return { effects: [resetSilenceTimer(config), ...(knowsController ? [send(order.from, { type: 'ready' })] : [])] }
 }
 
-export const mayCarryOn = (member: Member, { config }: Event): boolean =>
+export const canActAutonomously = (member: SwarmMember, { config }: Event): boolean =>
   isDrone(member) && member.order !== null && config.withoutOrders === 'carry on'
 
-export const answer = ({ acts }: Member, { from, message }: On<'request'>): Decision => ({
-  effects: [send(from, { type: 'response', id: message.id, outcome: 'ok', value: acts ? 'acts' : 'idle' })],
+export const reportDroneStatus = ({ isActing }: SwarmMember, { from, message }: On<'request'>): Decision => ({
+  effects: [send(from, { type: 'response', id: message.id, outcome: 'ok', value: isActing ? 'acts' : 'idle' })],
 })
 
-// ---------------------------------------------------------------- electing
+/** Elections follow Raft (Ongaro & Ousterhout 2014, §5.2). There is no log, so the first candidate gets the vote. */
 
-/** Raft’s election (Ongaro & Ousterhout 2014, §5.2), without a log: whoever asks first may have it. */
-
-export const mayStand = (member: Member, { config }: On<'silenceTimeout'>): boolean =>
+export const canStartElection = (member: SwarmMember, { config }: On<'silenceTimeout'>): boolean =>
   isDrone(member) && config.withoutOrders === 'elect'
 
-export function stand(member: Member, { mono, config }: On<'silenceTimeout'>): Decision {
+export function startElection(member: SwarmMember, { mono, config }: On<'silenceTimeout'>): Decision {
   const { self, disk, order, members, startedAt } = member
   const term = disk.term + 1
   return {
-    patch: { disk: { term, vote: self }, backers: [self] },
+    patch: { disk: { term, vote: self }, supporters: [self] },
     effects: [
-      awaitOrders(config),
-      ...othersOf(member).map((id) => send(id, { type: 'candidacy', term })),
+      resetSilenceTimer(config),
+      ...getOtherMembers(member).map((id) => send(id, { type: 'candidacy', term })),
       note('stands', {
         term,
-        silentMs: Math.round(microsToMs(mono - (order?.heardAt ?? startedAt))),
+        silentMs: Math.round(microsToMs(mono - (order?.receivedAt ?? startedAt))),
         needed: majorityOf(members.length),
         size: members.length,
       }),
@@ -210,61 +218,60 @@ export function stand(member: Member, { mono, config }: On<'silenceTimeout'>): D
   }
 }
 
-export function mayVote({ disk }: Member, { from, message, config }: On<'candidacy'>): boolean {
+export function canGrantVote({ disk }: SwarmMember, { from, message, config }: On<'candidacy'>): boolean {
   if (message.term !== disk.term) return message.term > disk.term
   return disk.vote === null || disk.vote === from || !config.rules['one-vote-per-term']
 }
 
-export function giveVote({ disk }: Member, { from, message, config }: On<'candidacy'>): Decision {
+export function grantVote({ disk }: SwarmMember, { from, message, config }: On<'candidacy'>): Decision {
   const { term } = message
   const { vote } = disk
-  const isSecond = term === disk.term && vote !== null && vote !== from
+  const isSecondVote = term === disk.term && vote !== null && vote !== from
   return {
-    patch: { disk: { term, vote: from }, backers: [] },
+    patch: { disk: { term, vote: from }, supporters: [] },
     effects: [
       send(from, { type: 'vote', term }),
-      awaitOrders(config),
-      isSecond ? note('votesAgain', { candidate: from, vote, term }) : note('votes', { candidate: from, term }),
+      resetSilenceTimer(config),
+      isSecondVote ? note('votesAgain', { candidate: from, vote, term }) : note('votes', { candidate: from, term }),
     ],
   }
 }
 
-export function refuseVote({ self, disk }: Member, { from, message }: On<'candidacy'>): Decision {
+export function denyVote({ self, disk }: SwarmMember, { from, message }: On<'candidacy'>): Decision {
   const { term, vote } = disk
   if (message.term < term) return { effects: [send(from, { type: 'newerTerm', term })] }
   return vote === self ? {} : { effects: [note('hasVoted', { candidate: from, vote: vote ?? '', term })] }
 }
 
-const isForThis = ({ disk, backers }: Member, { from, message }: On<'vote'>): boolean =>
-  message.term === disk.term && !backers.includes(from)
+const isNewVote = ({ disk, supporters }: SwarmMember, { from, message }: On<'vote'>): boolean =>
+  message.term === disk.term && !supporters.includes(from)
 
-/** Those that answer: the first answer makes two, and two are a majority of two. */
-const neededOf = ({ members }: Member, config: Config): number =>
+/** With `majority-of-all` off, only responders count, so the first vote from another member wins. */
+const getVotesNeeded = ({ members }: SwarmMember, config: Config): number =>
   majorityOf(config.rules['majority-of-all'] ? members.length : 2)
 
-export const wins = (member: Member, event: On<'vote'>): boolean =>
-  isForThis(member, event) && member.backers.length + 1 >= neededOf(member, event.config)
+export const winsElection = (member: SwarmMember, event: On<'vote'>): boolean =>
+  isNewVote(member, event) && member.supporters.length + 1 >= getVotesNeeded(member, event.config)
 
-export const countVote = (member: Member, event: On<'vote'>): Decision =>
-  isForThis(member, event) ? { patch: { backers: [...member.backers, event.from] } } : {}
+export const countVote = (member: SwarmMember, event: On<'vote'>): Decision =>
+  isNewVote(member, event) ? { patch: { supporters: [...member.supporters, event.from] } } : {}
 
-export function win(member: Member, event: On<'vote'>): Decision {
-  const { patch, effects } = takeCommand(member, event)
-  const values = { votes: member.backers.length + 1, size: member.members.length, term: member.disk.term }
+export function winElection(member: SwarmMember, event: On<'vote'>): Decision {
+  const { patch, effects } = becomeController(member, event)
+  const values = { votes: member.supporters.length + 1, size: member.members.length, term: member.disk.term }
   return { patch, effects: [...effects, note('wins', values)] }
 }
 
-export const isNewer = ({ disk }: Member, { message }: On<'newerTerm'>): boolean => message.term > disk.term
+export const hasNewerTerm = ({ disk }: SwarmMember, { message }: On<'newerTerm'>): boolean => message.term > disk.term
 
-/** Whoever commanded, or stood, learns that its term is over. */
-export function giveWay(member: Member, { from, message, config }: On<'newerTerm'>): Decision {
+export function stepDown(member: SwarmMember, { from, message, config }: On<'newerTerm'>): Decision {
   const { term } = message
   return {
-    patch: { ...adopted(member, term), backers: [] },
-    effects: [awaitOrders(config), note('givesWay', { from, term, old: member.disk.term })],
+    patch: { ...adoptTerm(member, term), supporters: [] },
+    effects: [resetSilenceTimer(config), note('givesWay', { from, term, old: member.disk.term })],
   }
 }
 
-/** A newer term begins without a vote. */
-const adopted = ({ disk }: Member, term: number): Partial<Member> =>
+/** Moves to `term` and clears the vote, if `term` is newer. */
+const adoptTerm = ({ disk }: SwarmMember, term: number): Partial<SwarmMember> =>
   term > disk.term ? { disk: { term, vote: null } } : {}

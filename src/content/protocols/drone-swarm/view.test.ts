@@ -1,36 +1,42 @@
 import { expect, test } from 'vitest'
 import { fire } from '../testing/script.ts'
 import { protocol } from './protocol.ts'
-import { crash, playSwarm } from './testing/swarm.ts'
-import type { Swarm } from './testing/swarm.ts'
+import { crashAndRestart, runSwarm } from './testing/swarm-run.ts'
+import type { SwarmRun } from './testing/swarm-run.ts'
 
-/** `ACTS #11` */
-const shown = (run: Swarm, id: string, ms: number): string => {
+/** Returns a node's label and badge, such as `ACTS #11`. */
+const formatView = (run: SwarmRun, id: string, ms: number): string => {
   const { label, badge } = run.view(id, ms)
   return badge === undefined ? label : `${label} ${badge}`
 }
 
-test('who commands, who acts and on which order, and who has none', () => {
-  const run = playSwarm({ script: crash(5100, 'n1') })
-  expect(['n1', 'n2'].map((id) => shown(run, id, 0))).toEqual(['LEADS T1', 'READY'])
-  expect([5100, 7100].map((ms) => shown(run, 'n2', ms))).toEqual(['ACTS #11', 'IDLE ?'])
+test('labels the controller, active drones with their order number, and idle drones', () => {
+  const run = runSwarm({ script: crashAndRestart(5100, 'n1') })
+  expect(['n1', 'n2'].map((id) => formatView(run, id, 0))).toEqual(['LEADS T1', 'READY'])
+  expect([5100, 7100].map((ms) => formatView(run, 'n2', ms))).toEqual(['ACTS #11', 'IDLE ?'])
 })
 
-test('a candidate shows its votes, and acts as long as its last order lasts', () => {
-  const stand = fire(5250, 'n2', 'silence')
-  const script = [...crash(5100, 'n1'), ...crash(5100, 'n3'), ...crash(5100, 'n4'), ...crash(5100, 'n5'), stand]
-  const run = playSwarm({ knobs: { withoutOrders: 'elect' }, script })
-  expect([5251, 5271].map((ms) => shown(run, 'n2', ms))).toEqual(['ACTS 1/4', 'ACTS 3/4'])
+test('a candidate shows its vote count and acts until its last order expires', () => {
+  const startElection = fire(5250, 'n2', 'silence')
+  const script = [
+    ...crashAndRestart(5100, 'n1'),
+    ...crashAndRestart(5100, 'n3'),
+    ...crashAndRestart(5100, 'n4'),
+    ...crashAndRestart(5100, 'n5'),
+    startElection,
+  ]
+  const run = runSwarm({ knobs: { withoutOrders: 'elect' }, script })
+  expect([5251, 5271].map((ms) => formatView(run, 'n2', ms))).toEqual(['ACTS 1/4', 'ACTS 3/4'])
   expect(run.view('n2', 5271)).toMatchObject({ kind: 'candidate', epoch: 2 })
-  const standing = ['n2', 'n6', 'n7'].filter((id) => run.view(id, 12_000).kind === 'candidate')
-  expect(standing.map((id) => shown(run, id, 12_000).split(' ')[0])).toContain('IDLE')
+  const candidates = ['n2', 'n6', 'n7'].filter((id) => run.view(id, 12_000).kind === 'candidate')
+  expect(candidates.map((id) => formatView(run, id, 12_000).split(' ')[0])).toContain('IDLE')
 })
 
-test('what is written on a packet', () => {
-  const run = playSwarm({
+test('labels every message type', () => {
+  const run = runSwarm({
     knobs: { withoutOrders: 'elect', acks: true },
     script: [
-      ...crash(5100, 'n1', 8000),
+      ...crashAndRestart(5100, 'n1', 8000),
       { atMs: 10_000, do: 'set', knob: 'withoutOrders', value: 'stop' },
       { atMs: 10_600, do: 'crash', node: '@leader' },
     ],

@@ -3,43 +3,43 @@ import type { Visual } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { isDrone } from './definitions.ts'
-import type { Member, SwarmMessage } from './definitions.ts'
+import type { SwarmMember, SwarmMessage } from './definitions.ts'
 
-export function view({ context: member, leaf }: NodeState<Member>): View {
+export function view({ context: member, leaf }: NodeState<SwarmMember>): View {
   const { term } = member.disk
   switch (leaf.path) {
     case 'alive.commanding':
       return { kind: 'leader', epoch: term, label: `LEADS T${term}` }
     case 'alive.standing': {
-      const votes = `${member.backers.length}/${majorityOf(member.members.length)}`
-      return { kind: 'candidate', epoch: term, label: doing(member), badge: votes }
+      const votes = `${member.supporters.length}/${majorityOf(member.members.length)}`
+      return { kind: 'candidate', epoch: term, label: getStatusLabel(member), badge: votes }
     }
     case 'alive.carryingOn':
       return { kind: 'follower', label: 'ALONE' }
     default:
-      return { kind: 'follower', label: doing(member), ...lastOrder(member) }
+      return { kind: 'follower', label: getStatusLabel(member), ...getOrderBadge(member) }
   }
 }
 
-/** How long its last order is good for. */
-export const marks = ({ context }: NodeState<Member>): readonly Visual[] =>
-  isDrone(context) && context.acts ? [{ is: 'dial', key: 'order', timer: 'expiry', text: 'order' }] : []
+/** Shows a countdown until an active drone's order expires. */
+export const visuals = ({ context }: NodeState<SwarmMember>): readonly Visual[] =>
+  isDrone(context) && context.isActing ? [{ is: 'dial', key: 'order', timer: 'expiry', text: 'order' }] : []
 
-function doing(member: Member): string {
+function getStatusLabel(member: SwarmMember): string {
   if (!isDrone(member)) return 'STANDBY'
-  if (member.acts) return 'ACTS'
+  if (member.isActing) return 'ACTS'
   return member.order === null ? 'READY' : 'IDLE'
 }
 
-/** By its number; or that there is none any more. */
-function lastOrder(member: Member): Pick<View, 'badge'> {
-  const { order, acts } = member
+/** Returns the round of a drone's current order as a badge, or `?` if the order has expired. */
+function getOrderBadge(member: SwarmMember): Pick<View, 'badge'> {
+  const { order, isActing } = member
   if (order === null || !isDrone(member)) return {}
-  return { badge: acts ? `#${order.round}` : '?' }
+  return { badge: isActing ? `#${order.round}` : '?' }
 }
 
-export function label(sent: SwarmMessage | ClientMessage): MessageLabel | undefined {
-  switch (sent.type) {
+export function label(message: SwarmMessage | ClientMessage): MessageLabel | undefined {
+  switch (message.type) {
     case 'order':
       return { text: 'order', routine: false }
     case 'ready':
@@ -47,11 +47,11 @@ export function label(sent: SwarmMessage | ClientMessage): MessageLabel | undefi
     case 'ack':
       return { text: 'ack', routine: true }
     case 'candidacy':
-      return { text: `vote? T${sent.term}`, routine: false }
+      return { text: `vote? T${message.term}`, routine: false }
     case 'vote':
-      return { text: `yes T${sent.term}`, routine: false }
+      return { text: `yes T${message.term}`, routine: false }
     case 'newerTerm':
-      return { text: `now T${sent.term}`, routine: false }
+      return { text: `now T${message.term}`, routine: false }
     default:
       return undefined
   }
