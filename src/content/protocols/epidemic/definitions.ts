@@ -2,20 +2,18 @@ import type { BootInfo, NodeId } from '../../../core/engine/protocol.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
-// ---------------------------------------------------------------- what sites say
-
-/** Updates, by their names: all that the sender is sharing. */
+/** The names of all updates that the sender is spreading. */
 interface Share {
   readonly type: 'share'
   readonly names: readonly string[]
 }
 
-/** What are you sharing? */
+/** A request for the updates that the recipient is spreading. */
 interface Pull {
   readonly type: 'pull'
 }
 
-/** Which of them the recipient needed, and which it knew already: the paper's bit vector. */
+/** The paper's bit vector: the updates that were new to the recipient (`needed`) and those it had (`needless`). */
 interface Feedback {
   readonly type: 'feedback'
   readonly needed: readonly string[]
@@ -24,46 +22,42 @@ interface Feedback {
 
 export type EpidemicMessage = Share | Pull | Feedback
 
-// ---------------------------------------------------------------- what a site knows
-
-/** An update that a site is infective with. */
-export interface Rumour {
+/** An update that a site is still spreading: in the paper's terms, the site is infective for it. */
+export interface HotRumour {
   readonly name: string
-  /** It came in this cycle, and is shared from the next one on. */
+  /** Whether the update arrived in this cycle. Sharing starts in the next one. */
   readonly isNew: boolean
-  /** What the recipients of this cycle have said: `needed` if any of them did. Null: nothing. */
+  /** The feedback in this cycle: `needed` if any recipient needed the update, `null` if none has responded. */
   readonly feedback: 'needed' | 'needless' | null
-  /** Cycles that were of no use, since the last one that was. */
+  /** The number of consecutive cycles in which no recipient needed the update. */
   readonly counter: number
 }
 
 interface Disk {
-  /** The updates that it knows, in the order in which they came. */
+  /** The names of the known updates, in order of arrival. */
   readonly known: readonly string[]
 }
 
-/** §1.4: of an update a site is susceptible (not `known`), infective (`hot`) or removed (`known`, and no longer `hot`). */
-export interface Site {
+/** The state of a site (§1.4). It is infective for the `hot` updates and removed for the other `known` ones. */
+export interface EpidemicSite {
   readonly self: NodeId
   readonly members: readonly NodeId[]
   readonly disk: Disk
-  readonly hot: readonly Rumour[]
-  /** Updates that it has sent to other sites since it started. */
-  readonly sent: number
+  readonly hot: readonly HotRumour[]
+  /** The number of updates sent to other sites since boot. */
+  readonly sentCount: number
 }
 
-export const boot = ({ self, members, disk }: BootInfo<never>): Site => ({
+export const initEpidemicSite = ({ self, members, disk }: BootInfo<never>): EpidemicSite => ({
   self,
   members,
   disk: (disk as Disk | undefined) ?? { known: [] },
   hot: [],
-  sent: 0,
+  sentCount: 0,
 })
 
-// ---------------------------------------------------------------- what can be set, and what is told
-
-export const epidemic = protocolSpec({
-  types: {} as { state: Site; messages: EpidemicMessage },
+export const epidemicSpec = protocolSpec({
+  types: {} as { state: EpidemicSite; messages: EpidemicMessage },
   timers: ['cycle'],
   settings: {
     cycleMs: {
@@ -116,7 +110,7 @@ export const epidemic = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof epidemic>
-export type Event = EventOf<typeof epidemic>
+export type Config = ConfigOf<typeof epidemicSpec>
+export type Event = EventOf<typeof epidemicSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<Site>
+export type Decision = DecisionOf<EpidemicSite>

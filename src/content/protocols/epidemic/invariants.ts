@@ -1,95 +1,100 @@
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { Metric, Micros } from '../../../core/engine/protocol.ts'
-import type { Config, Site } from './definitions.ts'
+import type { Config, EpidemicSite } from './definitions.ts'
 
-/** §1.4: an epidemic is judged by residue, traffic and delay. Nothing is promised: a rumour may die out before all have heard it. */
+/** The metrics of §1.4: residue, traffic and delay. There are no invariants, since a rumour may die out early. */
 
-/** Of all rumours together. */
-interface Epidemics {
+/** Totals over all rumours. */
+interface SpreadStats {
   readonly sites: number
-  /** When each rumour came into the world. */
-  readonly plantedAt: readonly (readonly [name: string, at: Micros])[]
-  /** Pairs of a site and a rumour that it knows now, and that it is sharing now. */
+  /** The time at which each rumour first appeared. */
+  readonly injectedAt: readonly (readonly [name: string, at: Micros])[]
+  /** The number of (site, rumour) pairs in which the site knows the rumour. `hot` counts those being spread. */
   readonly known: number
   readonly hot: number
   readonly sent: number
-  /** How often a site has learnt of a rumour, and after how many cycles: in all, and at most. */
-  readonly heard: number
-  readonly cycles: number
-  readonly cyclesMost: number
+  /** The number of times that a site learned a rumour, followed by the total and maximum delay in cycles. */
+  readonly arrivals: number
+  readonly totalCycles: number
+  readonly maxCycles: number
 }
 
-const NONE = { plantedAt: [], known: 0, hot: 0, sent: 0, heard: 0, cycles: 0, cyclesMost: 0 }
+const EMPTY_STATS = { injectedAt: [], known: 0, hot: 0, sent: 0, arrivals: 0, totalCycles: 0, maxCycles: 0 }
 
-function withHeard(h: Epidemics, name: string, at: Micros, cycle: Micros): Epidemics {
-  const since = h.plantedAt.find(([each]) => each === name)?.[1]
+function recordArrival(stats: SpreadStats, name: string, at: Micros, cycle: Micros): SpreadStats {
+  const since = stats.injectedAt.find(([other]) => other === name)?.[1]
   const cycles = (at - (since ?? at)) / cycle
   return {
-    ...h,
-    plantedAt: since === undefined ? [...h.plantedAt, [name, at]] : h.plantedAt,
-    heard: h.heard + 1,
-    cycles: h.cycles + cycles,
-    cyclesMost: Math.max(h.cyclesMost, cycles),
+    ...stats,
+    injectedAt: since === undefined ? [...stats.injectedAt, [name, at]] : stats.injectedAt,
+    arrivals: stats.arrivals + 1,
+    totalCycles: stats.totalCycles + cycles,
+    maxCycles: Math.max(stats.maxCycles, cycles),
   }
 }
 
-const pairsOf = ({ sites, plantedAt }: Epidemics): number => sites * plantedAt.length
+const countPairs = ({ sites, injectedAt }: SpreadStats): number => sites * injectedAt.length
 
-/** Somebody has not heard, and somebody is still sharing. */
-const isSpreading = (h: Epidemics): boolean => h.hot > 0 && h.known < pairsOf(h)
+const isSpreading = (stats: SpreadStats): boolean => stats.hot > 0 && stats.known < countPairs(stats)
 
-/** `read` is asked once there is a rumour; `soFar`, if that is not yet the last word, gives the least that it can come to. */
-const ofEpidemics = (
+/** Builds a metric. `read` is called once a rumour exists. `lowerBound` returns `null` once the value is final. */
+const createSpreadMetric = (
   id: string,
   title: string,
   unit: string,
-  read: (h: Epidemics) => number,
-  soFar: (h: Epidemics) => number | null,
-): Metric<Epidemics, Site> => ({
+  read: (stats: SpreadStats) => number,
+  lowerBound: (stats: SpreadStats) => number | null,
+): Metric<SpreadStats, EpidemicSite> => ({
   id,
   title,
   unit,
-  start: (sites) => ({ ...NONE, sites: sites.length }),
-  step(h, { at }, { context: was }, { context: is }, config) {
-    const known = is.disk.known.length - was.disk.known.length
-    const hot = is.hot.length - was.hot.length
-    // A crash takes the count, not what was sent.
-    const sent = Math.max(0, is.sent - was.sent)
-    if (known === 0 && hot === 0 && sent === 0) return h
+  start: (sites) => ({ ...EMPTY_STATS, sites: sites.length }),
+  step(stats, { at }, { context: before }, { context: after }, config) {
+    const known = after.disk.known.length - before.disk.known.length
+    const hot = after.hot.length - before.hot.length
+    // A crash resets the site's counter, which must not reduce the total.
+    const sent = Math.max(0, after.sentCount - before.sentCount)
+    if (known === 0 && hot === 0 && sent === 0) return stats
     const cycle = msToMicros((config as Config).cycleMs)
-    return is.disk.known.slice(was.disk.known.length).reduce((now, name) => withHeard(now, name, at, cycle), {
-      ...h,
-      known: h.known + known,
-      hot: h.hot + hot,
-      sent: h.sent + sent,
-    })
+    return after.disk.known
+      .slice(before.disk.known.length)
+      .reduce((next, name) => recordArrival(next, name, at, cycle), {
+        ...stats,
+        known: stats.known + known,
+        hot: stats.hot + hot,
+        sent: stats.sent + sent,
+      })
   },
-  value: (h) => (h.heard === 0 ? null : read(h)),
-  lowerBound: soFar,
+  value: (stats) => (stats.arrivals === 0 ? null : read(stats)),
+  lowerBound,
 })
 
-const trafficOf = (h: Epidemics): number => h.sent / pairsOf(h)
-const meanDelayOf = ({ cycles, heard }: Epidemics): number => cycles / heard
+const getTraffic = (stats: SpreadStats): number => stats.sent / countPairs(stats)
+const getMeanDelay = ({ totalCycles, arrivals }: SpreadStats): number => totalCycles / arrivals
 
-export const measures = [
-  ofEpidemics(
+export const metrics = [
+  createSpreadMetric(
     'residuePct',
     'Sites that have not heard a rumour, %',
     '%',
-    (h) => (100 * (pairsOf(h) - h.known)) / pairsOf(h),
-    (h) => (isSpreading(h) ? 0 : null),
+    (stats) => (100 * (countPairs(stats) - stats.known)) / countPairs(stats),
+    (stats) => (isSpreading(stats) ? 0 : null),
   ),
-  ofEpidemics('traffic', 'Times that a site has sent a rumour, on average', 'updates', trafficOf, (h) =>
-    h.hot > 0 ? trafficOf(h) : null,
+  createSpreadMetric('traffic', 'Times that a site has sent a rumour, on average', 'updates', getTraffic, (stats) =>
+    stats.hot > 0 ? getTraffic(stats) : null,
   ),
-  ofEpidemics('meanDelayCycles', 'Cycles until a site heard a rumour, on average', 'cycles', meanDelayOf, (h) =>
-    isSpreading(h) ? 0 : null,
+  createSpreadMetric(
+    'meanDelayCycles',
+    'Cycles until a site heard a rumour, on average',
+    'cycles',
+    getMeanDelay,
+    (stats) => (isSpreading(stats) ? 0 : null),
   ),
-  ofEpidemics(
+  createSpreadMetric(
     'lastDelayCycles',
     'Cycles until a site heard a rumour, at most',
     'cycles',
-    ({ cyclesMost }) => cyclesMost,
-    (h) => (isSpreading(h) ? h.cyclesMost : null),
+    ({ maxCycles }) => maxCycles,
+    (stats) => (isSpreading(stats) ? stats.maxCycles : null),
   ),
 ]

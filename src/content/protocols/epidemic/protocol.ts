@@ -1,14 +1,14 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { measures } from './invariants.ts'
+import { metrics } from './invariants.ts'
 import * as rules from './rules.ts'
-import { boot, epidemic } from './definitions.ts'
-import { label, marks, view } from './view.ts'
+import { initEpidemicSite, epidemicSpec } from './definitions.ts'
+import { label, visuals, view } from './view.ts'
 
 /**
- * Demers and others, "Epidemic Algorithms for Replicated Database Maintenance", 1987: rumour mongering (§1.4). Where sites never lose
- * interest, an update spreads as it does by anti-entropy (§1.3). An update is only a name here: none replaces another.
+ * Rumour mongering (Demers et al. 1987, "Epidemic Algorithms for Replicated Database Maintenance", §1.4). If sites
+ * never lose interest, updates spread as in anti-entropy (§1.3). An update is only a name, and never replaces another.
  */
-export const protocol = defineProtocol(epidemic, rules, {
+export const protocol = defineProtocol(epidemicSpec, rules, {
   id: 'epidemic',
   version: 1,
   title: 'Rumour mongering',
@@ -17,27 +17,27 @@ export const protocol = defineProtocol(epidemic, rules, {
     { op: 'plant', label: 'Plant a rumour', by: 'operator', takes: ['key'], template: 'spread {key}' },
   ],
   invariants: [],
-  metrics: measures,
+  metrics,
   view,
   label,
-  visuals: marks,
+  visuals,
   replicates: false,
-  start: boot,
+  start: initEpidemicSite,
   whenDiskIsFull: 'refuse',
   chart: {
     initial: 'quiet',
     on: {
-      start: { actions: 'begin' },
-      cycleTimeout: { target: '.deciding', actions: 'cycle' },
-      share: { target: '.deciding', actions: 'hearRumours' },
-      request: { target: '.deciding', actions: 'serve' },
-      op: { target: '.deciding', actions: 'plant' },
+      start: { actions: 'startPulling' },
+      cycleTimeout: { target: '.deciding', actions: 'runGossipCycle' },
+      share: { target: '.deciding', actions: 'receiveRumours' },
+      request: { target: '.deciding', actions: 'injectClientRumour' },
+      op: { target: '.deciding', actions: 'injectOperatorRumour' },
     },
     states: {
       deciding: { always: [{ guard: 'isInfective', target: 'infective' }, { target: 'quiet' }] },
-      /** Susceptible, or removed. */
+      /** The site is susceptible or removed for every update. */
       quiet: {},
-      infective: { on: { pull: { actions: 'answerPull' }, feedback: { actions: 'hearFeedback' } } },
+      infective: { on: { pull: { actions: 'handlePull' }, feedback: { actions: 'handleFeedback' } } },
     },
   },
 })

@@ -1,46 +1,44 @@
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, NodeId } from '../../../core/engine/protocol.ts'
 import { scaleToInteger, drawUniform } from '../../../core/engine/random.ts'
-import { epidemic } from './definitions.ts'
-import type { Decision, Event, On, Rumour, Site } from './definitions.ts'
+import { epidemicSpec } from './definitions.ts'
+import type { Decision, Event, On, HotRumour, EpidemicSite } from './definitions.ts'
 
-const { note, send, startTimerUntil } = epidemic
+const { note, send, startTimerUntil } = epidemicSpec
 
-// ---------------------------------------------------------------- cycles
-
-/** On a clock that drifts, rounding may end a timer just before the cycle that it was set for. */
+/** On a drifting clock, rounding can fire a timer this much before the start of its cycle. */
 const EARLY_US = 10
 
-/** Sites whose clocks agree begin their cycles together, as in the paper's simulations. */
-function awaitCycle({ type, mono, config }: Event): EngineEffect {
+/** Aligns cycles to the clock, so that synchronized sites start them together, as in the paper's simulations. */
+function scheduleCycle({ type, mono, config }: Event): EngineEffect {
   const cycleUs = msToMicros(config.cycleMs)
   const now = type === 'cycleTimeout' ? mono + EARLY_US : mono
   return startTimerUntil('cycle', (Math.floor(now / cycleUs) + 1) * cycleUs, mono)
 }
 
-/** Who only pushes is silent until it has something to share. */
-export const begin = (_site: Site, event: On<'start'>): Decision =>
-  event.config.exchange === 'pull' ? { effects: [awaitCycle(event)] } : {}
+/** Starts the cycle timer in pull mode. In push mode it starts only when the site has a rumour. */
+export const startPulling = (_site: EpidemicSite, event: On<'start'>): Decision =>
+  event.config.exchange === 'pull' ? { effects: [scheduleCycle(event)] } : {}
 
-export const isInfective = ({ hot }: Site): boolean => hot.length > 0
+export const isInfective = ({ hot }: EpidemicSite): boolean => hot.length > 0
 
-/** Once a cycle: it loses interest in what has been of no use, and calls one other site. */
-export function cycle(site: Site, event: On<'cycleTimeout'>): Decision {
+/** Drops the rumours in which the site has lost interest, then contacts one other site. */
+export function runGossipCycle(site: EpidemicSite, event: On<'cycleTimeout'>): Decision {
   const { config } = event
-  const weighed = site.hot.map((rumour) => weigh(rumour, event))
-  const hot = weighed.flatMap(({ kept }) => kept ?? [])
-  const told = weighed.flatMap(({ why }) => why ?? [])
-  const patch = weighed.length > 0 ? { hot } : {}
-  if (config.exchange === 'push' && hot.length === 0) return { patch, effects: told }
-  const call = callOf({ ...site, hot }, event)
+  const results = site.hot.map((rumour) => updateInterest(rumour, event))
+  const hot = results.flatMap(({ rumour }) => rumour ?? [])
+  const notes = results.flatMap(({ removalNote }) => removalNote ?? [])
+  const patch = results.length > 0 ? { hot } : {}
+  if (config.exchange === 'push' && hot.length === 0) return { patch, effects: notes }
+  const call = contactPartner({ ...site, hot }, event)
   return {
     patch: { ...patch, ...call.patch },
-    effects: [...told, ...(call.effects ?? []), awaitCycle(event)],
+    effects: [...notes, ...(call.effects ?? []), scheduleCycle(event)],
   }
 }
 
-/** Any other site is as likely. */
-function callOf(site: Site, { config, random }: On<'cycleTimeout'>): Decision {
+/** Pushes to or pulls from a uniformly random other site. */
+function contactPartner(site: EpidemicSite, { config, random }: On<'cycleTimeout'>): Decision {
   const { self, members } = site
   if (members.length < 2) return {}
   const drawn = members[scaleToInteger(drawUniform(random(), 'partner'), 0, members.length - 2)] ?? self
@@ -48,48 +46,47 @@ function callOf(site: Site, { config, random }: On<'cycleTimeout'>): Decision {
   return config.exchange === 'push' ? shareWith(site, partner) : { effects: [send(partner, { type: 'pull' })] }
 }
 
-// ---------------------------------------------------------------- §1.4 blind or with feedback, counter or coin
-
-interface Weighed {
-  readonly kept?: Rumour
-  readonly why?: EngineEffect
+interface InterestResult {
+  readonly rumour?: HotRumour
+  readonly removalNote?: EngineEffect
 }
 
-/** At the end of a cycle. The footnote of Table 3: if any recipient needed it the counter is reset, if none did it goes up by one. */
-function weigh(rumour: Rumour, { config, random }: On<'cycleTimeout'>): Weighed {
+/**
+ * Applies the end-of-cycle rule of §1.4 (blind or feedback, counter or coin). As in the footnote of Table 3, the
+ * counter is reset if any recipient needed the update and incremented if none did.
+ */
+function updateInterest(rumour: HotRumour, { config, random }: On<'cycleTimeout'>): InterestResult {
   const { name, isNew, feedback } = rumour
   const next = { ...rumour, isNew: false, feedback: null }
-  if (isNew || config.losesInterest === 'never') return { kept: next }
-  if (config.feedback && feedback === null) return { kept: next }
-  if (config.feedback && feedback === 'needed') return { kept: { ...next, counter: 0 } }
+  if (isNew || config.losesInterest === 'never') return { rumour: next }
+  if (config.feedback && feedback === null) return { rumour: next }
+  if (config.feedback && feedback === 'needed') return { rumour: { ...next, counter: 0 } }
   if (config.losesInterest === 'coin') {
-    const isLost = drawUniform(random(), `coin ${name}`) * config.k < 1
-    return isLost ? { why: note('tossedOut', { name }) } : { kept: next }
+    const losesInterest = drawUniform(random(), `coin ${name}`) * config.k < 1
+    return losesInterest ? { removalNote: note('tossedOut', { name }) } : { rumour: next }
   }
   const counter = rumour.counter + 1
-  return counter >= config.k ? { why: note('countedOut', { name, counter }) } : { kept: { ...next, counter } }
+  return counter >= config.k ? { removalNote: note('countedOut', { name, counter }) } : { rumour: { ...next, counter } }
 }
 
-export function hearFeedback({ hot }: Site, { message: { needed, needless } }: On<'feedback'>): Decision {
-  const withFeedback = (rumour: Rumour): Rumour => {
+export function handleFeedback({ hot }: EpidemicSite, { message: { needed, needless } }: On<'feedback'>): Decision {
+  const withFeedback = (rumour: HotRumour): HotRumour => {
     if (needed.includes(rumour.name)) return { ...rumour, feedback: 'needed' }
     return needless.includes(rumour.name) ? { ...rumour, feedback: rumour.feedback ?? 'needless' } : rumour
   }
   return { patch: { hot: hot.map(withFeedback) } }
 }
 
-// ---------------------------------------------------------------- §1.4 push and pull
-
-function shareWith({ hot, sent }: Site, to: NodeId): Decision {
+function shareWith({ hot, sentCount }: EpidemicSite, to: NodeId): Decision {
   const names = hot.flatMap(({ name, isNew }) => (isNew ? [] : [name]))
   if (names.length === 0) return {}
-  return { patch: { sent: sent + names.length }, effects: [send(to, { type: 'share', names })] }
+  return { patch: { sentCount: sentCount + names.length }, effects: [send(to, { type: 'share', names })] }
 }
 
-export const answerPull = (site: Site, { from }: On<'pull'>): Decision => shareWith(site, from)
+export const handlePull = (site: EpidemicSite, { from }: On<'pull'>): Decision => shareWith(site, from)
 
-/** All calls of one cycle count as made at once: of two that bring the same news, both were needed. */
-export function hearRumours(site: Site, event: On<'share'>): Decision {
+/** Learns the shared updates. Contacts in one cycle count as simultaneous, so two senders can both get `needed`. */
+export function receiveRumours(site: EpidemicSite, event: On<'share'>): Decision {
   const { from, message, config } = event
   const { patch, effects = [] } = learn(site, message.names, event, (name) => note('hears', { from, name }))
   if (!config.feedback) return { ...(patch && { patch }), effects }
@@ -103,32 +100,31 @@ export function hearRumours(site: Site, event: On<'share'>): Decision {
   }
 }
 
-/** What it did not know it writes down, and is infective with. */
+/** Stores the unknown updates and makes the site infective for them. */
 function learn(
-  { disk, hot }: Site,
+  { disk, hot }: EpidemicSite,
   names: readonly string[],
   event: Event,
-  tell: (name: string) => EngineEffect,
+  createNote: (name: string) => EngineEffect,
 ): Decision {
-  const news = names.filter((name) => !disk.known.includes(name))
-  if (news.length === 0) return {}
-  const rumours = news.map((name): Rumour => ({ name, isNew: true, feedback: null, counter: 0 }))
+  const newNames = names.filter((name) => !disk.known.includes(name))
+  if (newNames.length === 0) return {}
+  const rumours = newNames.map((name): HotRumour => ({ name, isNew: true, feedback: null, counter: 0 }))
   return {
-    patch: { disk: { known: [...disk.known, ...news] }, hot: [...hot, ...rumours] },
-    effects: [...news.map(tell), ...(hot.length === 0 ? [awaitCycle(event)] : [])],
+    patch: { disk: { known: [...disk.known, ...newNames] }, hot: [...hot, ...rumours] },
+    effects: [...newNames.map(createNote), ...(hot.length === 0 ? [scheduleCycle(event)] : [])],
   }
 }
 
-// ---------------------------------------------------------------- where rumours come from
+const injectRumour = (site: EpidemicSite, name: string | undefined, event: Event): Decision =>
+  learn(site, [name ?? 'news'], event, (newName) => note('planted', { name: newName }))
 
-const planted = (site: Site, name: string | undefined, event: Event): Decision =>
-  learn(site, [name ?? 'news'], event, (each) => note('planted', { name: each }))
+export const injectOperatorRumour = (site: EpidemicSite, event: On<'op'>): Decision =>
+  injectRumour(site, event.op.key, event)
 
-export const plant = (site: Site, event: On<'op'>): Decision => planted(site, event.op.key, event)
-
-/** OK says that this site knows it, and nothing of any other. */
-export function serve(site: Site, event: On<'request'>): Decision {
+/** Injects a client's rumour. The OK means only that this site has stored it. */
+export function injectClientRumour(site: EpidemicSite, event: On<'request'>): Decision {
   const { from, message } = event
-  const { patch = {}, effects = [] } = planted(site, message.key, event)
+  const { patch = {}, effects = [] } = injectRumour(site, message.key, event)
   return { patch, effects: [...effects, send(from, { type: 'response', id: message.id, outcome: 'ok' })] }
 }
