@@ -4,9 +4,9 @@ import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { runTestScenario } from '../../core/engine/testing/test-run.ts'
 import { protocol as fleet } from '../protocols/machine-failures/protocol.ts'
-import { viewOf } from '../protocols/heartbeat-leases/view.ts'
+import { getMembershipView } from '../protocols/heartbeat-leases/view.ts'
 import { protocol } from '../protocols/heartbeat-leases/protocol.ts'
-import type { Node } from '../protocols/heartbeat-leases/definitions.ts'
+import type { HeartbeatNode } from '../protocols/heartbeat-leases/definitions.ts'
 import { Run } from '../../runtime/run.ts'
 import { finish } from '../../runtime/verdicts.ts'
 import { scenario as c1 } from './c1-failure-detectors.ts'
@@ -102,7 +102,7 @@ describe('C2', () => {
   const viewsOf = (scenario: Scenario): readonly string[] =>
     finished(scenario)
       .world.nodes.filter(({ client }) => !client)
-      .map(({ state: now }) => viewOf(now.context as Node).join(''))
+      .map(({ state: now }) => getMembershipView(now.context as HeartbeatNode).join(''))
 
   test('three nodes, three memberships; with a helper one, which is true; of a dead node, one without it', () => {
     expect(viewsOf(c2)).toEqual(['AB', 'ABC', 'BC'])

@@ -1,35 +1,33 @@
 import type { BootInfo, Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { Arrivals } from './accrual.ts'
+import type { ArrivalWindow } from './phi-accrual.ts'
 
-// ---------------------------------------------------------------- what nodes say
-
-/** A sign of life. From a worker it also asks for its tasks: for a lease from `askedAt` on, on the worker's own clock. */
+/** A heartbeat. From a worker, it also requests a lease that starts at `askedAt`, on the worker's clock. */
 interface Beat {
   readonly type: 'beat'
   readonly askedAt: Micros
 }
 
-/** Sent to a worker for which there is something new: ask at once, do not wait for your next beat. */
+/** A prompt for a worker with new tasks to request its lease now instead of at its next heartbeat. */
 interface Invite {
   readonly type: 'invite'
 }
 
-/** A task, and the how-many-eth loan of it this is. */
-export interface Loan {
+/** A task assigned to a worker. `term` increases each time the task is reassigned. */
+export interface TaskAssignment {
   readonly task: string
   readonly term: number
 }
 
-/** The answer to a worker's beat: these are its tasks, for a lease from `askedAt` on. */
+/** The response to a worker's heartbeat: its tasks (`loans`), leased from `askedAt`. */
 interface Grant {
   readonly type: 'grant'
   readonly askedAt: Micros
-  readonly loans: readonly Loan[]
+  readonly loans: readonly TaskAssignment[]
 }
 
-/** An indirect probe: `probe` asks a helper to try the target, which it does by `ping` and `pong`; `reached` is the good news. */
+/** An indirect probe request. The helper sends `ping` to the target and, on `pong`, reports `reached`. */
 interface Probe {
   readonly type: 'probe'
   readonly target: NodeId
@@ -47,7 +45,7 @@ interface Reached {
   readonly target: NodeId
 }
 
-/** A client's question on its way to the node that knows; the answer goes the same way back, whose last stop is `path`'s end. */
+/** A client request being forwarded to the key's owner. The `answer` retraces `path` from its end. */
 interface Forward {
   readonly type: 'forward'
   readonly id: string
@@ -63,55 +61,52 @@ interface Answer {
 
 export type HeartbeatMessage = Beat | Invite | Grant | Probe | Ping | Pong | Reached | Forward | Answer
 
-// ---------------------------------------------------------------- what a node knows
-
-/** What a watcher thinks of another node. */
-export interface Peer {
-  readonly standing: 'trusted' | 'probed' | 'dropped'
-  /** When it last gave a sign of life, on the watcher's own clock. */
-  readonly heardAt: Micros
-  /** The helper that reached it when it could not be heard; null once it is heard again. */
+/** The failure detector's state for one monitored node. */
+export interface MonitoredPeer {
+  readonly status: 'trusted' | 'probed' | 'dropped'
+  /** The time of the last heartbeat or successful probe, on the monitoring node's clock. */
+  readonly lastHeartbeatAt: Micros
+  /** The helper whose indirect probe reached the peer. Reset to `null` by a direct heartbeat. */
   readonly via: NodeId | null
   readonly probedAt: Micros
-  /** Only an accrual detector keeps them. */
-  readonly arrivals?: Arrivals
+  /** Recorded only by the φ accrual detector. */
+  readonly arrivals?: ArrivalWindow
 }
 
-/** Whose task it is, by task; the how-many-eth loan that is. */
-export type Owners = Readonly<Record<string, { readonly node: NodeId; readonly term: number }>>
+/** The owner and term of each task, by task name. */
+export type TaskOwners = Readonly<Record<string, { readonly node: NodeId; readonly term: number }>>
 
-/** A worker's. */
+/** A worker's lease on its tasks. */
 interface Lease {
-  readonly loans: readonly Loan[]
-  /** When it asked for them. */
-  readonly askedAt: Micros
-  /** It holds them before this, on its own clock. */
-  readonly until: Micros
+  readonly assignments: readonly TaskAssignment[]
+  readonly requestedAt: Micros
+  /** The end of the lease (exclusive), on the worker's clock. */
+  readonly expiresAt: Micros
 }
 
-export interface Node {
+export interface HeartbeatNode {
   readonly self: NodeId
-  /** All nodes, this one too. */
+  /** All nodes, including this one. */
   readonly members: readonly NodeId[]
-  readonly peers: Readonly<Record<NodeId, Peer>>
-  /** Messages of indirect probes that it has put on the wire. */
-  readonly probeMessages: number
-  /** The monitor's: what survives a crash. Nothing yet: tasks are as they are dealt at the beginning. */
-  readonly disk: Owners | null
-  /** The monitor's: when it last granted a lease to each. */
+  readonly peers: Readonly<Record<NodeId, MonitoredPeer>>
+  /** The number of messages that this node has sent for indirect probes. */
+  readonly probeCount: number
+  /** The monitor's durable task assignments. `null` until the first assignment, and on other nodes. */
+  readonly disk: TaskOwners | null
+  /** The time of the monitor's latest grant to each worker. */
   readonly grantedAt: Readonly<Record<NodeId, Micros>>
   readonly lease: Lease | null
-  /** By task, how many pieces of it this node has done, and under which loan the last. */
+  /** The units of work that this node has done per task, and the term of the latest one. */
   readonly work: Readonly<Record<string, { readonly pieces: number; readonly term: number }>>
 }
 
-export function boot({ self, members, disk: left }: BootInfo<never>): Node {
-  const disk = (left as Owners | undefined) ?? null
+export function initHeartbeatNode({ self, members, disk: stored }: BootInfo<never>): HeartbeatNode {
+  const disk = (stored as TaskOwners | undefined) ?? null
   return {
     self,
     members,
     peers: {},
-    probeMessages: 0,
+    probeCount: 0,
     disk,
     grantedAt: {},
     lease: null,
@@ -119,19 +114,21 @@ export function boot({ self, members, disk: left }: BootInfo<never>): Node {
   }
 }
 
-export const othersOf = ({ self, members }: Node): readonly NodeId[] => members.filter((member) => member !== self)
+export const getHeartbeatPeers = ({ self, members }: HeartbeatNode): readonly NodeId[] =>
+  members.filter((member) => member !== self)
 
-/** What an accrual detector goes by, once its window is full; undefined where the fixed timeout holds. */
-export const learntOf = ({ arrivals }: Peer, { detector, phiWindow }: Config): Arrivals | undefined =>
+/** Returns the accrual detector's window once it is full, or `undefined` while the fixed timeout applies. */
+export const getFullArrivalWindow = (
+  { arrivals }: MonitoredPeer,
+  { detector, phiWindow }: Config,
+): ArrivalWindow | undefined =>
   detector === 'accrual' && arrivals && arrivals.intervals.length >= Math.floor(phiWindow) ? arrivals : undefined
-
-// ---------------------------------------------------------------- what can be set, and what is told
 
 const duration = { kind: 'number', min: 1, max: 60_000, unit: 'ms' } as const
 const leasesPaper = 'Gray & Cheriton 1989, Leases: An Efficient Fault-Tolerant Mechanism'
 
-export const heartbeat = protocolSpec({
-  types: {} as { state: Node; messages: HeartbeatMessage },
+export const heartbeatSpec = protocolSpec({
+  types: {} as { state: HeartbeatNode; messages: HeartbeatMessage },
   timers: ['beat', 'silence', 'probe', 'handover', 'lease', 'work'],
   settings: {
     watch: {
@@ -244,7 +241,6 @@ export const heartbeat = protocolSpec({
     },
   },
   sentences: {
-    // Watching
     dropped: '{node} has heard nothing from {peer} for {silentMs} ms, so it takes {peer} for dead.',
     probes: '{node} has heard nothing from {peer} for {silentMs} ms, so it asks {helpers} to try.',
     reachedThrough: '{helper} has reached {peer}, so {node} keeps {peer} and talks to it through {helper}.',
@@ -252,18 +248,16 @@ export const heartbeat = protocolSpec({
       'Nobody has told {node} of reaching {peer}, and it has heard nothing from {peer} for {silentMs} ms, so it takes {peer} for dead.',
     back: '{peer} is heard again, so {node} no longer takes it for dead.',
 
-    // Work
     handsOver: '{old} is taken for dead, so {node} gives task {task} to {next}.',
     takesTask: '{node} has been given task {task}, so it works on it.',
     losesTask: 'Task {task} is no longer lent to {node}, so it stops working on it.',
     leaseOver: 'The lease of {node} on task {task} is over and was not renewed, so it stops working on it.',
 
-    // Questions
     refuses: '{node} takes {owner} for dead, so it tells {client} that the question cannot be answered.',
   },
 })
 
-export type Config = ConfigOf<typeof heartbeat>
-export type Event = EventOf<typeof heartbeat>
+export type Config = ConfigOf<typeof heartbeatSpec>
+export type Event = EventOf<typeof heartbeatSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<Node>
+export type Decision = DecisionOf<HeartbeatNode>

@@ -9,15 +9,18 @@ import type {
   Violation,
 } from '../../../core/engine/protocol.ts'
 import { crashDetectionTimeMetric, falseSuspicionMetric } from '../../../core/protocol-kit/metrics.ts'
-import { learntOf } from './definitions.ts'
-import type { Config, Node } from './definitions.ts'
-import { viewOf } from './view.ts'
+import { getFullArrivalWindow } from './definitions.ts'
+import type { Config, HeartbeatNode } from './definitions.ts'
+import { getMembershipView } from './view.ts'
 
-/** Under which loan each task was worked on last, and by whom. */
-type Latest = Readonly<Record<string, { readonly node: NodeId; readonly term: number }>>
+/** The node that last worked on each task, and the term of its assignment. */
+type LastWorkers = Readonly<Record<string, { readonly node: NodeId; readonly term: number }>>
 
-/** The tasks of which a node has done a piece in this step, and under which loan. */
-function workedOn(before: NodeState<Node>, after: NodeState<Node>): readonly (readonly [string, number])[] {
+/** Returns the task and term of each unit of work that the node did in this step. */
+function getWorkDone(
+  before: NodeState<HeartbeatNode>,
+  after: NodeState<HeartbeatNode>,
+): readonly (readonly [string, number])[] {
   if (before.context.work === after.context.work) return []
   const { work } = before.context
   return Object.entries(after.context.work).flatMap(([task, { pieces, term }]) =>
@@ -25,163 +28,163 @@ function workedOn(before: NodeState<Node>, after: NodeState<Node>): readonly (re
   )
 }
 
-const violationOf = (task: string, old: NodeId, owner: NodeId): Violation => ({
+const createViolation = (task: string, old: NodeId, owner: NodeId): Violation => ({
   why: `${old} worked on task ${task}, although ${owner} had taken it over.`,
   nodes: [old, owner],
   entries: [`T${task}`],
 })
 
-const has = ({ context }: NodeState<Node>, name: string): boolean =>
-  context.lease?.loans.some(({ task }) => `T${task}` === name) ?? false
+const holdsTask = ({ context }: NodeState<HeartbeatNode>, name: string): boolean =>
+  context.lease?.assignments.some(({ task }) => `T${task}` === name) ?? false
 
-/** What a store with fencing tokens would refuse: work under an old loan after work under a newer one. */
-const oneOwner: Invariant<Latest, Node> = {
+/** Detects what fencing tokens would reject: work under an old term after work under a newer one. */
+const oneOwnerPerTask: Invariant<LastWorkers, HeartbeatNode> = {
   id: 'one-owner-per-task',
   title: 'A task has one owner at a time',
   start: () => ({}),
-  step(h, { type }, before, after) {
+  step(state, { type }, before, after) {
     // A monitor that lost its disk reuses terms, so earlier terms no longer order the owners.
     if ((type === 'crash' || type === 'wipe') && before.context.disk !== after.context.disk)
-      return { state: Object.fromEntries(Object.entries(h).map(([task, last]) => [task, { ...last, term: 0 }])) }
-    const works = workedOn(before, after)
-    if (works.length === 0) return { state: h }
-    for (const [task, term] of works) {
-      const last = h[task]
+      return { state: Object.fromEntries(Object.entries(state).map(([task, last]) => [task, { ...last, term: 0 }])) }
+    const workDone = getWorkDone(before, after)
+    if (workDone.length === 0) return { state }
+    for (const [task, term] of workDone) {
+      const last = state[task]
       if (!last || last.node === after.id) continue
       const isContinued = type === 'workTimeout' && before.context.work[task]?.term === term
-      if (isContinued || term < last.term) return { state: h, violation: violationOf(task, after.id, last.node) }
+      if (isContinued || term < last.term) return { state, violation: createViolation(task, after.id, last.node) }
     }
-    const news = works.map(([task, term]) => [task, { node: after.id, term }] as const)
-    return { state: { ...h, ...Object.fromEntries(news) } }
+    const updates = workDone.map(([task, term]) => [task, { node: after.id, term }] as const)
+    return { state: { ...state, ...Object.fromEntries(updates) } }
   },
-  isResolved: ({ entries }, before, after) => entries?.some((task) => has(before, task) && !has(after, task)) ?? false,
+  isResolved: ({ entries }, before, after) =>
+    entries?.some((task) => holdsTask(before, task) && !holdsTask(after, task)) ?? false,
 }
 
-export const invariants = [oneOwner]
+export const invariants = [oneOwnerPerTask]
 
-// ---------------------------------------------------------------- membership
-
-/** How each running member sees the membership now. */
+/** The membership view of each running member, as a comma-separated string. */
 type Views = Readonly<Record<NodeId, string>>
 
-const seenBy = (state: NodeState<Node>): string | undefined =>
-  state.up === 'up' && state.leaf.path === 'member' ? viewOf(state.context).join() : undefined
+const getViewKey = (state: NodeState<HeartbeatNode>): string | undefined =>
+  state.up === 'up' && state.leaf.path === 'member' ? getMembershipView(state.context).join() : undefined
 
-const views: Metric<Views, Node> = {
+const views: Metric<Views, HeartbeatNode> = {
   id: 'views',
   title: 'Different views of who is there',
   unit: 'memberships',
   start: () => ({}),
-  step(h, _event, _before, after) {
-    const seen = seenBy(after)
-    if (seen === h[after.id]) return h
-    const { [after.id]: _, ...others } = h
-    return seen === undefined ? others : { ...others, [after.id]: seen }
+  step(state, _event, _before, after) {
+    const viewKey = getViewKey(after)
+    if (viewKey === state[after.id]) return state
+    const { [after.id]: _, ...others } = state
+    return viewKey === undefined ? others : { ...others, [after.id]: viewKey }
   },
-  value: (h) => new Set(Object.values(h)).size,
+  value: (state) => new Set(Object.values(state)).size,
 }
 
-/** The nodes that this step has made a node drop. */
-function droppedIn(before: NodeState<Node>, after: NodeState<Node>): readonly NodeId[] {
+function getNewlyDropped(before: NodeState<HeartbeatNode>, after: NodeState<HeartbeatNode>): readonly NodeId[] {
   if (before.context.peers === after.context.peers) return []
   const { peers } = before.context
-  return Object.entries(after.context.peers).flatMap(([id, { standing }]) =>
-    standing === 'dropped' && peers[id] !== undefined && peers[id].standing !== 'dropped' ? [id] : [],
+  return Object.entries(after.context.peers).flatMap(([id, { status }]) =>
+    status === 'dropped' && peers[id] !== undefined && peers[id].status !== 'dropped' ? [id] : [],
   )
 }
 
-/** Hayashibara's mistakes: suspicions that a late heartbeat contradicts. As there, an accrual detector is not judged until its window is full. */
-const lateBeats: Metric<{ readonly beats: number; readonly late: number }, Node> = {
+/** The φ detector's mistake rate: suspicions refuted by a late heartbeat. Excludes warm-up, as the paper does. */
+const lateBeats: Metric<{ readonly beats: number; readonly late: number }, HeartbeatNode> = {
   id: 'lateBeatsPct',
   title: 'Heartbeats that came after their sender was suspected, %',
   unit: '%',
   start: () => ({ beats: 0, late: 0 }),
-  step(h, { type, from = '' }, before, _after, config) {
+  step(state, { type, from = '' }, before, _after, config) {
     const peer = type === 'beat' ? before.context.peers[from] : undefined
-    if (!peer || (config['detector'] === 'accrual' && !learntOf(peer, config as Config))) return h
-    return { beats: h.beats + 1, late: h.late + (peer.standing === 'trusted' ? 0 : 1) }
+    if (!peer || (config['detector'] === 'accrual' && !getFullArrivalWindow(peer, config as Config))) return state
+    return { beats: state.beats + 1, late: state.late + (peer.status === 'trusted' ? 0 : 1) }
   },
   value: ({ beats, late }) => (beats === 0 ? null : (100 * late) / beats),
 }
 
-const probeMessagesOf = (state: NodeState<Node>): number => state.context.probeMessages
+const probeCountOf = (state: NodeState<HeartbeatNode>): number => state.context.probeCount
 
-const probeMsgs: Metric<number, Node> = {
+const probeMsgs: Metric<number, HeartbeatNode> = {
   id: 'probeMsgs',
   title: 'Probe messages',
   unit: 'messages',
   start: () => 0,
-  step: (count, _event, before, after) => count + Math.max(0, probeMessagesOf(after) - probeMessagesOf(before)),
+  step: (count, _event, before, after) => count + Math.max(0, probeCountOf(after) - probeCountOf(before)),
   value: (count) => count,
 }
 
-// ---------------------------------------------------------------- work
+/** The nodes working on each task. A node counts from its first unit of work until it stops, pauses or crashes. */
+type ActiveWorkers = Readonly<Record<string, readonly NodeId[]>>
 
-/** Who is at work on each task: since a first piece of it, until it stops, sleeps or dies. */
-type AtWork = Readonly<Record<string, readonly NodeId[]>>
-
-function withStep(h: AtWork, before: NodeState<Node>, after: NodeState<Node>): AtWork {
+function updateActiveWorkers(
+  state: ActiveWorkers,
+  before: NodeState<HeartbeatNode>,
+  after: NodeState<HeartbeatNode>,
+): ActiveWorkers {
   const { lease, work } = before.context
-  if (after.up === before.up && after.context.lease === lease && after.context.work === work) return h
-  const worked = new Set(workedOn(before, after).map(([task]) => task))
-  const atWorkOn = (task: string): readonly NodeId[] => {
-    const nodes = h[task] ?? []
-    const was = nodes.includes(after.id)
-    const is = worked.has(task) || (was && isLent(after, task))
-    if (is === was) return nodes
-    return is ? [...nodes, after.id] : nodes.filter((id) => id !== after.id)
+  if (after.up === before.up && after.context.lease === lease && after.context.work === work) return state
+  const worked = new Set(getWorkDone(before, after).map(([task]) => task))
+  const getWorkers = (task: string): readonly NodeId[] => {
+    const nodes = state[task] ?? []
+    const wasActive = nodes.includes(after.id)
+    const isActive = worked.has(task) || (wasActive && isAssigned(after, task))
+    if (isActive === wasActive) return nodes
+    return isActive ? [...nodes, after.id] : nodes.filter((id) => id !== after.id)
   }
-  const next = Object.fromEntries([...new Set([...Object.keys(h), ...worked])].map((task) => [task, atWorkOn(task)]))
-  return Object.entries(next).every(([task, nodes]) => nodes === h[task]) ? h : next
+  const next = Object.fromEntries(
+    [...new Set([...Object.keys(state), ...worked])].map((task) => [task, getWorkers(task)]),
+  )
+  return Object.entries(next).every(([task, nodes]) => nodes === state[task]) ? state : next
 }
 
-const isLent = (state: NodeState<Node>, task: string): boolean =>
-  state.up === 'up' && (state.context.lease?.loans ?? []).some((loan) => loan.task === task)
+const isAssigned = (state: NodeState<HeartbeatNode>, task: string): boolean =>
+  state.up === 'up' && (state.context.lease?.assignments ?? []).some((assignment) => assignment.task === task)
 
-interface Owned {
-  readonly now: AtWork
-  readonly most: number
+interface OwnerStats {
+  readonly active: ActiveWorkers
+  readonly max: number
 }
 
-/** The most nodes that were ever at work on one task together. */
-const ownersAtOnce: Metric<Owned, Node> = {
+const ownersAtOnce: Metric<OwnerStats, HeartbeatNode> = {
   id: 'ownersAtOnce',
   title: 'Nodes on one task at once, at most',
   unit: 'owners',
-  start: () => ({ now: {}, most: 0 }),
-  step(h, _event: StepInfo, before, after) {
-    const now = withStep(h.now, before, after)
-    if (now === h.now) return h
-    return { now, most: Math.max(h.most, ...Object.values(now).map((nodes) => nodes.length)) }
+  start: () => ({ active: {}, max: 0 }),
+  step(state, _event: StepInfo, before, after) {
+    const active = updateActiveWorkers(state.active, before, after)
+    if (active === state.active) return state
+    return { active, max: Math.max(state.max, ...Object.values(active).map((nodes) => nodes.length)) }
   },
-  value: ({ most }) => most,
+  value: ({ max }) => max,
 }
 
-interface Idle {
-  readonly now: AtWork
-  /** Since when nobody is at work on a task that somebody was at work on. */
+interface IdleStats {
+  readonly active: ActiveWorkers
+  /** The time at which each idle task lost its last worker. */
   readonly since: Readonly<Record<string, Micros>>
   readonly longest: Micros
 }
 
-/** The longest time for which nobody was at work on a task. */
-const ownerlessMs: Metric<Idle, Node> = {
+const ownerlessMs: Metric<IdleStats, HeartbeatNode> = {
   id: 'ownerlessMs',
   title: 'Longest time that a task was nobody’s',
   unit: 'ms',
-  start: () => ({ now: {}, since: {}, longest: 0 }),
-  step(h, { at }, before, after) {
-    const now = withStep(h.now, before, after)
-    if (now === h.now) return h
-    const idle = Object.entries(now).flatMap(([task, nodes]) => (nodes.length === 0 ? [task] : []))
-    const since = Object.fromEntries(idle.map((task) => [task, h.since[task] ?? at]))
-    return { now, since, longest: longestOf(h, at) }
+  start: () => ({ active: {}, since: {}, longest: 0 }),
+  step(state, { at }, before, after) {
+    const active = updateActiveWorkers(state.active, before, after)
+    if (active === state.active) return state
+    const idle = Object.entries(active).flatMap(([task, nodes]) => (nodes.length === 0 ? [task] : []))
+    const since = Object.fromEntries(idle.map((task) => [task, state.since[task] ?? at]))
+    return { active, since, longest: getLongestIdle(state, at) }
   },
-  value: (h, at) => microsToMs(longestOf(h, at)),
+  value: (state, at) => microsToMs(getLongestIdle(state, at)),
 }
 
-/** Tasks that somebody was at work on, and nobody is now. */
-const tasksUndone: Metric<Idle, Node> = {
+/** The number of tasks that had a worker and have none now. */
+const tasksUndone: Metric<IdleStats, HeartbeatNode> = {
   ...ownerlessMs,
   id: 'tasksUndone',
   title: 'Tasks that nobody does',
@@ -189,13 +192,13 @@ const tasksUndone: Metric<Idle, Node> = {
   value: ({ since }) => Object.keys(since).length,
 }
 
-const longestOf = ({ since, longest }: Idle, at: Micros): Micros =>
+const getLongestIdle = ({ since, longest }: IdleStats, at: Micros): Micros =>
   Math.max(longest, ...Object.values(since).map((from) => at - from))
 
-export const measures = [
+export const metrics = [
   views,
-  falseSuspicionMetric('falseSuspicions', 'False suspicions', 'suspicions', droppedIn),
-  crashDetectionTimeMetric('crashDetectedMs', 'Time until the crash was noticed', droppedIn),
+  falseSuspicionMetric('falseSuspicions', 'False suspicions', 'suspicions', getNewlyDropped),
+  crashDetectionTimeMetric('crashDetectedMs', 'Time until the crash was noticed', getNewlyDropped),
   probeMsgs,
   ownersAtOnce,
   ownerlessMs,

@@ -1,14 +1,14 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { invariants, measures } from './invariants.ts'
+import { invariants, metrics } from './invariants.ts'
 import * as rules from './rules.ts'
-import { boot, heartbeat } from './definitions.ts'
-import { label, marks, view } from './view.ts'
+import { initHeartbeatNode, heartbeatSpec } from './definitions.ts'
+import { label, visuals, view } from './view.ts'
 
 /**
- * Signs of life, and what is made of their absence: members that watch each other, alone or with the help of others, and a monitor
- * that hands out work, at once or by leases.
+ * Heartbeat failure detection in two setups: members that monitor each other, optionally with indirect probes, or one
+ * monitor that assigns tasks to workers, with or without leases.
  */
-export const protocol = defineProtocol(heartbeat, rules, {
+export const protocol = defineProtocol(heartbeatSpec, rules, {
   id: 'heartbeat',
   version: 2,
   title: 'Heartbeats and leases',
@@ -24,56 +24,56 @@ export const protocol = defineProtocol(heartbeat, rules, {
     },
   ],
   invariants,
-  metrics: measures,
+  metrics,
   view,
   label,
-  visuals: marks,
+  visuals,
   replicates: false,
-  start: boot,
+  start: initHeartbeatNode,
   whenDiskIsFull: 'refuse',
   chart: {
     initial: 'booting',
     on: {
-      request: { actions: 'serve' },
-      forward: { actions: 'pass' },
-      answer: { actions: 'passBack' },
+      request: { actions: 'routeToKeyOwner' },
+      forward: { actions: 'handleForward' },
+      answer: { actions: 'relayAnswer' },
     },
     states: {
       booting: {
         on: {
           start: [
-            { guard: 'watchesAsAll', target: 'member', actions: ['beginToWatch', 'beatAll'] },
-            { guard: 'isFirst', target: 'monitor', actions: 'beginToLend' },
-            { target: 'worker', actions: 'ask' },
+            { guard: 'isAllToAll', target: 'member', actions: ['startFailureDetector', 'broadcastHeartbeat'] },
+            { guard: 'isMonitor', target: 'monitor', actions: 'startMonitor' },
+            { target: 'worker', actions: 'requestLease' },
           ],
         },
       },
       member: {
         on: {
-          beatTimeout: { actions: 'beatAll' },
-          beat: { actions: 'hear' },
-          silenceTimeout: { actions: 'missSigns' },
-          probe: { actions: 'tryTarget' },
-          ping: { actions: 'answerPing' },
-          pong: { actions: 'passOn' },
-          reached: { actions: 'believeHelper' },
-          probeTimeout: { actions: 'giveUpProbe' },
+          beatTimeout: { actions: 'broadcastHeartbeat' },
+          beat: { actions: 'handleHeartbeat' },
+          silenceTimeout: { actions: 'suspectOverduePeers' },
+          probe: { actions: 'handleProbe' },
+          ping: { actions: 'handlePing' },
+          pong: { actions: 'handlePong' },
+          reached: { actions: 'handleProbeSuccess' },
+          probeTimeout: { actions: 'handleProbeTimeout' },
         },
       },
       monitor: {
         on: {
           beat: { actions: 'grant' },
-          silenceTimeout: { actions: 'missWorkers' },
-          handoverTimeout: { actions: 'handOver' },
+          silenceTimeout: { actions: 'dropOverdueWorkers' },
+          handoverTimeout: { actions: 'reassignTasks' },
         },
       },
       worker: {
         on: {
-          beatTimeout: { actions: 'ask' },
-          invite: { actions: 'ask' },
-          grant: { actions: 'accept' },
-          workTimeout: { actions: 'doWork' },
-          leaseTimeout: { actions: 'endLease' },
+          beatTimeout: { actions: 'requestLease' },
+          invite: { actions: 'requestLease' },
+          grant: { actions: 'handleGrant' },
+          workTimeout: { actions: 'workOnTasks' },
+          leaseTimeout: { actions: 'handleLeaseTimeout' },
         },
       },
     },

@@ -1,172 +1,166 @@
 import { msToMicros, microsToMs } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import { hashId, drawUniform } from '../../../core/engine/random.ts'
-import { arrivalsOf, dueFirst, overdue } from './patience.ts'
-import { heartbeat, othersOf } from './definitions.ts'
-import type { Config, Decision, Event, Node, On, Owners, Peer } from './definitions.ts'
+import { updateArrivalWindow, getPeerDeadlines, getOverduePeers } from './failure-detector.ts'
+import { heartbeatSpec, getHeartbeatPeers } from './definitions.ts'
+import type { Config, Decision, Event, HeartbeatNode, On, TaskOwners, MonitoredPeer } from './definitions.ts'
 
-const { note, send, startTimer, startTimerUntil, stopTimer } = heartbeat
+const { note, send, startTimer, startTimerUntil, stopTimer } = heartbeatSpec
 
-/** The whole membership is watched by everyone, or by the first node alone. */
-export const watchesAsAll = (_node: Node, { config }: Event): boolean => config.watch === 'everyone'
+export const isAllToAll = (_node: HeartbeatNode, { config }: Event): boolean => config.watch === 'everyone'
 
-/** The first node watches and hands out work, where it alone does. */
-export const isFirst = ({ self, members }: Node): boolean => members[0] === self
+export const isMonitor = ({ self, members }: HeartbeatNode): boolean => members[0] === self
 
-// ---------------------------------------------------------------- watching
+// Failure detection
 
-/** Who gives signs of life, and what a watcher makes of silence. */
+type Peers = HeartbeatNode['peers']
 
-type Peers = Node['peers']
+const sendHeartbeat = (to: NodeId, mono: Micros): EngineEffect => send(to, { type: 'beat', askedAt: mono })
 
-const sendBeat = (to: NodeId, mono: Micros): EngineEffect => send(to, { type: 'beat', askedAt: mono })
-
-export const beatAll = (context: Node, { mono, config }: Event): Decision => ({
-  effects: [...othersOf(context).map((id) => sendBeat(id, mono)), startTimer('beat', config.beatMs)],
+export const broadcastHeartbeat = (context: HeartbeatNode, { mono, config }: Event): Decision => ({
+  effects: [...getHeartbeatPeers(context).map((id) => sendHeartbeat(id, mono)), startTimer('beat', config.beatMs)],
 })
 
-/** Until it has heard more, a watcher that starts believes everybody to be well. */
-export function beginToWatch(context: Node, { mono, config }: On<'start'>): Decision {
-  const well: Peer = { standing: 'trusted', heardAt: mono, via: null, probedAt: mono }
-  const peers: Peers = Object.fromEntries(othersOf(context).map((id) => [id, well]))
-  return { patch: { peers }, effects: awaitSigns(peers, mono, config) }
+/** Starts by trusting every peer, as if it had just sent a heartbeat. */
+export function startFailureDetector(context: HeartbeatNode, { mono, config }: On<'start'>): Decision {
+  const initial: MonitoredPeer = { status: 'trusted', lastHeartbeatAt: mono, via: null, probedAt: mono }
+  const peers: Peers = Object.fromEntries(getHeartbeatPeers(context).map((id) => [id, initial]))
+  return { patch: { peers }, effects: resetSilenceTimer(peers, mono, config) }
 }
 
-/** The timer runs for the one that is due first. */
-function awaitSigns(peers: Peers, mono: Micros, config: Config): readonly EngineEffect[] {
-  const [first] = dueFirst(peers, 'trusted', config)
+/** Sets the timer to the earliest deadline of any trusted peer. */
+function resetSilenceTimer(peers: Peers, mono: Micros, config: Config): readonly EngineEffect[] {
+  const [first] = getPeerDeadlines(peers, 'trusted', config)
   return [first ? startTimerUntil('silence', first[1], mono) : stopTimer('silence')]
 }
 
-/** A sign of life, heard by itself or, where `via` says so, by a helper. */
-function alive(context: Node, id: NodeId, via: NodeId | null, event: Event): Required<Decision> {
+/** Records a direct heartbeat or, if `via` is set, a successful indirect probe. */
+function markAlive(context: HeartbeatNode, id: NodeId, via: NodeId | null, event: Event): Required<Decision> {
   const { mono, config } = event
-  const known = context.peers[id]
+  const previous = context.peers[id]
   const peers: Peers = {
     ...context.peers,
     [id]: {
-      standing: 'trusted',
-      heardAt: mono,
+      status: 'trusted',
+      lastHeartbeatAt: mono,
       via,
-      probedAt: known?.probedAt ?? mono,
-      ...arrivalsOf(known, via, event),
+      probedAt: previous?.probedAt ?? mono,
+      ...updateArrivalWindow(previous, via, event),
     },
   }
-  const told: readonly EngineEffect[] = known?.standing === 'dropped' ? [note('back', { peer: id })] : []
-  return { patch: { peers }, effects: [...told, ...awaitSigns(peers, mono, config)] }
+  const notes: readonly EngineEffect[] = previous?.status === 'dropped' ? [note('back', { peer: id })] : []
+  return { patch: { peers }, effects: [...notes, ...resetSilenceTimer(peers, mono, config)] }
 }
 
-export const hear = (context: Node, event: On<'beat'>): Decision => alive(context, event.from, null, event)
+export const handleHeartbeat = (context: HeartbeatNode, event: On<'beat'>): Decision =>
+  markAlive(context, event.from, null, event)
 
-/** From here there is no telling whether it has died, sleeps, or cannot be heard. */
-function drop(context: Node, ids: readonly NodeId[], { mono, config }: Event): Required<Decision> {
+/** Declares the peers dead. The detector cannot distinguish a crash from a pause or a network fault. */
+function declareDead(context: HeartbeatNode, ids: readonly NodeId[], { mono, config }: Event): Required<Decision> {
   const peers = { ...context.peers }
-  const told: EngineEffect[] = []
+  const notes: EngineEffect[] = []
   for (const id of ids) {
     const peer = peers[id]
     if (!peer) continue
-    peers[id] = { ...peer, standing: 'dropped', via: null }
-    const silentMs = Math.round(microsToMs(mono - peer.heardAt))
-    const reason = peer.standing === 'probed' ? 'droppedAfterProbe' : 'dropped'
-    told.push(note(reason, { peer: id, silentMs }))
+    peers[id] = { ...peer, status: 'dropped', via: null }
+    const silentMs = Math.round(microsToMs(mono - peer.lastHeartbeatAt))
+    const reason = peer.status === 'probed' ? 'droppedAfterProbe' : 'dropped'
+    notes.push(note(reason, { peer: id, silentMs }))
   }
-  return { patch: { peers }, effects: [...told, ...awaitSigns(peers, mono, config)] }
+  return { patch: { peers }, effects: [...notes, ...resetSilenceTimer(peers, mono, config)] }
 }
 
-// ---------------------------------------------------------------- probing
+// Indirect probes (SWIM, Das et al. 2002, §3.1)
 
-/** I cannot hear it: can you? (SWIM, Das et al. 2002, §3.1) */
-
-export function missSigns(context: Node, event: On<'silenceTimeout'>): Decision {
-  const silent = overdue(context, 'trusted', event)
-  return isProbing(context, event.config) ? probe(context, silent, event) : drop(context, silent, event)
+export function suspectOverduePeers(context: HeartbeatNode, event: On<'silenceTimeout'>): Decision {
+  const silent = getOverduePeers(context, 'trusted', event)
+  return canProbe(context, event.config) ? probeIndirectly(context, silent, event) : declareDead(context, silent, event)
 }
 
-const isProbing = (context: Node, { helpers }: Config): boolean => helpers > 0 && trusted(context).length > 1
+const canProbe = (context: HeartbeatNode, { helpers }: Config): boolean =>
+  helpers > 0 && getTrustedPeers(context).length > 1
 
-const trusted = ({ peers }: Node): readonly NodeId[] =>
-  Object.entries(peers).flatMap(([id, peer]) => (peer.standing === 'trusted' ? [id] : []))
+const getTrustedPeers = ({ peers }: HeartbeatNode): readonly NodeId[] =>
+  Object.entries(peers).flatMap(([id, peer]) => (peer.status === 'trusted' ? [id] : []))
 
-function probe(context: Node, silent: readonly NodeId[], event: Event): Decision {
+function probeIndirectly(context: HeartbeatNode, silent: readonly NodeId[], event: Event): Decision {
   const { mono, config } = event
   const random = event.random()
-  const helpers = trusted(context)
+  const helpers = getTrustedPeers(context)
     .filter((id) => !silent.includes(id))
     .toSorted((a, b) => drawUniform(random, a) - drawUniform(random, b))
     .slice(0, config.helpers)
-  if (helpers.length === 0) return drop(context, silent, event)
+  if (helpers.length === 0) return declareDead(context, silent, event)
   const peers = { ...context.peers }
   const effects: EngineEffect[] = []
   for (const id of silent) {
     const peer = peers[id]
     if (!peer) continue
-    peers[id] = { ...peer, standing: 'probed', probedAt: mono }
-    const silentMs = Math.round(microsToMs(mono - peer.heardAt))
+    peers[id] = { ...peer, status: 'probed', probedAt: mono }
+    const silentMs = Math.round(microsToMs(mono - peer.lastHeartbeatAt))
     effects.push(note('probes', { peer: id, silentMs, helpers: helpers.join(', ') }))
     effects.push(...helpers.map((helper) => send(helper, { type: 'probe', target: id })))
   }
   return {
-    patch: { peers, probeMessages: context.probeMessages + helpers.length * silent.length },
-    effects: [...effects, ...awaitSigns(peers, mono, config), ...awaitHelpers(peers, mono, config)],
+    patch: { peers, probeCount: context.probeCount + helpers.length * silent.length },
+    effects: [...effects, ...resetSilenceTimer(peers, mono, config), ...resetProbeTimer(peers, mono, config)],
   }
 }
 
-function awaitHelpers(peers: Node['peers'], mono: Micros, config: Config): readonly EngineEffect[] {
-  const [first] = dueFirst(peers, 'probed', config)
+function resetProbeTimer(peers: HeartbeatNode['peers'], mono: Micros, config: Config): readonly EngineEffect[] {
+  const [first] = getPeerDeadlines(peers, 'probed', config)
   return [first ? startTimerUntil('probe', first[1], mono) : stopTimer('probe')]
 }
 
-const one = ({ probeMessages }: Node, effect: EngineEffect): Decision => ({
-  patch: { probeMessages: probeMessages + 1 },
+const countProbeMessage = ({ probeCount }: HeartbeatNode, effect: EngineEffect): Decision => ({
+  patch: { probeCount: probeCount + 1 },
   effects: [effect],
 })
 
-export const tryTarget = (context: Node, { from, message }: On<'probe'>): Decision =>
-  one(context, send(message.target, { type: 'ping', asker: from }))
+export const handleProbe = (context: HeartbeatNode, { from, message }: On<'probe'>): Decision =>
+  countProbeMessage(context, send(message.target, { type: 'ping', asker: from }))
 
-export const answerPing = (context: Node, { from, message }: On<'ping'>): Decision =>
-  one(context, send(from, { type: 'pong', asker: message.asker }))
+export const handlePing = (context: HeartbeatNode, { from, message }: On<'ping'>): Decision =>
+  countProbeMessage(context, send(from, { type: 'pong', asker: message.asker }))
 
-export const passOn = (context: Node, { from, message }: On<'pong'>): Decision =>
-  one(context, send(message.asker, { type: 'reached', target: from }))
+export const handlePong = (context: HeartbeatNode, { from, message }: On<'pong'>): Decision =>
+  countProbeMessage(context, send(message.asker, { type: 'reached', target: from }))
 
-/** It is there, and can be talked to through the helper. What has been heard meanwhile, or dropped, stays as it is. */
-export function believeHelper(context: Node, event: On<'reached'>): Decision {
+/** Trusts a probed peer again and routes to it through the helper. Ignored if the peer is no longer being probed. */
+export function handleProbeSuccess(context: HeartbeatNode, event: On<'reached'>): Decision {
   const { from, message } = event
   const { target } = message
-  if (context.peers[target]?.standing !== 'probed') return {}
-  const { patch, effects } = alive(context, target, from, event)
+  if (context.peers[target]?.status !== 'probed') return {}
+  const { patch, effects } = markAlive(context, target, from, event)
   return {
     patch,
     effects: [
       note('reachedThrough', { peer: target, helper: from }),
       ...effects,
-      ...awaitHelpers(patch.peers ?? context.peers, event.mono, event.config),
+      ...resetProbeTimer(patch.peers ?? context.peers, event.mono, event.config),
     ],
   }
 }
 
-export function giveUpProbe(context: Node, event: On<'probeTimeout'>): Decision {
+export function handleProbeTimeout(context: HeartbeatNode, event: On<'probeTimeout'>): Decision {
   const { mono, config } = event
-  const { patch, effects } = drop(context, overdue(context, 'probed', event), event)
-  return { patch, effects: [...effects, ...awaitHelpers(patch.peers ?? context.peers, mono, config)] }
+  const { patch, effects } = declareDead(context, getOverduePeers(context, 'probed', event), event)
+  return { patch, effects: [...effects, ...resetProbeTimer(patch.peers ?? context.peers, mono, config)] }
 }
 
-// ---------------------------------------------------------------- lending
+// Monitor: assigns tasks and grants leases
 
-/** The first node watches the others, hands out tasks, and gives those of a silent worker to another. */
-
-export function beginToLend(context: Node, event: On<'start'>): Decision {
+export function startMonitor(context: HeartbeatNode, event: On<'start'>): Decision {
   const { mono, config } = event
-  const workers = othersOf(context)
-  const watching = beginToWatch(context, event)
-  const disk = context.disk ?? deal(workers, config.tasks)
-  // After a crash it does not know when it last granted a lease: it may have been just now.
+  const workers = getHeartbeatPeers(context)
+  const detector = startFailureDetector(context, event)
+  const disk = context.disk ?? assignRoundRobin(workers, config.tasks)
+  // After a crash the time of the last grant is unknown, so assume that it was just now.
   const grantedAt = Object.fromEntries(workers.map((id) => [id, mono]))
-  return { ...watching, patch: { ...watching.patch, grantedAt, disk } }
+  return { ...detector, patch: { ...detector.patch, grantedAt, disk } }
 }
 
-const deal = (workers: readonly NodeId[], tasks: number): Owners =>
+const assignRoundRobin = (workers: readonly NodeId[], tasks: number): TaskOwners =>
   Object.fromEntries(
     Array.from({ length: workers.length === 0 ? 0 : tasks }, (_, i) => [
       `${i + 1}`,
@@ -174,12 +168,12 @@ const deal = (workers: readonly NodeId[], tasks: number): Owners =>
     ]),
   )
 
-const ownersOf = ({ disk }: Node): Owners => disk ?? {}
+const ownersOf = ({ disk }: HeartbeatNode): TaskOwners => disk ?? {}
 
-/** Every beat of a worker is answered with what is its to do. */
-export function grant(context: Node, event: On<'beat'>): Decision {
+/** Responds to a worker's heartbeat with a lease on its tasks. */
+export function grant(context: HeartbeatNode, event: On<'beat'>): Decision {
   const { from, message, mono } = event
-  const { patch, effects } = alive(context, from, null, event)
+  const { patch, effects } = markAlive(context, from, null, event)
   const loans = Object.entries(ownersOf(context)).flatMap(([task, { node, term }]) =>
     node === from ? [{ task, term }] : [],
   )
@@ -189,141 +183,140 @@ export function grant(context: Node, event: On<'beat'>): Decision {
   }
 }
 
-export function missWorkers(context: Node, event: On<'silenceTimeout'>): Decision {
+export function dropOverdueWorkers(context: HeartbeatNode, event: On<'silenceTimeout'>): Decision {
   const { mono, config } = event
-  const { patch, effects } = drop(context, overdue(context, 'trusted', event), event)
-  return { patch, effects: [...effects, ...awaitHandover({ ...context, ...patch }, mono, config)] }
+  const { patch, effects } = declareDead(context, getOverduePeers(context, 'trusted', event), event)
+  return { patch, effects: [...effects, ...scheduleHandover({ ...context, ...patch }, mono, config)] }
 }
 
-/** When the tasks of a dropped worker may go to another. The granter counts from the grant, and longer than the lease lasts. */
-function freeAt({ grantedAt }: Node, worker: NodeId, config: Config): Micros {
+/** Returns when a worker's tasks may be reassigned: its last grant, plus the lease, plus a margin for clock drift. */
+function getHandoverTime({ grantedAt }: HeartbeatNode, worker: NodeId, config: Config): Micros {
   if (!config.rules['leases']) return 0
-  const lastsUs = Math.ceil((msToMicros(config.leaseMs) * (100 + config.clockMarginPct)) / 100)
-  return (grantedAt[worker] ?? 0) + lastsUs
+  const durationUs = Math.ceil((msToMicros(config.leaseMs) * (100 + config.clockMarginPct)) / 100)
+  return (grantedAt[worker] ?? 0) + durationUs
 }
 
-const isDropped = ({ peers }: Node, id: NodeId): boolean => peers[id]?.standing === 'dropped'
+const isDropped = ({ peers }: HeartbeatNode, id: NodeId): boolean => peers[id]?.status === 'dropped'
 
-function awaitHandover(context: Node, mono: Micros, config: Config): readonly EngineEffect[] {
+function scheduleHandover(context: HeartbeatNode, mono: Micros, config: Config): readonly EngineEffect[] {
   const times = Object.values(ownersOf(context)).flatMap(({ node }) =>
-    isDropped(context, node) ? [freeAt(context, node, config)] : [],
+    isDropped(context, node) ? [getHandoverTime(context, node, config)] : [],
   )
   return times.length === 0 ? [] : [startTimerUntil('handover', Math.min(...times), mono)]
 }
 
-/** A task whose lease is over goes to the trusted worker that has fewest. If there is none, it waits. */
-export function handOver(context: Node, { mono, config }: On<'handoverTimeout'>): Decision {
+/** Moves each expired task of a dropped worker to the least loaded trusted worker. Retries later if there is none. */
+export function reassignTasks(context: HeartbeatNode, { mono, config }: On<'handoverTimeout'>): Decision {
   const owners = { ...ownersOf(context) }
-  const told: EngineEffect[] = []
+  const notes: EngineEffect[] = []
   const invited = new Set<NodeId>()
   for (const [task, { node, term }] of Object.entries(owners)) {
-    if (!isDropped(context, node) || freeAt(context, node, config) > mono) continue
-    const next = idlest(context, owners)
+    if (!isDropped(context, node) || getHandoverTime(context, node, config) > mono) continue
+    const next = findLeastLoaded(context, owners)
     if (next === undefined) return { effects: [startTimer('handover', config.beatMs)] }
     owners[task] = { node: next, term: term + 1 }
     invited.add(next)
-    told.push(note('handsOver', { task, old: node, next }))
+    notes.push(note('handsOver', { task, old: node, next }))
   }
   const after = { ...context, disk: owners }
-  if (invited.size === 0) return { effects: awaitHandover(context, mono, config) }
+  if (invited.size === 0) return { effects: scheduleHandover(context, mono, config) }
   return {
     patch: { disk: owners },
     effects: [
-      ...told,
+      ...notes,
       ...[...invited].map((id) => send(id, { type: 'invite' })),
-      ...awaitHandover(after, mono, config),
+      ...scheduleHandover(after, mono, config),
     ],
   }
 }
 
-function idlest({ peers }: Node, owners: Owners): NodeId | undefined {
-  const tasksOf = (id: NodeId): number => Object.values(owners).filter(({ node }) => node === id).length
+function findLeastLoaded({ peers }: HeartbeatNode, owners: TaskOwners): NodeId | undefined {
+  const countTasks = (id: NodeId): number => Object.values(owners).filter(({ node }) => node === id).length
   return Object.entries(peers)
-    .flatMap(([id, peer]) => (peer.standing === 'trusted' ? [id] : []))
-    .toSorted((a, b) => tasksOf(a) - tasksOf(b))[0]
+    .flatMap(([id, peer]) => (peer.status === 'trusted' ? [id] : []))
+    .toSorted((a, b) => countTasks(a) - countTasks(b))[0]
 }
 
-// ---------------------------------------------------------------- working
+// Worker: renews its lease and works on its tasks
 
-/** A worker shows that it lives, is lent tasks, and works on them for as long as it may. */
+const monitorOf = ({ members, self }: HeartbeatNode): NodeId => members[0] ?? self
 
-const monitorOf = ({ members, self }: Node): NodeId => members[0] ?? self
-
-export const ask = (context: Node, { mono, config }: Event): Decision => ({
-  effects: [sendBeat(monitorOf(context), mono), startTimer('beat', config.beatMs)],
+export const requestLease = (context: HeartbeatNode, { mono, config }: Event): Decision => ({
+  effects: [sendHeartbeat(monitorOf(context), mono), startTimer('beat', config.beatMs)],
 })
 
-/** An older answer may arrive after a newer one; one that was too long on its way is worth nothing. */
-export function accept(context: Node, { message, mono, config }: On<'grant'>): Decision {
-  const { askedAt, loans } = message
-  const since = config.rules['count-from-request'] ? askedAt : mono
-  const until = since + msToMicros(config.leaseMs)
-  if (askedAt < (context.lease?.askedAt ?? 0) || (config.rules['leases'] && until <= mono)) return {}
-  const lease = { loans, askedAt, until }
-  const had = context.lease?.loans ?? []
-  const fresh = loans.filter(({ task }) => !had.some((each) => each.task === task))
-  const lost = had.filter(({ task }) => !loans.some((each) => each.task === task))
+/** Accepts a lease, unless the grant was overtaken by a newer one or expired in flight. */
+export function handleGrant(context: HeartbeatNode, { message, mono, config }: On<'grant'>): Decision {
+  const { askedAt: requestedAt, loans: assignments } = message
+  const since = config.rules['count-from-request'] ? requestedAt : mono
+  const expiresAt = since + msToMicros(config.leaseMs)
+  if (requestedAt < (context.lease?.requestedAt ?? 0) || (config.rules['leases'] && expiresAt <= mono)) return {}
+  const lease = { assignments, requestedAt, expiresAt }
+  const held = context.lease?.assignments ?? []
+  const added = assignments.filter(({ task }) => !held.some((other) => other.task === task))
+  const lost = held.filter(({ task }) => !assignments.some((other) => other.task === task))
   return {
-    patch: { lease, ...(fresh.length > 0 && { work: workOn(context, fresh) }) },
+    patch: { lease, ...(added.length > 0 && { work: recordWork(context, added) }) },
     effects: [
-      startTimerUntil('lease', until, mono),
-      ...fresh.map(({ task }) => note('takesTask', { task })),
+      startTimerUntil('lease', expiresAt, mono),
+      ...added.map(({ task }) => note('takesTask', { task })),
       ...lost.map(({ task }) => note('losesTask', { task })),
-      ...workTimer(loans.length, fresh.length, config),
+      ...updateWorkTimer(assignments.length, added.length, config),
     ],
   }
 }
 
-function workTimer(all: number, fresh: number, { workMs }: Config): readonly EngineEffect[] {
-  if (all === 0) return [stopTimer('work')]
-  return fresh === 0 ? [] : [startTimer('work', workMs)]
+function updateWorkTimer(total: number, added: number, { workMs }: Config): readonly EngineEffect[] {
+  if (total === 0) return [stopTimer('work')]
+  return added === 0 ? [] : [startTimer('work', workMs)]
 }
 
-function workOn({ work }: Node, loans: NonNullable<Node['lease']>['loans']): Node['work'] {
+function recordWork(
+  { work }: HeartbeatNode,
+  assignments: NonNullable<HeartbeatNode['lease']>['assignments'],
+): HeartbeatNode['work'] {
   const done = { ...work }
-  for (const { task, term } of loans) done[task] = { pieces: (work[task]?.pieces ?? 0) + 1, term }
+  for (const { task, term } of assignments) done[task] = { pieces: (work[task]?.pieces ?? 0) + 1, term }
   return done
 }
 
-const isOver = ({ lease }: Node, mono: Micros, config: Config): boolean =>
-  lease !== null && mono >= lease.until && config.rules['leases']
+const isLeaseExpired = ({ lease }: HeartbeatNode, mono: Micros, config: Config): boolean =>
+  lease !== null && mono >= lease.expiresAt && config.rules['leases']
 
-/** Whoever looks at the clock and works right after may still be asleep in between: against that only a fence helps. */
-export function doWork(context: Node, event: On<'workTimeout'>): Decision {
+/** Checks the lease and does one unit of work. Only fencing would protect against a pause between the two. */
+export function workOnTasks(context: HeartbeatNode, event: On<'workTimeout'>): Decision {
   const { mono, config } = event
   const { lease } = context
-  if (!lease || lease.loans.length === 0) return {}
-  if (isOver(context, mono, config) && config.rules['look-before-work']) return stopWork(context)
-  return { patch: { work: workOn(context, lease.loans) }, effects: [startTimer('work', config.workMs)] }
+  if (!lease || lease.assignments.length === 0) return {}
+  if (isLeaseExpired(context, mono, config) && config.rules['look-before-work']) return stopWork(context)
+  return { patch: { work: recordWork(context, lease.assignments) }, effects: [startTimer('work', config.workMs)] }
 }
 
-/** Fired before its time, it is set again. */
-export function endLease(context: Node, { mono, config }: On<'leaseTimeout'>): Decision {
-  if (isOver(context, mono, config)) return stopWork(context)
-  const { until = 0 } = context.lease ?? {}
-  return until > mono ? { effects: [startTimerUntil('lease', until, mono)] } : {}
+/** Stops working if the lease has expired. Restarts the timer if it fired early. */
+export function handleLeaseTimeout(context: HeartbeatNode, { mono, config }: On<'leaseTimeout'>): Decision {
+  if (isLeaseExpired(context, mono, config)) return stopWork(context)
+  const { expiresAt = 0 } = context.lease ?? {}
+  return expiresAt > mono ? { effects: [startTimerUntil('lease', expiresAt, mono)] } : {}
 }
 
-const stopWork = ({ lease }: Node): Decision => ({
-  patch: { lease: lease && { ...lease, loans: [] } },
-  effects: [stopTimer('work'), ...(lease?.loans ?? []).map(({ task }) => note('leaseOver', { task }))],
+const stopWork = ({ lease }: HeartbeatNode): Decision => ({
+  patch: { lease: lease && { ...lease, assignments: [] } },
+  effects: [stopTimer('work'), ...(lease?.assignments ?? []).map(({ task }) => note('leaseOver', { task }))],
 })
 
-// ---------------------------------------------------------------- asking
+// Client requests, which any node forwards to the key's owner
 
-/** A client asks any node; the one that knows the answer may be another. */
-
-/** A key that is a node's name is that node's to know. */
-export function ownerOf(key: string, members: readonly NodeId[]): NodeId {
+/** Returns the node that owns a key. A key that is a node id belongs to that node; other keys are hashed. */
+export function getKeyOwner(key: string, members: readonly NodeId[]): NodeId {
   if (members.includes(key)) return key
   return members[(hashId(key) >>> 0) % members.length] ?? key
 }
 
-export function serve(context: Node, { from, message }: On<'request'>): Decision {
+export function routeToKeyOwner(context: HeartbeatNode, { from, message }: On<'request'>): Decision {
   const { id, key = '' } = message
-  const owner = ownerOf(key, context.members)
+  const owner = getKeyOwner(key, context.members)
   if (owner === context.self) return { effects: [send(from, { type: 'response', id, outcome: 'ok', value: owner })] }
-  if (context.peers[owner]?.standing === 'dropped') {
+  if (context.peers[owner]?.status === 'dropped') {
     return {
       effects: [send(from, { type: 'response', id, outcome: 'failed' }), note('refuses', { client: from, owner })],
     }
@@ -331,29 +324,31 @@ export function serve(context: Node, { from, message }: On<'request'>): Decision
   return { effects: [forward(context, owner, id, [from])] }
 }
 
-/** Through the helper, if it was a helper that reached the owner last. */
-const forward = ({ self, peers }: Node, owner: NodeId, id: string, path: readonly NodeId[]): EngineEffect =>
+/** Forwards a request to its owner, through the helper if the owner was last reached indirectly. */
+const forward = ({ self, peers }: HeartbeatNode, owner: NodeId, id: string, path: readonly NodeId[]): EngineEffect =>
   send(peers[owner]?.via ?? owner, { type: 'forward', id, owner, path: [...path, self] })
 
-export function pass(context: Node, { message }: On<'forward'>): Decision {
+export function handleForward(context: HeartbeatNode, { message }: On<'forward'>): Decision {
   const { id, owner, path } = message
   if (owner !== context.self) return { effects: [send(owner, { ...message, path: [...path, context.self] })] }
-  return { effects: [back(path, id, owner)] }
+  return { effects: [sendAnswer(path, id, owner)] }
 }
 
-/** One step back on the way that the question came. */
-function back(path: readonly NodeId[], id: string, value: NodeId): EngineEffect {
+/** Sends the answer one hop back along the request's path. */
+function sendAnswer(path: readonly NodeId[], id: string, value: NodeId): EngineEffect {
   const next = path.at(-1) ?? value
   return send(next, { type: 'answer', id, value, path: path.slice(0, -1) })
 }
 
-export function passBack(_context: Node, { message }: On<'answer'>): Decision {
+export function relayAnswer(_context: HeartbeatNode, { message }: On<'answer'>): Decision {
   const { id, value, path } = message
   const [client, ...nodes] = path
   if (client === undefined) return {}
   return {
     effects: [
-      nodes.length === 0 ? send(client, { type: 'response', id, outcome: 'ok', value }) : back(path, id, String(value)),
+      nodes.length === 0
+        ? send(client, { type: 'response', id, outcome: 'ok', value })
+        : sendAnswer(path, id, String(value)),
     ],
   }
 }

@@ -6,25 +6,25 @@ import type { TestRun } from '../../../core/engine/testing/test-run.ts'
 import { cluster } from '../testing/cluster.ts'
 import { cut } from '../testing/script.ts'
 import { protocol } from './protocol.ts'
-import { ask, shop } from './testing/cluster.ts'
+import { askOp, monitorCluster } from './testing/cluster.ts'
 
-const playCluster = (...changes: readonly Partial<Scenario>[]) =>
-  runTestScenario(cluster(protocol, ...changes), protocol)
+const runCluster = (...overrides: readonly Partial<Scenario>[]) =>
+  runTestScenario(cluster(protocol, ...overrides), protocol)
 
-test('a member shows whom it sees: who is out leaves a hole, who is asked about is in doubt', () => {
+test("a member's view omits dropped peers and marks probed ones as in doubt", () => {
   const script = [cut(1050, 'n1', 'n3')]
-  const blind = playCluster({ knobs: { helpers: 0 }, script })
-  expect(blind.items('n1', 'members')).toEqual(['n1', 'n2'])
-  expect(blind.items('n3', 'members')).toEqual(['n2', 'n3'])
-  const helped = playCluster({ script })
-  expect(helped.items('n1', 'members', 1620)[2]).toBe('n3, doubt')
-  expect(helped.items('n1', 'reached', 1700)).toEqual(['n3: n2, open'])
-  expect(blind.items('n1', 'reached')).toEqual([])
+  const noHelpers = runCluster({ knobs: { helpers: 0 }, script })
+  expect(noHelpers.items('n1', 'members')).toEqual(['n1', 'n2'])
+  expect(noHelpers.items('n3', 'members')).toEqual(['n2', 'n3'])
+  const withHelpers = runCluster({ script })
+  expect(withHelpers.items('n1', 'members', 1620)[2]).toBe('n3, doubt')
+  expect(withHelpers.items('n1', 'reached', 1700)).toEqual(['n3: n2, open'])
+  expect(noHelpers.items('n1', 'reached')).toEqual([])
 })
 
-test('a monitor shows who is silent and whose each task is; a worker what it does', () => {
+test('the monitor shows dropped workers and task owners; a worker shows its tasks', () => {
   const script: Intervention[] = [{ atMs: 1051, do: 'crash', node: 'n2' }]
-  const run = playCluster(shop, { script })
+  const run = runCluster(monitorCluster, { script })
   expect(protocol.view(run.node('n1').state)).toEqual({
     kind: 'other',
     label: '3 watched',
@@ -36,34 +36,40 @@ test('a monitor shows who is silent and whose each task is; a worker what it doe
     label: 'no task',
   })
   expect(run.view('n3', 200).label).toBe('1 task')
-  expect(['tasks', 'owners', 'work'].map((place) => run.items('n3', place, 200))).toEqual([
+  expect(['tasks', 'owners', 'work'].map((collection) => run.items('n3', collection, 200))).toEqual([
     ['task 2'],
     ['task 2: n3'],
     ['task 2: 4'],
   ])
 })
 
-test('a task with two owners stands twice in the table of owners', () => {
-  const run = playCluster(shop, { script: [cut(1051, 'n1', 'n2')], rulesOff: ['leases'] })
+test('nodes show conflicting owners for a task that has two', () => {
+  const run = runCluster(monitorCluster, { script: [cut(1051, 'n1', 'n2')], rulesOff: ['leases'] })
   const ownerOfFirst = (id: string) => run.items(id, 'owners')[0]
   expect(['n1', 'n2', 'n4'].map(ownerOfFirst)).toEqual(['task 1: n4', 'task 1: n2', 'task 1: n4'])
 })
 
-test('a node that is down shows nothing', () => {
+test('a crashed node shows only its initial label', () => {
   const script: Intervention[] = [{ atMs: 1011, do: 'crash', node: 'n3' }]
-  expect(protocol.view(playCluster({ script }).node('n3').state)).toEqual({
+  expect(protocol.view(runCluster({ script }).node('n3').state)).toEqual({
     kind: 'other',
     label: 'starts',
   })
 })
 
-test('what is written on a packet', () => {
-  const pillsOf = (run: TestRun) =>
+test('labels every message type', () => {
+  const getPacketLabels = (run: TestRun) =>
     [...new Set(run.events('send').map(({ message }) => protocol.label(message).text))].toSorted()
-  const workload = [ask(2000, 'n3', { to: 'n1' })]
-  expect(pillsOf(playCluster({ script: [cut(1050, 'n1', 'n3')], workload }))).toEqual(
+  const workload = [askOp(2000, 'n3', { to: 'n1' })]
+  expect(getPacketLabels(runCluster({ script: [cut(1050, 'n1', 'n3')], workload }))).toEqual(
     ['answer', 'ask n3', 'beat', 'n1 lives', 'n3 lives', 'ok n3', 'ping', 'pong', 'try n1', 'try n3'].toSorted(),
   )
   const script: Intervention[] = [{ atMs: 1051, do: 'crash', node: 'n2' }]
-  expect(pillsOf(playCluster(shop, { script }))).toEqual(['ask me', 'beat', 'lease T1', 'lease T2', 'no task'])
+  expect(getPacketLabels(runCluster(monitorCluster, { script }))).toEqual([
+    'ask me',
+    'beat',
+    'lease T1',
+    'lease T2',
+    'no task',
+  ])
 })

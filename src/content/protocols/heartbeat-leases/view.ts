@@ -1,50 +1,48 @@
 import type { MessageLabel, NodeId, NodeState, View } from '../../../core/engine/protocol.ts'
 import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
-import type { HeartbeatMessage, Loan, Node } from './definitions.ts'
+import type { HeartbeatMessage, TaskAssignment, HeartbeatNode } from './definitions.ts'
 
-/** Whom a member counts as in, itself too. */
-export const viewOf = ({ self, members, peers }: Node): readonly NodeId[] =>
-  members.filter((id) => id === self || peers[id]?.standing !== 'dropped')
+/** Returns the members that a node has not declared dead, including itself. */
+export const getMembershipView = ({ self, members, peers }: HeartbeatNode): readonly NodeId[] =>
+  members.filter((id) => id === self || peers[id]?.status !== 'dropped')
 
-// ---------------------------------------------------------------- nodes
-
-export function view({ leaf, context }: NodeState<Node>): View {
+export function view({ leaf, context }: NodeState<HeartbeatNode>): View {
   switch (leaf.path) {
     case 'member':
-      return { kind: 'other', label: `${viewOf(context).length} in view` }
+      return { kind: 'other', label: `${getMembershipView(context).length} in view` }
     case 'monitor':
-      return { kind: 'other', label: `${Object.keys(context.peers).length} watched`, ...silent(context) }
+      return { kind: 'other', label: `${Object.keys(context.peers).length} watched`, ...getDroppedBadge(context) }
     case 'worker':
-      return { kind: 'other', label: tasksText(context) }
+      return { kind: 'other', label: formatTaskCount(context) }
     default:
       return { kind: 'other', label: 'starts' }
   }
 }
 
-function silent({ peers }: Node): Pick<View, 'badge'> {
-  const count = Object.values(peers).filter(({ standing }) => standing === 'dropped').length
+function getDroppedBadge({ peers }: HeartbeatNode): Pick<View, 'badge'> {
+  const count = Object.values(peers).filter(({ status }) => status === 'dropped').length
   return count === 0 ? {} : { badge: `${count} silent` }
 }
 
-const loansOf = ({ lease }: Node): readonly Loan[] => lease?.loans ?? []
+const getAssignments = ({ lease }: HeartbeatNode): readonly TaskAssignment[] => lease?.assignments ?? []
 
-function tasksText(context: Node): string {
-  const count = loansOf(context).length
+function formatTaskCount(context: HeartbeatNode): string {
+  const count = getAssignments(context).length
   return count === 0 ? 'no task' : `${count} task${count === 1 ? '' : 's'}`
 }
 
-/** Who is in, or what it works on; whose each task is, as it has it; what has been done; who is in by hearsay. */
-export function marks({ leaf, context }: NodeState<Node>): readonly Visual[] {
+/** Shows the membership view or tasks, the known task owners, the work done, and the indirectly reached peers. */
+export function visuals({ leaf, context }: NodeState<HeartbeatNode>): readonly Visual[] {
   const { self, work, peers } = context
   return [
     leaf.path === 'member'
-      ? createRow('members', 'Members in view', viewOf(context).map(memberThing(context)))
-      : createRow('tasks', 'Tasks', loansOf(context).map(taskThing(context))),
+      ? createRow('members', 'Members in view', getMembershipView(context).map(createMemberItem(context)))
+      : createRow('tasks', 'Tasks', getAssignments(context).map(createTaskItem(context))),
     createRow(
       'owners',
       'Owners',
-      ownersOf(context).map(([task, node, term]) => ({
+      getOwnerships(context).map(([task, node, term]) => ({
         at: `task ${task}`,
         text: node,
         description: `Task ${task} is lent to ${node}, as ${self} has it; loan ${term}.`,
@@ -71,53 +69,51 @@ export function marks({ leaf, context }: NodeState<Node>): readonly Visual[] {
   ]
 }
 
-const taskThing =
-  ({ work }: Node) =>
-  ({ task, term }: Loan): Item => ({
+const createTaskItem =
+  ({ work }: HeartbeatNode) =>
+  ({ task, term }: TaskAssignment): Item => ({
     at: Number(task),
     text: `task ${task}`,
     description: `Works on task ${task}, loan ${term}; pieces done: ${work[task]?.pieces ?? 0}.`,
   })
 
-/** One column a member: who is not in leaves a hole. */
-const memberThing =
-  ({ peers }: Node) =>
+/** Builds the item for a member. Each member has a fixed column, so a dropped member leaves a gap. */
+const createMemberItem =
+  ({ peers }: HeartbeatNode) =>
   (id: NodeId): Item => {
-    const { standing = 'trusted', via = null } = peers[id] ?? {}
-    const isProbed = standing === 'probed'
-    const how = isProbed ? 'silent, others are asked' : via === null ? 'in' : `in, reached through ${via}`
-    return { at: id, text: id, state: isProbed ? 'doubt' : 'plain', description: `${id} is ${how}.` }
+    const { status = 'trusted', via = null } = peers[id] ?? {}
+    const isProbed = status === 'probed'
+    const statusText = isProbed ? 'silent, others are asked' : via === null ? 'in' : `in, reached through ${via}`
+    return { at: id, text: id, state: isProbed ? 'doubt' : 'plain', description: `${id} is ${statusText}.` }
   }
 
-type Owned = readonly [task: string, node: NodeId, term: number]
+type Ownership = readonly [task: string, node: NodeId, term: number]
 
-const ownersOf = (context: Node): readonly Owned[] => [
-  ...Object.entries(context.disk ?? {}).map(([task, { node, term }]): Owned => [task, node, term]),
-  ...loansOf(context).map(({ task, term }): Owned => [task, context.self, term]),
+const getOwnerships = (context: HeartbeatNode): readonly Ownership[] => [
+  ...Object.entries(context.disk ?? {}).map(([task, { node, term }]): Ownership => [task, node, term]),
+  ...getAssignments(context).map(({ task, term }): Ownership => [task, context.self, term]),
 ]
 
-// ---------------------------------------------------------------- messages
-
-export function label(sent: HeartbeatMessage | ClientMessage): MessageLabel | undefined {
-  switch (sent.type) {
+export function label(message: HeartbeatMessage | ClientMessage): MessageLabel | undefined {
+  switch (message.type) {
     case 'beat':
       return { text: 'beat', routine: true }
     case 'grant':
       return {
-        text: sent.loans.length === 0 ? 'no task' : `lease ${sent.loans.map(({ task }) => `T${task}`).join(' ')}`,
+        text: message.loans.length === 0 ? 'no task' : `lease ${message.loans.map(({ task }) => `T${task}`).join(' ')}`,
         routine: true,
       }
     case 'invite':
       return { text: 'ask me', routine: false }
     case 'probe':
-      return { text: `try ${sent.target}`, routine: false }
+      return { text: `try ${message.target}`, routine: false }
     case 'ping':
     case 'pong':
-      return { text: sent.type, routine: false }
+      return { text: message.type, routine: false }
     case 'reached':
-      return { text: `${sent.target} lives`, routine: false }
+      return { text: `${message.target} lives`, routine: false }
     case 'forward':
-      return { text: `ask ${sent.owner}`, routine: false }
+      return { text: `ask ${message.owner}`, routine: false }
     case 'answer':
       return { text: 'answer', routine: false }
     default:

@@ -1,23 +1,23 @@
 import type { OpSpec, Scenario } from '../../../../core/engine/scenario.ts'
 import type { TestRun } from '../../../../core/engine/testing/test-run.ts'
 
-/** A monitor n1, workers from n2 on: two tasks, so that n4 is the spare. */
-export const shop: Partial<Scenario> = {
+/** A cluster with monitor n1 and workers n2 to n4. There are two tasks, so n4 is a spare. */
+export const monitorCluster: Partial<Scenario> = {
   nodes: 4,
   knobs: { watch: 'first', tasks: 2, beatMs: 100, timeoutMs: 350, leaseMs: 1060, workMs: 50 },
 }
 
-export const ask = (atMs: number, key: string, more: Partial<OpSpec> = {}): OpSpec => ({
+export const askOp = (atMs: number, key: string, overrides: Partial<OpSpec> = {}): OpSpec => ({
   atMs,
   op: 'ask',
   key,
-  ...more,
+  ...overrides,
 })
 
-/** The tasks that a worker believes are its own. */
-export const tasksOf = (run: TestRun, id: string, ms?: number): readonly number[] =>
+/** Returns the tasks that a worker believes it holds. */
+export const getHeldTasks = (run: TestRun, id: string, ms?: number): readonly number[] =>
   run.items(id, 'tasks', ms).map((text) => Number(text.replace('task ', '')))
 
-/** How many pieces of all its tasks a worker has done. */
-export const piecesOf = (run: TestRun, id: string, ms?: number): number =>
+/** Returns the units of work that a worker has done on all its tasks. */
+export const countWorkDone = (run: TestRun, id: string, ms?: number): number =>
   run.items(id, 'work', ms).reduce((sum, done) => sum + Number(done.replace(/^.*: /, '')), 0)

@@ -1,0 +1,55 @@
+import { msToMicros } from '../../../core/engine/protocol.ts'
+import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
+import { EMPTY_ARRIVAL_WINDOW, getPhiTimeout, addArrivalInterval } from './phi-accrual.ts'
+import { getFullArrivalWindow } from './definitions.ts'
+import type { Config, Event, HeartbeatNode, MonitoredPeer } from './definitions.ts'
+
+/** Returns the time without a heartbeat after which the peer is suspected: fixed, or estimated by φ accrual. */
+function getTimeout(peer: MonitoredPeer, config: Config): Micros {
+  const arrivals = getFullArrivalWindow(peer, config)
+  if (!arrivals) return msToMicros(config.timeoutMs)
+  const deviation = Math.max(arrivals.deviation, msToMicros(config.phiDeviationMinMs))
+  return getPhiTimeout(config.phiThreshold, { mean: arrivals.mean, deviation })
+}
+
+type Deadline = readonly [id: NodeId, at: Micros]
+
+/** Returns the peers with the given status and the times at which they time out, earliest first. */
+export function getPeerDeadlines(
+  peers: HeartbeatNode['peers'],
+  status: 'trusted' | 'probed',
+  config: Config,
+): readonly Deadline[] {
+  const getDeadline = (peer: MonitoredPeer): Micros =>
+    status === 'trusted'
+      ? peer.lastHeartbeatAt + getTimeout(peer, config)
+      : peer.probedAt + msToMicros(config.probeTimeoutMs)
+  return Object.entries(peers)
+    .filter(([, peer]) => peer.status === status)
+    .map(([id, peer]): Deadline => [id, getDeadline(peer)])
+    .sort(([, a], [, b]) => a - b)
+}
+
+/** Returns the peers that have timed out. If the timer fired early, returns the peer with the earliest deadline. */
+export function getOverduePeers(
+  { peers }: HeartbeatNode,
+  status: 'trusted' | 'probed',
+  { mono, config }: Event,
+): readonly NodeId[] {
+  const deadlines = getPeerDeadlines(peers, status, config)
+  const late = deadlines.filter(([, at]) => at <= mono)
+  return (late.length > 0 ? late : deadlines.slice(0, 1)).map(([id]) => id)
+}
+
+/** Adds the interval between two direct heartbeats. Ignores the time since boot or since an indirect probe. */
+export function updateArrivalWindow(
+  peer: MonitoredPeer | undefined,
+  via: NodeId | null,
+  { mono, config }: Event,
+): Pick<MonitoredPeer, 'arrivals'> {
+  if (config.detector !== 'accrual' || !peer) return {}
+  const { arrivals, lastHeartbeatAt } = peer
+  if (!arrivals) return via === null ? { arrivals: EMPTY_ARRIVAL_WINDOW } : {}
+  if (via !== null || peer.via !== null) return { arrivals }
+  return { arrivals: addArrivalInterval(arrivals, mono - lastHeartbeatAt, config.phiWindow) }
+}
