@@ -4,192 +4,181 @@ import { hashId } from '../../../core/engine/random.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
-// ---------------------------------------------------------------- what is said
-
-/** `id` is that of the operation for which the client asks. */
-interface About {
+/** The fields of every message. `id` identifies the client operation. */
+interface BaseMessage {
   readonly id: string
   readonly key: string
 }
 
-interface Acquire extends About {
+interface Acquire extends BaseMessage {
   readonly type: 'acquire'
-  /** On the client's own clock. It comes back with the grant: from then on the client counts its lease. */
+  /** The request time on the client's clock. The grant echoes it, and the client counts its lease from it. */
   readonly askedAt: Micros
 }
-interface Release extends About {
+interface Release extends BaseMessage {
   readonly type: 'release'
   readonly token: number
 }
-interface Granted extends About {
+interface Granted extends BaseMessage {
   readonly type: 'granted'
   readonly token: number
   readonly askedAt: Micros
 }
-/** Somebody else has it: you are in line. */
-interface Wait extends About {
+/** The response when the lock is taken. `place` is the client's 1-based position in the queue. */
+interface Wait extends BaseMessage {
   readonly type: 'wait'
   readonly place: number
 }
-/** It is free: ask again. */
-interface Free extends About {
+/** A notification that the lock is free and that the client should request it again. */
+interface Free extends BaseMessage {
   readonly type: 'free'
 }
 
-/** `token` tells one tenure of the lock from another, 0 for somebody who only looks. Only one that is shown is compared. */
-interface Fetch extends About {
+/** A file read. `token` is the fencing token, or 0 without a lock. Storage checks it only if `shown` is true. */
+interface Fetch extends BaseMessage {
   readonly type: 'fetch'
   readonly token: number
   readonly shown: boolean
 }
-interface Contents extends About {
+interface Contents extends BaseMessage {
   readonly type: 'contents'
   readonly token: number
-  readonly entries: readonly Entry[]
+  readonly entries: readonly FileEntry[]
 }
-/** The whole file, as it shall be. */
-interface Store extends About {
+/** A write that replaces the whole file. */
+interface Store extends BaseMessage {
   readonly type: 'store'
   readonly token: number
-  readonly entries: readonly Entry[]
+  readonly entries: readonly FileEntry[]
 }
-interface Stored extends About {
+interface Stored extends BaseMessage {
   readonly type: 'stored'
   readonly token: number
 }
-/** A higher token has been seen: `seen`. */
-interface Refused extends About {
+/** The rejection of a stale token. `seen` is the highest token that the storage has seen. */
+interface Refused extends BaseMessage {
   readonly type: 'refused'
   readonly request: (Fetch | Store)['type']
   readonly token: number
   readonly seen: number
 }
 
-/** What servers are asked, and what they answer. */
-type Question = Acquire | Release | Fetch | Store
-type Answer = Granted | Wait | Free | Contents | Stored | Refused
-export type LockMessage = Question | Answer
+type LockRequest = Acquire | Release | Fetch | Store
+type LockResponse = Granted | Wait | Free | Contents | Stored | Refused
+export type LockMessage = LockRequest | LockResponse
 
-// ---------------------------------------------------------------- what servers know
-
-/** One lock: who has it, and who waits for it, in the order in which they came. */
-export interface Lock {
-  readonly holder: Holder | null
-  readonly line: readonly Waiter[]
-  /** Until when the first in line may come, once it was told that the lock is free. */
-  readonly turnUntil: Micros | null
+/** A lock's holder and its FIFO queue of waiters. */
+export interface LockState {
+  readonly holder: LockHolder | null
+  readonly waiters: readonly LockWaiter[]
+  /** The time until which a free lock is reserved for the first waiter. */
+  readonly reservedUntil: Micros | null
 }
 
-export interface Waiter {
+export interface LockWaiter {
   readonly client: NodeId
   readonly id: string
 }
 
-export interface Holder extends Waiter {
+export interface LockHolder extends LockWaiter {
   readonly token: number
-  /** On the clock of the holder. */
+  /** The request time on the holder's clock. */
   readonly askedAt: Micros
-  /** On the clock of the service. */
-  readonly until: Micros
+  /** The end of the lease plus the lock-delay, on the lock server's clock. */
+  readonly expiresAt: Micros
 }
 
-export type Locks = Readonly<Record<string, Lock>>
+export type LocksByKey = Readonly<Record<string, LockState>>
 
-/** What one edit put into a file. */
-export interface Entry {
+/** The value that one edit appended to a file. */
+export interface FileEntry {
   readonly op: string
   readonly value: Value
-  /** In whose tenure of the lock. */
+  /** The fencing token under which the entry was written. */
   readonly token: number
 }
 
-export interface File {
-  readonly entries: readonly Entry[]
-  /** The highest token that has come with a request: one number, which is all that fencing takes. */
-  readonly seen: number
-  /** That of the last write. */
-  readonly writtenWith: number
+export interface StoredFile {
+  readonly entries: readonly FileEntry[]
+  /** The highest token received with any request. Fencing needs no other state. */
+  readonly maxToken: number
+  readonly lastWriteToken: number
 }
 
-type Files = Readonly<Record<string, File>>
+type Files = Readonly<Record<string, StoredFile>>
 
-/** What survives a crash. The first server keeps the locks, the others keep the files. */
+/** A server's durable state. The first server stores the locks, and the others store the files. */
 interface Disk {
-  /** The last token that was given. */
+  /** The last token issued. */
   readonly token: number
-  readonly locks: Locks
+  readonly locks: LocksByKey
   readonly files: Files
 }
 
-/** What a scenario may put on a disk. */
+/** The schema of an initial disk in a scenario. */
 export const diskSchema: Role['disk'] = (_serverId, { self, members }) =>
-  self === lockServiceOf(members)
+  self === getLockServerId(members)
     ? v.strictObject({ token: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) })
-    : v.never(`no disk: only the first server, ${lockServiceOf(members)}, stores the last token`)
+    : v.never(`no disk: only the first server, ${getLockServerId(members)}, stores the last token`)
 
-export interface Server {
+export interface LockServer {
   readonly self: NodeId
   readonly members: readonly NodeId[]
   readonly disk: Disk
 }
 
-const NEW_DISK: Disk = { token: 0, locks: {}, files: {} }
+const EMPTY_DISK: Disk = { token: 0, locks: {}, files: {} }
 
-export const boot = ({ self, members, disk }: BootInfo<never>): Server => ({
+export const initLockServer = ({ self, members, disk }: BootInfo<never>): LockServer => ({
   self,
   members,
-  disk: { ...NEW_DISK, ...(disk as Partial<Disk> | undefined) },
+  disk: { ...EMPTY_DISK, ...(disk as Partial<Disk> | undefined) },
 })
 
-/** Where the locks are. */
-export const lockServiceOf = (members: readonly NodeId[]): NodeId => members[0] ?? ''
+export const getLockServerId = (members: readonly NodeId[]): NodeId => members[0] ?? ''
 
-/** Where a file is: one server, the same for everybody. */
-export function storageOf(members: readonly NodeId[], key: string): NodeId {
-  const places = members.slice(1)
-  return places[(hashId(key) >>> 0) % places.length] ?? ''
+/** Returns the storage server for a file, chosen by hashing its key. */
+export function getStorageServerId(members: readonly NodeId[], key: string): NodeId {
+  const servers = members.slice(1)
+  return servers[(hashId(key) >>> 0) % servers.length] ?? ''
 }
 
-// ---------------------------------------------------------------- what clients know
-
-/** A client, which edits a file under a lock: what it knows lives in its memory only. */
-export interface Client {
+/** The state of a client that edits a file under a lock. None of it is durable. */
+export interface LockClient {
   readonly self: NodeId
   readonly servers: readonly NodeId[]
-  readonly task: Task | null
-  /** The last write whose outcome it could not tell: a late answer still says something to those who watch. */
-  readonly doubt: Tenure | null
+  readonly task: EditTask | null
+  /** The last write that timed out, kept so that a late response can still be reported to observers. */
+  readonly unresolvedWrite: LockTenure | null
 }
 
-/** One operation's time with the lock. */
-export interface Tenure {
+/** One acquisition of a lock, identified by its operation and token. */
+export interface LockTenure {
   readonly id: string
   readonly token: number
 }
 
-export interface Task {
+export interface EditTask {
   readonly op: Op
   readonly key: string
-  readonly since: Micros
+  readonly startedAt: Micros
   readonly token: number
-  /** The end of the lease, on its own clock. */
-  readonly until: Micros
-  readonly entries: readonly Entry[]
+  /** The end of the lease, on the client's clock. */
+  readonly leaseExpiresAt: Micros
+  readonly entries: readonly FileEntry[]
 }
 
-export const bootClient = ({ self, members }: BootInfo<never>): Client => ({
+export const initLockClient = ({ self, members }: BootInfo<never>): LockClient => ({
   self,
   servers: members,
   task: null,
-  doubt: null,
+  unresolvedWrite: null,
 })
-
-// ---------------------------------------------------------------- what can be set, and what is told
 
 const duration = { kind: 'number', min: 1, max: 600_000, unit: 'ms' } as const
 
-export const lockService = protocolSpec({
-  types: {} as { state: Server; messages: LockMessage },
+export const lockServiceSpec = protocolSpec({
+  types: {} as { state: LockServer; messages: LockMessage },
   timers: ['lease', 'ask', 'work', 'prepare', 'request'],
   settings: {
     leaseMs: {
@@ -263,13 +252,11 @@ export const lockService = protocolSpec({
     },
   },
   sentences: {
-    // The lock service
     granted: 'The lock on {key} is free, so {node} lends it to {client} for {leaseMs} ms, with token {token}.',
     released: '{client} is done, so {node} takes back the lock on {key}, token {token}.',
     ranOut: '{client} has not given back the lock on {key} in time, so for {node} token {token} has run out.',
     missedTurn: '{client} does not come for the lock on {key}, so {node} goes on to the next in line.',
 
-    // The storage
     wrote: '{client} shows token {token} and nothing higher has been seen, so {node} writes {key}.',
     wroteUnchecked: '{client} shows token {token}, and nobody compares: {node} writes {key}.',
     wroteLate: '{client} shows token {token} although {seen} has been seen, and nobody compares: {node} writes {key}.',
@@ -279,7 +266,6 @@ export const lockService = protocolSpec({
       '{client} writes {key} as it had read it, with a change of its own: what {forgotten} wrote after that is gone.',
     refused: '{client} shows token {token}, but {seen} has been seen for {key}, so {node} refuses.',
 
-    // Who holds a lock
     holds: '{service} lends {node} the lock, so it reads {key}, with token {token}.',
     lapsed:
       'The lease of {node} ran out {lateMs} ms ago by its own clock, so it does not write {key}: it asks for the lock again.',
@@ -297,10 +283,10 @@ export const lockService = protocolSpec({
 const BYTES = 100
 const BYTES_PER_ENTRY = 40
 
-export const send = (to: NodeId, message: LockMessage): EngineEffect =>
-  lockService.send(to, message, BYTES + ('entries' in message ? BYTES_PER_ENTRY * message.entries.length : 0))
+export const sendLockMessage = (to: NodeId, message: LockMessage): EngineEffect =>
+  lockServiceSpec.send(to, message, BYTES + ('entries' in message ? BYTES_PER_ENTRY * message.entries.length : 0))
 
-export type Event = EventOf<typeof lockService>
+export type Event = EventOf<typeof lockServiceSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<Server>
-export type ClientDecision = DecisionOf<Client>
+export type Decision = DecisionOf<LockServer>
+export type ClientDecision = DecisionOf<LockClient>

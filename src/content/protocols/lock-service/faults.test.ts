@@ -10,8 +10,8 @@ import { protocol } from './protocol.ts'
 const FAULTS_UNTIL_MS = 3000
 const CLIENTS = ['c1', 'c2', 'c3', 'c4']
 
-/** Four clients for one file; clients sleep as well. */
-const weather = ({ pick: one, seed }: KeyedRng): Weather => ({
+/** Four clients compete for one file, and are themselves paused and slowed down. */
+const overrides = ({ pick, seed }: KeyedRng): Weather => ({
   nodes: 2,
   clients: CLIENTS.length,
   faults: 10,
@@ -19,10 +19,10 @@ const weather = ({ pick: one, seed }: KeyedRng): Weather => ({
   endMs: 3500,
   network: { delayMs: [1, 30], clientDelayMs: [1, 20], duplicatePct: 10, lossPct: 5 },
   knobs: {
-    leaseMs: one('lease', [100, 200, 400]),
-    lockDelayMs: one('delay', [0, 100]),
+    leaseMs: pick('lease', [100, 200, 400]),
+    lockDelayMs: pick('delay', [0, 100]),
     askAgainMs: 60,
-    prepareMs: one('prepare', [1, 20]),
+    prepareMs: pick('prepare', [1, 20]),
     clientTimeoutMs: 700,
   },
   workload: CLIENTS.map((client, i) => ({
@@ -45,18 +45,18 @@ const weather = ({ pick: one, seed }: KeyedRng): Weather => ({
   }),
 })
 
-const storms: Storms = { protocol, weather }
+const options: Storms = { protocol, weather: overrides }
 
-survives('tokens are unique and order the writes, and no update is lost', storms)
+survives('tokens are unique and order the writes, and no update is lost', options)
 
-survives('once all is well nothing acknowledged is lost', {
+survives('no acknowledged write is lost after the faults end', {
   protocol,
   checks: ['acked-writes-survive'],
-  weather: (dice) => ({ ...weather(dice), endMs: 40_000 }),
+  weather: (rng) => ({ ...overrides(rng), endMs: 40_000 }),
   and: (run) => expect(run.measure('ackedLost')).toBe(0),
 })
 
-breaks(storms, {
+breaks(options, {
   fencing: { seed: 10, by: 'writes-in-token-order' },
   'reads-carry-token': { seed: 28, by: 'no-lost-update' },
   'grants-on-disk': { seed: 4, by: 'tokens-are-unique' },

@@ -1,22 +1,23 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { defineRole } from '../../../core/protocol-kit/role.ts'
-import { invariants, measures } from './invariants.ts'
-import * as editing from './rules/editing.ts'
-import { keepsLocks } from './rules/locking.ts'
-import * as locking from './rules/locking.ts'
-import * as storing from './rules/storing.ts'
-import { boot, bootClient, diskSchema, lockService } from './definitions.ts'
-import type { Server } from './definitions.ts'
-import { clientView, label, lockBelievedOwn, marks, replica, view } from './view.ts'
+import { invariants, metrics } from './invariants.ts'
+import * as clientRules from './rules/client.ts'
+import { isLockServer } from './rules/lock-server.ts'
+import * as lockRules from './rules/lock-server.ts'
+import * as storageRules from './rules/storage.ts'
+import { initLockServer, initLockClient, diskSchema, lockServiceSpec } from './definitions.ts'
+import type { LockServer } from './definitions.ts'
+import { clientView, label, getHeldLockKey, visuals, replica, view } from './view.ts'
 
 /**
- * A lock service lends locks for a time, with tokens that only grow; clients edit files under a lock; storage compares tokens. After
- * Kleppmann 2016, How to do distributed locking, and Burrows 2006, The Chubby lock service.
+ * A lock service that grants leases with increasing fencing tokens, clients that edit files under a lock, and storage
+ * that checks the tokens. Based on Kleppmann 2016, "How to do distributed locking", and Burrows 2006, "The Chubby lock
+ * service".
  */
 export const protocol = defineProtocol(
-  lockService,
-  { ...locking, ...storing },
+  lockServiceSpec,
+  { ...lockRules, ...storageRules },
   {
     id: 'lock-service',
     version: 2,
@@ -32,108 +33,108 @@ export const protocol = defineProtocol(
       },
       { op: 'read', label: 'Read', by: 'client', takes: ['key'], semantics: 'read' },
     ],
-    // They count the seconds of their lease.
+    // Clients time their own leases, so clock drift affects them.
     clientClockFaults: () => ['drift'],
-    // The lock service for a lock, for a file the storage that has it.
+    // Clients send lock requests to the lock server and file requests to the file's storage server.
     clientsPickServer: () => true,
     invariants,
-    metrics: measures,
+    metrics,
     view,
-    visuals: marks,
+    visuals,
     clientView,
     label,
     replica,
-    isReplica: ({ context }: NodeState<Server>) => !keepsLocks(context),
-    acceptsWrites: lockBelievedOwn,
-    // Each file is in one place.
+    isReplica: ({ context }: NodeState<LockServer>) => !isLockServer(context),
+    acceptsWrites: getHeldLockKey,
+    // Each file is stored on one server only.
     replicates: false,
 
-    start: boot,
+    start: initLockServer,
     diskSchema,
-    persistent: (server, { disk }, { rules }) => (keepsLocks(server) && !rules['grants-on-disk'] ? undefined : disk),
+    persistent: (server, { disk }, { rules }) => (isLockServer(server) && !rules['grants-on-disk'] ? undefined : disk),
     chart: {
       initial: 'booting',
       states: {
         booting: {
           on: {
-            start: [{ guard: 'keepsLocks', target: 'locks', actions: 'openShop' }, { target: 'files' }],
+            start: [{ guard: 'isLockServer', target: 'locks', actions: 'startLockServer' }, { target: 'files' }],
           },
         },
         locks: {
           on: {
             acquire: { actions: 'acquire' },
             release: { actions: 'release' },
-            leaseTimeout: { actions: 'runOut' },
+            leaseTimeout: { actions: 'expireLocks' },
           },
         },
         files: {
           on: {
-            fetch: { actions: 'read' },
-            store: { actions: 'replace' },
+            fetch: { actions: 'readStoredFile' },
+            store: { actions: 'writeStoredFile' },
           },
         },
       },
     },
 
-    client: defineRole(lockService, editing, {
-      start: bootClient,
+    client: defineRole(lockServiceSpec, clientRules, {
+      start: initLockClient,
       chart: {
         initial: 'idle',
         on: {
-          stored: { guard: 'isLate', actions: 'hearLate' },
-          refused: { guard: 'isLate', actions: 'hearLate' },
+          stored: { guard: 'isLateResponse', actions: 'handleLateResponse' },
+          refused: { guard: 'isLateResponse', actions: 'handleLateResponse' },
         },
         states: {
           idle: {
             id: 'idle',
             on: {
               op: [
-                { guard: 'isRead', target: 'looking', actions: 'look' },
-                { target: 'asking', actions: 'begin' },
+                { guard: 'isReadOp', target: 'looking', actions: 'readWithoutLock' },
+                { target: 'asking', actions: 'startEdit' },
               ],
             },
           },
           looking: {
             on: {
-              contents: { guard: 'isMine', target: 'idle', actions: 'tellWhatIsThere' },
-              requestTimeout: { target: 'idle', actions: 'stop' },
+              contents: { guard: 'isForCurrentOp', target: 'idle', actions: 'finishRead' },
+              requestTimeout: { target: 'idle', actions: 'failOnTimeout' },
             },
           },
           asking: {
             id: 'asking',
             on: {
-              granted: { guard: 'isMine', target: 'holding', actions: 'hold' },
-              free: { guard: 'isMine', actions: 'askAgain' },
-              // It knows its place in line, and waits on.
+              granted: { guard: 'isForCurrentOp', target: 'holding', actions: 'handleGranted' },
+              free: { guard: 'isForCurrentOp', actions: 'retryAcquire' },
+              // The client is queued and keeps waiting.
               wait: {},
-              askTimeout: { actions: 'askAgain' },
-              requestTimeout: { target: 'idle', actions: 'stop' },
+              askTimeout: { actions: 'retryAcquire' },
+              requestTimeout: { target: 'idle', actions: 'failOnTimeout' },
             },
           },
           holding: {
             initial: 'reading',
-            on: { requestTimeout: { target: 'idle', actions: 'stop' } },
+            on: { requestTimeout: { target: 'idle', actions: 'failOnTimeout' } },
             states: {
               reading: {
                 on: {
-                  contents: { guard: 'showsFile', target: 'working', actions: 'work' },
-                  refused: { guard: 'refusesRead', target: '#idle', actions: 'accept' },
+                  contents: { guard: 'isCurrentRead', target: 'working', actions: 'startWork' },
+                  refused: { guard: 'isReadRejected', target: '#idle', actions: 'handleRefused' },
                 },
               },
               working: {
                 on: {
                   workTimeout: [
-                    { guard: 'hasLapsed', target: '#asking', actions: 'startOver' },
-                    { target: 'checked', actions: 'prepare' },
+                    { guard: 'isLeaseExpired', target: '#asking', actions: 'reacquireLock' },
+                    { target: 'checked', actions: 'prepareWrite' },
                   ],
                 },
               },
-              checked: { on: { prepareTimeout: { target: 'writing', actions: 'write' } } },
+              checked: { on: { prepareTimeout: { target: 'writing', actions: 'sendWrite' } } },
               writing: {
                 on: {
-                  stored: { guard: 'endsWrite', target: '#idle', actions: 'finish' },
-                  refused: { guard: 'endsWrite', target: '#idle', actions: 'accept' },
-                  requestTimeout: { target: '#idle', actions: 'giveUp' },
+                  stored: { guard: 'isWriteResponse', target: '#idle', actions: 'finishWrite' },
+                  refused: { guard: 'isWriteResponse', target: '#idle', actions: 'handleRefused' },
+                  requestTimeout: { target: '#idle', actions: 'abandonWrite' },
                 },
               },
             },

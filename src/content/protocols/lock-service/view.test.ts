@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { finish } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
-import { edit, office, playOffice } from './testing/office.ts'
-import { marks } from './view.ts'
+import { editOp, lockScenario, runLockScenario } from './testing/cluster.ts'
+import { visuals } from './view.ts'
 
-const workload = [edit(100, 1, 'a'), edit(120, 2, 'b'), { atMs: 2000, client: 'c2', op: 'read', key: 'file' }]
+const workload = [editOp(100, 1, 'a'), editOp(120, 2, 'b'), { atMs: 2000, client: 'c2', op: 'read', key: 'file' }]
 
-test('what servers and clients show along the way', () => {
-  const run = playOffice({ knobs: { workMs: 300 }, workload })
+test('server and client labels follow the phases of an edit', () => {
+  const run = runLockScenario({ knobs: { workMs: 300 }, workload })
   const labels = (id: string) => [105, 115, 125, 145, 443, 450, 600].map((ms) => run.view(id, ms).label)
   expect(labels('c1')).toEqual([
     'wants the lock',
@@ -28,26 +28,28 @@ test('what servers and clients show along the way', () => {
   expect(run.view('c2', 2010).label).toBe('reads')
 })
 
-test('the dial says what runs out: the time of whoever has the lock, or the turn of whoever may come for it', () => {
-  const run = playOffice({
+test("the countdown distinguishes a held lease from a waiter's reservation", () => {
+  const run = runLockScenario({
     knobs: { workMs: 300 },
     workload,
     script: [{ atMs: 430, do: 'crash', node: 'c2' }],
   })
-  const shown = [300, 500].map((ms) => {
-    const texts = marks(run.node('n1', ms).state as never).flatMap((mark) => (mark.is === 'dial' ? mark.text : []))
+  const labels = [300, 500].map((ms) => {
+    const texts = visuals(run.node('n1', ms).state as never).flatMap((visual) =>
+      visual.is === 'dial' ? visual.text : [],
+    )
     return [run.view('n1', ms).label, ...texts]
   })
-  expect(shown).toEqual([
+  expect(labels).toEqual([
     ['token 1 is out', 'taken'],
     ['lock is free', 'turn'],
   ])
 })
 
-test('what is written on a packet', () => {
-  const run = playOffice({ workload })
-  const pills = new Set(run.events('send').map(({ message }) => protocol.label(message).text))
-  expect([...pills].toSorted()).toEqual([
+test('labels every message type', () => {
+  const run = runLockScenario({ workload })
+  const packetLabels = new Set(run.events('send').map(({ message }) => protocol.label(message).text))
+  expect([...packetLabels].toSorted()).toEqual([
     'give back 1',
     'give back 2',
     'it is free',
@@ -67,7 +69,7 @@ test('what is written on a packet', () => {
   ])
 })
 
-test('each file is in one place: no storage is asked to agree with another', () => {
-  const { verdicts } = finish(office({ nodes: 3, workload }), protocol)
+test('replica convergence is not checked, because files are not replicated', () => {
+  const { verdicts } = finish(lockScenario({ nodes: 3, workload }), protocol)
   expect(verdicts.map(({ check }) => check)).not.toContain('replicas-converge')
 })

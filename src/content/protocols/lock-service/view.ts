@@ -1,11 +1,9 @@
 import type { ReplicaEntry, MessageLabel, NodeState, Value, View } from '../../../core/engine/protocol.ts'
 import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
-import { deadlineOf } from './rules/locking.ts'
-import type { Client, File, Lock, LockMessage, Locks, Server } from './definitions.ts'
+import { getLockDeadline } from './rules/lock-server.ts'
+import type { LockClient, StoredFile, LockState, LockMessage, LocksByKey, LockServer } from './definitions.ts'
 
-// ---------------------------------------------------------------- nodes
-
-export function view({ leaf, context }: NodeState<Server>): View {
+export function view({ leaf, context }: NodeState<LockServer>): View {
   const files = Object.values(context.disk.files)
   switch (leaf.path) {
     case 'locks':
@@ -17,65 +15,60 @@ export function view({ leaf, context }: NodeState<Server>): View {
   }
 }
 
-/** `33 is out`: the tokens of those who have a lock now. */
-function lockLabel({ disk }: Server): string {
-  const out = Object.values(disk.locks).flatMap(({ holder }) => holder?.token ?? [])
-  return out.length === 0 ? 'lock is free' : `token ${out.join(', ')} is out`
+function lockLabel({ disk }: LockServer): string {
+  const tokens = Object.values(disk.locks).flatMap(({ holder }) => holder?.token ?? [])
+  return tokens.length === 0 ? 'lock is free' : `token ${tokens.join(', ')} is out`
 }
 
-/** Who waits for a lock, and how long whoever has it may keep it; what stands in the files. */
-export const marks = ({ context: { disk } }: NodeState<Server>): readonly Visual[] => [
+/** Shows the queue of waiters, a countdown for the next lease or reservation, and the file contents. */
+export const visuals = ({ context: { disk } }: NodeState<LockServer>): readonly Visual[] => [
   {
     is: 'place',
     key: 'line',
     as: 'queue',
     name: 'In line',
-    items: Object.entries(disk.locks).flatMap(([key, { line }]) =>
-      line.map(({ client, id }, i): Item => ({
+    items: Object.entries(disk.locks).flatMap(([key, { waiters }]) =>
+      waiters.map(({ client, id }, i): Item => ({
         text: client,
         description: `${client} waits for ${key}, ${i + 1} in line.`,
         op: id,
       })),
     ),
   },
-  { is: 'dial', key: 'lease', timer: 'lease', text: nextOf(disk.locks)?.holder ? 'taken' : 'turn' },
+  { is: 'dial', key: 'lease', timer: 'lease', text: findNextToExpire(disk.locks)?.holder ? 'taken' : 'turn' },
   createRow(
     'files',
     'In the files',
     Object.values(disk.files)
       .flatMap(({ entries }) => entries)
-      .map(thing),
+      .map(toFileItem),
   ),
 ]
 
-/** The lock that runs out next. Who has it may keep it so long; of one that is free, whoever is first in line may come so long. */
-const nextOf = (locks: Locks): Lock | undefined =>
+const findNextToExpire = (locks: LocksByKey): LockState | undefined =>
   Object.values(locks)
-    .filter((lock) => deadlineOf(lock) !== null)
-    .toSorted((a, b) => (deadlineOf(a) ?? 0) - (deadlineOf(b) ?? 0))[0]
+    .filter((lock) => getLockDeadline(lock) !== null)
+    .toSorted((a, b) => (getLockDeadline(a) ?? 0) - (getLockDeadline(b) ?? 0))[0]
 
-const seenLabel = (files: readonly File[]): string =>
-  files.length === 0 ? 'empty' : `seen ${files.map(({ seen }) => seen).join(', ')}`
+const seenLabel = (files: readonly StoredFile[]): string =>
+  files.length === 0 ? 'empty' : `seen ${files.map(({ maxToken }) => maxToken).join(', ')}`
 
-const text = (value: Value): string => (Array.isArray(value) ? value.map(text).join(',') : String(value))
+const formatValue = (value: Value): string => (Array.isArray(value) ? value.map(formatValue).join(',') : String(value))
 
-const thing = ({ op, value, token }: File['entries'][number], i: number): Item => ({
+const toFileItem = ({ op, value, token }: StoredFile['entries'][number], i: number): Item => ({
   at: i + 1,
-  text: `${text(value)}, token ${token}`,
-  description: `${text(value)}, written with token ${token}.`,
+  text: `${formatValue(value)}, token ${token}`,
+  description: `${formatValue(value)}, written with token ${token}.`,
   op,
 })
 
-/** What stands in the files, edit by edit. */
-export const replica = ({ context }: NodeState<Server>): readonly ReplicaEntry[] =>
+export const replica = ({ context }: NodeState<LockServer>): readonly ReplicaEntry[] =>
   Object.entries(context.disk.files).flatMap(([key, { entries }]) =>
     entries.map(({ op, value }): ReplicaEntry => ({ key, value, op, state: 'committed' })),
   )
 
-// ---------------------------------------------------------------- clients
-
-/** Who holds the lock, by its own belief. */
-export function clientView(node: NodeState<Client>): View {
+/** Shows the client's phase and the token that it believes it holds. */
+export function clientView(node: NodeState<LockClient>): View {
   const token = node.context.task?.token ?? 0
   return {
     kind: 'client',
@@ -84,7 +77,7 @@ export function clientView(node: NodeState<Client>): View {
   }
 }
 
-function clientLabel({ leaf, context }: NodeState<Client>): string {
+function clientLabel({ leaf, context }: NodeState<LockClient>): string {
   const token = context.task?.token ?? 0
   switch (leaf.path) {
     case 'idle':
@@ -104,37 +97,35 @@ function clientLabel({ leaf, context }: NodeState<Client>): string {
   }
 }
 
-/** From the grant to the end of its work a client believes that the lock of this file is its own, awake or not. */
-export const lockBelievedOwn = ({ leaf, context }: NodeState): string | false =>
-  leaf.path.startsWith('holding') && ((context as Client).task?.key ?? false)
+/** Returns the key of the lock that a client believes it holds, even while paused, or `false` if there is none. */
+export const getHeldLockKey = ({ leaf, context }: NodeState): string | false =>
+  leaf.path.startsWith('holding') && ((context as LockClient).task?.key ?? false)
 
-// ---------------------------------------------------------------- messages
-
-export function label(sent: LockMessage): MessageLabel {
-  switch (sent.type) {
+export function label(message: LockMessage): MessageLabel {
+  switch (message.type) {
     case 'acquire':
-      return { text: `lock ${sent.key}?`, routine: false }
+      return { text: `lock ${message.key}?`, routine: false }
     case 'release':
-      return { text: `give back ${sent.token}`, routine: true }
+      return { text: `give back ${message.token}`, routine: true }
     case 'granted':
-      return { text: `token ${sent.token}`, routine: false }
+      return { text: `token ${message.token}`, routine: false }
     case 'wait':
-      return { text: `wait, ${sent.place} in line`, routine: true }
+      return { text: `wait, ${message.place} in line`, routine: true }
     case 'free':
       return { text: 'it is free', routine: false }
     case 'fetch':
-      return { text: sent.shown ? `read · ${sent.token}` : 'read', routine: false }
+      return { text: message.shown ? `read · ${message.token}` : 'read', routine: false }
     case 'contents':
-      return { text: `{${sent.entries.map(({ value }) => text(value)).join(', ')}}`, routine: false }
+      return { text: `{${message.entries.map(({ value }) => formatValue(value)).join(', ')}}`, routine: false }
     case 'store':
       return {
-        text: `write {${sent.entries.map(({ value }) => text(value)).join(', ')}} · ${sent.token}`,
+        text: `write {${message.entries.map(({ value }) => formatValue(value)).join(', ')}} · ${message.token}`,
         routine: false,
-        carries: sent.entries.map(({ op }) => op),
+        carries: message.entries.map(({ op }) => op),
       }
     case 'stored':
       return { text: 'ok', routine: false }
     case 'refused':
-      return { text: `no: ${sent.seen} was here`, routine: false }
+      return { text: `no: ${message.seen} was here`, routine: false }
   }
 }

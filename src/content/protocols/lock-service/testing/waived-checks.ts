@@ -1,4 +1,4 @@
 import type { GivenUp } from '../../testing/waived-checks.ts'
 
-/** Without a storage nobody can write: a client waits for it until its lease is over, and still believes in its lock. */
-export const givenUp: GivenUp = ({ nodes }) => (nodes === 1 ? ['one-writer-at-once'] : [])
+/** Without a storage server, a client waits past the end of its lease while it still believes it holds the lock. */
+export const getWaivedChecks: GivenUp = ({ nodes }) => (nodes === 1 ? ['one-writer-at-once'] : [])

@@ -4,8 +4,8 @@ import type { TestRun } from '../../../../core/engine/testing/test-run.ts'
 import { cluster } from '../../testing/cluster.ts'
 import { protocol } from '../protocol.ts'
 
-/** A lock service n1, a storage n2 and two clients, 10 ms from each other. */
-export const office = (change: Partial<Scenario> = {}): Scenario =>
+/** Builds a scenario with lock server n1, storage server n2 and two clients, with 10 ms links. */
+export const lockScenario = (overrides: Partial<Scenario> = {}): Scenario =>
   cluster(
     protocol,
     {
@@ -15,20 +15,21 @@ export const office = (change: Partial<Scenario> = {}): Scenario =>
       knobs: { leaseMs: 1000, askAgainMs: 500, clientTimeoutMs: 3000 },
       endMs: 8000,
     },
-    change,
+    overrides,
   )
 
-export const playOffice = (change?: Partial<Scenario>): TestRun => runTestScenario(office(change), protocol)
+export const runLockScenario = (overrides?: Partial<Scenario>): TestRun =>
+  runTestScenario(lockScenario(overrides), protocol)
 
-export const edit = (atMs: number, who: number, value: string, more: Partial<OpSpec> = {}): OpSpec => ({
+export const editOp = (atMs: number, clientNumber: number, value: string, overrides: Partial<OpSpec> = {}): OpSpec => ({
   atMs,
-  client: `c${who}`,
+  client: `c${clientNumber}`,
   op: 'edit',
   key: 'file',
   value,
-  ...more,
+  ...overrides,
 })
 
-/** `a·1 b·2`: what stands in the files, and with which token it was written. */
-export const fileOf = (run: TestRun, ms?: number): string =>
+/** Returns the stored values with the tokens that wrote them, such as `a·1 b·2`. */
+export const formatFiles = (run: TestRun, ms?: number): string =>
   run.items('n2', 'files', ms).join(' ').replaceAll(', token ', '·')

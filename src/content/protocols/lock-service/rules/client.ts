@@ -1,0 +1,200 @@
+import { msToMicros, microsToMs } from '../../../../core/engine/protocol.ts'
+import type { EngineEffect, Micros, Outcome, Value } from '../../../../core/engine/protocol.ts'
+import { lockServiceSpec, getLockServerId, sendLockMessage, getStorageServerId } from '../definitions.ts'
+import type { LockClient, ClientDecision, Event, On, EditTask, LockTenure } from '../definitions.ts'
+
+const { note, reply, startTimer, stopTimer } = lockServiceSpec
+
+/**
+ * A client that edits a file: it acquires the lock, reads, works, checks its lease, writes and releases. It can be
+ * delayed for any length of time between the check and the write (Kleppmann 2016, “Protecting a resource with a lock”).
+ */
+
+const DEFAULT_KEY = 'file'
+const NO_TOKEN = 0
+
+const createTask = ({ op, mono }: On<'op'>): EditTask => ({
+  op,
+  key: op.key ?? DEFAULT_KEY,
+  startedAt: mono,
+  token: NO_TOKEN,
+  leaseExpiresAt: 0,
+  entries: [],
+})
+
+export const isReadOp = (_client: LockClient, { op }: On<'op'>): boolean => op.op === 'read'
+
+export function readWithoutLock({ servers }: LockClient, event: On<'op'>): ClientDecision {
+  const task = createTask(event)
+  const { key, op } = task
+  return {
+    patch: { task },
+    effects: [
+      sendLockMessage(getStorageServerId(servers, key), {
+        type: 'fetch',
+        id: op.id,
+        key,
+        token: NO_TOKEN,
+        shown: false,
+      }),
+      startTimer('request', event.config.clientTimeoutMs),
+    ],
+  }
+}
+
+export const isForCurrentOp = ({ task }: LockClient, { message }: On<'contents' | 'granted' | 'free'>): boolean =>
+  message.id === task?.op.id
+
+export const finishRead = (client: LockClient, { message }: On<'contents'>): ClientDecision =>
+  endTask(
+    client,
+    'ok',
+    message.entries.map(({ value }) => value),
+  )
+
+export function startEdit(client: LockClient, event: On<'op'>): ClientDecision {
+  const task = createTask(event)
+  return {
+    patch: { task },
+    effects: [...requestLock(client, task, event), startTimer('request', event.config.clientTimeoutMs)],
+  }
+}
+
+const requestLock = (
+  { servers }: LockClient,
+  { op, key }: EditTask,
+  { mono, config }: Event,
+): readonly EngineEffect[] => [
+  sendLockMessage(getLockServerId(servers), { type: 'acquire', id: op.id, key, askedAt: mono }),
+  startTimer('ask', config.askAgainMs),
+]
+
+export const retryAcquire = (client: LockClient, event: On<'askTimeout' | 'free'>): ClientDecision =>
+  client.task ? { effects: requestLock(client, client.task, event) } : {}
+
+/** Counts the lease from the time of the request, because the server cannot have started counting earlier. */
+export function handleGranted({ servers, task }: LockClient, event: On<'granted'>): ClientDecision {
+  const { from: service, message, config } = event
+  const { id, key, token, askedAt } = message
+  if (!task) return {}
+  const shown = config.rules['reads-carry-token']
+  return {
+    patch: { task: { ...task, token, leaseExpiresAt: askedAt + msToMicros(config.leaseMs) } },
+    effects: [
+      stopTimer('ask'),
+      sendLockMessage(getStorageServerId(servers, key), { type: 'fetch', id, key, token, shown }),
+      note('holds', { service, key, token }),
+    ],
+  }
+}
+
+export const isCurrentRead = ({ task }: LockClient, { message }: On<'contents'>): boolean =>
+  matchesTenure(tenureOf(task), message)
+
+export const isReadRejected = ({ task }: LockClient, { message }: On<'refused'>): boolean =>
+  message.request === 'fetch' && matchesTenure(tenureOf(task), message)
+
+export const startWork = ({ task }: LockClient, { message, config }: On<'contents'>): ClientDecision => ({
+  patch: { task: task && { ...task, entries: message.entries } },
+  effects: [startTimer('work', config.workMs)],
+})
+
+export const isLeaseExpired = ({ task }: LockClient, { mono, config }: On<'workTimeout'>): boolean =>
+  config.checksLease && task !== null && mono >= task.leaseExpiresAt
+
+export function reacquireLock(client: LockClient, event: On<'workTimeout'>): ClientDecision {
+  const { task } = client
+  if (!task) return {}
+  return {
+    patch: { task: { ...task, token: NO_TOKEN } },
+    effects: [
+      note('lapsed', { key: task.key, lateMs: roundToMs(event.mono - task.leaseExpiresAt) }),
+      ...requestLock(client, task, event),
+    ],
+  }
+}
+
+export function prepareWrite({ task }: LockClient, { mono, config }: On<'workTimeout'>): ClientDecision {
+  if (!task) return {}
+  const wait = startTimer('prepare', config.prepareMs)
+  if (!config.checksLease) return { effects: [wait] }
+  return { effects: [wait, note('checked', { key: task.key, leftMs: roundToMs(task.leaseExpiresAt - mono) })] }
+}
+
+const roundToMs = (us: Micros): number => Math.round(microsToMs(us))
+
+/** Sends the write without checking the lease again. */
+export function sendWrite({ servers, task }: LockClient, { mono }: On<'prepareTimeout'>): ClientDecision {
+  if (!task) return {}
+  const { op, key, token, leaseExpiresAt } = task
+  const entries = [...task.entries, { op: op.id, value: op.value ?? null, token }]
+  const lateMs = roundToMs(mono - leaseExpiresAt)
+  return {
+    effects: [
+      sendLockMessage(getStorageServerId(servers, key), { type: 'store', id: op.id, key, token, entries }),
+      lateMs > 0 ? note('sendsLate', { key, token, lateMs }, 'surprising') : note('sends', { key, token }, 'routine'),
+    ],
+  }
+}
+
+export const isWriteResponse = ({ task }: LockClient, event: On<'stored' | 'refused'>): boolean =>
+  isWriteResponseFor(tenureOf(task), event)
+
+export const finishWrite = (client: LockClient, _event: On<'stored'>): ClientDecision => endTask(client, 'ok')
+
+export function handleRefused(client: LockClient, { from: storage, message }: On<'refused'>): ClientDecision {
+  const { patch = {}, effects = [] } = endTask(client, 'failed')
+  return { patch, effects: [...effects, note('clientRefused', { storage, seen: message.seen })] }
+}
+
+/** Fails an operation that timed out before any write was sent. */
+export function failOnTimeout(client: LockClient, { mono }: On<'requestTimeout'>): ClientDecision {
+  const { patch = {}, effects = [] } = endTask(client, 'failed')
+  const waitedMs = roundToMs(mono - (client.task?.startedAt ?? mono))
+  return { patch, effects: [...effects, note('clientStopped', { waitedMs })] }
+}
+
+export function abandonWrite(client: LockClient, { mono }: On<'requestTimeout'>): ClientDecision {
+  const { patch = {}, effects = [] } = endTask(client, 'unknown')
+  const waitedMs = roundToMs(mono - (client.task?.startedAt ?? mono))
+  return {
+    patch: { ...patch, unresolvedWrite: tenureOf(client.task) },
+    effects: [...effects, note('clientGaveUp', { waitedMs })],
+  }
+}
+
+/** Stops all timers, releases the lock if it is held, and reports the outcome. */
+function endTask({ servers, task }: LockClient, outcome: Outcome, value?: Value): ClientDecision {
+  if (!task) return {}
+  const { op, key, token } = task
+  const { id } = op
+  return {
+    patch: { task: null },
+    effects: [
+      stopTimer('ask'),
+      stopTimer('work'),
+      stopTimer('prepare'),
+      stopTimer('request'),
+      ...(token === NO_TOKEN ? [] : [sendLockMessage(getLockServerId(servers), { type: 'release', id, key, token })]),
+      reply(id, outcome, value),
+    ],
+  }
+}
+
+export const isLateResponse = ({ unresolvedWrite }: LockClient, event: On<'stored' | 'refused'>): boolean =>
+  isWriteResponseFor(unresolvedWrite, event)
+
+/** Reports the real outcome of a timed-out write to observers. For the client, it stays `unknown`. */
+export const handleLateResponse = (_client: LockClient, { message }: On<'stored' | 'refused'>): ClientDecision => ({
+  patch: { unresolvedWrite: null },
+  effects: [reply(message.id, message.type === 'stored' ? 'ok' : 'failed')],
+})
+
+const tenureOf = (task: EditTask | null): LockTenure | null => task && { id: task.op.id, token: task.token }
+
+/** Checks both id and token, to ignore late or duplicate responses from an earlier acquisition. */
+const matchesTenure = (tenure: LockTenure | null, { id, token }: LockTenure): boolean =>
+  id === tenure?.id && token === tenure.token
+
+const isWriteResponseFor = (tenure: LockTenure | null, { message }: On<'stored' | 'refused'>): boolean =>
+  matchesTenure(tenure, message) && (message.type === 'stored' || message.request === 'store')
