@@ -2,62 +2,59 @@ import type { BootInfo, Micros } from '../../../core/engine/protocol.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
-/** A rack runs services, each on one of the machines that it has for it. All times are on the rack's own clock. */
+/** A rack runs services, each with one active machine and optional spares. All times use the rack's clock. */
 
-export interface Machine {
+export interface RackMachine {
   readonly works: boolean
-  /** Since when it has worked, or been broken. */
+  /** The time at which `works` last changed. */
   readonly since: Micros
-  /** When it breaks, or is rebuilt. Null: it is broken, and nobody has noticed. */
+  /** The time of the next failure or the end of the repair. `null` if the machine has failed undetected. */
   readonly dueAt: Micros | null
-  /** It lives as long whatever else happens: rebuilt sooner, it breaks sooner, but not differently. */
+  /** The seed of the machine's lifetimes, so that they do not depend on repair times or other events. */
   readonly random: number
   readonly lives: number
 }
 
-export interface Service {
-  readonly machines: readonly Machine[]
-  /** The place of the machine that runs it, if that works. */
+export interface RackService {
+  readonly machines: readonly RackMachine[]
+  /** The index of the active machine. The service is up if that machine works. */
   readonly runsOn: number
-  /** When a spare will have taken over; null: it is not being moved. */
+  /** The time at which the failover to a spare completes, or `null` if no failover is in progress. */
   readonly movedAt: Micros | null
 }
 
-/** A time for which a service was down: none of its machines worked, or it was being moved. */
-export interface Outage {
-  /** The how-many-eth of this rack. */
+/** A period in which a service was down, because all its machines had failed or a failover was in progress. */
+export interface ServiceOutage {
+  /** The sequence number of the outage within its rack. */
   readonly nth: number
-  /** Its place among the services. */
   readonly service: number
   readonly from: Micros
-  /** Null: it lasts. */
+  /** `null` while the outage is ongoing. */
   readonly until: Micros | null
 }
 
-export interface Disk {
-  readonly services: readonly Service[]
-  /** The latest, for whoever looks. */
-  readonly outages: readonly Outage[]
+export interface RackDisk {
+  readonly services: readonly RackService[]
+  /** The most recent outages, for display. */
+  readonly outages: readonly ServiceOutage[]
 }
 
 export interface Rack {
-  /** Null before the first start. */
-  readonly disk: Disk | null
+  /** `null` before the first start. */
+  readonly disk: RackDisk | null
 }
 
-export const boot = ({ disk }: BootInfo<never>): Rack => ({ disk: (disk as Disk | undefined) ?? null })
+export const initRack = ({ disk }: BootInfo<never>): Rack => ({ disk: (disk as RackDisk | undefined) ?? null })
 
-export const servicesOf = ({ disk }: Rack): readonly Service[] => disk?.services ?? []
+export const getRackServices = ({ disk }: Rack): readonly RackService[] => disk?.services ?? []
 
-export const isUp = ({ machines, runsOn }: Service): boolean => machines[runsOn]?.works === true
+export const isServiceUp = ({ machines, runsOn }: RackService): boolean => machines[runsOn]?.works === true
 
-export const outagesOf = ({ disk }: Rack): readonly Outage[] => disk?.outages ?? []
+export const getRackOutages = ({ disk }: Rack): readonly ServiceOutage[] => disk?.outages ?? []
 
-export const hasBroken = ({ machines }: Service): boolean => machines.some(({ works }) => !works)
+export const hasFailedMachine = ({ machines }: RackService): boolean => machines.some(({ works }) => !works)
 
-// ---------------------------------------------------------------- what can be set, and what is told
-
-export const fleet = protocolSpec({
+export const machineFailuresSpec = protocolSpec({
   types: {} as { state: Rack; messages: never },
   timers: ['next'],
   settings: {
@@ -136,6 +133,6 @@ export const fleet = protocolSpec({
   },
 })
 
-type Event = EventOf<typeof fleet>
+type Event = EventOf<typeof machineFailuresSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
 export type Decision = DecisionOf<Rack>

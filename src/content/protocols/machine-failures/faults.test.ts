@@ -2,13 +2,13 @@ import { breaks } from '../testing/breaks.ts'
 import { survives } from '../testing/survives.ts'
 import type { Storms } from '../testing/survives.ts'
 import { protocol } from './protocol.ts'
-import { breakdowns } from './testing/racks.ts'
+import { frequentFailureOverrides } from './testing/scenarios.ts'
 
-const storms: Storms = { protocol, weather: breakdowns }
+const options: Storms = { protocol, weather: frequentFailureOverrides }
 
-survives('whatever is broken is rebuilt, and no spare that works is idle', {
-  ...storms,
-  often: { failures: [1, ({ measure }) => measure('failures')] },
+survives('every failed machine is repaired, and a down service uses its working spare', {
+  ...options,
+  often: { failures: [1, ({ measure: getMetric }) => getMetric('failures')] },
 })
 
-breaks(storms, { 'spares-are-watched': { seed: 1, by: 'every-breakdown-is-noticed' } })
+breaks(options, { 'spares-are-watched': { seed: 1, by: 'every-breakdown-is-noticed' } })

@@ -1,213 +1,241 @@
 import { emptyChunkedList, chunkedPush, chunkedSlice, type ChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { Invariant, Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { HOUR, HOURS_A_YEAR, YEAR } from './calendar.ts'
-import { isUp, servicesOf } from './definitions.ts'
-import type { Rack, Service } from './definitions.ts'
+import { SCALED_HOUR, HOURS_PER_YEAR, SCALED_YEAR } from './time-scale.ts'
+import { isServiceUp, getRackServices } from './definitions.ts'
+import type { Rack, RackService } from './definitions.ts'
 
-/** What must be so for every service of a rack at every moment. */
-const always = (
+/** Builds an invariant that must hold for every service of a rack at all times. */
+const serviceInvariant = (
   id: string,
   title: string,
-  isBroken: (service: Service) => boolean,
+  isViolated: (service: RackService) => boolean,
   why: (rack: string, service: number) => string,
 ): Invariant<null, Rack> => ({
   id,
   title,
   start: () => null,
-  step(h, _event, before, after) {
-    if (before.context === after.context) return { state: h }
-    const s = servicesOf(after.context).findIndex(isBroken)
-    const was = servicesOf(before.context)[s]
-    return s < 0 || (was && isBroken(was))
-      ? { state: h }
-      : { state: h, violation: { why: why(after.id, s + 1), nodes: [after.id] } }
+  step(state, _event, before, after) {
+    if (before.context === after.context) return { state }
+    const index = getRackServices(after.context).findIndex(isViolated)
+    const previous = getRackServices(before.context)[index]
+    return index < 0 || (previous && isViolated(previous))
+      ? { state }
+      : { state, violation: { why: why(after.id, index + 1), nodes: [after.id] } }
   },
 })
 
-const nothingUnnoticed = always(
+const failuresAreDetected = serviceInvariant(
   'every-breakdown-is-noticed',
   'Whatever is broken is being rebuilt',
   ({ machines }) => machines.some(({ works, dueAt }) => !works && dueAt === null),
   (rack, service) => `A machine of service ${service} in ${rack} was broken, and nobody rebuilt it.`,
 )
 
-const noIdleSpare = always(
+const noIdleSpare = serviceInvariant(
   'no-idle-spare',
   'A service with a machine that works is up, or on its way to it',
-  (service) => !isUp(service) && service.movedAt === null && service.machines.some(({ works }) => works),
+  (service) => !isServiceUp(service) && service.movedAt === null && service.machines.some(({ works }) => works),
   (rack, service) => `Service ${service} in ${rack} was down, although it had a machine that worked.`,
 )
 
-export const invariants = [nothingUnnoticed, noIdleSpare]
+export const invariants = [failuresAreDetected, noIdleSpare]
 
-// ---------------------------------------------------------------- measures
+/** Returns the indexes of the services that are down. If the rack itself is down, so are all its services. */
+const getDownIndexes = ({ up, context }: NodeState<Rack>): readonly number[] =>
+  getRackServices(context).flatMap((service, index) => (up === 'up' && isServiceUp(service) ? [] : [index]))
 
-/** The places of the services that are down, whatever the reason: a rack without power has none that is up. */
-const placesDown = ({ up, context }: NodeState<Rack>): readonly number[] =>
-  servicesOf(context).flatMap((service, place) => (up === 'up' && isUp(service) ? [] : [place]))
+type ServiceCounter = (rack: NodeState<Rack>) => number
 
-/** How many of a rack's services are in some state. */
-type Count = (rack: NodeState<Rack>) => number
+const countAll: ServiceCounter = ({ context }) => getRackServices(context).length
 
-const all: Count = ({ context }) => servicesOf(context).length
+const countDown: ServiceCounter = (rack) => getDownIndexes(rack).length
 
-const down: Count = (rack) => placesDown(rack).length
+const countFailingOver: ServiceCounter = ({ up, context }) =>
+  up === 'up' ? getRackServices(context).filter(({ movedAt }) => movedAt !== null).length : 0
 
-/** Down for the half minute that a spare needs. */
-const moving: Count = ({ up, context }) =>
-  up === 'up' ? servicesOf(context).filter(({ movedAt }) => movedAt !== null).length : 0
+const countAwaitingRepair: ServiceCounter = (rack) => countDown(rack) - countFailingOver(rack)
 
-const waiting: Count = (rack) => down(rack) - moving(rack)
-
-interface Sum {
-  readonly now: Readonly<Record<NodeId, number>>
-  /** Up to when it is summed up. */
+interface TimeIntegral {
+  readonly counts: Readonly<Record<NodeId, number>>
+  /** The time up to which `total` has been accumulated. */
   readonly at: Micros
   readonly total: number
 }
 
-const inAll = (now: Sum['now']): number => Object.values(now).reduce((sum, each) => sum + each, 0)
+const sumCounts = (counts: TimeIntegral['counts']): number =>
+  Object.values(counts).reduce((sum, count) => sum + count, 0)
 
-const sumAt = ({ now, at, total }: Sum, until: Micros): number => total + inAll(now) * (until - at)
+const integralAt = ({ counts, at, total }: TimeIntegral, until: Micros): number =>
+  total + sumCounts(counts) * (until - at)
 
-/** The time for which something was so, of each for which it was: in services times µs. */
-function stepped(h: Sum, count: Count, at: Micros, before: NodeState<Rack>, after: NodeState<Rack>): Sum {
-  if (before.context === after.context && before.up === after.up) return h
-  const many = count(after)
-  if ((h.now[after.id] ?? 0) === many) return h
-  return { now: { ...h.now, [after.id]: many }, at, total: sumAt(h, at) }
+/** Advances the integral of `count` over time, in services × µs. */
+function advanceIntegral(
+  state: TimeIntegral,
+  count: ServiceCounter,
+  at: Micros,
+  before: NodeState<Rack>,
+  after: NodeState<Rack>,
+): TimeIntegral {
+  if (before.context === after.context && before.up === after.up) return state
+  const current = count(after)
+  if ((state.counts[after.id] ?? 0) === current) return state
+  return { counts: { ...state.counts, [after.id]: current }, at, total: integralAt(state, at) }
 }
 
-const NOTHING: Sum = { now: {}, at: 0, total: 0 }
+const EMPTY_INTEGRAL: TimeIntegral = { counts: {}, at: 0, total: 0 }
 
-interface Share {
-  readonly part: Sum
-  readonly whole: Sum
+interface TimeFraction {
+  readonly part: TimeIntegral
+  readonly whole: TimeIntegral
 }
 
-/** The share of all services' time for which `count` of them were so, times `times`. Null before there is any. */
-const shareOf = (id: string, title: string, unit: string, count: Count, times: number): Metric<Share, Rack> => ({
+/** Builds a metric: `scale` × the fraction of service time that `count` counts. `null` until a service has run. */
+const fractionMetric = (
+  id: string,
+  title: string,
+  unit: string,
+  count: ServiceCounter,
+  scale: number,
+): Metric<TimeFraction, Rack> => ({
   id,
   title,
   unit,
-  start: () => ({ part: NOTHING, whole: NOTHING }),
-  step(h, { at }, before, after) {
-    const part = stepped(h.part, count, at, before, after)
-    const whole = stepped(h.whole, all, at, before, after)
-    return part === h.part && whole === h.whole ? h : { part, whole }
+  start: () => ({ part: EMPTY_INTEGRAL, whole: EMPTY_INTEGRAL }),
+  step(state, { at }, before, after) {
+    const part = advanceIntegral(state.part, count, at, before, after)
+    const whole = advanceIntegral(state.whole, countAll, at, before, after)
+    return part === state.part && whole === state.whole ? state : { part, whole }
   },
   value({ part, whole }, at) {
-    const time = sumAt(whole, at)
-    return time === 0 ? null : (sumAt(part, at) / time) * times
+    const time = integralAt(whole, at)
+    return time === 0 ? null : (integralAt(part, at) / time) * scale
   },
 })
 
-const sumOf = (id: string, title: string, unit: string, count: Count, each: Micros): Metric<Sum, Rack> => ({
+const integralMetric = (
+  id: string,
+  title: string,
+  unit: string,
+  count: ServiceCounter,
+  unitUs: Micros,
+): Metric<TimeIntegral, Rack> => ({
   id,
   title,
   unit,
-  start: () => NOTHING,
-  step: (h, { at }, before, after) => stepped(h, count, at, before, after),
-  value: (h, at) => sumAt(h, at) / each,
+  start: () => EMPTY_INTEGRAL,
+  step: (state, { at }, before, after) => advanceIntegral(state, count, at, before, after),
+  value: (state, at) => integralAt(state, at) / unitUs,
 })
 
-/** A time for which at least one service of a rack was down, whatever the reason: the rack may have had no power. */
+/** A period in which at least one service of a rack was down for any reason, including a crash of the rack. */
 interface Downtime {
   readonly rack: NodeId
   readonly from: Micros
-  /** Null: it lasts. */
+  /** `null` while the downtime is ongoing. */
   readonly until: Micros | null
 }
 
 interface Downtimes {
-  readonly sum: Sum
-  /** How often a service went down. */
+  readonly integral: TimeIntegral
+  /** The number of times that a service went down. */
   readonly count: number
-  readonly over: ChunkedList<Downtime>
-  /** Since when the racks are down that still are. */
+  readonly ended: ChunkedList<Downtime>
+  /** The start of each rack's ongoing downtime. */
   readonly since: Readonly<Record<NodeId, Micros>>
 }
 
-/** The sum of all of them, and for whoever draws them, when there were any. */
-export const downtimes: Metric<Downtimes, Rack> = {
+/** The total downtime of all services. Also records each period of downtime for the overlay. */
+export const downtimeMetric: Metric<Downtimes, Rack> = {
   id: 'downHours',
   title: 'Hours down, of all services',
   unit: 'h',
-  start: () => ({ sum: NOTHING, count: 0, over: emptyChunkedList(), since: {} }),
-  step(h, { at }, before, after) {
-    const sum = stepped(h.sum, down, at, before, after)
-    if (sum === h.sum) return h
-    const was = new Set(placesDown(before))
-    const begun = placesDown(after).filter((place) => !was.has(place)).length
-    const { [after.id]: from, ...others } = h.since
-    const isDown = down(after) > 0
+  start: () => ({ integral: EMPTY_INTEGRAL, count: 0, ended: emptyChunkedList(), since: {} }),
+  step(state, { at }, before, after) {
+    const integral = advanceIntegral(state.integral, countDown, at, before, after)
+    if (integral === state.integral) return state
+    const wasDown = new Set(getDownIndexes(before))
+    const started = getDownIndexes(after).filter((index) => !wasDown.has(index)).length
+    const { [after.id]: from, ...others } = state.since
+    const isDown = countDown(after) > 0
     return {
-      sum,
-      count: h.count + begun,
-      over: isDown || from === undefined ? h.over : chunkedPush(h.over, { rack: after.id, from, until: at }),
+      integral,
+      count: state.count + started,
+      ended: isDown || from === undefined ? state.ended : chunkedPush(state.ended, { rack: after.id, from, until: at }),
       since: isDown ? { ...others, [after.id]: from ?? at } : others,
     }
   },
-  value: ({ sum }, at) => sumAt(sum, at) / HOUR,
+  value: ({ integral }, at) => integralAt(integral, at) / SCALED_HOUR,
 }
 
-/** In the order in which they began. */
-export const spansOf = ({ over, since }: Downtimes): readonly Downtime[] =>
+/** Returns the ended and ongoing downtimes, ordered by start time. */
+export const listDowntimes = ({ ended, since }: Downtimes): readonly Downtime[] =>
   [
-    ...chunkedSlice(over),
+    ...chunkedSlice(ended),
     ...Object.entries(since).map(([rack, from]): Downtime => ({ rack, from, until: null })),
   ].toSorted((a, b) => a.from - b.from)
 
-const brokenIn = (rack: Rack): number =>
-  servicesOf(rack).reduce((sum, { machines }) => sum + machines.filter(({ works }) => !works).length, 0)
+const countFailedMachines = (rack: Rack): number =>
+  getRackServices(rack).reduce((sum, { machines }) => sum + machines.filter(({ works }) => !works).length, 0)
 
-/** Machines that broke: one timer is one machine, so no breakdown hides behind a rebuild. */
+/** Counts machine failures. Each timeout changes one machine, so a repair cannot mask a failure. */
 const failures: Metric<number, Rack> = {
   id: 'failures',
   title: 'Machines that broke',
   unit: 'machines',
   start: () => 0,
-  step(h, { type }, before, after) {
-    if (type !== 'nextTimeout' || before.context === after.context) return h
-    return h + Math.max(0, brokenIn(after.context) - brokenIn(before.context))
+  step(state, { type }, before, after) {
+    if (type !== 'nextTimeout' || before.context === after.context) return state
+    return state + Math.max(0, countFailedMachines(after.context) - countFailedMachines(before.context))
   },
-  value: (h) => h,
+  value: (state) => state,
 }
 
-type Bought = Readonly<Record<NodeId, readonly [services: number, machines: number]>>
+type RackSizes = Readonly<Record<NodeId, readonly [services: number, machines: number]>>
 
-/** What is bought, fed and cooled: hours of machines for one service and year. */
-const serverHours: Metric<Bought, Rack> = {
+/** The hardware cost: machine hours per service per year, including spares. */
+const serverHours: Metric<RackSizes, Rack> = {
   id: 'serverHoursPerYear',
   title: 'Server hours bought in a year',
   unit: 'h',
   start: () => ({}),
-  step(h, _event, _before, after) {
-    if (h[after.id]) return h
-    const services = servicesOf(after.context)
-    const machines = services.reduce((sum, each) => sum + each.machines.length, 0)
-    return services.length === 0 ? h : { ...h, [after.id]: [services.length, machines] }
+  step(state, _event, _before, after) {
+    if (state[after.id]) return state
+    const services = getRackServices(after.context)
+    const machines = services.reduce((sum, service) => sum + service.machines.length, 0)
+    return services.length === 0 ? state : { ...state, [after.id]: [services.length, machines] }
   },
-  value(h) {
-    const racks = Object.values(h)
+  value(state) {
+    const racks = Object.values(state)
     const [services, machines] = [0, 1].map((i) => racks.reduce((sum, rack) => sum + (rack[i] ?? 0), 0))
-    return services && machines ? (machines / services) * HOURS_A_YEAR : null
+    return services && machines ? (machines / services) * HOURS_PER_YEAR : null
   },
 }
 
-const servicesDown: Metric<Sum, Rack> = {
-  ...sumOf('servicesDown', 'Services that are down', 'services', down, 1),
-  value: ({ now }) => inAll(now),
+const servicesDown: Metric<TimeIntegral, Rack> = {
+  ...integralMetric('servicesDown', 'Services that are down', 'services', countDown, 1),
+  value: ({ counts }) => sumCounts(counts),
 }
 
-export const measures = [
+export const metrics = [
   failures,
   servicesDown,
-  downtimes,
-  shareOf('downHoursPerYear', 'Hours down in a year', 'h', down, HOURS_A_YEAR),
-  shareOf('failoverSecondsPerYear', 'Seconds of failover in a year', 's', moving, HOURS_A_YEAR * 3600),
-  shareOf('waitingHoursPerYear', 'Hours of waiting for a repair in a year', 'h', waiting, HOURS_A_YEAR),
-  shareOf('upPct', 'Time up, %', '%', (rack) => all(rack) - down(rack), 100),
-  sumOf('serviceYears', 'Years that services have run', 'years', all, YEAR),
+  downtimeMetric,
+  fractionMetric('downHoursPerYear', 'Hours down in a year', 'h', countDown, HOURS_PER_YEAR),
+  fractionMetric(
+    'failoverSecondsPerYear',
+    'Seconds of failover in a year',
+    's',
+    countFailingOver,
+    HOURS_PER_YEAR * 3600,
+  ),
+  fractionMetric(
+    'waitingHoursPerYear',
+    'Hours of waiting for a repair in a year',
+    'h',
+    countAwaitingRepair,
+    HOURS_PER_YEAR,
+  ),
+  fractionMetric('upPct', 'Time up, %', '%', (rack) => countAll(rack) - countDown(rack), 100),
+  integralMetric('serviceYears', 'Years that services have run', 'years', countAll, SCALED_YEAR),
   serverHours,
 ]

@@ -1,23 +1,22 @@
 import type { Visual, Item } from '../../../core/engine/visuals.ts'
 import type { OverlayInput } from '../../../core/engine/world.ts'
-import { downtimes } from './invariants.ts'
-import { yearOf } from './year.ts'
-import type { Budget } from './year.ts'
+import { downtimeMetric } from './invariants.ts'
+import { summarizeAvailability } from './availability-summary.ts'
+import type { ErrorBudget } from './availability-summary.ts'
 
-/** How often times how long, as a sum, as a year of outages, and against what a few nines allow. */
-export function overlay({ at, endsAt, servers, nameOf, getReducerState: recall }: OverlayInput): readonly Visual[] {
-  const { racks, services, now, bars, count, eachHours, downHours, budgets } = yearOf({
+export function overlay({ at, endsAt, servers, nameOf, getReducerState }: OverlayInput): readonly Visual[] {
+  const { racks, services, progress, bars, count, meanOutageHours, downHours, budgets } = summarizeAvailability({
     at,
     endsAt,
     servers,
-    downs: recall(downtimes),
+    downtimes: getReducerState(downtimeMetric),
   })
   return [
     {
       is: 'figure',
       key: 'down',
-      text: span(downHours),
-      description: `down, for each service: ${count} ${count === 1 ? 'outage' : 'outages'} of ${span(eachHours)}, in ${services} services`,
+      text: formatHours(downHours),
+      description: `down, for each service: ${count} ${count === 1 ? 'outage' : 'outages'} of ${formatHours(meanOutageHours)}, in ${services} services`,
     },
     ...racks.map((id): Visual => ({
       is: 'place',
@@ -25,18 +24,17 @@ export function overlay({ at, endsAt, servers, nameOf, getReducerState: recall }
       as: 'track',
       name: nameOf(id),
       items: [
-        { text: 'up', span: [0, now], state: 'sure' },
+        { text: 'up', span: [0, progress], state: 'sure' },
         ...bars
           .filter(({ rack }) => rack === id)
           .map(({ from, to }): Item => ({ text: 'some are down', span: [from, to], state: 'out' })),
       ],
     })),
-    ...budgets.map(budget),
+    ...budgets.map(budgetVisual),
   ]
 }
 
-/** How much is used up of what so many nines leave. */
-function budget({ upPct, hours, used }: Budget): Visual {
+function budgetVisual({ upPct, hours, used }: ErrorBudget): Visual {
   const isSpent = used > 1
   const key = `${upPct} %`
   return {
@@ -44,7 +42,7 @@ function budget({ upPct, hours, used }: Budget): Visual {
     key,
     as: 'track',
     name: key,
-    text: `${isSpent ? '✕' : '✓'} of ${span(hours)}`,
+    text: `${isSpent ? '✕' : '✓'} of ${formatHours(hours)}`,
     items: [
       {
         text: isSpent ? 'broken' : 'used up',
@@ -55,10 +53,10 @@ function budget({ upPct, hours, used }: Budget): Visual {
   }
 }
 
-/** `16.8 h`, `1.5 min`, `30 s`: two or three figures are enough. */
-function span(hours: number): string {
-  if (hours >= 1) return `${figures(hours)} h`
-  return hours * 60 >= 1 ? `${figures(hours * 60)} min` : `${figures(hours * 3600)} s`
+/** Formats a duration with two or three significant digits: `16.8 h`, `1.5 min`, `30 s`. */
+function formatHours(hours: number): string {
+  if (hours >= 1) return `${formatNumber(hours)} h`
+  return hours * 60 >= 1 ? `${formatNumber(hours * 60)} min` : `${formatNumber(hours * 3600)} s`
 }
 
-const figures = (value: number): string => String(Number(value.toFixed(value < 100 ? 1 : 0)))
+const formatNumber = (value: number): string => String(Number(value.toFixed(value < 100 ? 1 : 0)))

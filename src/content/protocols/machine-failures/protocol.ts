@@ -1,35 +1,35 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { invariants, measures } from './invariants.ts'
+import { invariants, metrics } from './invariants.ts'
 import * as rules from './rules.ts'
-import { boot, fleet } from './definitions.ts'
-import { marks, view } from './view.ts'
+import { initRack, machineFailuresSpec } from './definitions.ts'
+import { visuals, view } from './view.ts'
 
 /**
- * Machines that break and are rebuilt, alone or with spares, in virtual years: a second stands for a day. After Gray, "Why Do
- * Computers Stop and What Can Be Done About It?", 1985.
+ * Machine failures and repairs, with or without spares. One second of virtual time models one day. Based on Gray, "Why
+ * Do Computers Stop and What Can Be Done About It?", 1985.
  */
-export const protocol = defineProtocol(fleet, rules, {
+export const protocol = defineProtocol(machineFailuresSpec, rules, {
   id: 'fleet',
   version: 2,
   title: 'Machines that break',
   timeUnit: 'day',
   operations: [{ op: 'use', label: 'Use a service', by: 'client', takes: [] }],
   invariants,
-  metrics: measures,
+  metrics,
   view,
-  visuals: marks,
+  visuals,
   label: () => undefined,
-  // What the services keep is no part of this: nobody holds a copy of anything.
+  // The services' data is not modeled, so there are no replicas.
   replicates: false,
-  start: boot,
+  start: initRack,
   chart: {
     initial: 'booting',
     on: {
-      nextTimeout: { target: '.changing', actions: 'goOn' },
-      request: { actions: 'serve' },
+      nextTimeout: { target: '.changing', actions: 'applyNextRackEvent' },
+      request: { actions: 'serveIfUp' },
     },
     states: {
-      booting: { on: { start: { target: 'changing', actions: 'begin' } } },
+      booting: { on: { start: { target: 'changing', actions: 'startRack' } } },
       changing: {
         always: [
           { guard: 'hasServiceDown', target: 'serviceDown' },
@@ -38,7 +38,7 @@ export const protocol = defineProtocol(fleet, rules, {
         ],
       },
       whole: {},
-      /** All services are up, and some machine is being rebuilt. */
+      /** All services are up, but at least one machine has failed. */
       machineDown: {},
       serviceDown: {},
     },

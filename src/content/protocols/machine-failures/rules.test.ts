@@ -1,112 +1,112 @@
 import { describe, expect, test } from 'vitest'
 import type { EngineEffect } from '../../../core/engine/protocol.ts'
-import { HOUR, ofHours, ofSeconds } from './calendar.ts'
-import type { Machine, Rack, Service } from './definitions.ts'
-import { fleet, isUp, servicesOf } from './definitions.ts'
-import { goOn } from './rules.ts'
+import { SCALED_HOUR, fromScaledHours, fromScaledSeconds } from './time-scale.ts'
+import type { RackMachine, Rack, RackService } from './definitions.ts'
+import { machineFailuresSpec, isServiceUp, getRackServices } from './definitions.ts'
+import { applyNextRackEvent } from './rules.ts'
 
-/** One service of one rack, one event after the other. */
-
-const works = (breaksAfterHours: number): Machine => ({
+const failsAfter = (hours: number): RackMachine => ({
   works: true,
   since: 0,
-  dueAt: ofHours(breaksAfterHours),
+  dueAt: fromScaledHours(hours),
   random: 0.5,
   lives: 1,
 })
 const FOREVER = 1e9
 
-const rackOf = (...machines: readonly Machine[]): Rack => ({
+const createRack = (...machines: readonly RackMachine[]): Rack => ({
   disk: { services: [{ machines, runsOn: 0, movedAt: null }], outages: [] },
 })
 
-interface Seen {
+interface Step {
   readonly hours: number
   readonly up: boolean
   readonly note: string
 }
 
-/** What happens within so many hours, each when it is due. */
-function story(rack: Rack, hours: number, areWatched = true): readonly Seen[] {
+/** Applies each event that is due within `hours`, and returns the service's status after each. */
+function simulate(rack: Rack, hours: number, areWatched = true): readonly Step[] {
   const config = {
     services: 1,
     machines: 2,
-    afrPct: fleet.definitions.settings.afrPct.min,
+    afrPct: machineFailuresSpec.definitions.settings.afrPct.min,
     ttrHours: 24,
     failoverSeconds: 30,
     repairs: 'even' as const,
     rules: { 'spares-are-watched': areWatched },
   }
-  const seen: Seen[] = []
-  for (let now = rack; ;) {
-    const [{ machines, movedAt } = fail()] = servicesOf(now)
+  const steps: Step[] = []
+  for (let state = rack; ;) {
+    const [{ machines, movedAt } = fail()] = getRackServices(state)
     const mono = Math.min(...[movedAt, ...machines.map(({ dueAt }) => dueAt)].map((at) => at ?? Infinity))
-    if (mono > ofHours(hours)) return seen
-    const { patch, effects = [] } = goOn(now, {
+    if (mono > fromScaledHours(hours)) return steps
+    const { patch, effects = [] } = applyNextRackEvent(state, {
       type: 'nextTimeout',
       mono,
       wall: mono,
       random: () => 0.5,
       config,
     })
-    now = { ...now, ...patch }
-    const [service = fail()] = servicesOf(now)
-    seen.push({ hours: Number((mono / HOUR).toFixed(4)), up: isUp(service), note: noteOf(effects) })
+    state = { ...state, ...patch }
+    const [service = fail()] = getRackServices(state)
+    steps.push({ hours: Number((mono / SCALED_HOUR).toFixed(4)), up: isServiceUp(service), note: getNoteIds(effects) })
   }
 }
 
-const noteOf = (effects: readonly EngineEffect[]): string =>
-  effects.flatMap((each) => (each.type === 'note' ? [each.params.note] : [])).join()
+const getNoteIds = (effects: readonly EngineEffect[]): string =>
+  effects.flatMap((effect) => (effect.type === 'note' ? [effect.params.note] : [])).join()
 
-function fail(): Service {
+function fail(): RackService {
   throw new Error('no service')
 }
 
 describe('a service', () => {
-  test('with one machine is down from its breakdown until it is rebuilt', () => {
-    expect(story(rackOf(works(100)), 200)).toEqual([
+  test('with one machine is down from the failure until the repair', () => {
+    expect(simulate(createRack(failsAfter(100)), 200)).toEqual([
       { hours: 100, up: false, note: 'goesDown' },
       { hours: 124, up: true, note: 'isBack' },
     ])
   })
 
-  test('with a spare is down for half a minute, and stays where it has moved', () => {
-    const half = Number((100 + ofSeconds(30) / HOUR).toFixed(4))
-    expect(half).toBeCloseTo(100 + 30 / 3600, 3)
-    expect(story(rackOf(works(100), works(FOREVER)), 200)).toEqual([
+  test('with a spare is down for 30 s, and does not fail back', () => {
+    const failoverEnd = Number((100 + fromScaledSeconds(30) / SCALED_HOUR).toFixed(4))
+    expect(failoverEnd).toBeCloseTo(100 + 30 / 3600, 3)
+    expect(simulate(createRack(failsAfter(100), failsAfter(FOREVER)), 200)).toEqual([
       { hours: 100, up: false, note: 'moves' },
-      { hours: half, up: true, note: 'hasMoved' },
+      { hours: failoverEnd, up: true, note: 'hasMoved' },
       { hours: 124, up: true, note: 'spareIsBack' },
     ])
   })
 
-  test('is not down when its spare breaks', () => {
-    expect(story(rackOf(works(FOREVER), works(100)), 200)).toEqual([
+  test('stays up when its spare fails', () => {
+    expect(simulate(createRack(failsAfter(FOREVER), failsAfter(100)), 200)).toEqual([
       { hours: 100, up: true, note: 'spareBreaks' },
       { hours: 124, up: true, note: 'spareIsBack' },
     ])
   })
 
-  test('whose spare breaks before the rebuild is over is down until then', () => {
-    expect(story(rackOf(works(100), works(110)), 200).slice(2)).toEqual([
+  test('is down until the first repair if the spare fails too', () => {
+    expect(simulate(createRack(failsAfter(100), failsAfter(110)), 200).slice(2)).toEqual([
       { hours: 110, up: false, note: 'losesAll' },
       { hours: 124, up: true, note: 'isBack' },
       { hours: 134, up: true, note: 'spareIsBack' },
     ])
   })
 
-  test('whose spare breaks within the half minute does not move to it', () => {
-    const notes = story(rackOf(works(100), works(100.004)), 130).map(({ note, up }) => `${note} ${up}`)
+  test('aborts the failover if the spare fails during it', () => {
+    const notes = simulate(createRack(failsAfter(100), failsAfter(100.004)), 130).map(({ note, up }) => `${note} ${up}`)
     expect(notes).toEqual(['moves false', 'losesAll false', 'isBack true', 'spareIsBack true'])
   })
 
-  test('with two spares moves to the one that works', () => {
-    const notes = story(rackOf(works(100), works(90), works(FOREVER)), 110).map(({ note }) => note)
+  test('with two spares fails over to the working one', () => {
+    const notes = simulate(createRack(failsAfter(100), failsAfter(90), failsAfter(FOREVER)), 110).map(
+      ({ note }) => note,
+    )
     expect(notes).toEqual(['spareBreaks', 'moves', 'hasMoved'])
   })
 
-  test('with a spare that nobody watches finds it broken when it is needed, weeks later', () => {
-    expect(story(rackOf(works(1000), works(100)), 1100, false)).toEqual([
+  test('detects the failure of an unmonitored spare only when the spare is needed', () => {
+    expect(simulate(createRack(failsAfter(1000), failsAfter(100)), 1100, false)).toEqual([
       { hours: 100, up: true, note: 'spareBreaksUnseen' },
       { hours: 1000, up: false, note: 'losesAll' },
       { hours: 1024, up: true, note: 'isBack' },

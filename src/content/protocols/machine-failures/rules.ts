@@ -1,141 +1,156 @@
 import type { EngineEffect, Micros } from '../../../core/engine/protocol.ts'
 import { drawExponential, pickRandom, drawUniform } from '../../../core/engine/random.ts'
-import { inDays, ofHours, ofSeconds, YEAR } from './calendar.ts'
-import { fleet, hasBroken, isUp, outagesOf, servicesOf } from './definitions.ts'
-import type { Decision, Disk, Machine, On, Outage, Rack, Service } from './definitions.ts'
+import { toScaledDays, fromScaledHours, fromScaledSeconds, SCALED_YEAR } from './time-scale.ts'
+import { machineFailuresSpec, hasFailedMachine, isServiceUp, getRackOutages, getRackServices } from './definitions.ts'
+import type { Decision, RackDisk, RackMachine, On, ServiceOutage, Rack, RackService } from './definitions.ts'
 
-const { note, send, startTimerUntil } = fleet
+const { note, send, startTimerUntil } = machineFailuresSpec
 
 /**
- * Machines break at a constant rate (so their lives are exponential), are rebuilt in a fixed time and are then as good as new. One
- * timer a rack waits for whatever is due next.
+ * Machines fail at a constant rate, so lifetimes are exponential, and a repair makes them as good as new. Each rack has
+ * one timer, set for its next failure, repair or failover.
  */
 
-type Start = On<'start'>
-type Next = On<'nextTimeout'>
+type StartEvent = On<'start'>
+type NextEvent = On<'nextTimeout'>
 
-export function begin(rack: Rack, event: On<'start'>): Decision {
+export function startRack(rack: Rack, event: On<'start'>): Decision {
   const { mono, config } = event
   const random = event.random()
-  const bought = (): readonly Service[] =>
-    Array.from({ length: config.services }, (_, s) => ({
-      machines: Array.from({ length: config.machines }, (_each, m) =>
-        fresh({ random: drawUniform(random, `${s}/${m}`), lives: 0 }, event),
+  const createServices = (): readonly RackService[] =>
+    Array.from({ length: config.services }, (_, serviceIndex) => ({
+      machines: Array.from({ length: config.machines }, (_slot, machineIndex) =>
+        startMachine({ random: drawUniform(random, `${serviceIndex}/${machineIndex}`), lives: 0 }, event),
       ),
       runsOn: 0,
       movedAt: null,
     }))
-  return settled({ services: rack.disk?.services ?? bought(), outages: outagesOf(rack) }, mono, [])
+  return saveAndSchedule({ services: rack.disk?.services ?? createServices(), outages: getRackOutages(rack) }, mono, [])
 }
 
-/** A new or rebuilt machine: as likely to break on any day as on any other. */
-function fresh({ random, lives }: Pick<Machine, 'random' | 'lives'>, { mono, config }: Start | Next): Machine {
-  const life = (drawExponential(random, `life/${lives}`) * YEAR * 100) / config.afrPct
-  return { works: true, since: mono, dueAt: mono + Math.round(life), random, lives: lives + 1 }
+/** Returns a new or repaired machine with an exponentially distributed lifetime. */
+function startMachine(
+  { random, lives }: Pick<RackMachine, 'random' | 'lives'>,
+  { mono, config }: StartEvent | NextEvent,
+): RackMachine {
+  const lifetime = (drawExponential(random, `life/${lives}`) * SCALED_YEAR * 100) / config.afrPct
+  return { works: true, since: mono, dueAt: mono + Math.round(lifetime), random, lives: lives + 1 }
 }
 
-// ---------------------------------------------------------------- what is due
-
-/** The earliest thing that is due happens, even if a learner has made the timer fire before its time. */
-export function goOn(rack: Rack, event: Next): Decision {
-  const services = servicesOf(rack)
-  const earliest = nextOf(services)
+/** Applies the earliest failure, repair or failover, even if the user fired the timer early. */
+export function applyNextRackEvent(rack: Rack, event: NextEvent): Decision {
+  const services = getRackServices(rack)
+  const earliest = findNextEvent(services)
   if (!earliest) return {}
-  const { s, service, m } = earliest
-  const { service: changed, told } = m === null ? move(service, s) : turn(service, s, m, event)
-  const disk: Disk = {
-    services: services.with(s, changed),
-    outages: noted(outagesOf(rack), s, isUp(service), isUp(changed), event.mono),
+  const { serviceIndex, service, machineIndex } = earliest
+  const { service: changed, narration } =
+    machineIndex === null
+      ? completeFailover(service, serviceIndex)
+      : advanceMachine(service, serviceIndex, machineIndex, event)
+  const disk: RackDisk = {
+    services: services.with(serviceIndex, changed),
+    outages: updateOutages(getRackOutages(rack), serviceIndex, isServiceUp(service), isServiceUp(changed), event.mono),
   }
-  return settled(disk, event.mono, told ? [told] : [])
+  return saveAndSchedule(disk, event.mono, narration ? [narration] : [])
 }
 
-interface Earliest {
+interface DueEvent {
   readonly at: Micros
-  readonly s: number
-  readonly service: Service
-  /** The machine that breaks or is rebuilt; null: the service has moved. */
-  readonly m: number | null
+  readonly serviceIndex: number
+  readonly service: RackService
+  /** The machine that fails or is repaired, or `null` if the event is the end of a failover. */
+  readonly machineIndex: number | null
 }
 
-function nextOf(services: readonly Service[]): Earliest | undefined {
-  let earliest: Earliest | undefined
-  for (const [s, service] of services.entries()) {
+function findNextEvent(services: readonly RackService[]): DueEvent | undefined {
+  let earliest: DueEvent | undefined
+  for (const [serviceIndex, service] of services.entries()) {
     const { movedAt, machines } = service
-    if (movedAt !== null && movedAt < (earliest?.at ?? Infinity)) earliest = { at: movedAt, s, service, m: null }
-    for (const [m, { dueAt }] of machines.entries()) {
-      if (dueAt !== null && dueAt < (earliest?.at ?? Infinity)) earliest = { at: dueAt, s, service, m }
+    if (movedAt !== null && movedAt < (earliest?.at ?? Infinity))
+      earliest = { at: movedAt, serviceIndex, service, machineIndex: null }
+    for (const [machineIndex, { dueAt }] of machines.entries()) {
+      if (dueAt !== null && dueAt < (earliest?.at ?? Infinity))
+        earliest = { at: dueAt, serviceIndex, service, machineIndex }
     }
   }
   return earliest
 }
 
-const settled = (disk: Disk, now: Micros, told: readonly EngineEffect[]): Decision => ({
+const saveAndSchedule = (disk: RackDisk, now: Micros, notes: readonly EngineEffect[]): Decision => ({
   patch: { disk },
-  effects: [startTimerUntil('next', nextOf(disk.services)?.at ?? now, now), ...told],
+  effects: [startTimerUntil('next', findNextEvent(disk.services)?.at ?? now, now), ...notes],
 })
 
-// ---------------------------------------------------------------- one service
-
-/** What happens to one service, and what is told of it. */
-interface Turn {
-  readonly service: Service
-  readonly told?: EngineEffect
+interface ServiceUpdate {
+  readonly service: RackService
+  readonly narration?: EngineEffect
 }
 
-interface Place {
-  readonly service: Service
-  readonly s: number
-  readonly machine: Machine
-  readonly m: number
+interface MachineRef {
+  readonly service: RackService
+  readonly serviceIndex: number
+  readonly machine: RackMachine
+  readonly machineIndex: number
 }
 
-function turn(service: Service, s: number, m: number, event: Next): Turn {
-  const machine = service.machines[m]
+function advanceMachine(
+  service: RackService,
+  serviceIndex: number,
+  machineIndex: number,
+  event: NextEvent,
+): ServiceUpdate {
+  const machine = service.machines[machineIndex]
   if (!machine) return { service }
-  const place = { service, s, machine, m }
-  return machine.works ? breakDown(place, event) : rebuild(place, event)
+  const ref = { service, serviceIndex, machine, machineIndex }
+  return machine.works ? failMachine(ref, event) : repairMachine(ref, event)
 }
 
-function breakDown({ service, s, machine, m }: Place, { mono, config }: Next): Turn {
-  const isAtWork = m === service.runsOn
-  const hours = config.ttrHours * (config.repairs === 'even' ? 1 : unevenly(machine))
-  const rebuiltAt = mono + ofHours(hours)
-  const isSeen = isAtWork || config.rules['spares-are-watched']
-  const machines = service.machines.with(m, {
+function failMachine(
+  { service, serviceIndex, machine, machineIndex }: MachineRef,
+  { mono, config }: NextEvent,
+): ServiceUpdate {
+  const isActive = machineIndex === service.runsOn
+  const hours = config.ttrHours * (config.repairs === 'even' ? 1 : drawRepairFactor(machine))
+  const repairedAt = mono + fromScaledHours(hours)
+  const isDetected = isActive || config.rules['spares-are-watched']
+  const machines = service.machines.with(machineIndex, {
     ...machine,
     works: false,
     since: mono,
-    dueAt: isSeen ? rebuiltAt : null,
+    dueAt: isDetected ? repairedAt : null,
   })
-  const named = { service: s + 1, days: inDays(mono - machine.since), hours: Math.round(10 * hours) / 10 }
-  if (!isAtWork && !machines.some(({ works }) => works)) {
-    return { service: { ...service, machines, movedAt: null }, told: note('losesAll', named, 'surprising') }
+  const params = {
+    service: serviceIndex + 1,
+    days: toScaledDays(mono - machine.since),
+    hours: Math.round(10 * hours) / 10,
   }
-  if (!isAtWork) {
+  if (!isActive && !machines.some(({ works }) => works)) {
+    return { service: { ...service, machines, movedAt: null }, narration: note('losesAll', params, 'surprising') }
+  }
+  if (!isActive) {
     return {
       service: { ...service, machines },
-      told: note(isSeen ? 'spareBreaks' : 'spareBreaksUnseen', named, isSeen ? 'routine' : 'significant'),
+      narration: note(isDetected ? 'spareBreaks' : 'spareBreaksUnseen', params, isDetected ? 'routine' : 'significant'),
     }
   }
   if (machines.length === 1) {
-    return { service: { ...service, machines }, told: note('goesDown', named, 'surprising') }
+    return { service: { ...service, machines }, narration: note('goesDown', params, 'surprising') }
   }
   if (machines.some(({ works }) => works)) {
-    const movedAt = mono + ofSeconds(config.failoverSeconds)
-    const told = note('moves', { ...named, seconds: config.failoverSeconds })
-    return { service: { ...service, machines, movedAt }, told }
+    const movedAt = mono + fromScaledSeconds(config.failoverSeconds)
+    const narration = note('moves', { ...params, seconds: config.failoverSeconds })
+    return { service: { ...service, machines, movedAt }, narration }
   }
-  // Now it is needed, its breakdown is noticed at last.
-  const seen = machines.map((each) => (each.dueAt === null ? { ...each, dueAt: rebuiltAt } : each))
-  return { service: { ...service, machines: seen }, told: note('losesAll', named, 'surprising') }
+  // The spares are needed now, so their undetected failures are found and their repairs start.
+  const detected = machines.map((other) => (other.dueAt === null ? { ...other, dueAt: repairedAt } : other))
+  return { service: { ...service, machines: detected }, narration: note('losesAll', params, 'surprising') }
 }
 
 /**
- * How long repairs take, in minutes, by the share that takes less: half of them five minutes, the longest a week (Gill et al. 2011, of
- * links). What lies between is ours.
+ * The distribution of repair times, as [quantile, minutes]. The median of five minutes and the maximum of a week are
+ * from Gill et al. 2011 (link failures). The points in between are our own.
  */
-const REPAIRS = [
+const REPAIR_QUANTILES = [
   [0, 0],
   [0.5, 5],
   [0.84, 60],
@@ -145,68 +160,70 @@ const REPAIRS = [
   [1, 10_080],
 ] as const
 
-const steps = REPAIRS.slice(1).map((to, i) => ({ from: REPAIRS[i] ?? REPAIRS[0], to }))
-const meanMinutes = steps.reduce((sum, { from, to }) => sum + ((from[1] + to[1]) / 2) * (to[0] - from[0]), 0)
+const segments = REPAIR_QUANTILES.slice(1).map((to, i) => ({ from: REPAIR_QUANTILES[i] ?? REPAIR_QUANTILES[0], to }))
+const meanMinutes = segments.reduce((sum, { from, to }) => sum + ((from[1] + to[1]) / 2) * (to[0] - from[0]), 0)
 
-/** So many times the mean. */
-function unevenly({ random, lives }: Machine): number {
-  const share = drawUniform(random, `repair/${lives}`)
-  const { from, to } = steps.find((step) => share <= step.to[0]) ?? { from: REPAIRS[0], to: REPAIRS[0] }
-  const minutes = from[1] + ((share - from[0]) / (to[0] - from[0])) * (to[1] - from[1])
+/** Draws a repair time from `REPAIR_QUANTILES`, as a multiple of the mean. */
+function drawRepairFactor({ random, lives }: RackMachine): number {
+  const quantile = drawUniform(random, `repair/${lives}`)
+  const { from, to } = segments.find((segment) => quantile <= segment.to[0]) ?? {
+    from: REPAIR_QUANTILES[0],
+    to: REPAIR_QUANTILES[0],
+  }
+  const minutes = from[1] + ((quantile - from[0]) / (to[0] - from[0])) * (to[1] - from[1])
   return minutes / meanMinutes
 }
 
-function rebuild({ service, s, machine, m }: Place, event: Next): Turn {
-  const machines = service.machines.with(m, fresh(machine, event))
-  const days = inDays(event.mono - machine.since)
-  if (isUp(service)) {
+function repairMachine({ service, serviceIndex, machine, machineIndex }: MachineRef, event: NextEvent): ServiceUpdate {
+  const machines = service.machines.with(machineIndex, startMachine(machine, event))
+  const days = toScaledDays(event.mono - machine.since)
+  if (isServiceUp(service)) {
     return {
       service: { ...service, machines },
-      told: note('spareIsBack', { service: s + 1, days }, 'routine'),
+      narration: note('spareIsBack', { service: serviceIndex + 1, days }, 'routine'),
     }
   }
   return {
-    service: { machines, runsOn: m, movedAt: null },
-    told: note('isBack', { service: s + 1, days }),
+    service: { machines, runsOn: machineIndex, movedAt: null },
+    narration: note('isBack', { service: serviceIndex + 1, days }),
   }
 }
 
-const move = (service: Service, s: number): Turn => ({
+const completeFailover = (service: RackService, serviceIndex: number): ServiceUpdate => ({
   service: {
     ...service,
     runsOn: service.machines.findIndex(({ works }) => works),
     movedAt: null,
   },
-  told: note('hasMoved', { service: s + 1 }, 'routine'),
+  narration: note('hasMoved', { service: serviceIndex + 1 }, 'routine'),
 })
 
-// ---------------------------------------------------------------- what is seen from outside
+const MAX_RECENT_OUTAGES = 12
 
-/** So many are kept. */
-const OUTAGES = 12
-
-function noted(
-  outages: readonly Outage[],
+function updateOutages(
+  outages: readonly ServiceOutage[],
   service: number,
   wasUp: boolean,
   isNowUp: boolean,
   now: Micros,
-): readonly Outage[] {
+): readonly ServiceOutage[] {
   if (wasUp === isNowUp) return outages
   if (wasUp) {
     const nth = (outages.at(-1)?.nth ?? 0) + 1
-    return [...outages, { nth, service, from: now, until: null }].slice(-OUTAGES)
+    return [...outages, { nth, service, from: now, until: null }].slice(-MAX_RECENT_OUTAGES)
   }
-  return outages.map((each) => (each.service === service && each.until === null ? { ...each, until: now } : each))
+  return outages.map((outage) =>
+    outage.service === service && outage.until === null ? { ...outage, until: now } : outage,
+  )
 }
 
-export const hasServiceDown = (rack: Rack): boolean => !servicesOf(rack).every(isUp)
+export const hasServiceDown = (rack: Rack): boolean => !getRackServices(rack).every(isServiceUp)
 
-export const hasMachineDown = (rack: Rack): boolean => servicesOf(rack).some(hasBroken)
+export const hasMachineDown = (rack: Rack): boolean => getRackServices(rack).some(hasFailedMachine)
 
-/** Somebody uses one of the services. What is down says nothing. */
-export function serve(rack: Rack, { from, random, message: { id } }: On<'request'>): Decision {
-  const services = servicesOf(rack)
-  if (services.length === 0 || !isUp(pickRandom(random(), 'service', services))) return {}
+/** Routes the request to a random service. A service that is down sends no response. */
+export function serveIfUp(rack: Rack, { from, random, message: { id } }: On<'request'>): Decision {
+  const services = getRackServices(rack)
+  if (services.length === 0 || !isServiceUp(pickRandom(random(), 'service', services))) return {}
   return { effects: [send(from, { type: 'response', id, outcome: 'ok' })] }
 }

@@ -1,13 +1,13 @@
 import type { NodeState, View } from '../../../core/engine/protocol.ts'
 import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
-import { inDays, lasting } from './calendar.ts'
-import { hasBroken, isUp, outagesOf, servicesOf } from './definitions.ts'
-import type { Outage, Rack } from './definitions.ts'
+import { toScaledDays, formatScaledDuration } from './time-scale.ts'
+import { hasFailedMachine, isServiceUp, getRackOutages, getRackServices } from './definitions.ts'
+import type { ServiceOutage, Rack } from './definitions.ts'
 
 export function view({ context }: NodeState<Rack>): View {
-  const services = servicesOf(context)
-  const up = services.filter(isUp).length
-  const broken = services.filter(hasBroken).length
+  const services = getRackServices(context)
+  const up = services.filter(isServiceUp).length
+  const broken = services.filter(hasFailedMachine).length
   return {
     kind: 'other',
     label: `${up} of ${services.length} up`,
@@ -15,13 +15,12 @@ export function view({ context }: NodeState<Rack>): View {
   }
 }
 
-export const marks = ({ context }: NodeState<Rack>): readonly Visual[] => [
-  createRow('outages', 'Latest outages', outagesOf(context).map(thingOf)),
+export const visuals = ({ context }: NodeState<Rack>): readonly Visual[] => [
+  createRow('outages', 'Latest outages', getRackOutages(context).map(outageItem)),
 ]
 
-/** An outage: how long it was. */
-function thingOf({ nth, service, from, until }: Outage): Item {
-  const day = `day ${inDays(from)}`
+function outageItem({ nth, service, from, until }: ServiceOutage): Item {
+  const day = `day ${toScaledDays(from)}`
   if (until === null)
     return {
       at: nth,
@@ -29,6 +28,6 @@ function thingOf({ nth, service, from, until }: Outage): Item {
       state: 'open',
       description: `Service ${service + 1} has been down since ${day}.`,
     }
-  const text = lasting(until - from)
+  const text = formatScaledDuration(until - from)
   return { at: nth, text, description: `Service ${service + 1} went down on ${day}, for ${text}.` }
 }

@@ -2,13 +2,12 @@ import type { Scenario } from '../../../../core/engine/scenario.ts'
 import type { KeyedRng } from '../../../../core/engine/keyed-rng.ts'
 import type { Weather } from '../../testing/random-faults.ts'
 
-export const YEAR_MS = 365_250
+export const SCALED_YEAR_MS = 365_250
 
-/** Five racks with twenty services each, for a year. */
-export const racks: Partial<Scenario> = { nodes: 5, clients: 0, endMs: YEAR_MS }
+export const fiveRacksForOneYear: Partial<Scenario> = { nodes: 5, clients: 0, endMs: SCALED_YEAR_MS }
 
-/** Machines that break every few days, and spares that people use. */
-export const breakdowns = ({ seed }: KeyedRng): Weather => ({
+/** Returns overrides for random scenarios with frequent machine failures and a steady client workload. */
+export const frequentFailureOverrides = ({ seed }: KeyedRng): Weather => ({
   nodes: 3,
   untilMs: 4000,
   endMs: 12_000,

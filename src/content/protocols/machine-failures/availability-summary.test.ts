@@ -1,0 +1,76 @@
+import { describe, expect, test } from 'vitest'
+import { applyVariant } from '../../../core/engine/parse-scenario.ts'
+import type { Scenario } from '../../../core/engine/scenario.ts'
+import { Run } from '../../../runtime/run.ts'
+import { scenario } from '../../scenarios/a6-availability-mttf-and-mttr.ts'
+import { storm } from '../testing/random-faults.ts'
+import { protocol } from './protocol.ts'
+import { downtimeMetric } from './invariants.ts'
+import { frequentFailureOverrides } from './testing/scenarios.ts'
+import { isServiceUp, getRackServices, type Rack } from './definitions.ts'
+import { summarizeAvailability } from './availability-summary.ts'
+import type { AvailabilitySummary } from './availability-summary.ts'
+
+/** Returns the availability summary at `day` of a run, by default of scenario A6. */
+function summaryAt(day: number, input: Scenario = scenario): AvailabilitySummary {
+  const { timeline, plan } = Run.create(input, protocol)
+  const at = Math.min(day * 1_000_000, plan.endsAt)
+  timeline.advanceTo(at)
+  const moment = timeline.momentAt(at)
+  const metric = protocol.metrics.find(({ id }) => id === downtimeMetric.id) ?? downtimeMetric
+  const servers = timeline.worldAt(moment).nodes.flatMap(({ state, client }) => (client ? [] : [state]))
+  return summarizeAvailability({ at, endsAt: plan.endsAt, servers, downtimes: timeline.reducerStateAt(metric, moment) })
+}
+
+const targetsMet = ({ budgets }: AvailabilitySummary) =>
+  budgets.filter(({ used }) => used <= 1).map(({ upPct }) => upPct)
+
+describe('availability summary of 100 servers over a year', () => {
+  test('downtime per service is outage count × mean duration / services', () => {
+    const { count, services, meanOutageHours, downHours } = summaryAt(366)
+    expect([count, services, meanOutageHours, downHours].map((value) => Number(value.toFixed(2)))).toEqual([
+      5, 100, 336, 16.8,
+    ])
+  })
+
+  test('an outage bar grows until the repair is complete', () => {
+    const lengths = [58, 60, 66, 74, 80].map((day) =>
+      summaryAt(day).bars.map(({ from, to }) => Math.round((to - from) * 365.25)),
+    )
+    expect(lengths).toEqual([[], [1], [7], [14], [14]])
+  })
+
+  test.each([
+    [undefined, [99]],
+    ['a-day', [99, 99.9]],
+    ['half-an-hour', [99, 99.9, 99.99]],
+    ['fixed', [99, 99.9, 99.99]],
+    ['same-rack', [99, 99.9]],
+  ])('variant %s meets the availability targets %j', (variant, targets) => {
+    expect(targetsMet(summaryAt(366, variant === undefined ? scenario : applyVariant(scenario, variant)))).toEqual(
+      targets,
+    )
+  })
+
+  test('bars cover exactly the times when a rack has a service down, under random faults', () => {
+    for (let seed = 0; seed < 20; seed++) {
+      const faulty = storm(protocol, seed, frequentFailureOverrides)
+      const { timeline, plan } = Run.create(faulty, protocol)
+      timeline.advanceTo(plan.endsAt)
+      const { bars } = summaryAt(Infinity, faulty)
+      expect(bars.length).toBeGreaterThan(0)
+      for (let sample = 1; sample < 50; sample++) {
+        // The extra 0.5 µs keeps the sample from coinciding with an event.
+        const at = (plan.endsAt * sample) / 50 + 0.5
+        const { nodes } = timeline.worldAt(timeline.momentAt(at))
+        const down = nodes.flatMap(({ state, client }) =>
+          !client && (state.up !== 'up' || !getRackServices(state.context as Rack).every(isServiceUp))
+            ? [state.id]
+            : [],
+        )
+        const activeBars = bars.filter(({ from, to }) => from * plan.endsAt < at && at < to * plan.endsAt)
+        expect(activeBars.map(({ rack }) => rack).toSorted(), `seed ${seed}, ${at}`).toEqual(down.toSorted())
+      }
+    }
+  })
+})

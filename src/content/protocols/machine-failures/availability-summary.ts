@@ -1,0 +1,67 @@
+import type { Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
+import { SCALED_HOUR } from './time-scale.ts'
+import { downtimeMetric, listDowntimes } from './invariants.ts'
+import { getRackServices } from './definitions.ts'
+import type { Rack } from './definitions.ts'
+
+/** The data for the availability overlay, with one bar for each period in which a rack had a service down. */
+export interface AvailabilitySummary {
+  readonly racks: readonly NodeId[]
+  readonly services: number
+  /** The elapsed fraction of the run, from 0 to 1. */
+  readonly progress: number
+  readonly bars: readonly DowntimeBar[]
+  /** The number of service outages. */
+  readonly count: number
+  readonly meanOutageHours: number
+  /** The mean downtime per service. */
+  readonly downHours: number
+  readonly budgets: readonly ErrorBudget[]
+}
+
+interface DowntimeBar {
+  readonly rack: NodeId
+  readonly from: number
+  readonly to: number
+}
+
+/** The downtime that each service may have during the whole run and still reach `upPct` availability. */
+export interface ErrorBudget {
+  readonly upPct: number
+  readonly hours: number
+  /** The fraction of the budget that is spent. 1 or more means that it is exhausted. */
+  readonly used: number
+}
+
+const AVAILABILITY_TARGETS_PCT = [99, 99.9, 99.99]
+
+export interface AvailabilityInput {
+  readonly at: Micros
+  readonly endsAt: Micros
+  readonly servers: readonly NodeState[]
+  readonly downtimes: MetricState<typeof downtimeMetric>
+}
+type MetricState<M> = M extends Metric<infer State> ? State : never
+
+export function summarizeAvailability({ at, endsAt, servers, downtimes }: AvailabilityInput): AvailabilitySummary {
+  const services = servers.reduce((sum, { context }) => sum + getRackServices(context as Rack).length, 0)
+  const totalHours = downtimeMetric.value(downtimes, at) ?? 0
+  const downHours = totalHours / Math.max(1, services)
+  return {
+    racks: servers.map(({ id }) => id),
+    services,
+    progress: Math.min(1, at / endsAt),
+    bars: listDowntimes(downtimes).map(({ rack, from, until }) => ({
+      rack,
+      from: from / endsAt,
+      to: Math.min(1, (until ?? at) / endsAt),
+    })),
+    count: downtimes.count,
+    meanOutageHours: totalHours / Math.max(1, downtimes.count),
+    downHours,
+    budgets: AVAILABILITY_TARGETS_PCT.map((upPct) => {
+      const hours = ((100 - upPct) / 100) * (endsAt / SCALED_HOUR)
+      return { upPct, hours, used: downHours / hours }
+    }),
+  }
+}
