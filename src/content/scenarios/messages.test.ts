@@ -3,7 +3,7 @@ import type { Intervention } from '../../core/engine/interventions.ts'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { protocol } from '../protocols/message-delivery/protocol.ts'
-import type { Server } from '../protocols/message-delivery/definitions.ts'
+import type { ChannelServer } from '../protocols/message-delivery/definitions.ts'
 import { Run } from '../../runtime/run.ts'
 import { finish } from '../../runtime/verdicts.ts'
 import { scenario as b1 } from './b1-message-loss-and-sequence-numbers.ts'
@@ -74,7 +74,7 @@ describe('B2', () => {
 
   const book = (scenario: Scenario): unknown => {
     const { world, measures } = finished(scenario)
-    const server = world.nodes.find(({ state: now }) => now.id === 'n1')?.state.context as Server
+    const server = world.nodes.find(({ state: now }) => now.id === 'n1')?.state.context as ChannelServer
     const [{ outcome, value } = { outcome: 'open', value: null }] = world.operations
     return { charges: measures['charges'], left: 1000 - (server.disk.charged['ana'] ?? 0), outcome, value }
   }

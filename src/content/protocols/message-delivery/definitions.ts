@@ -6,14 +6,12 @@ import type { ResponseMessage } from '../../../core/protocol-kit/client-messages
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
-// ---------------------------------------------------------------- what is said
-
-/** One of a stream: nobody waits for an answer to it. */
-export interface Data {
+/** A one-way message in a stream. The sender does not wait for a response. */
+export interface DataMessage {
   readonly type: 'data'
-  /** Names it in an acknowledgement. */
+  /** The id that the acknowledgement refers to. */
   readonly id: string
-  /** Its place in the stream from this sender to this receiver, counted from 1. Left out where messages are not numbered. */
+  /** The 1-based sequence number between this sender and receiver. Omitted if the `numbers` rule is off. */
   readonly n?: number
   readonly value: Value
 }
@@ -23,147 +21,137 @@ interface Ack {
   readonly id: string
 }
 
-/** Somebody waits for the answer. */
-export interface Charge {
+/** A request to charge an account. The client waits for the response. */
+export interface ChargeRequest {
   readonly type: 'charge'
-  /** Names it in its answer. */
+  /** The id that the response refers to. */
   readonly id: string
   readonly account: string
   readonly amount: number
-  /** The same in every repetition. Left out where requests bear none. */
+  /** The idempotency key, which is the same in every retry. Omitted if the `keys` rule is off. */
   readonly key?: string
-  /** Made of all the rest by its sender, who alone can. Left out where requests are not signed. */
+  /** The sender's signature over the other fields. Omitted if requests are not signed. */
   readonly seal?: number
 }
 
-export type ChannelMessage = Data | Ack | Charge | ResponseMessage
+export type ChannelMessage = DataMessage | Ack | ChargeRequest | ResponseMessage
 
-// ---------------------------------------------------------------- what a server knows
-
-/** Something that a message has brought about, once for each time that it has. */
-export interface Effect {
+/** A delivered message or an applied charge. An operation that takes effect twice has two entries. */
+export interface AppliedEffect {
   /** The operation's id. */
   readonly id: string
   readonly from: NodeId
-  readonly does: 'message' | 'charge'
-  /** The account that was charged; '' for a message. */
+  readonly kind: 'message' | 'charge'
+  /** The charged account, or `''` for a message. */
   readonly key: string
   readonly value: Value
-  /** A message's number, if it bears one. */
+  /** The message's sequence number, if it has one. */
   readonly n?: number
 }
 
-/** What a receiver knows of one sender's numbered messages. */
-export interface Stream {
+/** A receiver's state for the numbered messages from one sender. */
+export interface ReceiveStream {
   readonly highest: number
-  /** Numbers below `highest` that have not come so far. Lost or late: nobody here can tell. */
+  /** The sequence numbers below `highest` that have not arrived. They may be lost or only late. */
   readonly missing: readonly number[]
-  /** What has come and waits for what is missing, by rising numbers. */
-  readonly held: readonly Effect[]
+  /** The out-of-order messages that wait for a missing one, sorted by sequence number. */
+  readonly buffered: readonly AppliedEffect[]
 }
 
-/** The answer that belongs to a key. */
-export interface KeptKey {
+/** The stored response for an idempotency key. */
+export interface IdempotencyRecord {
   readonly key: string
   readonly balance: number
-  readonly since: Micros
+  readonly storedAt: Micros
 }
 
-/** A request whose key is stored, and whose charge is still to come. */
-export interface Begun {
+/** A request whose idempotency key is stored but whose charge has not been applied yet. */
+export interface PendingCharge {
   readonly from: NodeId
-  readonly message: Charge
-  readonly since: Micros
+  readonly message: ChargeRequest
+  readonly startedAt: Micros
 }
 
-/** What survives a crash. */
-export interface ServerDisk {
-  readonly effects: ChunkedList<Effect>
-  readonly streams: Readonly<Record<NodeId, Stream>>
-  /** By account, what has been taken from it. */
+export interface ChannelServerDisk {
+  readonly effects: ChunkedList<AppliedEffect>
+  readonly streams: Readonly<Record<NodeId, ReceiveStream>>
+  /** The total amount charged to each account. */
   readonly charged: Readonly<Record<string, number>>
-  readonly keys: readonly KeptKey[]
+  readonly keys: readonly IdempotencyRecord[]
 }
 
-export interface Server {
+export interface ChannelServer {
   readonly self: NodeId
-  readonly disk: ServerDisk
-  /** The keys that it recognises; on disk too, unless they come after the charge. */
-  readonly keys: readonly KeptKey[]
-  /** In the order in which they came. */
-  readonly begun: readonly Begun[]
-  /** Charges as it has counted them in memory; null: it has not begun to. */
-  readonly live: number | null
-  /** Acknowledgements that it has put on the wire. */
+  readonly disk: ChannelServerDisk
+  /** The known idempotency keys. They are also on disk, unless they are recorded after the charge. */
+  readonly keys: readonly IdempotencyRecord[]
+  /** The unapplied charges, in order of arrival. */
+  readonly pendingCharges: readonly PendingCharge[]
+  /** The in-memory count of charges, or `null` before counting starts. */
+  readonly liveCount: number | null
+  /** The number of acknowledgements sent. */
   readonly transmissions: number
 }
 
-const NEW_DISK: ServerDisk = { effects: emptyChunkedList(), streams: {}, charged: {}, keys: [] }
+const EMPTY_SERVER_DISK: ChannelServerDisk = { effects: emptyChunkedList(), streams: {}, charged: {}, keys: [] }
 
-export function boot({ self, disk: left }: BootInfo<never>): Server {
-  const disk = (left as ServerDisk | undefined) ?? NEW_DISK
-  return { self, disk, keys: disk.keys, begun: [], live: null, transmissions: 0 }
+export function initChannelServer({ self, disk: stored }: BootInfo<never>): ChannelServer {
+  const disk = (stored as ChannelServerDisk | undefined) ?? EMPTY_SERVER_DISK
+  return { self, disk, keys: disk.keys, pendingCharges: [], liveCount: null, transmissions: 0 }
 }
 
-// ---------------------------------------------------------------- what a client knows
-
-/** A message of a stream, as its sender keeps it. */
-export interface Outgoing {
+export interface OutgoingMessage {
   readonly id: string
   readonly to: NodeId
   readonly n: number
   readonly value: Value
 }
 
-/** Not acknowledged yet. */
-export interface Unacked extends Outgoing {
+export interface UnackedMessage extends OutgoingMessage {
   readonly sentAt: Micros
 }
 
-/** A request without an answer. */
-export interface Pending {
+export interface OutstandingCharge {
   readonly id: string
   readonly to: NodeId
   readonly account: string
   readonly amount: number
-  readonly askedAt: Micros
+  readonly sentAt: Micros
   readonly retriesLeft: number
 }
 
-/** What survives a crash: a client that forgot what it had asked would ask under another key. */
+/** A client's durable state. Without it, a restarted client would retry under a different idempotency key. */
 interface ClientDisk {
-  readonly sent: ChunkedList<Outgoing>
-  /** By receiver, how many messages it was sent. */
-  readonly numbers: Readonly<Record<NodeId, number>>
-  /** Whose time is up first comes first. Empty where nobody acknowledges. */
-  readonly unacked: readonly Unacked[]
-  readonly pending: Pending | null
+  readonly sent: ChunkedList<OutgoingMessage>
+  /** The last sequence number sent to each receiver. */
+  readonly lastSeq: Readonly<Record<NodeId, number>>
+  /** The unacknowledged messages, earliest retransmission first. Empty if acknowledgements are off. */
+  readonly unacked: readonly UnackedMessage[]
+  readonly pending: OutstandingCharge | null
 }
 
-export interface Client {
+export interface ChannelClient {
   readonly self: NodeId
   readonly servers: readonly NodeId[]
   readonly disk: ClientDisk
-  /** Messages of streams that it has put on the wire, repetitions too. */
+  /** The number of stream messages sent, including retransmissions. */
   readonly transmissions: number
 }
 
-const NEW_CLIENT: ClientDisk = { sent: emptyChunkedList(), numbers: {}, unacked: [], pending: null }
+const EMPTY_CLIENT_DISK: ClientDisk = { sent: emptyChunkedList(), lastSeq: {}, unacked: [], pending: null }
 
-export const bootClient = ({ self, members, disk }: BootInfo<never>): Client => ({
+export const initChannelClient = ({ self, members, disk }: BootInfo<never>): ChannelClient => ({
   self,
   servers: members,
-  disk: (disk as ClientDisk | undefined) ?? NEW_CLIENT,
+  disk: (disk as ClientDisk | undefined) ?? EMPTY_CLIENT_DISK,
   transmissions: 0,
 })
-
-// ---------------------------------------------------------------- what can be set, and what is told
 
 const duration = { kind: 'number', min: 1, max: 60_000, unit: 'ms' } as const
 const DAY_MS = 86_400_000
 
-export const channel = protocolSpec({
-  types: {} as { state: Server; messages: ChannelMessage },
+export const channelSpec = protocolSpec({
+  types: {} as { state: ChannelServer; messages: ChannelMessage },
   timers: ['resend', 'answer', 'charge', 'recount'],
   settings: {
     acks: {
@@ -258,7 +246,6 @@ export const channel = protocolSpec({
     },
   },
   sentences: {
-    // A stream of messages
     sent: '{node} is asked to send {what} to {to}, so it does.',
     resent: 'No acknowledgement of {what} has come for {waitedMs} ms, so {node} sends it to {to} again.',
     acknowledged: '{from} has acknowledged {what}, so {node} need not send it again.',
@@ -268,7 +255,6 @@ export const channel = protocolSpec({
     gapFilled: '{what} has come late, so {node} shows {shown}.',
     repetition: '{what} has come from {from} again, and {node} has it already, so it is not shown twice.',
 
-    // Requests with an answer
     charged: 'A request from {from} has come, so {node} takes {amount} from {account}: {balance} is left.',
     forged: 'The request from {from} does not match its signature: it was changed on its way, so {node} ignores it.',
     recognised: '{node} knows the key of this request from {from}, so it gives the same answer and takes nothing.',
@@ -286,18 +272,19 @@ export const channel = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof channel>
-export type Event = EventOf<typeof channel>
+export type Config = ConfigOf<typeof channelSpec>
+export type Event = EventOf<typeof channelSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<Server>
-export type ClientDecision = DecisionOf<Client>
+export type Decision = DecisionOf<ChannelServer>
+export type ClientDecision = DecisionOf<ChannelClient>
 
-/** In place of a signature: it changes with whatever it was made of. */
-export const sealOf = ({ id, account, amount, key = '' }: Omit<Charge, 'type' | 'seal'>): number =>
+/** Returns a hash of the request's fields, which stands in for a signature. */
+export const signCharge = ({ id, account, amount, key = '' }: Omit<ChargeRequest, 'type' | 'seal'>): number =>
   hashId([id, account, amount, key].join())
 
-export const text = (value: Value): string => (Array.isArray(value) ? value.map(text).join(',') : String(value))
+export const formatPayload = (value: Value): string =>
+  Array.isArray(value) ? value.map(formatPayload).join(',') : String(value)
 
-/** `a`, `a and b`, `a, b and c` */
-export const listed = (items: readonly string[]): string =>
+/** Formats a list as `a`, `a and b` or `a, b and c`. */
+export const joinWithAnd = (items: readonly string[]): string =>
   items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`

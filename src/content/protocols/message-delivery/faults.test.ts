@@ -4,67 +4,67 @@ import { breaks } from '../testing/breaks.ts'
 import { survives } from '../testing/survives.ts'
 import type { Storms } from '../testing/survives.ts'
 import { protocol } from './protocol.ts'
-import type { Client, Server } from './definitions.ts'
+import type { ChannelClient, ChannelServer } from './definitions.ts'
 
-/** Two clients that send and charge. */
-const storms: Storms = {
+/** Two clients send messages and charge requests over a lossy network. */
+const options: Storms = {
   protocol,
   checks: 'all',
-  weather: ({ pick: one }) => ({
-    nodes: one('nodes', [1, 1, 2]),
+  weather: ({ pick }) => ({
+    nodes: pick('nodes', [1, 1, 2]),
     network: { clientDelayMs: [1, 30], tail: { pct: 5, delayMs: [50, 300] }, lossPct: 5, duplicatePct: 10 },
-    knobs: { clientTimeoutMs: 100, clientRetries: one('retries', [0, 3, 10]) },
+    knobs: { clientTimeoutMs: 100, clientRetries: pick('retries', [0, 3, 10]) },
   }),
 }
 
-survives('no gap unnoticed, nothing out of order, nothing done twice, nothing acknowledged lost', storms)
+survives('no undetected gap, reordering, duplicate effect or lost acknowledged write', options)
 
 /**
- * A server that is slow takes 30 ms for each thing that comes, while some 60 messages without an acknowledgement come again every 100 ms:
- * after 2 s, when all faults are over, there can be work for half a minute. That is done before anything is said of what has arrived.
+ * Long enough for a slow server to drain its backlog. It takes 30 ms per message while about 60 unacknowledged messages
+ * are resent every 100 ms, so 2 s of faults can leave half a minute of work.
  */
-const UNTIL_ALL_IS_DONE_MS = 40_000
+const DRAIN_END_MS = 40_000
 
-survives('acknowledged messages all arrive, in the order in which they were sent', {
+survives('with acknowledgements, all messages are delivered in send order', {
   protocol,
-  pinned: { 1797811490: 'a server that had been slow was still at what had come by then' },
-  weather: ({ pick: one }) => ({
-    nodes: one('nodes', [1, 1, 2]),
+  pinned: { 1797811490: 'a slow server was still processing its backlog' },
+  weather: ({ pick }) => ({
+    nodes: pick('nodes', [1, 1, 2]),
     network: { clientDelayMs: [1, 30] },
     knobs: { acks: true, early: 'wait', clientTimeoutMs: 100 },
-    endMs: UNTIL_ALL_IS_DONE_MS,
+    endMs: DRAIN_END_MS,
   }),
   and({ world }) {
-    const nodes = world.nodes.map(({ state: now }) => now)
+    const nodes = world.nodes.map(({ state }) => state)
     for (const { id, context } of nodes.filter(({ role }) => role === 'client')) {
-      const { sent } = (context as Client).disk
+      const { sent } = (context as ChannelClient).disk
       for (const server of nodes.filter(({ role }) => role === 'server')) {
-        const shown = chunkedSlice((server.context as Server).disk.effects)
+        const delivered = chunkedSlice((server.context as ChannelServer).disk.effects)
         expect(
-          shown.filter(({ from, does }) => from === id && does === 'message').map((each) => each.id),
+          delivered.filter(({ from, kind }) => from === id && kind === 'message').map((effect) => effect.id),
           `${id} to ${server.id}`,
-        ).toEqual(chunkedSlice(sent).flatMap((each) => (each.to === server.id ? [each.id] : [])))
+        ).toEqual(chunkedSlice(sent).flatMap((message) => (message.to === server.id ? [message.id] : [])))
       }
     }
   },
 })
 
-survives('where no server crashes, a key that is stored apart from its charge does no harm', {
-  ...storms,
-  weather: (dice) => ({
-    ...storms.weather?.(dice),
+survives('storing the key separately from the charge is safe if no server crashes', {
+  ...options,
+  weather: (rng) => ({
+    ...options.weather?.(rng),
     kinds: protocol.tolerates.filter((kind) => !['crash', 'restart', 'diskFull'].includes(kind)),
     rulesOff: ['key-with-charge'],
     knobs: {
-      keyComes: dice.pick('keyComes', ['after', 'before']),
-      clientTimeoutMs: dice.pick('clientTimeoutMs', [100, 1000]),
+      keyComes: rng.pick('keyComes', ['after', 'before']),
+      clientTimeoutMs: rng.pick('clientTimeoutMs', [100, 1000]),
       clientRetries: 10,
     },
   }),
-  often: { charges: [10, ({ measure }) => measure('charges')] },
+  often: { charges: [10, ({ measure: getMetric }) => getMetric('charges')] },
 })
 
-breaks(storms, {
+breaks(options, {
   numbers: { seed: 1, by: 'no-silent-gaps' },
   keys: { seed: 1, by: 'no-duplicate-effects' },
   'key-with-charge': { seed: 33, by: 'no-duplicate-effects' },

@@ -13,281 +13,286 @@ import type {
 } from '../../../core/engine/protocol.ts'
 import { serverOnlyMetric } from '../../../core/protocol-kit/define-protocol.ts'
 import { conditionalInvariant } from '../../../core/protocol-kit/conditional-invariant.ts'
-import { listed, text } from './definitions.ts'
-import type { Client, Effect, Server } from './definitions.ts'
+import { joinWithAnd, formatPayload } from './definitions.ts'
+import type { ChannelClient, AppliedEffect, ChannelServer } from './definitions.ts'
 
-const isServer = (node: NodeState): node is NodeState<Server> => node.role !== 'client'
-const isClient = (node: NodeState): node is NodeState<Client> => node.role === 'client'
+const isServer = (node: NodeState): node is NodeState<ChannelServer> => node.role !== 'client'
+const isClient = (node: NodeState): node is NodeState<ChannelClient> => node.role === 'client'
 
-// ---------------------------------------------------------------- invariants
-
-/** What only an observer sees: the places of messages in their streams, and which of them have been shown. */
-interface Observed {
-  /** By operation. */
-  readonly sent: Readonly<Record<string, number>>
-  /** By sender and receiver: the sequence number of the message at each place. They differ after the sender has lost its disk. */
+/** The observer's record of each message's position in its stream, and of which positions were delivered. */
+interface StreamHistory {
+  /** The 1-based position of each message in its stream, by operation id. */
+  readonly positions: Readonly<Record<string, number>>
+  /** The sequence number at each position, by `sender>receiver`. The two differ after the sender loses its disk. */
   readonly numbers: Readonly<Record<string, ChunkedList<number>>>
-  /** By sender and receiver. */
-  readonly shown: Readonly<Record<string, Shown>>
+  /** The delivered positions, by `sender>receiver`. */
+  readonly delivered: Readonly<Record<string, DeliveryState>>
 }
 
-interface Shown {
+interface DeliveryState {
   readonly highest: number
-  /** Places below it that have not been shown. */
+  /** The positions below `highest` that have not been delivered. */
   readonly holes: readonly number[]
 }
 
-const NOTHING_SHOWN: Shown = { highest: 0, holes: [] }
+const NOTHING_DELIVERED: DeliveryState = { highest: 0, holes: [] }
 
-type Judge = (
-  server: NodeState<Server>,
-  effect: Effect,
-  before: Shown,
-  after: Shown,
+type DeliveryCheck = (
+  server: NodeState<ChannelServer>,
+  effect: AppliedEffect,
+  before: DeliveryState,
+  after: DeliveryState,
   config: Config,
   numbers: ChunkedList<number>,
 ) => string | undefined
 
-/** Watches what is sent and shown; `judge` looks at each message that is shown, and says what is wrong. */
-const ofStreams = (id: string, title: string, judge: Judge): Invariant<Observed> => ({
+/** Builds an invariant that calls `check` for each delivered message. `check` returns the violation's text, if any. */
+const createStreamInvariant = (id: string, title: string, check: DeliveryCheck): Invariant<StreamHistory> => ({
   id,
   title,
-  start: () => ({ sent: {}, numbers: {}, shown: {} }),
-  step(h, event, before, after, config) {
-    if (isClient(after)) return { state: withSent(h, event, before, after) }
-    if (!isServer(after) || !isServer(before)) return { state: h }
-    const news = newMessages(before, after)
-    const [first] = news
-    if (!first) return { state: h }
-    // All that one step shows is of one sender.
+  start: () => ({ positions: {}, numbers: {}, delivered: {} }),
+  step(state, event, before, after, config) {
+    if (isClient(after)) return { state: recordSend(state, event, before, after) }
+    if (!isServer(after) || !isServer(before)) return { state }
+    const deliveries = getDeliveries(before, after)
+    const [first] = deliveries
+    if (!first) return { state }
+    // All messages delivered in one step come from the same sender.
     const stream = `${first.from}>${after.id}`
-    let seen = h.shown[stream] ?? NOTHING_SHOWN
+    let current = state.delivered[stream] ?? NOTHING_DELIVERED
     let violation: Violation | undefined
-    for (const effect of news) {
-      const next = withShown(seen, h.sent[effect.id] ?? 0)
-      const why = judge(after, effect, seen, next, config, h.numbers[stream] ?? emptyChunkedList())
-      if (why !== undefined) violation ??= { why, nodes: [after.id], entries: [text(effect.value)] }
-      seen = next
+    for (const effect of deliveries) {
+      const next = recordDelivery(current, state.positions[effect.id] ?? 0)
+      const why = check(after, effect, current, next, config, state.numbers[stream] ?? emptyChunkedList())
+      if (why !== undefined) violation ??= { why, nodes: [after.id], entries: [formatPayload(effect.value)] }
+      current = next
     }
-    const memory = { ...h, shown: { ...h.shown, [stream]: seen } }
-    return violation ? { state: memory, violation } : { state: memory }
+    const updated = { ...state, delivered: { ...state.delivered, [stream]: current } }
+    return violation ? { state: updated, violation } : { state: updated }
   },
 })
 
-function withSent(h: Observed, event: StepInfo, before: NodeState, after: NodeState<Client>): Observed {
-  if (event.type !== 'op' || !isClient(before)) return h
+function recordSend(
+  history: StreamHistory,
+  event: StepInfo,
+  before: NodeState,
+  after: NodeState<ChannelClient>,
+): StreamHistory {
+  if (event.type !== 'op' || !isClient(before)) return history
   const { sent } = after.context.disk
   const message = chunkedLast(sent)
-  if (!message || sent.length === before.context.disk.sent.length) return h
+  if (!message || sent.length === before.context.disk.sent.length) return history
   const stream = `${after.id}>${message.to}`
-  const numbers = chunkedPush(h.numbers[stream] ?? emptyChunkedList<number>(), message.n)
+  const numbers = chunkedPush(history.numbers[stream] ?? emptyChunkedList<number>(), message.n)
   return {
-    ...h,
-    sent: { ...h.sent, [message.id]: numbers.length },
-    numbers: { ...h.numbers, [stream]: numbers },
+    ...history,
+    positions: { ...history.positions, [message.id]: numbers.length },
+    numbers: { ...history.numbers, [stream]: numbers },
   }
 }
 
-function newMessages(before: NodeState<Server>, after: NodeState<Server>): readonly Effect[] {
-  const [old, now] = [before.context.disk.effects, after.context.disk.effects]
-  const found: Effect[] = []
-  for (let i = old.length; i < now.length; i++) {
-    const effect = chunkedAt(now, i)
-    if (effect?.does === 'message') found.push(effect)
+function getDeliveries(before: NodeState<ChannelServer>, after: NodeState<ChannelServer>): readonly AppliedEffect[] {
+  const [old, current] = [before.context.disk.effects, after.context.disk.effects]
+  const found: AppliedEffect[] = []
+  for (let i = old.length; i < current.length; i++) {
+    const effect = chunkedAt(current, i)
+    if (effect?.kind === 'message') found.push(effect)
   }
   return found
 }
 
-function withShown({ highest, holes }: Shown, place: number): Shown {
-  if (place <= highest) return { highest, holes: holes.filter((each) => each !== place) }
-  const skipped = Array.from({ length: place - highest - 1 }, (_, i) => highest + 1 + i)
-  return { highest: place, holes: [...holes, ...skipped] }
+function recordDelivery({ highest, holes }: DeliveryState, position: number): DeliveryState {
+  if (position <= highest) return { highest, holes: holes.filter((hole) => hole !== position) }
+  const skipped = Array.from({ length: position - highest - 1 }, (_, i) => highest + 1 + i)
+  return { highest: position, holes: [...holes, ...skipped] }
 }
 
-const named = (places: readonly number[]): string =>
-  `number${places.length === 1 ? '' : 's'} ${listed(places.map(String))}`
+const formatSeqNumbers = (positions: readonly number[]): string =>
+  `number${positions.length === 1 ? '' : 's'} ${joinWithAnd(positions.map(String))}`
 
-const toldOf = (server: NodeState<Server>, from: NodeId): readonly number[] =>
+const getKnownGaps = (server: NodeState<ChannelServer>, from: NodeId): readonly number[] =>
   server.context.disk.streams[from]?.missing ?? []
 
-/** It says nothing of the last message of a stream: nothing comes after it that could betray its loss. */
-const noSilentGaps = ofStreams(
+/** Does not cover the last message of a stream, because no later message can reveal its loss. */
+const noSilentGaps = createStreamInvariant(
   'no-silent-gaps',
   'What is missing between two messages is noticed',
   (server, { from, value }, _before, { holes }, _config, numbers) => {
-    const unnoticed = holes.filter((place) => !toldOf(server, from).includes(chunkedAt(numbers, place - 1) ?? 0))
+    const unnoticed = holes.filter(
+      (position) => !getKnownGaps(server, from).includes(chunkedAt(numbers, position - 1) ?? 0),
+    )
     if (unnoticed.length === 0) return undefined
-    return `${server.id} showed ${text(value)} of ${from} and did not know that it lacked ${named(unnoticed)}.`
+    return `${server.id} showed ${formatPayload(value)} of ${from} and did not know that it lacked ${formatSeqNumbers(unnoticed)}.`
   },
 )
 
-const shownInOrder = ofStreams(
+const deliveredInOrder = createStreamInvariant(
   'shown-in-order',
   'Where early messages wait, all are shown in the order in which they were sent',
   (server, { from, value }, { highest }, after, config) => {
     const jumped = after.highest > highest + 1
     if (config['early'] !== 'wait' || !jumped) return undefined
-    return `${server.id} showed ${text(value)}, number ${after.highest} of ${from}, before number ${highest + 1}.`
+    return `${server.id} showed ${formatPayload(value)}, number ${after.highest} of ${from}, before number ${highest + 1}.`
   },
 )
 
-const shownInOrderWhereEarlyWait = conditionalInvariant(
-  shownInOrder,
+const inOrderIfBuffering = conditionalInvariant(
+  deliveredInOrder,
   () => 'No message has been shown where early ones wait.',
-  (_h, _event, before, after, config) =>
-    config['early'] === 'wait' && isServer(before) && isServer(after) && newMessages(before, after).length > 0,
+  (_state, _event, before, after, config) =>
+    config['early'] === 'wait' && isServer(before) && isServer(after) && getDeliveries(before, after).length > 0,
 )
 
-export const invariants = [noSilentGaps, shownInOrderWhereEarlyWait]
+export const invariants = [noSilentGaps, inOrderIfBuffering]
 
-// ---------------------------------------------------------------- measures
-
-/** A number that grows as steps say. */
-const counting = <State>(
+/** Builds a metric that sums `getIncrement` over all steps. */
+const createCounter = <State>(
   id: string,
   title: string,
   unit: string,
-  growth: (before: State, after: State) => number,
+  getIncrement: (before: State, after: State) => number,
 ): Metric<number, State> => ({
   id,
   title,
   unit,
   start: () => 0,
-  step: (count, _event, before, after) => count + growth(before.context, after.context),
+  step: (count, _event, before, after) => count + getIncrement(before.context, after.context),
   value: (count) => count,
 })
 
-/** How often this has happened in the step; less than 0 where a crash has taken back what was not stored. */
-function happened(does: Effect['does'], before: Server, after: Server): number {
-  const [old, now] = [before.disk.effects, after.disk.effects]
-  return countFrom(now, old.length, does) - countFrom(old, now.length, does)
+/** Returns the number of effects of this kind added in a step. Negative if a crash rolled back unsynced effects. */
+function countNewEffects(kind: AppliedEffect['kind'], before: ChannelServer, after: ChannelServer): number {
+  const [old, current] = [before.disk.effects, after.disk.effects]
+  return countFrom(current, old.length, kind) - countFrom(old, current.length, kind)
 }
 
-function countFrom(effects: ChunkedList<Effect>, from: number, does: Effect['does']): number {
+function countFrom(effects: ChunkedList<AppliedEffect>, from: number, kind: AppliedEffect['kind']): number {
   let count = 0
-  for (let i = from; i < effects.length; i++) if (chunkedAt(effects, i)?.does === does) count++
+  for (let i = from; i < effects.length; i++) if (chunkedAt(effects, i)?.kind === kind) count++
   return count
 }
 
-const delivered = counting<Server>('delivered', 'Messages delivered', 'messages', (before, after) =>
-  happened('message', before, after),
+const delivered = createCounter<ChannelServer>('delivered', 'Messages delivered', 'messages', (before, after) =>
+  countNewEffects('message', before, after),
 )
 
-const charges = counting<Server>('charges', 'Charges', 'charges', (before, after) => happened('charge', before, after))
+const charges = createCounter<ChannelServer>('charges', 'Charges', 'charges', (before, after) =>
+  countNewEffects('charge', before, after),
+)
 
-/** Whoever pays twice on purpose is charged twice, and each payment once. */
-const chargesOfOne: Metric<Readonly<Record<string, number>>, Server> = {
+/** Counts per operation, so that two deliberate payments are not mistaken for a duplicate. */
+const chargesOfOne: Metric<Readonly<Record<string, number>>, ChannelServer> = {
   id: 'chargesOfOne',
   title: 'Charges for one payment, at most',
   unit: 'charges',
   start: () => ({}),
   step(counts, _event, before, after) {
-    const [old, now] = [before.context.disk.effects, after.context.disk.effects]
-    if (old === now) return counts
+    const [old, current] = [before.context.disk.effects, after.context.disk.effects]
+    if (old === current) return counts
     const found = { ...counts }
-    for (const id of chargedFrom(now, old.length)) found[id] = (found[id] ?? 0) + 1
-    // A crash has taken back what was not stored.
-    for (const id of chargedFrom(old, now.length)) found[id] = (found[id] ?? 0) - 1
+    for (const id of getChargeIds(current, old.length)) found[id] = (found[id] ?? 0) + 1
+    // Subtract the unsynced charges that a crash rolled back.
+    for (const id of getChargeIds(old, current.length)) found[id] = (found[id] ?? 0) - 1
     return found
   },
   value: (counts) => Math.max(0, ...Object.values(counts)),
 }
 
-interface Paid {
-  /** By operation. */
-  readonly asked: Readonly<Record<string, number>>
-  readonly taken: Readonly<Record<string, number>>
+interface Payments {
+  /** The requested amount, by operation id. */
+  readonly requested: Readonly<Record<string, number>>
+  readonly charged: Readonly<Record<string, number>>
 }
 
-/** Taken again, or another sum than the one that was asked for. */
-const overpaid: Metric<Paid, Server | Client> = {
+/** The amount charged in excess of the requests, through duplicates or tampering. */
+const overpaid: Metric<Payments, ChannelServer | ChannelClient> = {
   id: 'overpaid',
   title: 'Charged beyond what was asked',
   unit: 'money',
   of: 'charge',
-  start: () => ({ asked: {}, taken: {} }),
-  step(paid, _event, before, after) {
+  start: () => ({ requested: {}, charged: {} }),
+  step(payments, _event, before, after) {
     if (isClient(after)) {
       const { pending } = after.context.disk
-      if (!pending || pending.id in paid.asked) return paid
-      return { ...paid, asked: { ...paid.asked, [pending.id]: pending.amount } }
+      if (!pending || pending.id in payments.requested) return payments
+      return { ...payments, requested: { ...payments.requested, [pending.id]: pending.amount } }
     }
-    if (!isServer(before) || !isServer(after)) return paid
-    const [old, now] = [before.context.disk.effects, after.context.disk.effects]
-    if (old === now) return paid
-    const taken = { ...paid.taken }
-    const add = (effects: ChunkedList<Effect>, from: number, sign: number) => {
+    if (!isServer(before) || !isServer(after)) return payments
+    const [old, current] = [before.context.disk.effects, after.context.disk.effects]
+    if (old === current) return payments
+    const charged = { ...payments.charged }
+    const add = (effects: ChunkedList<AppliedEffect>, from: number, sign: number) => {
       for (let i = from; i < effects.length; i++) {
         const effect = chunkedAt(effects, i)
-        if (effect?.does === 'charge') taken[effect.id] = (taken[effect.id] ?? 0) + sign * Number(effect.value)
+        if (effect?.kind === 'charge') charged[effect.id] = (charged[effect.id] ?? 0) + sign * Number(effect.value)
       }
     }
-    add(now, old.length, 1)
-    // A crash has taken back what was not stored.
-    add(old, now.length, -1)
-    return { ...paid, taken }
+    add(current, old.length, 1)
+    // Subtract the unsynced charges that a crash rolled back.
+    add(old, current.length, -1)
+    return { ...payments, charged }
   },
-  value: ({ asked, taken }) =>
-    Object.entries(taken).reduce((sum, [id, amount]) => sum + Math.max(0, amount - (asked[id] ?? amount)), 0),
+  value: ({ requested, charged }) =>
+    Object.entries(charged).reduce((sum, [id, amount]) => sum + Math.max(0, amount - (requested[id] ?? amount)), 0),
 }
 
-function chargedFrom(effects: ChunkedList<Effect>, from: number): readonly string[] {
+function getChargeIds(effects: ChunkedList<AppliedEffect>, from: number): readonly string[] {
   const ids: string[] = []
   for (let i = from; i < effects.length; i++) {
     const effect = chunkedAt(effects, i)
-    if (effect?.does === 'charge') ids.push(effect.id)
+    if (effect?.kind === 'charge') ids.push(effect.id)
   }
   return ids
 }
 
-/** Put on the wire for the streams: messages, repetitions, acknowledgements. A crash takes a node's counter back to nothing. */
-const messages = counting<Server | Client>('messages', 'Messages', 'messages', (before, after) =>
+/** Counts stream messages, retransmissions and acknowledgements. Ignores the counter reset caused by a crash. */
+const messages = createCounter<ChannelServer | ChannelClient>('messages', 'Messages', 'messages', (before, after) =>
   Math.max(0, after.transmissions - before.transmissions),
 )
 
-/** Messages that a receiver saw to be missing when a later one came. */
-const gapsSeen = counting<Server>('gapsSeen', 'Missing messages noticed', 'messages', (before, after) => {
-  const [old, now] = [before.disk.streams, after.disk.streams]
-  if (old === now) return 0
-  return Object.entries(now).reduce((sum, [from, { missing }]) => {
+/** The number of missing messages that a receiver detected when a later one arrived. */
+const gapsSeen = createCounter<ChannelServer>('gapsSeen', 'Missing messages noticed', 'messages', (before, after) => {
+  const [old, current] = [before.disk.streams, after.disk.streams]
+  if (old === current) return 0
+  return Object.entries(current).reduce((sum, [from, { missing }]) => {
     const known = old[from]?.missing ?? []
     return sum + missing.filter((n) => !known.includes(n)).length
   }, 0)
 })
 
-const lastDeliveredAtMs: Metric<Micros | null, Server> = {
+const lastDeliveredAtMs: Metric<Micros | null, ChannelServer> = {
   id: 'lastDeliveredAtMs',
   title: 'Last delivery',
   unit: 'ms',
   start: () => null,
-  step: (h, { at: now }, before, after) => (happened('message', before.context, after.context) > 0 ? now : h),
-  value: (h) => (h === null ? null : microsToMs(h)),
+  step: (lastAt, { at: deliveredAt }, before, after) =>
+    countNewEffects('message', before.context, after.context) > 0 ? deliveredAt : lastAt,
+  value: (lastAt) => (lastAt === null ? null : microsToMs(lastAt)),
 }
 
-/** The most keys that a server has kept at once. */
-const keysKept: Metric<number, Server> = {
+const keysKept: Metric<number, ChannelServer> = {
   id: 'keysKept',
   title: 'Keys kept on one server, at most',
   unit: 'rows',
   start: () => 0,
-  step: (most, _event, _before, after) => Math.max(most, after.context.keys.length),
-  value: (most) => most,
+  step: (max, _event, _before, after) => Math.max(max, after.context.keys.length),
+  value: (max) => max,
 }
 
-/** By how many charges the quick count was wrong at most; null where nobody counts. */
-const miscounted: Metric<number | null, Server> = {
+/** The largest error of the in-memory charge count, or `null` if counting is off. */
+const miscounted: Metric<number | null, ChannelServer> = {
   id: 'miscounted',
   title: 'Charges that the quick count was wrong by',
   unit: 'charges',
   start: () => null,
-  step(most, _event, before, { context: { disk, live } }) {
-    if (live === null || live === before.context.live) return most
-    return Math.max(most ?? 0, Math.abs(countFrom(disk.effects, 0, 'charge') - live))
+  step(max, _event, before, { context: { disk, liveCount } }) {
+    if (liveCount === null || liveCount === before.context.liveCount) return max
+    return Math.max(max ?? 0, Math.abs(countFrom(disk.effects, 0, 'charge') - liveCount))
   },
-  value: (most) => most,
+  value: (max) => max,
 }
 
-export const measures = [
+export const metrics = [
   serverOnlyMetric(delivered),
   serverOnlyMetric(gapsSeen),
   serverOnlyMetric(lastDeliveredAtMs),

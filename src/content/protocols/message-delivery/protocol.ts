@@ -1,19 +1,19 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { defineRole } from '../../../core/protocol-kit/role.ts'
-import { invariants, measures } from './invariants.ts'
-import * as asking from './rules/asking.ts'
-import * as charging from './rules/charging.ts'
-import * as streams from './rules/streams.ts'
-import { boot, bootClient, channel } from './definitions.ts'
-import { clientView, label, marks, replica, view } from './view.ts'
+import { invariants, metrics } from './invariants.ts'
+import * as clientRules from './rules/charge-client.ts'
+import * as serverRules from './rules/charge-server.ts'
+import * as streamRules from './rules/streams.ts'
+import { initChannelServer, initChannelClient, channelSpec } from './definitions.ts'
+import { clientView, label, visuals, replica, view } from './view.ts'
 
-const rules = { ...streams, ...asking, ...charging }
+const rules = { ...streamRules, ...clientRules, ...serverRules }
 
 /**
- * What two machines can make of a network that loses: a stream of messages, plain, numbered or acknowledged, and requests that are
- * repeated, with or without a key by which the server knows them again.
+ * Message delivery over a lossy network: streams with optional sequence numbers and acknowledgements, and retried
+ * requests with or without idempotency keys.
  */
-export const protocol = defineProtocol(channel, rules, {
+export const protocol = defineProtocol(channelSpec, rules, {
   id: 'channel',
   version: 2,
   title: 'Messages and requests',
@@ -36,15 +36,15 @@ export const protocol = defineProtocol(channel, rules, {
     },
   ],
   invariants,
-  metrics: measures,
+  metrics,
   view,
   clientView,
   label,
-  visuals: marks,
+  visuals,
   replica,
   replicates: false,
 
-  start: boot,
+  start: initChannelServer,
   whenDiskIsFull: 'refuse',
   chart: {
     initial: 'serving',
@@ -52,57 +52,60 @@ export const protocol = defineProtocol(channel, rules, {
       serving: {
         on: {
           data: [
-            { guard: 'isUnnumbered', actions: 'show' },
-            { guard: 'isRepetition', actions: 'showOnce' },
-            { actions: 'place' },
+            { guard: 'isUnnumbered', actions: 'deliverUnnumbered' },
+            { guard: 'isDuplicateMessage', actions: 'discardDuplicate' },
+            { actions: 'deliverNumbered' },
           ],
           charge: [
-            { guard: 'isForged', actions: 'ignoreForged' },
-            { guard: 'isBegun', actions: 'letWait' },
-            { guard: 'isKnown', actions: 'answerAgain' },
-            { guard: 'mustStoreKeyFirst', actions: 'storeKey' },
+            { guard: 'hasInvalidSignature', actions: 'ignoreForged' },
+            { guard: 'isChargeInProgress', actions: 'ignoreRetry' },
+            { guard: 'hasKnownKey', actions: 'replayResponse' },
+            { guard: 'mustStoreKeyFirst', actions: 'storeIdempotencyKey' },
             { actions: 'charge' },
           ],
-          chargeTimeout: { actions: 'chargeBegun' },
-          start: { guard: 'countsCharges', actions: 'awaitRecount' },
-          recountTimeout: { actions: 'recount' },
+          chargeTimeout: { actions: 'applyPendingCharge' },
+          start: { guard: 'isRecountEnabled', actions: 'scheduleRecount' },
+          recountTimeout: { actions: 'recountCharges' },
         },
       },
     },
   },
 
-  client: defineRole(channel, rules, {
-    start: bootClient,
+  client: defineRole(channelSpec, rules, {
+    start: initChannelClient,
     chart: {
       initial: 'booting',
       on: {
-        ack: { actions: 'confirm' },
-        resendTimeout: { actions: 'resend' },
+        ack: { actions: 'handleStreamAck' },
+        resendTimeout: { actions: 'retransmit' },
       },
       states: {
         booting: {
           on: {
             start: [
-              { guard: 'wasAsking', target: 'waiting', actions: 'resumeAsking' },
-              { target: 'idle', actions: 'begin' },
+              { guard: 'hasPendingRequest', target: 'waiting', actions: 'resumeRequest' },
+              { target: 'idle', actions: 'resumeResendTimer' },
             ],
           },
         },
         idle: {
           on: {
             op: [
-              { guard: 'isMessage', actions: 'sendMessage' },
-              { target: 'waiting', actions: 'ask' },
+              { guard: 'isSendOp', actions: 'sendStreamMessage' },
+              { target: 'waiting', actions: 'startCharge' },
             ],
-            response: { actions: 'hearLate' },
+            response: { actions: 'handleLateResponse' },
           },
         },
         waiting: {
           on: {
-            response: [{ guard: 'isMine', target: 'idle', actions: 'hear' }, { actions: 'hearLate' }],
+            response: [
+              { guard: 'isPendingResponse', target: 'idle', actions: 'handleChargeResponse' },
+              { actions: 'handleLateResponse' },
+            ],
             answerTimeout: [
-              { guard: 'hasRetries', actions: 'askAgain' },
-              { target: 'idle', actions: 'giveUp' },
+              { guard: 'hasRetries', actions: 'retryRequest' },
+              { target: 'idle', actions: 'abandonCharge' },
             ],
           },
         },

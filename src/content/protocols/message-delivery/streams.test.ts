@@ -3,51 +3,53 @@ import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { finish } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
-import { lose, pair, playPair, send } from './testing/pair.ts'
+import { dropNth, channelScenario, runChannelScenario, sendOp } from './testing/client-server.ts'
 
-const three = [send(0, 'm1'), send(20, 'm2'), send(40, 'm3')]
-const plain = { rulesOff: ['numbers'], workload: three }
-const numbered = { workload: three }
-const acknowledged = { knobs: { acks: true, early: 'wait' } as const, workload: three }
+const threeSends = [sendOp(0, 'm1'), sendOp(20, 'm2'), sendOp(40, 'm3')]
+const plain = { rulesOff: ['numbers'], workload: threeSends }
+const numbered = { workload: threeSends }
+const acknowledged = { knobs: { acks: true, early: 'wait' } as const, workload: threeSends }
 
-describe('plain: what is lost leaves no trace', () => {
-  test('the middle one is lost, and nobody says anything', () => {
-    const run = playPair({ ...plain, script: [lose(2)] })
+describe('without sequence numbers', () => {
+  test('the receiver does not detect a lost message', () => {
+    const run = runChannelScenario({ ...plain, script: [dropNth(2)] })
     expect(run.effects()).toEqual(['m1', 'm3'])
     expect(run.arrivals('n1')).toEqual(['data@10', 'data@50'])
     expect(run.notes('gapSeen', 'heldBack', 'resent')).toEqual([])
   })
 
-  test('the sender is told nothing, lost or not', () => {
-    expect(playPair(plain).outcomes()).toEqual(['unknown@0', 'unknown@0', 'unknown@0'])
-    expect(playPair({ ...plain, script: [lose(2)] }).outcomes()).toEqual(playPair(plain).outcomes())
+  test("the sender's outcome is unknown whether or not the message is lost", () => {
+    expect(runChannelScenario(plain).outcomes()).toEqual(['unknown@0', 'unknown@0', 'unknown@0'])
+    expect(runChannelScenario({ ...plain, script: [dropNth(2)] }).outcomes()).toEqual(
+      runChannelScenario(plain).outcomes(),
+    )
   })
 })
 
-describe('numbered: a gap shows once something comes after it', () => {
-  test('when m3 comes, not before', () => {
-    const run = playPair({ ...numbered, script: [lose(2)] })
+describe('with sequence numbers', () => {
+  test('a gap is detected only when a later message arrives', () => {
+    const run = runChannelScenario({ ...numbered, script: [dropNth(2)] })
     expect(run.effects()).toEqual(['m1', 'm3'])
     expect(run.notes('gapSeen')).toEqual(['gapSeen n1@50'])
     expect([run.server(49).disk.streams['c1']?.missing, run.server(50).disk.streams['c1']?.missing]).toEqual([[], [2]])
   })
 
-  test('the loss of the last one shows nowhere, ever', () => {
-    const run = playPair({ ...numbered, script: [lose(3)] })
+  test('the loss of the last message is never detected', () => {
+    const run = runChannelScenario({ ...numbered, script: [dropNth(3)] })
     expect(run.effects()).toEqual(['m1', 'm2'])
     expect(run.notes('gapSeen')).toEqual([])
   })
 
-  test('lost or late: what comes late fills the gap', () => {
+  test('a late message fills the gap', () => {
     const script: Intervention[] = [{ atMs: 0, do: 'hold', from: 'c1', to: 'n1', nth: 2, forMs: 100 }]
-    const run = playPair({ ...numbered, script })
+    const run = runChannelScenario({ ...numbered, script })
     expect(run.effects()).toEqual(['m1', 'm3', 'm2'])
     expect(run.notes('gapSeen', 'gapFilled')).toEqual(['gapSeen n1@50', 'gapFilled n1@130'])
-    expect(run.server().disk.streams['c1']).toEqual({ highest: 3, missing: [], held: [] })
+    expect(run.server().disk.streams['c1']).toEqual({ highest: 3, missing: [], buffered: [] })
   })
 
-  test('what comes twice is shown once', () => {
-    const run = playPair({
+  test('a duplicate is delivered once', () => {
+    const run = runChannelScenario({
       ...numbered,
       script: [{ atMs: 0, do: 'duplicate', from: 'c1', to: 'n1', nth: 2 }],
     })
@@ -55,17 +57,17 @@ describe('numbered: a gap shows once something comes after it', () => {
     expect(run.notes('repetition')).toHaveLength(1)
   })
 
-  test('two senders are numbered apart', () => {
-    const workload = [...three, send(45, 'b1', { client: 'c2' }), send(50, 'b2', { client: 'c2' })]
-    const run = playPair({ clients: 2, workload, script: [lose(2)] })
+  test('each sender has its own sequence', () => {
+    const workload = [...threeSends, sendOp(45, 'b1', { client: 'c2' }), sendOp(50, 'b2', { client: 'c2' })]
+    const run = runChannelScenario({ clients: 2, workload, script: [dropNth(2)] })
     expect(run.effects()).toEqual(['m1', 'm3', 'b1', 'b2'])
     expect(run.notes('gapSeen')).toHaveLength(1)
   })
 })
 
-describe('acknowledged: the sender repeats what is missing', () => {
-  test('m2 is sent again after 100 ms, m3 waits for it: shown at 130 ms', () => {
-    const run = playPair({ ...acknowledged, script: [lose(2)] })
+describe('with acknowledgements', () => {
+  test('a lost message is resent after 100 ms, and its successor is buffered until then', () => {
+    const run = runChannelScenario({ ...acknowledged, script: [dropNth(2)] })
     expect([run.effects(129), run.effects(130)]).toEqual([['m1'], ['m1', 'm2', 'm3']])
     expect(run.notes('heldBack', 'resent', 'gapFilled')).toEqual([
       'heldBack n1@50',
@@ -74,66 +76,66 @@ describe('acknowledged: the sender repeats what is missing', () => {
     ])
   })
 
-  test('four messages and three acknowledgements', () => {
-    const { measures } = finish(pair({ ...acknowledged, script: [lose(2)] }), protocol)
+  test('one loss among three messages costs four sends and three acknowledgements', () => {
+    const { measures } = finish(channelScenario({ ...acknowledged, script: [dropNth(2)] }), protocol)
     expect(measures).toMatchObject({ delivered: 3, messages: 7, lastDeliveredAtMs: 130 })
-    expect(finish(pair({ ...plain, script: [lose(2)] }), protocol).measures).toMatchObject({
+    expect(finish(channelScenario({ ...plain, script: [dropNth(2)] }), protocol).measures).toMatchObject({
       delivered: 2,
       messages: 3,
       lastDeliveredAtMs: 50,
     })
   })
 
-  test('the sender learns of each, as late as the acknowledgement comes', () => {
-    const run = playPair({ ...acknowledged, script: [lose(2)] })
+  test('the sender learns each outcome when the acknowledgement arrives', () => {
+    const run = runChannelScenario({ ...acknowledged, script: [dropNth(2)] })
     expect(run.outcomes()).toEqual(['unknown@0 +ok@20', 'unknown@0 +ok@120', 'unknown@0 +ok@20'])
   })
 
-  test('the last one is repeated too', () => {
-    expect(playPair({ ...acknowledged, script: [lose(3)] }).effects()).toEqual(['m1', 'm2', 'm3'])
+  test('a lost last message is retransmitted', () => {
+    expect(runChannelScenario({ ...acknowledged, script: [dropNth(3)] }).effects()).toEqual(['m1', 'm2', 'm3'])
   })
 
-  test('a lost acknowledgement costs a repetition that is not shown', () => {
-    const run = playPair({ ...acknowledged, script: [lose(1, true)] })
+  test('a lost acknowledgement causes a duplicate that is not delivered', () => {
+    const run = runChannelScenario({ ...acknowledged, script: [dropNth(1, true)] })
     expect(run.effects()).toEqual(['m1', 'm2', 'm3'])
     expect(run.notes('repetition')).toEqual(['repetition n1@110'])
   })
 
-  test('what was acknowledged outlives a crash of either, shown or not', () => {
+  test('acknowledged and buffered messages survive a crash of either node', () => {
     const script: Intervention[] = [
-      lose(2),
+      dropNth(2),
       { atMs: 70, do: 'crash', node: 'n1' },
       { atMs: 75, do: 'restart', node: 'n1' },
       { atMs: 80, do: 'crash', node: 'c1' },
       { atMs: 90, do: 'restart', node: 'c1' },
     ]
-    expect(playPair({ ...acknowledged, script }).effects()).toEqual(['m1', 'm2', 'm3'])
+    expect(runChannelScenario({ ...acknowledged, script }).effects()).toEqual(['m1', 'm2', 'm3'])
   })
 
-  test('if nothing is lost more than k times and the run lasts that many timeouts, all come, once and in order', () => {
+  test('with bounded loss, all messages are delivered exactly once and in order', () => {
     const lost = fc.array(fc.tuple(fc.integer({ min: 1, max: 8 }), fc.boolean()), { maxLength: 10 })
     fc.assert(
       fc.property(lost, (losses) => {
-        const script = losses.map(([nth, back]) => lose(nth, back))
-        expect(playPair({ ...acknowledged, script, endMs: 3000 }).effects()).toEqual(['m1', 'm2', 'm3'])
+        const script = losses.map(([nth, fromServer]) => dropNth(nth, fromServer))
+        expect(runChannelScenario({ ...acknowledged, script, endMs: 3000 }).effects()).toEqual(['m1', 'm2', 'm3'])
       }),
       { numRuns: 60 },
     )
   })
 
-  // A message is there once one of five copies has arrived: (1 − 0.3⁵)³ = 0.993, (1 − 0.9⁵)³ = 0.069.
-  test('at 30 % loss all three are there within five sends each in 99.3 % of runs, at 90 % in 7 %', () => {
-    const share = (lossPct: number): number => {
+  // A message is delivered if any of its five copies arrives: (1 − 0.3⁵)³ = 0.993, (1 − 0.9⁵)³ = 0.069.
+  test('five sends deliver all three messages in 99% of runs at 30% loss, 7% at 90%', () => {
+    const successRate = (lossPct: number): number => {
       const seeds = Array.from({ length: 400 }, (_, i) => i + 1)
       const complete = seeds.filter((seed) => {
         const network = { clientDelayMs: [10, 10] as [number, number], lossPct }
-        const run = playPair({ ...acknowledged, network, seed, endMs: 530 })
+        const run = runChannelScenario({ ...acknowledged, network, seed, endMs: 530 })
         return run.effects().length === 3
       })
       return complete.length / seeds.length
     }
-    expect(share(30)).toBeGreaterThan(0.98)
-    const rare = share(90)
+    expect(successRate(30)).toBeGreaterThan(0.98)
+    const rare = successRate(90)
     expect(rare).toBeGreaterThan(0.03)
     expect(rare).toBeLessThan(0.11)
   })

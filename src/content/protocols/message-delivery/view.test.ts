@@ -1,69 +1,74 @@
 import { expect, test } from 'vitest'
 import { protocol } from './protocol.ts'
-import { charge, lose, playPair, send } from './testing/pair.ts'
-import type { Pair } from './testing/pair.ts'
+import { chargeOp, dropNth, runChannelScenario, sendOp } from './testing/client-server.ts'
+import type { ChannelRun } from './testing/client-server.ts'
 
-const three = [send(0, 'm1'), send(20, 'm2'), send(40, 'm3')]
+const threeSends = [sendOp(0, 'm1'), sendOp(20, 'm2'), sendOp(40, 'm3')]
 
-const effectsOf = (run: Pair): readonly string[] => run.items('n1', 'effects')
+const effectsOf = (run: ChannelRun): readonly string[] => run.items('n1', 'effects')
 
-test('without numbers the screen looks complete; with numbers there is a gap', () => {
-  expect(effectsOf(playPair({ rulesOff: ['numbers'], workload: three, script: [lose(2)] }))).toEqual(['m1', 'm3'])
-  const numbered = playPair({ workload: three, script: [lose(2)] })
+test('a lost message is drawn as a gap only with sequence numbers', () => {
+  expect(effectsOf(runChannelScenario({ rulesOff: ['numbers'], workload: threeSends, script: [dropNth(2)] }))).toEqual([
+    'm1',
+    'm3',
+  ])
+  const numbered = runChannelScenario({ workload: threeSends, script: [dropNth(2)] })
   expect(effectsOf(numbered)).toEqual(['m1', '2, empty', 'm3'])
   expect(numbered.view('n1')).toEqual({ kind: 'other', label: '2 shown' })
 })
 
-test('before anything has come, nobody can tell a bank from a screen', () => {
-  const run = playPair({ workload: [charge(100)] })
+test('a server has a neutral label until its first charge', () => {
+  const run = runChannelScenario({ workload: [chargeOp(100)] })
   expect([run.view('n1', 99).label, run.view('n1').label]).toEqual(['nothing yet', '1 charge'])
 })
 
-test('what waits for an earlier one stands beside, and leaves', () => {
-  const run = playPair({ knobs: { acks: true, early: 'wait' }, workload: three, script: [lose(2)] })
+test('a buffered message is shown as waiting until the gap is filled', () => {
+  const run = runChannelScenario({ knobs: { acks: true, early: 'wait' }, workload: threeSends, script: [dropNth(2)] })
   expect([60, 130].map((ms) => run.items('n1', 'waiting', ms))).toEqual([['m3, open'], []])
   expect(run.view('c1', 60)).toMatchObject({ label: 'sent 3', badge: '1 unacknowledged' })
   expect(run.view('c1')).toEqual({ kind: 'client', label: 'sent 3' })
 })
 
-test('a key whose charge is not stored with it is drawn as what a crash would take', () => {
+test('a key that is only in memory is drawn as not durable', () => {
   const keysOf = (...rulesOff: string[]) =>
-    playPair({ rulesOff, workload: [charge(100)] })
+    runChannelScenario({ rulesOff, workload: [chargeOp(100)] })
       .items('n1', 'keys')
       .map((key) => key.replace(/^.*: /, ''))
   expect([keysOf(), keysOf('key-with-charge'), keysOf('keys')]).toEqual([['900'], ['900, open'], []])
 })
 
-test('a key that comes first is stored while its charge waits', () => {
-  const run = playPair({
+test('a key stored first is shown while its charge is still waiting', () => {
+  const run = runChannelScenario({
     rulesOff: ['key-with-charge'],
     knobs: { keyComes: 'before' },
-    workload: [charge(100)],
+    workload: [chargeOp(100)],
   })
-  const drawn = (ms: number) =>
-    ['keys', 'waiting', 'effects'].map((place) => run.items('n1', place, ms).map((each) => each.replace(/^.*: /, '')))
-  expect([drawn(300), drawn(700)]).toEqual([
+  const itemsAt = (ms: number) =>
+    ['keys', 'waiting', 'effects'].map((collection) =>
+      run.items('n1', collection, ms).map((item) => item.replace(/^.*: /, '')),
+    )
+  expect([itemsAt(300), itemsAt(700)]).toEqual([
     [['900'], ['−100, open'], []],
     [['900'], [], ['−100']],
   ])
 })
 
-test('an account that was charged twice shows both', () => {
-  const run = playPair({
+test('a duplicate charge is shown twice', () => {
+  const run = runChannelScenario({
     knobs: { clientRetries: 1 },
     rulesOff: ['keys'],
-    workload: [charge(100)],
-    script: [lose(1, true)],
+    workload: [chargeOp(100)],
+    script: [dropNth(1, true)],
   })
   expect(effectsOf(run)).toEqual(['−100', '−100'])
   expect(run.items('n1', 'charged')).toEqual(['ana: −200'])
   expect(run.view('c1', 500).label).toBe('asks: ana − 100')
 })
 
-test('what is written on a packet', () => {
-  const run = playPair({ knobs: { acks: true }, workload: [...three, charge(100)] })
-  const pills = new Set(run.events('send').map(({ message }) => protocol.label(message).text))
-  expect([...pills].toSorted()).toEqual(['1 · m1', '2 · m2', '3 · m3', 'ack', 'ana − 100 · key', 'ok 900'])
-  const plain = playPair({ rulesOff: ['numbers', 'keys'], workload: [send(0, 'm1'), charge(100)] })
+test('labels every message type', () => {
+  const run = runChannelScenario({ knobs: { acks: true }, workload: [...threeSends, chargeOp(100)] })
+  const packetLabels = new Set(run.events('send').map(({ message }) => protocol.label(message).text))
+  expect([...packetLabels].toSorted()).toEqual(['1 · m1', '2 · m2', '3 · m3', 'ack', 'ana − 100 · key', 'ok 900'])
+  const plain = runChannelScenario({ rulesOff: ['numbers', 'keys'], workload: [sendOp(0, 'm1'), chargeOp(100)] })
   expect(plain.events('send').map(({ message }) => protocol.label(message).text)).toEqual(['m1', 'ana − 100', 'ok 900'])
 })

@@ -2,38 +2,45 @@ import { chunkedSlice } from '../../../core/engine/chunked-list.ts'
 import type { ReplicaEntry, MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
 import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { text } from './definitions.ts'
-import type { ChannelMessage, Charge, Client, Data, Effect, Server } from './definitions.ts'
+import { formatPayload } from './definitions.ts'
+import type {
+  ChannelMessage,
+  ChargeRequest,
+  ChannelClient,
+  DataMessage,
+  AppliedEffect,
+  ChannelServer,
+} from './definitions.ts'
 
-// ---------------------------------------------------------------- nodes
-
-export function view({ context: { disk } }: NodeState<Server>): View {
-  const missing = isNumbered(disk) ? [] : Object.values(disk.streams).flatMap((stream) => stream.missing)
+export function view({ context: { disk } }: NodeState<ChannelServer>): View {
+  const missing = isSingleNumberedStream(disk) ? [] : Object.values(disk.streams).flatMap((stream) => stream.missing)
   return {
     kind: 'other',
-    label: labelOf(disk),
+    label: getServerLabel(disk),
     ...(missing.length > 0 && { badge: `missing: ${missing.join(', ')}` }),
   }
 }
 
-/** One numbered stream: what is missing has a place. */
-const isNumbered = ({ streams, effects }: Server['disk']): boolean =>
+/** With exactly one numbered stream, missing messages can be drawn as gaps in the row. */
+const isSingleNumberedStream = ({ streams, effects }: ChannelServer['disk']): boolean =>
   Object.keys(streams).length === 1 && chunkedSlice(effects).every(({ n }) => n !== undefined)
 
-function labelOf({ effects, charged }: Server['disk']): string {
+function getServerLabel({ effects, charged }: ChannelServer['disk']): string {
   const accounts = Object.keys(charged)
-  const charges = chunkedSlice(effects).filter(({ does }) => does === 'charge').length
-  // Until something takes effect, a bank looks like any other receiver.
+  const charges = chunkedSlice(effects).filter(({ kind }) => kind === 'charge').length
+  // A server cannot be identified as a bank until it has applied a charge.
   if (effects.length === 0) return 'nothing yet'
   if (accounts.length === 0) return `${effects.length} shown`
   return `${charges} charge${charges === 1 ? '' : 's'}`
 }
 
-/** What took effect and what waits to, the accounts that were charged, and the keys that are kept. */
-export function marks({ context: { disk, keys, begun, live } }: NodeState<Server>): readonly Visual[] {
+/** Shows the applied and waiting effects, the charged accounts, the live count and the idempotency keys. */
+export function visuals({
+  context: { disk, keys, pendingCharges, liveCount },
+}: NodeState<ChannelServer>): readonly Visual[] {
   const streams = Object.values(disk.streams)
   return [
-    createRow('effects', 'What took effect', effectsIn(disk)),
+    createRow('effects', 'What took effect', getEffectItems(disk)),
     {
       is: 'place',
       key: 'waiting',
@@ -41,14 +48,14 @@ export function marks({ context: { disk, keys, begun, live } }: NodeState<Server
       name: 'Waiting',
       items: [
         ...streams
-          .flatMap((stream) => stream.held)
-          .map((held): Item => ({
-            text: text(held.value),
+          .flatMap((stream) => stream.buffered)
+          .map((effect): Item => ({
+            text: formatPayload(effect.value),
             state: 'open',
-            description: `${text(held.value)} from ${held.from} waits for what was sent before it.`,
-            op: held.id,
+            description: `${formatPayload(effect.value)} from ${effect.from} waits for what was sent before it.`,
+            op: effect.id,
           })),
-        ...begun.map(({ message: { id, account, amount } }): Item => ({
+        ...pendingCharges.map(({ message: { id, account, amount } }): Item => ({
           text: `−${amount}`,
           state: 'open',
           description: `${amount} is still to be taken from ${account}: the key is stored, the charge is not.`,
@@ -68,7 +75,9 @@ export function marks({ context: { disk, keys, begun, live } }: NodeState<Server
     createRow(
       'live',
       'Counted as they came',
-      live === null ? [] : [{ at: 'charges', text: String(live), description: `Charges counted in memory: ${live}.` }],
+      liveCount === null
+        ? []
+        : [{ at: 'charges', text: String(liveCount), description: `Charges counted in memory: ${liveCount}.` }],
     ),
     createRow(
       'keys',
@@ -76,7 +85,7 @@ export function marks({ context: { disk, keys, begun, live } }: NodeState<Server
       keys.map(({ key, balance }): Item => ({
         at: key,
         text: String(balance),
-        state: disk.keys.some((each) => each.key === key) ? 'plain' : 'open',
+        state: disk.keys.some((record) => record.key === key) ? 'plain' : 'open',
         description: `Whoever asks with the key ${key} again is told that ${balance} is left.`,
         op: key,
       })),
@@ -84,13 +93,13 @@ export function marks({ context: { disk, keys, begun, live } }: NodeState<Server
   ]
 }
 
-/** In the order in which they came, or by their numbers, with a gap for each that is missing. */
-function effectsIn(disk: Server['disk']): readonly Item[] {
+/** Lists the effects in arrival order or, for a single numbered stream, by number with gaps for missing ones. */
+function getEffectItems(disk: ChannelServer['disk']): readonly Item[] {
   const effects = chunkedSlice(disk.effects)
-  if (!isNumbered(disk)) return effects.map((effect, i) => thing(effect, i + 1))
+  if (!isSingleNumberedStream(disk)) return effects.map((effect, i) => toEffectItem(effect, i + 1))
   const missing = Object.values(disk.streams).flatMap((stream) => stream.missing)
   return [
-    ...effects.map((effect) => thing(effect, effect.n ?? 0)),
+    ...effects.map((effect) => toEffectItem(effect, effect.n ?? 0)),
     ...missing.map((n): Item => ({
       at: n,
       text: String(n),
@@ -100,22 +109,23 @@ function effectsIn(disk: Server['disk']): readonly Item[] {
   ].toSorted((a, b) => Number(a.at) - Number(b.at))
 }
 
-const thing = (effect: Effect, at: number): Item => ({
+const toEffectItem = (effect: AppliedEffect, at: number): Item => ({
   at,
   text: effectText(effect),
-  description: inWords(effect),
+  description: describeEffect(effect),
   op: effect.id,
 })
 
-const effectText = ({ does, value }: Effect): string => (does === 'charge' ? `−${text(value)}` : text(value))
+const effectText = ({ kind, value }: AppliedEffect): string =>
+  kind === 'charge' ? `−${formatPayload(value)}` : formatPayload(value)
 
-function inWords({ does, from, key, value, n }: Effect): string {
-  if (does === 'charge') return `${text(value)} taken from ${key}, as ${from} asked.`
-  return `${text(value)}, from ${from}${n === undefined ? '' : `, number ${n}`}.`
+function describeEffect({ kind, from, key, value, n }: AppliedEffect): string {
+  if (kind === 'charge') return `${formatPayload(value)} taken from ${key}, as ${from} asked.`
+  return `${formatPayload(value)}, from ${from}${n === undefined ? '' : `, number ${n}`}.`
 }
 
-/** Each time that something has taken effect is a copy of its own: two copies of one operation are one too many. */
-export const replica = ({ context }: NodeState<Server>): readonly ReplicaEntry[] =>
+/** Lists every applied effect as a separate entry, so that checkers can detect an operation that was applied twice. */
+export const replica = ({ context }: NodeState<ChannelServer>): readonly ReplicaEntry[] =>
   chunkedSlice(context.disk.effects).map(({ id, key, value }, i) => ({
     key: `${key}[${i + 1}]`,
     value,
@@ -123,32 +133,31 @@ export const replica = ({ context }: NodeState<Server>): readonly ReplicaEntry[]
     state: 'committed',
   }))
 
-export function clientView({ context }: NodeState<Client>): View {
+export function clientView({ context }: NodeState<ChannelClient>): View {
   const { sent, unacked, pending } = context.disk
-  const asks = pending === null ? 'idle' : `asks: ${pending.account} − ${pending.amount}`
+  const requestLabel = pending === null ? 'idle' : `asks: ${pending.account} − ${pending.amount}`
   return {
     kind: 'client',
-    label: sent.length === 0 ? asks : `sent ${sent.length}`,
+    label: sent.length === 0 ? requestLabel : `sent ${sent.length}`,
     ...(unacked.length > 0 && { badge: `${unacked.length} unacknowledged` }),
   }
 }
 
-// ---------------------------------------------------------------- messages
-
-export function label(sent: ChannelMessage | ClientMessage): MessageLabel | undefined {
-  switch (sent.type) {
+export function label(message: ChannelMessage | ClientMessage): MessageLabel | undefined {
+  switch (message.type) {
     case 'data':
-      return { text: dataText(sent), routine: false, carries: [sent.id] }
+      return { text: dataText(message), routine: false, carries: [message.id] }
     case 'ack':
       return { text: 'ack', routine: true }
     case 'charge':
-      return { text: chargeText(sent), routine: false, carries: [sent.id] }
+      return { text: chargeText(message), routine: false, carries: [message.id] }
     default:
       return undefined
   }
 }
 
-const dataText = ({ n, value }: Data): string => (n === undefined ? text(value) : `${n} · ${text(value)}`)
+const dataText = ({ n, value }: DataMessage): string =>
+  n === undefined ? formatPayload(value) : `${n} · ${formatPayload(value)}`
 
-const chargeText = ({ account, amount, key }: Charge): string =>
+const chargeText = ({ account, amount, key }: ChargeRequest): string =>
   `${account} − ${amount}${key === undefined ? '' : ' · key'}`

@@ -1,0 +1,159 @@
+import { chunkedPush, chunkedSlice } from '../../../../core/engine/chunked-list.ts'
+import { msToMicros } from '../../../../core/engine/protocol.ts'
+import type { EngineEffect, Micros } from '../../../../core/engine/protocol.ts'
+import { channelSpec, signCharge } from '../definitions.ts'
+import type {
+  PendingCharge,
+  ChargeRequest,
+  Config,
+  Decision,
+  Event,
+  IdempotencyRecord,
+  On,
+  ChannelServer,
+  ChannelServerDisk,
+} from '../definitions.ts'
+
+const { note, send, startTimer, startTimerUntil } = channelSpec
+
+/** A server that charges accounts, and uses idempotency keys to apply each request only once. */
+
+const getUnexpiredKeys = (keys: readonly IdempotencyRecord[], { mono, config }: Event): readonly IdempotencyRecord[] =>
+  keys.filter(({ storedAt }) => mono - storedAt < msToMicros(config.keepKeyMs))
+
+export const hasInvalidSignature = (_server: ChannelServer, { message, config }: On<'charge'>): boolean =>
+  config.signed && message.seal !== signCharge(message)
+
+/** Sends no response, so the client times out and retries with the original request. */
+export const ignoreForged = (_server: ChannelServer, { from }: On<'charge'>): Decision => ({
+  effects: [note('forged', { from }, 'surprising')],
+})
+
+const findKeyRecord = ({ keys }: ChannelServer, event: On<'charge'>): IdempotencyRecord | undefined =>
+  getUnexpiredKeys(keys, event).find(({ key }) => key === event.message.key)
+
+export const hasKnownKey = (server: ChannelServer, event: On<'charge'>): boolean =>
+  findKeyRecord(server, event) !== undefined
+
+export function replayResponse(server: ChannelServer, event: On<'charge'>): Decision {
+  const record = findKeyRecord(server, event)
+  if (!record) return {}
+  const { from, config } = event
+  const replayNote = isKeyFirst(config) ? note('takenForDone', { from }) : note('recognised', { from })
+  return { effects: [respond(event, record.balance), replayNote] }
+}
+
+type IncomingCharge = Pick<PendingCharge, 'from' | 'message'>
+
+const respond = ({ from, message }: IncomingCharge, balance: number): EngineEffect =>
+  send(from, { type: 'response', id: message.id, outcome: 'ok', value: balance })
+
+export const charge = (server: ChannelServer, event: On<'charge'>): Decision => applyCharge(server, event, event)
+
+/** Applies a charge. Overdrafts are allowed, because a rejection would also have to be stored under its key. */
+function applyCharge(
+  { disk, keys, liveCount }: ChannelServer,
+  request: IncomingCharge,
+  event: Event,
+): Required<Decision> {
+  const { from, message } = request
+  const { id, account, amount } = message
+  const { config } = event
+  const total = getTotalAfter(disk, message)
+  const balance = config.openingBalance - total
+  const nextKeys = addKey(keys, message, balance, event)
+  const isCounting = config.recountEveryMs > 0
+  const charged: ChannelServerDisk = {
+    ...disk,
+    effects: chunkedPush(disk.effects, { id, from, kind: 'charge', key: account, value: amount }),
+    charged: { ...disk.charged, [account]: total },
+    keys: config.rules['key-with-charge'] || isKeyFirst(config) ? nextKeys : disk.keys,
+  }
+  return {
+    patch: { disk: charged, keys: nextKeys, ...(isCounting && { liveCount: (liveCount ?? 0) + 1 }) },
+    effects: [
+      respond(request, balance),
+      note('charged', { from, amount, account, balance }),
+      ...noteExpiredKeys(keys, event),
+    ],
+  }
+}
+
+const getTotalAfter = ({ charged }: ChannelServerDisk, { account, amount }: ChargeRequest): number =>
+  (charged[account] ?? 0) + amount
+
+function addKey(
+  keys: readonly IdempotencyRecord[],
+  { key }: ChargeRequest,
+  balance: number,
+  event: Event,
+): readonly IdempotencyRecord[] {
+  const unexpired = getUnexpiredKeys(keys, event)
+  if (key === undefined) return unexpired
+  return [...unexpired.filter((other) => other.key !== key), { key, balance, storedAt: event.mono }]
+}
+
+const noteExpiredKeys = (keys: readonly IdempotencyRecord[], event: Event): readonly EngineEffect[] =>
+  getUnexpiredKeys(keys, event).length < keys.length ? [note('keyExpired', { keptMs: event.config.keepKeyMs })] : []
+
+// Key before charge: after a crash between the two steps, the key records a charge that was never applied.
+
+const CHARGE_DELAY = msToMicros(500)
+
+const isKeyFirst = ({ rules, keyComes }: Config): boolean => !rules['key-with-charge'] && keyComes === 'before'
+
+export const mustStoreKeyFirst = (_server: ChannelServer, { message, config }: On<'charge'>): boolean =>
+  message.key !== undefined && isKeyFirst(config)
+
+export function storeIdempotencyKey(server: ChannelServer, event: On<'charge'>): Decision {
+  const { from, message, mono, config } = event
+  const { account, amount } = message
+  const balance = config.openingBalance - getTotalAfter(server.disk, message)
+  const keys = addKey(server.keys, message, balance, event)
+  const pendingCharges = [...server.pendingCharges, { from, message, startedAt: mono }]
+  return {
+    patch: { disk: { ...server.disk, keys }, keys, pendingCharges },
+    effects: [
+      note('keyFirst', { from, amount, account }),
+      ...noteExpiredKeys(server.keys, event),
+      ...scheduleCharge(pendingCharges, mono),
+    ],
+  }
+}
+
+const scheduleCharge = ([next]: readonly PendingCharge[], mono: Micros): readonly EngineEffect[] =>
+  next ? [startTimerUntil('charge', next.startedAt + CHARGE_DELAY, mono)] : []
+
+/** Detects a retry of a request that is still being processed. A response now would be premature. */
+export const isChargeInProgress = ({ pendingCharges }: ChannelServer, { message }: On<'charge'>): boolean =>
+  pendingCharges.some((other) => other.message.id === message.id)
+
+export const ignoreRetry = (_server: ChannelServer, { from }: On<'charge'>): Decision => ({
+  effects: [note('stillAtIt', { from })],
+})
+
+export function applyPendingCharge(server: ChannelServer, event: On<'chargeTimeout'>): Decision {
+  const [next, ...pendingCharges] = server.pendingCharges
+  if (!next) return {}
+  const { patch, effects } = applyCharge(server, next, event)
+  return { patch: { ...patch, pendingCharges }, effects: [...effects, ...scheduleCharge(pendingCharges, event.mono)] }
+}
+
+// Charges are counted in memory, which a crash resets, and are periodically recounted from disk.
+
+export const isRecountEnabled = (_server: ChannelServer, { config }: On<'start'>): boolean => config.recountEveryMs > 0
+
+export const scheduleRecount = (_server: ChannelServer, { config }: On<'start'>): Decision => ({
+  effects: [startTimer('recount', config.recountEveryMs)],
+})
+
+export function recountCharges({ disk, liveCount }: ChannelServer, { config }: On<'recountTimeout'>): Decision {
+  const charges = chunkedSlice(disk.effects).filter(({ kind }) => kind === 'charge').length
+  return {
+    patch: { liveCount: charges },
+    effects: [
+      ...(liveCount === charges ? [] : [note('recounted', { charges, live: liveCount ?? 0 })]),
+      startTimer('recount', config.recountEveryMs),
+    ],
+  }
+}
