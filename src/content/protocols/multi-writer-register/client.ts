@@ -1,44 +1,44 @@
 import { drawUniform } from '../../../core/engine/random.ts'
 import type { ClientExtension } from '../../../core/protocol-kit/client.ts'
-import { union } from './causality.ts'
-import { counterStamp, later, risingStamp } from './stamps.ts'
-import type { Stamp } from './stamps.ts'
+import { mergeCausalHistories } from './causal-history.ts'
+import { counterTimestamp, maxTimestamp, monotonicTimestamp } from './timestamps.ts'
+import type { Timestamp } from './timestamps.ts'
 import { DEFAULT_KEY } from './definitions.ts'
-import type { Config, RegisterResponse, Seen } from './definitions.ts'
+import type { Config, RegisterResponse, CausalContext } from './definitions.ts'
 
-/** What a client remembers: no more than the knobs ask of it. */
-export interface Memory {
-  /** The highest stamp that it has given. */
-  readonly last: Stamp | null
-  /** By key. */
-  readonly seen: Readonly<Record<string, Seen>>
+/** A client's state between requests. Each field is filled only if the settings need it. */
+export interface RegisterClientState {
+  /** The highest timestamp that this client has assigned. */
+  readonly lastTimestamp: Timestamp | null
+  /** The causal context of each key. */
+  readonly contexts: Readonly<Record<string, CausalContext>>
 }
 
-export const client: ClientExtension<Memory, RegisterResponse, Config> = {
-  memory: { last: null, seen: {} },
+export const registerClient: ClientExtension<RegisterClientState, RegisterResponse, Config> = {
+  memory: { lastTimestamp: null, contexts: {} },
 
   onRequest(memory, { op, key = DEFAULT_KEY }, { wall, random, config }) {
     if (op !== 'write') return { memory, extraFields: {} }
-    const own = config.rules['stamps-rise'] ? memory.last : null
+    const last = config.rules['stamps-rise'] ? memory.lastTimestamp : null
     const stamp =
       config.order === 'client clock'
-        ? risingStamp(wall, own)
+        ? monotonicTimestamp(wall, last)
         : config.order === 'client counter'
-          ? counterStamp((own?.time ?? 0) + 1)
+          ? counterTimestamp((last?.time ?? 0) + 1)
           : undefined
-    const seen = config.after === 'client' ? memory.seen[key] : undefined
+    const seen = config.after === 'client' ? memory.contexts[key] : undefined
     return {
-      memory: stamp ? { ...memory, last: stamp } : memory,
+      memory: stamp ? { ...memory, lastTimestamp: stamp } : memory,
       extraFields: { lot: drawUniform(random(), 'lot'), ...(stamp && { stamp }), ...(seen && { seen }) },
     }
   },
 
   onResponse(memory, { key = DEFAULT_KEY }, { seen }, { config }) {
     if (config.after !== 'client' || seen === undefined) return memory
-    const before = memory.seen[key]
-    const both = before
-      ? { stamp: later(before.stamp, seen.stamp), history: union(before.history, seen.history) }
+    const before = memory.contexts[key]
+    const merged = before
+      ? { stamp: maxTimestamp(before.stamp, seen.stamp), history: mergeCausalHistories(before.history, seen.history) }
       : seen
-    return { ...memory, seen: { ...memory.seen, [key]: both } }
+    return { ...memory, contexts: { ...memory.contexts, [key]: merged } }
   },
 }

@@ -2,113 +2,113 @@ import type { BootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { RequestMessage, ResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { History } from './causality.ts'
-import type { Stamp } from './stamps.ts'
-import type { Version } from './versions.ts'
+import type { CausalHistory } from './causal-history.ts'
+import type { Timestamp } from './timestamps.ts'
+import type { RegisterVersion } from './versions.ts'
 
-// ---------------------------------------------------------------- what a server knows
-
-/** What survives a crash. */
-export interface Disk {
-  /** A version a key, or with version vectors all that are concurrent. */
-  readonly store: Readonly<Record<string, readonly Version[]>>
-  /** The highest stamp that it has given, or with logical clocks heard of. */
-  readonly last: Stamp | null
-  /** As sequencer: how many numbers it has given. */
-  readonly numbers: number
+export interface RegisterDisk {
+  /** The versions of each key: one, or with version vectors all concurrent siblings. */
+  readonly store: Readonly<Record<string, readonly RegisterVersion[]>>
+  /** The highest timestamp that this server has assigned or, with logical clocks, received. */
+  readonly lastTimestamp: Timestamp | null
+  /** Sequencer only: the last sequence number issued. */
+  readonly sequence: number
 }
 
-export interface Server {
+export interface RegisterServer {
   readonly self: NodeId
-  /** All servers, this one too. The first is the sequencer, where there is one. */
+  /** All servers, including this one. The first is the sequencer, if one is used. */
   readonly members: readonly NodeId[]
-  readonly disk: Disk
-  /** Writes about which others are being asked. One a client: it has no more under way. */
-  readonly asking: readonly Asking[]
-  /** Writes that are done, and not yet confirmed: the one that is due first comes first. */
-  readonly waiting: readonly Waiting[]
+  readonly disk: RegisterDisk
+  /** Writes that await timestamp responses from other servers. At most one per client. */
+  readonly pendingWrites: readonly PendingWrite[]
+  /** Applied writes whose response is delayed by commit wait, earliest deadline first. */
+  readonly commitWaits: readonly CommitWait[]
 }
 
-export interface Waiting {
+export interface CommitWait {
   readonly client: NodeId
-  readonly request: string
-  readonly seen: Seen | undefined
+  readonly requestId: string
+  readonly context: CausalContext | undefined
   readonly until: Micros
 }
 
-export interface Asking {
+export interface PendingWrite {
   readonly client: NodeId
   readonly request: RegisterRequest
-  /** Who has not answered. */
-  readonly waits: readonly NodeId[]
-  /** The highest stamp that was told, or the sequencer's number. */
-  readonly told: Stamp | null
+  /** The servers that have not responded yet. */
+  readonly awaiting: readonly NodeId[]
+  /** The highest timestamp in the responses so far, or the sequencer's number. */
+  readonly maxTimestamp: Timestamp | null
 }
 
-const NEW_DISK: Disk = { store: {}, last: null, numbers: 0 }
+const NEW_DISK: RegisterDisk = { store: {}, lastTimestamp: null, sequence: 0 }
 
-export function boot({ self, members, disk: left }: BootInfo<never>): Server {
-  const disk = (left as Disk | undefined) ?? NEW_DISK
-  return { self, members, disk, asking: [], waiting: [] }
+export function initRegisterServer({ self, members, disk: saved }: BootInfo<never>): RegisterServer {
+  const disk = (saved as RegisterDisk | undefined) ?? NEW_DISK
+  return { self, members, disk, pendingWrites: [], commitWaits: [] }
 }
 
-export const othersOf = ({ self, members }: Server): readonly NodeId[] => members.filter((member) => member !== self)
+export const getOtherServers = ({ self, members }: RegisterServer): readonly NodeId[] =>
+  members.filter((member) => member !== self)
 
 export const DEFAULT_KEY = 'x'
 
-// ---------------------------------------------------------------- what is said
-
-/** A client's request, with what it writes on it: the lot that its write draws, its own stamp, or what it has seen. */
+/** A client request with a random tie-breaker (`lot`), a client timestamp or a causal context (`seen`). */
 export interface RegisterRequest extends RequestMessage {
   readonly lot?: number
-  readonly stamp?: Stamp
-  readonly seen?: Seen
+  readonly stamp?: Timestamp
+  readonly seen?: CausalContext
 }
-/** What a client has seen of a key: the highest stamp, and which writes. */
-export interface Seen {
-  readonly stamp: Stamp | null
-  readonly history: History
+/** A client's knowledge of a key: the highest timestamp and the set of writes that it has seen. */
+export interface CausalContext {
+  readonly stamp: Timestamp | null
+  readonly history: CausalHistory
 }
-/** `seen`: what the client has now seen of the key. */
+/** A response with the causal context of the versions that were read or written. */
 export interface RegisterResponse extends ResponseMessage {
-  readonly seen?: Seen
+  readonly seen?: CausalContext
 }
 
-/** A write on its way to the other servers. */
+/** A new write, sent to the other servers. */
 interface Replicate {
   readonly type: 'replicate'
   readonly key: string
-  readonly version: Version
+  readonly version: RegisterVersion
 }
 
-/** All that a server holds, now and then: it makes up for what was lost on the way. */
+/** A periodic anti-entropy message. `held` lists all versions that the sender stores. */
 interface Sync {
   readonly type: 'sync'
-  readonly held: readonly { readonly key: string; readonly version: Version }[]
+  readonly held: readonly { readonly key: string; readonly version: RegisterVersion }[]
 }
 
-/** Before a server takes a write: may it be stamped so, and what is the highest stamp there, or the next number? */
-interface Ask {
+/** A request sent before a write, for a clock skew check, the key's highest timestamp or a sequence number. */
+interface TimestampRequest {
   readonly type: 'ask'
-  /** The operation's. */
+  /** The id of the write operation. */
   readonly id: string
   readonly key: string
-  /** What the write would be stamped. */
-  readonly stamp: Stamp | null
+  /** The proposed timestamp, or `null` if clock skew is not checked. */
+  readonly stamp: Timestamp | null
 }
-interface Tell {
+interface TimestampResponse {
   readonly type: 'tell'
   readonly id: string
   readonly answer: 'fine' | 'tooFarAhead'
-  readonly stamp: Stamp | null
+  readonly stamp: Timestamp | null
 }
 
-export type RegisterMessage = RegisterRequest | RegisterResponse | Replicate | Sync | Ask | Tell
+export type RegisterMessage =
+  | RegisterRequest
+  | RegisterResponse
+  | Replicate
+  | Sync
+  | TimestampRequest
+  | TimestampResponse
 
-// ---------------------------------------------------------------- what can be set, and what is told
-
-export const register = protocolSpec({
-  types: {} as { state: Server; messages: RegisterMessage },
+export const registerSpec = protocolSpec({
+  types: {} as { state: RegisterServer; messages: RegisterMessage },
   timers: ['sync', 'stamp'],
   settings: {
     order: {
@@ -187,7 +187,7 @@ export const register = protocolSpec({
     },
   },
   sentences: {
-    // A client writes
+    // Notes about client writes
     stamps: '{client} writes {what} through {node}; the write is stamped {stamp}.',
     saysOkAndDrops:
       '{node} holds {held}, stamped {heldStamp}, and the new write is stamped {stamp}: it says OK to {client}, and drops {what}.',
@@ -200,7 +200,7 @@ export const register = protocolSpec({
       'The stamp {stamp} is {aheadMs} ms ahead of the clock of {node}, so it objects to the write that {from} asks about.',
     refuses: '{by} objects to the stamp, so {node} refuses the write of {client}: nothing has changed.',
 
-    // A write arrives
+    // Notes about replicated writes
     replaces: '{what} is stamped {stamp}, above {heldStamp}, so {node} replaces {held}.',
     drops: '{what} is stamped {stamp}, below {heldStamp}, so {node} keeps {held}.',
     tieKeeps: '{what} and {held} are both stamped {stamp}, and {node} keeps what it has: {held}.',
@@ -219,23 +219,23 @@ export const register = protocolSpec({
     keepsBoth:
       'Neither of {stamp} and {heldStamp} contains the other, so nobody can say which is newer: {node} keeps {what} and {held}.',
 
-    // Of clients
+    // Notes shown on clients
     clientTurnedAway: '{server} did not take the {op} of {node}, so it was not done: it failed.',
   },
 })
 
-export type Config = ConfigOf<typeof register>
-type Event = EventOf<typeof register>
+export type Config = ConfigOf<typeof registerSpec>
+type Event = EventOf<typeof registerSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<Server>
+export type Decision = DecisionOf<RegisterServer>
 
-/** Servers ask each other before they take a write. */
-export const checksClocks = ({ order, maxAheadMs }: Config): boolean =>
+/** Returns true if peers must check a write's timestamp against their own clocks before it is accepted. */
+export const checksClockSkew = ({ order, maxAheadMs }: Config): boolean =>
   maxAheadMs > 0 && (order === 'server clock' || order === 'client clock' || order === 'hybrid')
 
-/** The server stamps by a clock or counter of its own, and so can stamp above what it hears of. */
-export const stampsItself = ({ order }: Config): boolean =>
+/** Returns true if servers assign timestamps from their own clock or counter. */
+export const usesServerTimestamps = ({ order }: Config): boolean =>
   order === 'server clock' || order === 'lamport' || order === 'hybrid'
 
-/** Logical clocks: every stamp that arrives moves them on. */
-export const isLogical = ({ order }: Config): boolean => order === 'lamport' || order === 'hybrid'
+/** Returns true for Lamport and hybrid logical clocks, which advance on every received timestamp. */
+export const usesLogicalClock = ({ order }: Config): boolean => order === 'lamport' || order === 'hybrid'

@@ -4,31 +4,31 @@ import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
 import type { Weather } from '../testing/random-faults.ts'
 import { survives } from '../testing/survives.ts'
 import type { Survived } from '../testing/survives.ts'
-import { nothing, union } from './causality.ts'
+import { emptyCausalHistory, mergeCausalHistories } from './causal-history.ts'
 import { protocol } from './protocol.ts'
-import type { Server } from './definitions.ts'
-import { pastOf } from './versions.ts'
+import type { RegisterServer } from './definitions.ts'
+import { getCausalHistory } from './versions.ts'
 
 const FAULTS_UNTIL_MS = 3000
 
-/** Two writers at two to four servers; in the end all is well. */
-const weather = ({ pick: one }: KeyedRng): Weather => {
-  const servers = ['n1', 'n2', 'n3', 'n4'].slice(0, one('size', [2, 3, 3, 4]))
-  const every = { untilMs: FAULTS_UNTIL_MS, key: 'x' }
+/** Returns scenario overrides with two writers and two to four servers. All faults are healed before the end. */
+const overrides = ({ pick }: KeyedRng): Weather => {
+  const servers = ['n1', 'n2', 'n3', 'n4'].slice(0, pick('size', [2, 3, 3, 4]))
+  const base = { untilMs: FAULTS_UNTIL_MS, key: 'x' }
   return {
     nodes: servers.length,
     faults: 16,
     untilMs: FAULTS_UNTIL_MS,
     endMs: FAULTS_UNTIL_MS + 600,
     network: { delayMs: [1, 20], tail: { pct: 5, delayMs: [50, 150] }, lossPct: 2, duplicatePct: 5 },
-    knobs: { maxAheadMs: one('maxAheadMs', [0, 0, 1000]), syncEveryMs: 40, clientTimeoutMs: 200 },
+    knobs: { maxAheadMs: pick('maxAheadMs', [0, 0, 1000]), syncEveryMs: 40, clientTimeoutMs: 200 },
     workload: ['c1', 'c2'].flatMap((client) => [
-      ...servers.map((to) => ({ ...every, client, poissonPerSecond: 5, op: 'write', to })),
-      { ...every, client, poissonPerSecond: 4, op: 'read' },
+      ...servers.map((to) => ({ ...base, client, poissonPerSecond: 5, op: 'write', to })),
+      { ...base, client, poissonPerSecond: 4, op: 'read' },
     ]),
     script: [
       { atMs: FAULTS_UNTIL_MS, do: 'heal', all: true },
-      // A server whose disk was full answers nobody until it is started again.
+      // A server that crashed on a full disk stays down until it is restarted.
       ...servers.flatMap((node): Intervention[] => [
         { atMs: FAULTS_UNTIL_MS + 1, do: 'crash', node },
         { atMs: FAULTS_UNTIL_MS + 2, do: 'restart', node },
@@ -38,16 +38,16 @@ const weather = ({ pick: one }: KeyedRng): Weather => {
 }
 
 /**
- * What waits on a narrow link is through by then. Clients whose writes are refused for long, since a clock is wrong, have requests left
- * over: they go first, so that the servers have ten syncs to themselves.
+ * Extends the run so that slow links can drain. Clients can have a backlog after clock skew caused rejections, so they
+ * are crashed first, which leaves the servers ten sync rounds without new writes.
  */
-const settled = (knobs: Readonly<Record<string, unknown>>) => (dice: KeyedRng) => {
-  const usual = weather(dice)
+const withQuietEnd = (knobs: Readonly<Record<string, unknown>>) => (rng: KeyedRng) => {
+  const base = overrides(rng)
   return {
-    ...usual,
-    knobs: { ...usual.knobs, syncEveryMs: 200, ...knobs },
+    ...base,
+    knobs: { ...base.knobs, syncEveryMs: 200, ...knobs },
     script: [
-      ...(usual.script ?? []),
+      ...(base.script ?? []),
       ...['c1', 'c2'].map((node) => ({ atMs: FAULTS_UNTIL_MS + 6000, do: 'crash', node }) as const),
     ],
     endMs: FAULTS_UNTIL_MS + 8000,
@@ -55,13 +55,15 @@ const settled = (knobs: Readonly<Record<string, unknown>>) => (dice: KeyedRng) =
 }
 
 const storesOf = ({ world }: Survived) =>
-  world.nodes.filter(({ client }) => !client).map(({ state: now }) => (now.context as Server).disk.store['x'] ?? [])
+  world.nodes
+    .filter(({ client }) => !client)
+    .map(({ state }) => (state.context as RegisterServer).disk.store['x'] ?? [])
 
-survives('the invariants hold under whatever is tolerated', { protocol, weather })
+survives('the invariants hold under all tolerated faults', { protocol, weather: overrides })
 
-survives('after the storm all servers hold the same, whatever puts writes in order', {
+survives('servers converge after the faults, with every ordering method', {
   protocol,
-  weather: (dice) => settled({ ties: dice.pick('tie', ['value', 'lot']) })(dice),
+  weather: (rng) => withQuietEnd({ ties: rng.pick('tie', ['value', 'lot']) })(rng),
   pinned: { 520083: 'a client was still writing when the servers were compared' },
   and(run) {
     const [first = [], ...others] = storesOf(run).map((store) => store.map(({ op }) => op))
@@ -70,11 +72,11 @@ survives('after the storm all servers hold the same, whatever puts writes in ord
   },
 })
 
-survives('with vectors no write of a server is missing: it is there, or was seen by who replaced it', {
+survives('with version vectors, every write is either stored or causally superseded', {
   protocol,
-  weather: settled({ order: 'version vector', after: 'client' }),
+  weather: withQuietEnd({ order: 'version vector', after: 'client' }),
   and(run) {
-    const known = (storesOf(run)[0] ?? []).map(pastOf).reduce(union, nothing)
+    const known = (storesOf(run)[0] ?? []).map(getCausalHistory).reduce(mergeCausalHistories, emptyCausalHistory)
     const stamps = run
       .replay()
       .events('note')

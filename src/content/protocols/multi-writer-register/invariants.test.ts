@@ -1,54 +1,61 @@
 import { expect, test } from 'vitest'
 import type { StepInfo, Invariant, NodeState } from '../../../core/engine/protocol.ts'
-import { nothing } from './causality.ts'
+import { emptyCausalHistory } from './causal-history.ts'
 import { invariants } from './invariants.ts'
-import type { Server } from './definitions.ts'
-import { clockStamp } from './stamps.ts'
-import type { Version } from './versions.ts'
+import type { RegisterServer } from './definitions.ts'
+import { clockTimestamp } from './timestamps.ts'
+import type { RegisterVersion } from './versions.ts'
 
-/** What no run brings about as long as the merge is right: the checker must see it all the same. */
+/** These tests build invalid states by hand, because a correct merge never produces them. */
 
-const server = (...x: readonly Version[]): NodeState<Server> => {
-  const disk = { store: { x }, last: null, numbers: 0 }
+const server = (...x: readonly RegisterVersion[]): NodeState<RegisterServer> => {
+  const disk = { store: { x }, lastTimestamp: null, sequence: 0 }
   return {
     id: 'n1',
     role: 'server',
     up: 'up',
     leaf: { path: 'serving' } as NodeState['leaf'],
-    context: { self: 'n1', members: ['n1', 'n2'], disk, asking: [], waiting: [] },
+    context: { self: 'n1', members: ['n1', 'n2'], disk, pendingWrites: [], commitWaits: [] },
   }
 }
 
 function violationOf(id: string, order: string, before: NodeState, after: NodeState): string | undefined {
   const event: StepInfo = { at: 0, mono: 0, wall: 0, step: 1, node: 'n1', type: 'replicate', traceId: 1 }
-  const invariant = invariants.find((each) => each.id === id) as Invariant<null> | undefined
+  const invariant = invariants.find((candidate) => candidate.id === id) as Invariant<null> | undefined
   return invariant?.step(null, event, before, after, { order, rules: {} }).violation?.why
 }
 
-const old: Version = { op: 'a', value: 'old', stamp: clockStamp(1000), by: 'n1', lot: 0, seen: nothing }
-const young: Version = { ...old, op: 'b', value: 'new', stamp: clockStamp(2000) }
-const both: Version = { ...young, value: 'both', seen: { vector: { n1: 1 }, dots: [] } }
+const old: RegisterVersion = {
+  op: 'a',
+  value: 'old',
+  stamp: clockTimestamp(1000),
+  by: 'n1',
+  lot: 0,
+  seen: emptyCausalHistory,
+}
+const newer: RegisterVersion = { ...old, op: 'b', value: 'new', stamp: clockTimestamp(2000) }
+const descendant: RegisterVersion = { ...newer, value: 'both', seen: { vector: { n1: 1 }, dots: [] } }
 
-test('two versions, though their stamps put them in order', () => {
-  expect(violationOf('siblings-are-concurrent', 'server clock', server(old), server(old, young))).toBe(
+test('reports siblings when versions are ordered by timestamp', () => {
+  expect(violationOf('siblings-are-concurrent', 'server clock', server(old), server(old, newer))).toBe(
     'n1 held both x = old (1 ms) and x = new (2 ms), though stamps put them in order.',
   )
 })
 
-test('a version beside one that has seen it', () => {
-  expect(violationOf('siblings-are-concurrent', 'version vector', server(old), server(old, both))).toBe(
+test('reports a version that is stored next to its descendant', () => {
+  expect(violationOf('siblings-are-concurrent', 'version vector', server(old), server(old, descendant))).toBe(
     'n1 still held x = old (1 ms) beside x = both (2 ms).',
   )
-  expect(violationOf('siblings-are-concurrent', 'version vector', server(old), server(old, young))).toBeUndefined()
+  expect(violationOf('siblings-are-concurrent', 'version vector', server(old), server(old, newer))).toBeUndefined()
 })
 
-test('an older version in the place of a newer one, or nothing at all', () => {
-  expect(violationOf('only-newer-replaces', 'server clock', server(young), server(old))).toBe(
+test('reports a version that is replaced by an older one or by nothing', () => {
+  expect(violationOf('only-newer-replaces', 'server clock', server(newer), server(old))).toBe(
     'n1 let go of x = new (2 ms) for x = old (1 ms), which is not newer.',
   )
-  expect(violationOf('only-newer-replaces', 'server clock', server(young), server())).toBe(
+  expect(violationOf('only-newer-replaces', 'server clock', server(newer), server())).toBe(
     'n1 let go of x = new (2 ms) for nothing, which is not newer.',
   )
-  expect(violationOf('only-newer-replaces', 'version vector', server(old), server(young))).toBeDefined()
-  expect(violationOf('only-newer-replaces', 'version vector', server(old), server(both))).toBeUndefined()
+  expect(violationOf('only-newer-replaces', 'version vector', server(old), server(newer))).toBeDefined()
+  expect(violationOf('only-newer-replaces', 'version vector', server(old), server(descendant))).toBeUndefined()
 })

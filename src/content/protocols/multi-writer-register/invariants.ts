@@ -1,323 +1,338 @@
 import type { StepInfo, Invariant, Metric, NodeId, NodeState, Violation } from '../../../core/engine/protocol.ts'
 import type { ClientContext } from '../../../core/protocol-kit/client.ts'
 import { conditionalInvariant } from '../../../core/protocol-kit/conditional-invariant.ts'
-import { vectorOf } from './causality.ts'
-import type { Memory } from './client.ts'
-import { compareStamps, later, stampText } from './stamps.ts'
-import type { Stamp } from './stamps.ts'
-import { DEFAULT_KEY, isLogical } from './definitions.ts'
-import type { Config, Disk, RegisterMessage, RegisterResponse, Server } from './definitions.ts'
-import { hasSeen, isSameVersion, orderText, pastOf, valueText } from './versions.ts'
-import type { Version } from './versions.ts'
+import { toVersionVector } from './causal-history.ts'
+import type { RegisterClientState } from './client.ts'
+import { compareTimestamps, maxTimestamp, formatTimestamp } from './timestamps.ts'
+import type { Timestamp } from './timestamps.ts'
+import { DEFAULT_KEY, usesLogicalClock } from './definitions.ts'
+import type { Config, RegisterDisk, RegisterMessage, RegisterResponse, RegisterServer } from './definitions.ts'
+import { descendsFrom, isSameVersion, formatVersionClock, getCausalHistory, formatRegisterValue } from './versions.ts'
+import type { RegisterVersion } from './versions.ts'
 
-const isServer = (node: NodeState): node is NodeState<Server> => node.role === 'server'
+const isServer = (node: NodeState): node is NodeState<RegisterServer> => node.role === 'server'
 
-/** Each looks at one step of one server. */
-function ofServers(
+/** Creates a stateless invariant that runs `check` on each server step. `check` returns the violation message. */
+function serverInvariant(
   id: string,
   title: string,
-  look: (event: StepInfo, before: NodeState<Server>, after: NodeState<Server>, config: Config) => string | undefined,
+  check: (
+    event: StepInfo,
+    before: NodeState<RegisterServer>,
+    after: NodeState<RegisterServer>,
+    config: Config,
+  ) => string | undefined,
 ): Invariant<null> {
   return {
     id,
     title,
     start: () => null,
-    step(h, event, before, after, config) {
-      if (!isServer(before) || !isServer(after) || before.context === after.context) return { state: h }
-      return violated(look(event, before, after, config as unknown as Config), after)
+    step(state, event, before, after, config) {
+      if (!isServer(before) || !isServer(after) || before.context === after.context) return { state }
+      return toStepResult(check(event, before, after, config as unknown as Config), after)
     },
   }
 }
 
-const violated = (why: string | undefined, { id }: NodeState): { state: null; violation?: Violation } =>
+const toStepResult = (why: string | undefined, { id }: NodeState): { state: null; violation?: Violation } =>
   why === undefined ? { state: null } : { state: null, violation: { why, nodes: [id] } }
 
-interface Changed {
+interface KeyChange {
   readonly key: string
-  readonly was: readonly Version[]
-  readonly is: readonly Version[]
+  readonly oldVersions: readonly RegisterVersion[]
+  readonly newVersions: readonly RegisterVersion[]
 }
 
-function changedKeys(before: NodeState<Server>, after: NodeState<Server>): readonly Changed[] {
-  const [old, now] = [before.context.disk.store, after.context.disk.store]
-  if (old === now) return []
-  return Object.keys({ ...old, ...now })
-    .map((key) => ({ key, was: old[key] ?? [], is: now[key] ?? [] }))
-    .filter(({ was, is }) => was !== is)
+function changedKeys(before: NodeState<RegisterServer>, after: NodeState<RegisterServer>): readonly KeyChange[] {
+  const [old, current] = [before.context.disk.store, after.context.disk.store]
+  if (old === current) return []
+  return Object.keys({ ...old, ...current })
+    .map((key) => ({ key, oldVersions: old[key] ?? [], newVersions: current[key] ?? [] }))
+    .filter(({ oldVersions, newVersions }) => oldVersions !== newVersions)
 }
 
-const spoken = (key: string, version: Version): string => `${key} = ${valueText(version.value)} (${orderText(version)})`
+const formatVersion = (key: string, version: RegisterVersion): string =>
+  `${key} = ${formatRegisterValue(version.value)} (${formatVersionClock(version)})`
 
-const onlyNewerReplaces = ofServers(
+const onlyNewerReplaces = serverInvariant(
   'only-newer-replaces',
   'By its stamp, what a server drops is older than what it has instead',
   ({ type }, before, after, config) => {
-    const isCovered = (old: Version, by: Version): boolean =>
+    const isCovered = (old: RegisterVersion, by: RegisterVersion): boolean =>
       isSameVersion(old, by) ||
-      (config.order === 'version vector' ? hasSeen(by, old) : compareStamps(by.stamp, old.stamp) >= 0)
-    for (const { key, was, is } of changedKeys(before, after)) {
-      const gone = was.find((old) => !is.some((version) => isCovered(old, version)))
-      if (!gone) continue
-      if (type === 'crash') return `${after.id} lost ${spoken(key, gone)} when it crashed.`
-      if (type === 'wipe') return `${after.id} lost ${spoken(key, gone)} when its disk was wiped.`
-      const instead = is.map((version) => spoken(key, version)).join(' and ')
-      return `${after.id} let go of ${spoken(key, gone)} for ${instead || 'nothing'}, which is not newer.`
+      (config.order === 'version vector' ? descendsFrom(by, old) : compareTimestamps(by.stamp, old.stamp) >= 0)
+    for (const { key, oldVersions, newVersions } of changedKeys(before, after)) {
+      const dropped = oldVersions.find((old) => !newVersions.some((version) => isCovered(old, version)))
+      if (!dropped) continue
+      if (type === 'crash') return `${after.id} lost ${formatVersion(key, dropped)} when it crashed.`
+      if (type === 'wipe') return `${after.id} lost ${formatVersion(key, dropped)} when its disk was wiped.`
+      const replacement = newVersions.map((version) => formatVersion(key, version)).join(' and ')
+      return `${after.id} let go of ${formatVersion(key, dropped)} for ${replacement || 'nothing'}, which is not newer.`
     }
     return undefined
   },
 )
 
-const siblingsAreConcurrent = ofServers(
+const siblingsAreConcurrent = serverInvariant(
   'siblings-are-concurrent',
   'Of versions kept side by side, none has seen another',
   (_event, before, after, config) => {
-    for (const { key, is } of changedKeys(before, after)) {
-      const [first, second] = is
+    for (const { key, newVersions } of changedKeys(before, after)) {
+      const [first, second] = newVersions
       if (config.order !== 'version vector' && first && second) {
-        return `${after.id} held both ${spoken(key, first)} and ${spoken(key, second)}, though stamps put them in order.`
+        return `${after.id} held both ${formatVersion(key, first)} and ${formatVersion(key, second)}, though stamps put them in order.`
       }
-      for (const version of is) {
-        const ancestor = is.find((other) => other !== version && hasSeen(version, other))
-        if (ancestor) return `${after.id} still held ${spoken(key, ancestor)} beside ${spoken(key, version)}.`
+      for (const version of newVersions) {
+        const ancestor = newVersions.find((other) => other !== version && descendsFrom(version, other))
+        if (ancestor)
+          return `${after.id} still held ${formatVersion(key, ancestor)} beside ${formatVersion(key, version)}.`
       }
     }
     return undefined
   },
 )
 
-/** The stamp that a server gave in this step. */
-const givenIn = ({ type }: StepInfo, before: NodeState<Server>, after: NodeState<Server>): Stamp | undefined =>
-  (type === 'request' || type === 'tell') && after.context.disk.last !== before.context.disk.last
-    ? (after.context.disk.last ?? undefined)
+/** Returns the timestamp that a server assigned to a write in this step, if any. */
+const getAssignedTimestamp = (
+  { type }: StepInfo,
+  before: NodeState<RegisterServer>,
+  after: NodeState<RegisterServer>,
+): Timestamp | undefined =>
+  (type === 'request' || type === 'tell') && after.context.disk.lastTimestamp !== before.context.disk.lastTimestamp
+    ? (after.context.disk.lastTimestamp ?? undefined)
     : undefined
 
-/** The key of the write that this step is about. */
-function keyOf({ message }: StepInfo, { context }: NodeState<Server>): string {
-  const sent = message as RegisterMessage | undefined
-  if (sent?.type === 'request') return sent.key ?? DEFAULT_KEY
-  const asked = context.asking.find(({ request }) => sent?.type === 'tell' && request.id === sent.id)
-  return asked?.request.key ?? DEFAULT_KEY
+/** Returns the key of the write that this step handles. */
+function keyOf({ message }: StepInfo, { context }: NodeState<RegisterServer>): string {
+  const received = message as RegisterMessage | undefined
+  if (received?.type === 'request') return received.key ?? DEFAULT_KEY
+  const pending = context.pendingWrites.find(({ request }) => received?.type === 'tell' && request.id === received.id)
+  return pending?.request.key ?? DEFAULT_KEY
 }
 
-/** Lamport 1978: if a happened before b, then C(a) < C(b). */
-const causesComeFirst = ofServers(
+/** The Clock Condition (Lamport 1978): if a happened before b, then C(a) < C(b). */
+const clockCondition = serverInvariant(
   'causes-come-first',
   'By a logical clock, a write is stamped above every one that its server holds',
   (event, before, after, config) => {
-    const stamp = isLogical(config) ? givenIn(event, before, after) : undefined
+    const stamp = usesLogicalClock(config) ? getAssignedTimestamp(event, before, after) : undefined
     if (!stamp) return undefined
     const key = keyOf(event, before)
-    const above = (before.context.disk.store[key] ?? []).find((held) => compareStamps(held.stamp, stamp) >= 0)
-    if (!above) return undefined
-    return `${after.id} held ${spoken(key, above)}, and yet stamped a write that comes after it ${stampText(stamp)}.`
+    const notEarlier = (before.context.disk.store[key] ?? []).find((held) => compareTimestamps(held.stamp, stamp) >= 0)
+    if (!notEarlier) return undefined
+    return `${after.id} held ${formatVersion(key, notEarlier)}, and yet stamped a write that comes after it ${formatTimestamp(stamp)}.`
   },
 )
 
-const lastOf = ({ context }: NodeState): Stamp | null =>
-  (context as ClientContext & { readonly memory: Memory }).memory.last
+const lastClientTimestamp = ({ context }: NodeState): Timestamp | null =>
+  (context as ClientContext & { readonly memory: RegisterClientState }).memory.lastTimestamp
 
-/** Remembers the last stamp of each server. `disk.last` is no substitute: it also holds stamps of other servers, and can be lost. */
-const stampsRise: Invariant<Readonly<Record<NodeId, Stamp>>> = {
+/** Each node's timestamps increase. Tracked here because `disk.lastTimestamp` includes peers' and can be lost. */
+const timestampsIncrease: Invariant<Readonly<Record<NodeId, Timestamp>>> = {
   id: 'stamps-rise',
   title: 'Stamps from one source never go back',
   start: () => ({}),
-  step(known, event, before, after) {
-    const given = isServer(before) && isServer(after) ? givenIn(event, before, after) : undefined
-    const h = given ? { ...known, [after.id]: given } : known
-    const isByClient = !isServer(after) && event.type === 'op' && lastOf(before) !== lastOf(after)
-    const [was, is] = isByClient ? [lastOf(before), lastOf(after)] : [known[after.id], given]
-    if (!was || !is || was.kind !== is.kind || compareStamps(is, was) > 0) return { state: h }
-    const why = `${after.id} stamped a write ${stampText(is)}, having stamped an earlier one ${stampText(was)}.`
-    return { state: h, violation: { why, nodes: [after.id] } }
+  step(lastByNode, event, before, after) {
+    const assigned = isServer(before) && isServer(after) ? getAssignedTimestamp(event, before, after) : undefined
+    const state = assigned ? { ...lastByNode, [after.id]: assigned } : lastByNode
+    const isByClient =
+      !isServer(after) && event.type === 'op' && lastClientTimestamp(before) !== lastClientTimestamp(after)
+    const [previous, current] = isByClient
+      ? [lastClientTimestamp(before), lastClientTimestamp(after)]
+      : [lastByNode[after.id], assigned]
+    if (!previous || !current || previous.kind !== current.kind || compareTimestamps(current, previous) > 0)
+      return { state }
+    const why = `${after.id} stamped a write ${formatTimestamp(current)}, having stamped an earlier one ${formatTimestamp(previous)}.`
+    return { state, violation: { why, nodes: [after.id] } }
   },
 }
 
-const causesComeFirstByLogicalClocks = conditionalInvariant(
-  causesComeFirst,
+const logicalClockCondition = conditionalInvariant(
+  clockCondition,
   () => 'No write has been stamped by a logical clock.',
-  (_h, event, before, after, config) =>
-    isLogical(config as unknown as Config) &&
+  (_state, event, before, after, config) =>
+    usesLogicalClock(config as unknown as Config) &&
     isServer(before) &&
     isServer(after) &&
-    givenIn(event, before, after) !== undefined,
+    getAssignedTimestamp(event, before, after) !== undefined,
 )
 
-export const invariants = [onlyNewerReplaces, siblingsAreConcurrent, causesComeFirstByLogicalClocks, stampsRise]
+export const invariants = [onlyNewerReplaces, siblingsAreConcurrent, logicalClockCondition, timestampsIncrease]
 
-// ---------------------------------------------------------------- which of two writes is there in the end
-
-interface Acked {
+interface AckedWrite {
   readonly op: string
-  readonly stamp: Stamp
+  readonly stamp: Timestamp
 }
 
-/** The last two acknowledged writes of each key, and what each server holds. */
-interface Ledger {
-  readonly acked: Readonly<Record<string, readonly Acked[]>>
-  readonly stores: Readonly<Record<NodeId, Disk['store']>>
+/** The last two acknowledged writes of each key, and the store of each server. */
+interface WriteLog {
+  readonly acked: Readonly<Record<string, readonly AckedWrite[]>>
+  readonly stores: Readonly<Record<NodeId, RegisterDisk['store']>>
 }
 
-const noLedger = (): Ledger => ({ acked: {}, stores: {} })
+const emptyWriteLog = (): WriteLog => ({ acked: {}, stores: {} })
 
-function record(h: Ledger, before: NodeState, after: NodeState, response: RegisterResponse | undefined): Ledger {
+function recordStep(
+  log: WriteLog,
+  before: NodeState,
+  after: NodeState,
+  response: RegisterResponse | undefined,
+): WriteLog {
   if (isServer(after)) {
     const { store } = after.context.disk
-    return h.stores[after.id] === store ? h : { ...h, stores: { ...h.stores, [after.id]: store } }
+    return log.stores[after.id] === store ? log : { ...log, stores: { ...log.stores, [after.id]: store } }
   }
   const op = (before.context as ClientContext).pending?.op
   const stamp = response?.seen?.stamp
-  if (op?.op !== 'write' || op.id !== response?.id || !stamp) return h
+  if (op?.op !== 'write' || op.id !== response?.id || !stamp) return log
   const { key = DEFAULT_KEY } = op
-  const acked = [...(h.acked[key] ?? []), { op: op.id, stamp }].slice(-2)
-  return { ...h, acked: { ...h.acked, [key]: acked } }
+  const acked = [...(log.acked[key] ?? []), { op: op.id, stamp }].slice(-2)
+  return { ...log, acked: { ...log.acked, [key]: acked } }
 }
 
-interface Pair {
+interface WritePair {
   readonly key: string
-  readonly first: Acked
-  readonly last: Acked
-  /** The versions of the key, server by server. */
-  readonly held: readonly (readonly Version[])[]
+  readonly first: AckedWrite
+  readonly last: AckedWrite
+  readonly versionsByServer: readonly (readonly RegisterVersion[])[]
 }
 
-const pairsOf = ({ acked, stores }: Ledger): readonly Pair[] =>
+const getWritePairs = ({ acked, stores }: WriteLog): readonly WritePair[] =>
   Object.entries(acked).flatMap(([key, [first, last]]) =>
-    first && last ? [{ key, first, last, held: Object.values(stores).map((store) => store[key] ?? []) }] : [],
+    first && last
+      ? [{ key, first, last, versionsByServer: Object.values(stores).map((store) => store[key] ?? []) }]
+      : [],
   )
 
-const holdsLast = ({ last }: Pair, held: readonly Version[]): boolean => held.some(({ op }) => op === last.op)
+const hasLastWrite = ({ last }: WritePair, held: readonly RegisterVersion[]): boolean =>
+  held.some(({ op }) => op === last.op)
 
-const isLost = (pair: Pair): boolean => !pair.held.some((versions) => holdsLast(pair, versions))
+const isLost = (pair: WritePair): boolean => !pair.versionsByServer.some((versions) => hasLastWrite(pair, versions))
 
-function ofPairs(
+function pairMetric(
   id: string,
   title: string,
   unit: string,
-  value: (pairs: readonly Pair[]) => number | null,
-): Metric<Ledger> {
+  value: (pairs: readonly WritePair[]) => number | null,
+): Metric<WriteLog> {
   return {
     id,
     title,
     unit,
-    start: noLedger,
-    step: (h, event, before, after) => record(h, before, after, responseIn(event.message as RegisterMessage)),
-    value: (h) => value(pairsOf(h)),
+    start: emptyWriteLog,
+    step: (log, event, before, after) => recordStep(log, before, after, asResponse(event.message as RegisterMessage)),
+    value: (log) => value(getWritePairs(log)),
   }
 }
 
-const responseIn = (message: RegisterMessage | undefined): RegisterResponse | undefined =>
+const asResponse = (message: RegisterMessage | undefined): RegisterResponse | undefined =>
   message?.type === 'response' ? message : undefined
 
-/** Of the keys that were written twice, the share whose last write no server holds. */
-const laterWriteLosesShare = ofPairs(
+/** Among keys written at least twice, the fraction whose last write is on no server. */
+const laterWriteLosesShare = pairMetric(
   'laterWriteLosesShare',
   'Share of keys whose last write is lost',
   'of keys',
   (pairs) => (pairs.length === 0 ? null : pairs.filter(isLost).length / pairs.length),
 )
 
-/** Keys whose last two writes bear the same stamp, and whose last one all servers hold. */
-const tiesWonByLater = ofPairs(
+/** The number of keys whose last two writes have equal timestamps and whose last write is on every server. */
+const tiesWonByLater = pairMetric(
   'tiesWonByLater',
   'Ties that the later write won',
   'keys',
   (pairs) =>
     pairs.filter(
       (pair) =>
-        compareStamps(pair.first.stamp, pair.last.stamp) === 0 &&
-        pair.held.every((versions) => holdsLast(pair, versions)),
+        compareTimestamps(pair.first.stamp, pair.last.stamp) === 0 &&
+        pair.versionsByServer.every((versions) => hasLastWrite(pair, versions)),
     ).length,
 )
 
-/** By how much the stamp of a lost last write was too low: of the keys where that is so, the most. */
-const lostByMs = ofPairs('lostByMs', 'A lost last write was stamped too low by', 'ms', (pairs) => {
-  const gaps = pairs.filter(isLost).flatMap(({ last, held }) => {
-    const winner = held.flat().reduce<Stamp | null>((top, { stamp }) => later(top, stamp), null)
+/** The largest amount by which the timestamp of a lost last write was below that of the winning write. */
+const lostByMs = pairMetric('lostByMs', 'A lost last write was stamped too low by', 'ms', (pairs) => {
+  const gaps = pairs.filter(isLost).flatMap(({ last, versionsByServer }) => {
+    const winner = versionsByServer.flat().reduce<Timestamp | null>((top, { stamp }) => maxTimestamp(top, stamp), null)
     return winner?.kind === 'clock' && last.stamp.kind === 'clock' ? [winner.time - last.stamp.time] : []
   })
   return gaps.length === 0 ? null : Math.max(...gaps)
 })
 
-// ---------------------------------------------------------------- what is kept besides the values
-
-const versionsOf = (node: NodeState): readonly (readonly Version[])[] =>
+const versionsOf = (node: NodeState): readonly (readonly RegisterVersion[])[] =>
   isServer(node) ? Object.values(node.context.disk.store) : []
 
-/** A number a server, of which the largest counts. */
-function largest(
+function maxPerServerMetric(
   id: string,
   title: string,
   unit: string,
-  of: (held: readonly (readonly Version[])[]) => number,
+  measure: (versionsByKey: readonly (readonly RegisterVersion[])[]) => number,
 ): Metric<Readonly<Record<NodeId, number>>> {
   return {
     id,
     title,
     unit,
     start: () => ({}),
-    step(h, _event, before, after) {
-      if (!isServer(before) || !isServer(after) || before.context.disk === after.context.disk) return h
-      const value = of(versionsOf(after))
-      return h[after.id] === value ? h : { ...h, [after.id]: value }
+    step(byServer, _event, before, after) {
+      if (!isServer(before) || !isServer(after) || before.context.disk === after.context.disk) return byServer
+      const value = measure(versionsOf(after))
+      return byServer[after.id] === value ? byServer : { ...byServer, [after.id]: value }
     },
-    value: (h) => Math.max(0, ...Object.values(h)),
+    value: (byServer) => Math.max(0, ...Object.values(byServer)),
   }
 }
 
-/** The most versions of a key that stand side by side now. */
-const siblings = largest('siblings', 'Versions side by side, at most', 'versions', (held) =>
-  Math.max(0, ...held.map(({ length }) => length)),
+const siblings = maxPerServerMetric('siblings', 'Versions side by side, at most', 'versions', (versionsByKey) =>
+  Math.max(0, ...versionsByKey.map(({ length }) => length)),
 )
 
-/** The most numbers by which one version is ordered: one stamp, or the entries of its vector. */
-const entriesPerValue = largest('entriesPerValue', 'Entries in one stamp', 'entries', (held) =>
-  Math.max(0, ...held.flat().map(entriesOf)),
+/** The size of the largest clock on any version: 1 for a timestamp, or the number of version vector entries. */
+const entriesPerValue = maxPerServerMetric('entriesPerValue', 'Entries in one stamp', 'entries', (versionsByKey) =>
+  Math.max(0, ...versionsByKey.flat().map(countClockEntries)),
 )
 
-const entriesOf = (version: Version): number =>
-  version.stamp.kind === 'vector' ? Object.keys(vectorOf(pastOf(version))).length : 1
+const countClockEntries = (version: RegisterVersion): number =>
+  version.stamp.kind === 'vector' ? Object.keys(toVersionVector(getCausalHistory(version))).length : 1
 
-/** The most versions that a read was answered with. */
 const siblingsPerRead: Metric<number | null> = {
   id: 'siblingsPerRead',
   title: 'Versions in one answer, at most',
   unit: 'versions',
   start: () => null,
-  step(h, { message }, before) {
-    const sent = message as RegisterMessage | undefined
-    if (!isServer(before) || sent?.type !== 'request' || sent.op !== 'read') return h
-    const count = before.context.disk.store[sent.key ?? DEFAULT_KEY]?.length ?? 0
-    return count === 0 ? h : Math.max(h ?? 0, count)
+  step(max, { message }, before) {
+    const received = message as RegisterMessage | undefined
+    if (!isServer(before) || received?.type !== 'request' || received.op !== 'read') return max
+    const count = before.context.disk.store[received.key ?? DEFAULT_KEY]?.length ?? 0
+    return count === 0 ? max : Math.max(max ?? 0, count)
   },
-  value: (h) => h,
+  value: (max) => max,
 }
 
-/** What clients must remember from one request to the next: their own last stamp, and what they have seen of each key. */
-const rememberedByClients: Metric<Readonly<Record<NodeId, number>>> = {
+/** The total metadata that clients keep between requests: last timestamps and causal context entries. */
+const clientMetadataSize: Metric<Readonly<Record<NodeId, number>>> = {
   id: 'rememberedByClients',
   title: 'Numbers that clients remember',
   unit: 'numbers',
   start: () => ({}),
-  step(h, _event, _before, after) {
-    if (isServer(after)) return h
-    const count = numbersIn((after.context as ClientContext & { readonly memory: Memory }).memory)
-    return (h[after.id] ?? 0) === count ? h : { ...h, [after.id]: count }
+  step(counts, _event, _before, after) {
+    if (isServer(after)) return counts
+    const count = countNumbers((after.context as ClientContext & { readonly memory: RegisterClientState }).memory)
+    return (counts[after.id] ?? 0) === count ? counts : { ...counts, [after.id]: count }
   },
-  value: (h) => Object.values(h).reduce((sum, count) => sum + count, 0),
+  value: (counts) => Object.values(counts).reduce((sum, count) => sum + count, 0),
 }
 
-const numbersIn = ({ last, seen }: Memory): number =>
-  Object.values(seen).reduce(
+const countNumbers = ({ lastTimestamp, contexts }: RegisterClientState): number =>
+  Object.values(contexts).reduce(
     (sum, { history }) => sum + Math.max(1, Object.keys(history.vector).length + history.dots.length),
-    last === null ? 0 : 1,
+    lastTimestamp === null ? 0 : 1,
   )
 
-export const measures = [
+export const metrics = [
   laterWriteLosesShare,
   tiesWonByLater,
   lostByMs,
   siblingsPerRead,
   siblings,
   entriesPerValue,
-  rememberedByClients,
+  clientMetadataSize,
 ]

@@ -1,26 +1,26 @@
 import { defaultClientView } from '../../../core/protocol-kit/client.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { client } from './client.ts'
-import { invariants, measures } from './invariants.ts'
-import * as merging from './rules/merging.ts'
-import * as waiting from './rules/waiting.ts'
-import * as writing from './rules/writing.ts'
-import { boot, register } from './definitions.ts'
-import { label, marks, replica, view } from './view.ts'
+import { registerClient } from './client.ts'
+import { invariants, metrics } from './invariants.ts'
+import * as merging from './rules/merge-versions.ts'
+import * as commitWait from './rules/commit-wait.ts'
+import * as requests from './rules/requests.ts'
+import { initRegisterServer, registerSpec } from './definitions.ts'
+import { label, visuals, replica, view } from './view.ts'
 
-const rules = { ...writing, ...waiting, ...merging }
+const rules = { ...requests, ...commitWait, ...merging }
 
 /**
- * Registers that every server takes writes to: each writes here and tells the others later. What they then agree on is decided by
- * stamps (Cassandra, DFS Replication), or left open by version vectors (Dynamo, Riak).
+ * Multi-writer registers: every server accepts writes and replicates them asynchronously. Conflicts are resolved by
+ * timestamps (Cassandra, DFS Replication), or kept as siblings using version vectors (Dynamo, Riak).
  */
-export const protocol = defineProtocol(register, rules, {
+export const protocol = defineProtocol(registerSpec, rules, {
   id: 'register',
   version: 2,
   title: 'Registers with many writers',
   wallClockOps: ['write'],
   clientClockFaults: ({ order }) => (order === 'client clock' ? ['skew', 'drift'] : []),
-  client,
+  client: registerClient,
   clientView: defaultClientView,
   operations: [
     { op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'], semantics: 'write' },
@@ -28,30 +28,30 @@ export const protocol = defineProtocol(register, rules, {
   ],
   invariants,
   optionalChecks: [{ check: 'enough-answered' }],
-  metrics: measures,
+  metrics,
   view,
-  visuals: marks,
+  visuals,
   replica,
   label,
-  start: boot,
+  start: initRegisterServer,
   chart: {
     initial: 'booting',
     states: {
-      booting: { on: { start: { target: 'serving', actions: 'begin' } } },
+      booting: { on: { start: { target: 'serving', actions: 'startSyncTimer' } } },
       serving: {
         on: {
           request: [
-            { guard: 'isRead', actions: 'read' },
-            { guard: 'isRepeated', actions: 'recognise' },
-            { guard: 'isWrite', actions: 'write' },
-            { actions: 'refuseUnknown' },
+            { guard: 'isRead', actions: 'handleRead' },
+            { guard: 'isDuplicate', actions: 'handleDuplicate' },
+            { guard: 'isWrite', actions: 'handleWrite' },
+            { actions: 'rejectUnknownOp' },
           ],
-          ask: { actions: 'answer' },
-          tell: { actions: 'hear' },
-          replicate: { actions: 'takeIn' },
-          sync: { actions: 'takeIn' },
+          ask: { actions: 'handleTimestampRequest' },
+          tell: { actions: 'handleTimestampResponse' },
+          replicate: { actions: 'handleRemoteVersions' },
+          sync: { actions: 'handleRemoteVersions' },
           syncTimeout: { actions: 'sendSync' },
-          stampTimeout: { actions: 'waitedOut' },
+          stampTimeout: { actions: 'finishCommitWaits' },
         },
       },
     },

@@ -1,37 +1,38 @@
 import type { NodeId, Value } from '../../../core/engine/protocol.ts'
-import { historyText, includes, withDot } from './causality.ts'
-import type { Dot, History } from './causality.ts'
-import { compareStamps, stampText } from './stamps.ts'
-import type { Stamp } from './stamps.ts'
+import { formatCausalHistory, containsDot, withDot } from './causal-history.ts'
+import type { Dot, CausalHistory } from './causal-history.ts'
+import { compareTimestamps, formatTimestamp } from './timestamps.ts'
+import type { Timestamp } from './timestamps.ts'
 
-/** One write to a key, as every server that has it holds it. */
-export interface Version {
-  /** The operation's id. */
+/** One write to a key, as stored on the servers. */
+export interface RegisterVersion {
+  /** The id of the write operation. */
   readonly op: string
   readonly value: Value
-  readonly stamp: Stamp
-  /** Who stamped it: a server or a client. */
+  readonly stamp: Timestamp
+  /** The server or client that assigned the timestamp. */
   readonly by: NodeId
-  /** Drawn by its client, 0 to 1: settles ties where lots are to do so. */
+  /** A random number from 0 to 1, drawn by the client, that breaks timestamp ties. */
   readonly lot: number
-  /** With version vectors: the writes that its client had seen, which it replaces. */
-  readonly seen: History
+  /** The causal context, if version vectors are used: the writes that the client had seen and this write replaces. */
+  readonly seen: CausalHistory
 }
 
-export const dotOf = ({ by, stamp }: Version): Dot => ({ by, n: stamp.time })
+export const getVersionDot = ({ by, stamp }: RegisterVersion): Dot => ({ by, n: stamp.time })
 
-/** All that a version stands for: what it has seen, and itself. */
-export const pastOf = (version: Version): History => withDot(version.seen, dotOf(version))
+/** Returns the causal history of a version: its context plus its own dot. */
+export const getCausalHistory = (version: RegisterVersion): CausalHistory =>
+  withDot(version.seen, getVersionDot(version))
 
-export const isSameVersion = (a: Version, b: Version): boolean =>
-  a.op === b.op && a.by === b.by && compareStamps(a.stamp, b.stamp) === 0
+export const isSameVersion = (a: RegisterVersion, b: RegisterVersion): boolean =>
+  a.op === b.op && a.by === b.by && compareTimestamps(a.stamp, b.stamp) === 0
 
-/** `a` was written by somebody who had seen `b`. */
-export const hasSeen = (a: Version, b: Version): boolean => includes(a.seen, dotOf(b))
+/** Returns true if the writer of `a` had seen `b`. */
+export const descendsFrom = (a: RegisterVersion, b: RegisterVersion): boolean => containsDot(a.seen, getVersionDot(b))
 
-export const valueText = (value: Value): string =>
-  Array.isArray(value) ? value.map(valueText).join(', ') : value === null ? 'nothing' : String(value)
+export const formatRegisterValue = (value: Value): string =>
+  Array.isArray(value) ? value.map(formatRegisterValue).join(', ') : value === null ? 'nothing' : String(value)
 
-/** What it is ordered by, as people read it: `5.002 s`, `#3`, `{S1:2, S2:1}`. */
-export const orderText = (version: Version): string =>
-  version.stamp.kind === 'vector' ? historyText(pastOf(version)) : stampText(version.stamp)
+/** Formats the timestamp or version vector of a version: `5.002 s`, `#3`, `{S1:2, S2:1}`. */
+export const formatVersionClock = (version: RegisterVersion): string =>
+  version.stamp.kind === 'vector' ? formatCausalHistory(getCausalHistory(version)) : formatTimestamp(version.stamp)

@@ -1,27 +1,27 @@
 import { expect, test } from 'vitest'
 import { getNodeCollections } from '../../../core/engine/testing/collection-items.ts'
 import { protocol } from './protocol.ts'
-import { playCluster, write } from './testing/cluster.ts'
+import { runRegister, registerWrite } from './testing/scenarios.ts'
 
-const fast = [{ id: 'n1', clock: { offsetMs: 5000 } }, { id: 'n2' }]
-const clocks = playCluster({
-  nodes: fast,
-  workload: [write(100, 'n1', 'red'), write(100, 'n2', 'green', { key: 'y' })],
+const skewedNodes = [{ id: 'n1', clock: { offsetMs: 5000 } }, { id: 'n2' }]
+const clocks = runRegister({
+  nodes: skewedNodes,
+  workload: [registerWrite(100, 'n1', 'red'), registerWrite(100, 'n2', 'green', { key: 'y' })],
 })
-const vectors = playCluster({
+const vectors = runRegister({
   knobs: { order: 'version vector', after: 'client' },
   script: [{ atMs: 0, do: 'cut', from: 'n1', to: 'n2' }],
   endMs: 1000,
-  workload: [write(100, 'n1', 'tea'), write(150, 'n2', 'milk')],
+  workload: [registerWrite(100, 'n1', 'tea'), registerWrite(150, 'n2', 'milk')],
 })
-const healed = playCluster({
+const healed = runRegister({
   ...vectors.timeline.plan.scenario,
   knobs: { order: 'version vector', after: 'client' },
   script: [],
   endMs: 5000,
 })
 
-test('nobody leads; a version shows its stamp', () => {
+test('labels servers as replicas and shows the timestamp of each version', () => {
   expect(clocks.view('n2')).toEqual({ kind: 'other', label: 'replica' })
   expect(clocks.items('n2', 'store')).toEqual(['x: red · 5.102 s', 'y: green · 102 ms'])
   expect(getNodeCollections(protocol, clocks.node('n2').state)[0]?.items[0]).toMatchObject({
@@ -30,7 +30,7 @@ test('nobody leads; a version shows its stamp', () => {
   })
 })
 
-test('siblings stand beside each other under one key; beside it stands what each of them follows on; two copies', () => {
+test('shows siblings under one key, with their version vectors', () => {
   expect(healed.items('n2', 'store')).toEqual(['x: tea | milk'])
   expect(healed.items('n2', 'versions of x')).toEqual(['tea: {n1:1}', 'milk: {n2:1}'])
   expect(protocol.replica(healed.node('n2').state).map(({ key, value }) => [key, value])).toEqual([
@@ -39,7 +39,7 @@ test('siblings stand beside each other under one key; beside it stands what each
   ])
 })
 
-test('on the packets stands what they bring, and with what stamp', () => {
+test('labels messages with their values and timestamps', () => {
   const texts = [...clocks.events('send'), ...vectors.events('send')].map(({ message }) => protocol.label(message).text)
   expect(texts).toContain('x = red·5.102 s')
   expect(texts).toContain('x = tea·{n1:1}')

@@ -1,86 +1,90 @@
 import type { ReplicaEntry, MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
 import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { stampText } from './stamps.ts'
-import type { Stamp } from './stamps.ts'
-import type { RegisterMessage, Server } from './definitions.ts'
-import { orderText, valueText } from './versions.ts'
-import type { Version } from './versions.ts'
+import { formatTimestamp } from './timestamps.ts'
+import type { Timestamp } from './timestamps.ts'
+import type { RegisterMessage, RegisterServer } from './definitions.ts'
+import { formatVersionClock, formatRegisterValue } from './versions.ts'
+import type { RegisterVersion } from './versions.ts'
 
-/** Every server takes writes: nobody leads. */
 export const view = (): View => ({ kind: 'other', label: 'replica' })
 
-/** What a read would be answered with, and of versions that stand side by side the vectors. */
-export function marks(server: NodeState<Server>): readonly Visual[] {
-  const keys = keysOf(server)
+/** Returns a row for the store, plus a row of version vectors for each key that has siblings. */
+export function visuals(server: NodeState<RegisterServer>): readonly Visual[] {
+  const keys = sortedEntries(server)
   return [
-    createRow('store', 'Store', keys.map(thing)),
-    ...keys.filter(([, versions]) => versions.length > 1).map(vectorsOf),
+    createRow('store', 'Store', keys.map(keyItem)),
+    ...keys.filter(([, versions]) => versions.length > 1).map(siblingsRow),
   ]
 }
 
-/** The keys that it holds, in an order that servers share. */
-const keysOf = ({ context }: NodeState<Server>): readonly (readonly [string, readonly Version[]])[] =>
+const sortedEntries = ({
+  context,
+}: NodeState<RegisterServer>): readonly (readonly [string, readonly RegisterVersion[]])[] =>
   Object.entries(context.disk.store).toSorted(([a], [b]) => (a < b ? -1 : 1))
 
-/** Of versions side by side only the values: `tea | milk`. */
-function thing([key, versions]: readonly [string, readonly Version[]]): Item {
+/** Returns the item for a key. Siblings are shown without their clocks: `tea | milk`. */
+function keyItem([key, versions]: readonly [string, readonly RegisterVersion[]]): Item {
   const [only, second] = versions
   return {
     at: key,
-    text: versions.map(({ value }) => valueText(value)).join(' | '),
-    ...(only && !second && { version: orderText(only), op: only.op }),
-    ...(only && !second && { shortVersion: only.stamp.kind === 'vector' ? orderText(only) : stampText(only.stamp) }),
-    description: versions.map((version) => inWords(key, version)).join(' '),
+    text: versions.map(({ value }) => formatRegisterValue(value)).join(' | '),
+    ...(only && !second && { version: formatVersionClock(only), op: only.op }),
+    ...(only &&
+      !second && {
+        shortVersion: only.stamp.kind === 'vector' ? formatVersionClock(only) : formatTimestamp(only.stamp),
+      }),
+    description: versions.map((version) => describeVersion(key, version)).join(' '),
   }
 }
 
-const short = (version: Version): string => `${valueText(version.value)}·${orderText(version)}`
+const formatShort = (version: RegisterVersion): string =>
+  `${formatRegisterValue(version.value)}·${formatVersionClock(version)}`
 
-const inWords = (key: string, version: Version): string =>
+const describeVersion = (key: string, version: RegisterVersion): string =>
   version.stamp.kind === 'vector'
-    ? `${key} = ${valueText(version.value)}, with all that it follows on: ${orderText(version)}.`
-    : `${key} = ${valueText(version.value)}, stamped ${orderText(version)} by ${version.by}.`
+    ? `${key} = ${formatRegisterValue(version.value)}, with all that it follows on: ${formatVersionClock(version)}.`
+    : `${key} = ${formatRegisterValue(version.value)}, stamped ${formatVersionClock(version)} by ${version.by}.`
 
-/** A column a version, named by its value, or where that is not enough by its number too. */
-function vectorsOf([key, versions]: readonly [string, readonly Version[]]): Visual {
-  const names = versions.map(({ value }) => valueText(value))
-  const isPlain = new Set(names).size === names.length && !names.includes('')
+/** Returns a row with one column per sibling, named by its value, plus its dot if the values are ambiguous. */
+function siblingsRow([key, versions]: readonly [string, readonly RegisterVersion[]]): Visual {
+  const names = versions.map(({ value }) => formatRegisterValue(value))
+  const areNamesUnique = new Set(names).size === names.length && !names.includes('')
   return createRow(
     `versions of ${key}`,
     `Versions of ${key}`,
     versions.map((version, i) => ({
-      at: isPlain ? (names[i] ?? '') : `${names[i]} (${version.by} ${version.stamp.time})`,
-      text: orderText(version),
-      description: inWords(key, version),
+      at: areNamesUnique ? (names[i] ?? '') : `${names[i]} (${version.by} ${version.stamp.time})`,
+      text: formatVersionClock(version),
+      description: describeVersion(key, version),
       op: version.op,
     })),
   )
 }
 
-/** Concurrent versions stand beside each other, each a copy of its own. */
-export const replica = (server: NodeState<Server>): readonly ReplicaEntry[] =>
-  keysOf(server).flatMap(([key, versions]) =>
+/** Returns one replica entry for each stored version, including each sibling. */
+export const replica = (server: NodeState<RegisterServer>): readonly ReplicaEntry[] =>
+  sortedEntries(server).flatMap(([key, versions]) =>
     versions.map(({ op, value }): ReplicaEntry => ({ key, value, op, state: 'stored' })),
   )
 
-export function label(sent: RegisterMessage | ClientMessage): MessageLabel | undefined {
-  switch (sent.type) {
+export function label(message: RegisterMessage | ClientMessage): MessageLabel | undefined {
+  switch (message.type) {
     case 'replicate':
-      return { text: `${sent.key} = ${short(sent.version)}`, routine: false, carries: [sent.version.op] }
+      return { text: `${message.key} = ${formatShort(message.version)}`, routine: false, carries: [message.version.op] }
     case 'sync':
       return {
-        text: `sync ${sent.held.map(({ version }) => short(version)).join(' | ')}`,
+        text: `sync ${message.held.map(({ version }) => formatShort(version)).join(' | ')}`,
         routine: true,
-        carries: sent.held.map(({ version }) => version.op),
+        carries: message.held.map(({ version }) => version.op),
       }
     case 'ask':
       return {
-        text: sent.stamp ? `may I stamp ${stampText(sent.stamp)}?` : `stamp of ${sent.key}?`,
+        text: message.stamp ? `may I stamp ${formatTimestamp(message.stamp)}?` : `stamp of ${message.key}?`,
         routine: false,
       }
     case 'tell':
-      return { text: tellText(sent.answer, sent.stamp), routine: false }
+      return { text: formatResponse(message.answer, message.stamp), routine: false }
     case 'redirect':
       return { text: 'refused', routine: false }
     default:
@@ -88,5 +92,5 @@ export function label(sent: RegisterMessage | ClientMessage): MessageLabel | und
   }
 }
 
-const tellText = (answer: 'fine' | 'tooFarAhead', stamp: Stamp | null): string =>
-  answer === 'tooFarAhead' ? 'that is in my future' : stamp ? stampText(stamp) : 'fine'
+const formatResponse = (answer: 'fine' | 'tooFarAhead', stamp: Timestamp | null): string =>
+  answer === 'tooFarAhead' ? 'that is in my future' : stamp ? formatTimestamp(stamp) : 'fine'

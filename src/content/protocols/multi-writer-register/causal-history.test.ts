@@ -1,0 +1,74 @@
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import {
+  formatCausalHistory,
+  containsDot,
+  isDominatedBy,
+  emptyCausalHistory,
+  mergeCausalHistories,
+  toVersionVector,
+  withDot,
+} from './causal-history.ts'
+import type { Dot, CausalHistory } from './causal-history.ts'
+
+const dot = fc.record({ by: fc.constantFrom('A', 'B'), n: fc.integer({ min: 1, max: 6 }) })
+const dots = fc.array(dot, { maxLength: 10 })
+const historyOf = (items: readonly Dot[]): CausalHistory => items.reduce<CausalHistory>(withDot, emptyCausalHistory)
+
+/** Expands a history into the plain set of writes that it represents. */
+const listDots = (history: CausalHistory): readonly string[] =>
+  ['A', 'B'].flatMap((by) => [1, 2, 3, 4, 5, 6].filter((n) => containsDot(history, { by, n })).map((n) => `${by}${n}`))
+const setOf = (items: readonly Dot[]): readonly string[] =>
+  [...new Set(items.map(({ by, n }) => `${by}${n}`))].toSorted()
+
+describe('causal history', () => {
+  test('contains exactly the dots that were added', () => {
+    fc.assert(
+      fc.property(dots, (items) => {
+        expect(listDots(historyOf(items))).toEqual(setOf(items))
+      }),
+    )
+  })
+
+  test('a union contains the dots of both histories', () => {
+    fc.assert(
+      fc.property(dots, dots, (a, b) => {
+        expect(listDots(mergeCausalHistories(historyOf(a), historyOf(b)))).toEqual(setOf([...a, ...b]))
+      }),
+    )
+  })
+
+  test('compacts contiguous dots into the vector, in any insertion order', () => {
+    const packed = historyOf([
+      { by: 'A', n: 3 },
+      { by: 'A', n: 1 },
+      { by: 'A', n: 2 },
+    ])
+    expect(packed).toEqual({ vector: { A: 3 }, dots: [] })
+    fc.assert(
+      fc.property(dots, (items) => {
+        expect(historyOf(items).vector).toEqual(historyOf(items.toReversed()).vector)
+      }),
+    )
+  })
+})
+
+test('converting to a plain version vector includes writes that were never seen', () => {
+  const second = historyOf([{ by: 'A', n: 2 }])
+  expect(containsDot(second, { by: 'A', n: 1 })).toBe(false)
+  expect(toVersionVector(second)).toEqual({ A: 2 })
+  expect(formatCausalHistory(second)).toBe('{} + A:2')
+  expect(
+    formatCausalHistory(
+      historyOf([
+        { by: 'B', n: 1 },
+        { by: 'A', n: 1 },
+      ]),
+    ),
+  ).toBe('{A:1, B:1}')
+})
+
+test('{A:1} and {B:1} are concurrent, and {A:2, B:1} dominates both', () => {
+  expect([isDominatedBy({ A: 1 }, { B: 1 }), isDominatedBy({ B: 1 }, { A: 1 })]).toEqual([false, false])
+  expect([isDominatedBy({ A: 1 }, { A: 2, B: 1 }), isDominatedBy({ B: 1 }, { A: 2, B: 1 })]).toEqual([true, true])
+})

@@ -1,0 +1,59 @@
+import type { NodeId } from '../../../core/engine/protocol.ts'
+
+/** The id of a write: the `n`th write to its key that was coordinated by server `by`. */
+export interface Dot {
+  readonly by: NodeId
+  readonly n: number
+}
+
+/** The number of writes seen from each server. */
+export type VersionVector = Readonly<Record<NodeId, number>>
+
+/**
+ * A set of writes: a contiguous prefix per server (`vector`) plus individual later writes (`dots`). A plain version
+ * vector cannot contain write 2 without write 1 (Preguiça et al. 2010, Dotted Version Vectors).
+ */
+export interface CausalHistory {
+  readonly vector: VersionVector
+  readonly dots: readonly Dot[]
+}
+
+export const emptyCausalHistory: CausalHistory = { vector: {}, dots: [] }
+
+const isSameDot = (a: Dot, b: Dot): boolean => a.by === b.by && a.n === b.n
+
+export const containsDot = ({ vector, dots }: CausalHistory, dot: Dot): boolean =>
+  dot.n <= (vector[dot.by] ?? 0) || dots.some((other) => isSameDot(other, dot))
+
+export function withDot(history: CausalHistory, dot: Dot): CausalHistory {
+  if (containsDot(history, dot)) return history
+  if (dot.n !== (history.vector[dot.by] ?? 0) + 1) return { ...history, dots: [...history.dots, dot] }
+  const grown = { ...history, vector: { ...history.vector, [dot.by]: dot.n } }
+  const next = history.dots.find((other) => other.by === dot.by && other.n === dot.n + 1)
+  const dots = history.dots.filter((other) => other !== next)
+  return next === undefined ? grown : withDot({ ...grown, dots }, next)
+}
+
+export function mergeCausalHistories(a: CausalHistory, b: CausalHistory): CausalHistory {
+  const vector: Record<NodeId, number> = { ...a.vector }
+  for (const [by, n] of Object.entries(b.vector)) vector[by] = Math.max(n, vector[by] ?? 0)
+  return [...a.dots, ...b.dots].reduce<CausalHistory>(withDot, { vector, dots: [] })
+}
+
+/** Returns the smallest version vector that covers a history. Gaps are lost: write 2 implies write 1. */
+export function toVersionVector({ vector, dots }: CausalHistory): VersionVector {
+  const plain: Record<NodeId, number> = { ...vector }
+  for (const { by, n } of dots) plain[by] = Math.max(n, plain[by] ?? 0)
+  return plain
+}
+
+/** Returns true if `a` ≤ `b` in every entry: `a` happened before `b` or equals it (Fidge 1988, Mattern 1989). */
+export const isDominatedBy = (a: VersionVector, b: VersionVector): boolean =>
+  Object.entries(a).every(([by, n]) => n <= (b[by] ?? 0))
+
+/** Formats a history, sorted by server: `{S1:2, S2:1}`, or `{S1:2} + S2:3` with a non-contiguous dot. */
+export function formatCausalHistory({ vector, dots }: CausalHistory): string {
+  const entries = Object.entries(vector).map(([by, n]) => `${by}:${n}`)
+  const extra = dots.map(({ by, n }) => `${by}:${n}`)
+  return [`{${entries.toSorted().join(', ')}}`, ...extra.toSorted()].join(' + ')
+}

@@ -1,0 +1,57 @@
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { finish } from '../../../runtime/verdicts.ts'
+import { protocol } from './protocol.ts'
+import { registerScenario, runRegister, registerWrite } from './testing/scenarios.ts'
+
+/** Tests of commit wait (Corbett et al. 2012, Spanner, §4.1.2). */
+
+const skews = (...offsets: readonly number[]) =>
+  offsets.map((offsetMs, i) => ({ atMs: 50, do: 'skew', node: `n${i + 1}`, offsetMs }) as const)
+
+describe('commit wait', () => {
+  test('stores a write immediately and acknowledges it after the wait', () => {
+    const overrides = { knobs: { waitOutMs: 300 }, workload: [registerWrite(1000, 'n1', 'red')] }
+    expect(runRegister(overrides).versions('n1', 1050)).toHaveLength(1)
+    expect(finish(registerScenario(overrides), protocol).measures['ackLatencyMs']).toBeGreaterThanOrEqual(300)
+  })
+
+  test('does not acknowledge a retry early, and restarts the wait after a crash', () => {
+    const ackLatencyMs = (script: readonly { atMs: number; do: 'crash' | 'restart'; node: string }[]) =>
+      finish(
+        registerScenario({
+          nodes: 1,
+          knobs: { waitOutMs: 900, clientTimeoutMs: 400, clientRetries: 5 },
+          workload: [registerWrite(1000, 'n1', 'red')],
+          script,
+        }),
+        protocol,
+      ).measures['ackLatencyMs'] ?? 0
+    expect(ackLatencyMs([])).toBeGreaterThanOrEqual(900)
+    const outage = [
+      { atMs: 1500, do: 'crash', node: 'n1' },
+      { atMs: 1550, do: 'restart', node: 'n1' },
+    ] as const
+    expect(ackLatencyMs(outage)).toBeGreaterThanOrEqual(1400)
+  })
+
+  const countLost = (waitOutMs: number, offset1: number, offset2: number) => {
+    const workload = [registerWrite(1000, 'n1', 'first'), registerWrite(1000, 'n2', 'second', { client: 'c1' })]
+    const script = skews(offset1, offset2)
+    return finish(registerScenario({ knobs: { waitOutMs }, workload, script }), protocol).measures['ackedLost']
+  }
+
+  test('loses no later write if the wait is twice the clock error', () => {
+    fc.assert(
+      fc.property(
+        fc.integer({ min: 1, max: 400 }).chain((errorMs) => {
+          const offset = fc.integer({ min: -errorMs, max: errorMs })
+          return fc.tuple(fc.constant(errorMs), offset, offset)
+        }),
+        ([errorMs, offset1, offset2]) => countLost(2 * errorMs, offset1, offset2) === 0,
+      ),
+      { numRuns: 60 },
+    )
+    expect(countLost(200, 200, -200)).toBe(1)
+  })
+})

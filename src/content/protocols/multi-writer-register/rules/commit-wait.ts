@@ -1,0 +1,52 @@
+import type { EngineEffect, EventContext, NodeId } from '../../../../core/engine/protocol.ts'
+import { registerSpec } from '../definitions.ts'
+import type {
+  Config,
+  Decision,
+  On,
+  RegisterRequest,
+  CausalContext,
+  RegisterServer,
+  CommitWait,
+} from '../definitions.ts'
+
+const { note, send, startTimerUntil } = registerSpec
+
+/** Commit wait (Corbett et al. 2012, Spanner, §4.1.2): delay the OK until the timestamp is past on every clock. */
+
+const respond = (client: NodeId, requestId: string, context: CausalContext | undefined): EngineEffect =>
+  send(client, { type: 'response', id: requestId, outcome: 'ok', ...(context && { seen: context }) })
+
+/** Acknowledges a write, immediately or after the commit wait of `waitOutMs`. */
+export function acknowledgeWrite(
+  server: RegisterServer,
+  client: NodeId,
+  { id }: RegisterRequest,
+  context: CausalContext | undefined,
+  { mono, config: { waitOutMs } }: EventContext<Config>,
+): Decision {
+  if (waitOutMs === 0) return { effects: [respond(client, id, context)] }
+  if (server.commitWaits.some(({ requestId }) => requestId === id)) return {}
+  const commitWaits = [...server.commitWaits, { client, requestId: id, context, until: mono + waitOutMs * 1000 }]
+  return {
+    patch: { commitWaits },
+    effects: [...scheduleNext(commitWaits, mono), note('waitsOut', { client, waitMs: waitOutMs })],
+  }
+}
+
+export function finishCommitWaits({ commitWaits }: RegisterServer, { mono }: On<'stampTimeout'>): Decision {
+  const [due, rest] = [
+    commitWaits.filter(({ until }) => until <= mono),
+    commitWaits.filter(({ until }) => until > mono),
+  ]
+  return {
+    patch: { commitWaits: rest },
+    effects: [
+      ...due.map(({ client, requestId, context }) => respond(client, requestId, context)),
+      ...scheduleNext(rest, mono),
+    ],
+  }
+}
+
+const scheduleNext = ([next]: readonly CommitWait[], mono: number): readonly EngineEffect[] =>
+  next ? [startTimerUntil('stamp', next.until, mono)] : []

@@ -1,0 +1,216 @@
+import type { EngineEffect } from '../../../../core/engine/protocol.ts'
+import { isDominatedBy, toVersionVector } from '../causal-history.ts'
+import { compareTimestamps, maxTimestamp } from '../timestamps.ts'
+import type { Timestamp } from '../timestamps.ts'
+import { usesLogicalClock, getOtherServers, registerSpec } from '../definitions.ts'
+import type { Config, Decision, RegisterDisk, On, RegisterServer } from '../definitions.ts'
+import { descendsFrom, isSameVersion, formatVersionClock, getCausalHistory, formatRegisterValue } from '../versions.ts'
+import type { RegisterVersion } from '../versions.ts'
+
+const { note, send, startTimer } = registerSpec
+
+export const startSyncTimer = (_: RegisterServer, { config }: On<'start'>): Decision => ({
+  effects: [startTimer('sync', config.syncEveryMs)],
+})
+
+/** Sends all stored versions to the other servers (anti-entropy), which repairs lost `replicate` messages. */
+export function sendSync(server: RegisterServer, { config }: On<'syncTimeout'>): Decision {
+  const held = Object.entries(server.disk.store).flatMap(([key, versions]) =>
+    versions.map((version) => ({ key, version })),
+  )
+  const syncs = held.length === 0 ? [] : getOtherServers(server).map((id) => send(id, { type: 'sync', held }))
+  return { effects: [...syncs, startTimer('sync', config.syncEveryMs)] }
+}
+
+export function handleRemoteVersions(
+  server: RegisterServer,
+  { message, config }: On<'replicate'> | On<'sync'>,
+): Decision {
+  const received = message.type === 'sync' ? message.held : [message]
+  let disk: RegisterDisk = server.disk
+  const notes: EngineEffect[] = []
+  for (const { key, version } of received) {
+    const result = applyVersion(disk, key, version, config)
+    disk = result.disk
+    notes.push(...result.effects)
+  }
+  return disk === server.disk ? { effects: notes } : { patch: { disk }, effects: notes }
+}
+
+export interface AppliedVersion {
+  readonly disk: RegisterDisk
+  readonly outcome: MergeOutcome
+  readonly effects: readonly EngineEffect[]
+}
+
+export function applyVersion(
+  disk: RegisterDisk,
+  key: string,
+  incoming: RegisterVersion,
+  config: Config,
+): AppliedVersion {
+  const stored = disk.store[key] ?? []
+  const merged = mergeVersion(stored, incoming, config)
+  const store = isSameList(merged.versions, stored) ? disk.store : { ...disk.store, [key]: merged.versions }
+  const updated = store === disk.store ? disk : { ...disk, store }
+  return {
+    disk: advanceClock(updated, incoming.stamp, config),
+    outcome: merged.outcome,
+    effects: getMergeNotes(key, incoming, stored, merged, config),
+  }
+}
+
+const isSameList = (a: readonly RegisterVersion[], b: readonly RegisterVersion[]): boolean =>
+  a.length === b.length && a.every((version, i) => version === b[i])
+
+/** Advances a logical clock to a received timestamp (Lamport 1978, IR2). Physical clocks are not adjusted. */
+const advanceClock = (disk: RegisterDisk, stamp: Timestamp, config: Config): RegisterDisk => {
+  if (!usesLogicalClock(config) || !config.rules['learn-from-messages']) return disk
+  const lastTimestamp = maxTimestamp(disk.lastTimestamp, stamp)
+  return lastTimestamp === disk.lastTimestamp ? disk : { ...disk, lastTimestamp }
+}
+
+/**
+ * The relation of an incoming version to the stored ones. `beside` means concurrent with some of them; `forced` means
+ * that it replaced them without comparison, because `newest-wins` is off.
+ */
+export type MergeOutcome = 'same' | 'newer' | 'older' | 'tieWon' | 'tieLost' | 'beside' | 'forced'
+
+export interface VersionMerge {
+  readonly versions: readonly RegisterVersion[]
+  readonly outcome: MergeOutcome
+  /** The stored version that determined the outcome. */
+  readonly comparedTo?: RegisterVersion
+}
+
+export function mergeVersion(
+  stored: readonly RegisterVersion[],
+  incoming: RegisterVersion,
+  config: Config,
+): VersionMerge {
+  const duplicate = stored.find((version) => isSameVersion(version, incoming))
+  if (duplicate) return { versions: stored, outcome: 'same', comparedTo: duplicate }
+  const [first] = stored
+  if (first === undefined) return { versions: [incoming], outcome: 'newer' }
+  if (!config.rules['newest-wins']) return { versions: [incoming], outcome: 'forced', comparedTo: first }
+  return config.order === 'version vector'
+    ? mergeSiblings(stored, incoming, config)
+    : lastWriteWins(stored, incoming, config)
+}
+
+function lastWriteWins(stored: readonly RegisterVersion[], incoming: RegisterVersion, config: Config): VersionMerge {
+  const best = stored.reduce((a, b) => (wins(b, a, config) ? b : a))
+  const order = compareTimestamps(incoming.stamp, best.stamp)
+  const won = wins(incoming, best, config)
+  const outcome = order === 0 ? (won ? 'tieWon' : 'tieLost') : won ? 'newer' : 'older'
+  return { versions: [won ? incoming : best], outcome, comparedTo: best }
+}
+
+function wins(incoming: RegisterVersion, stored: RegisterVersion, { ties }: Config): boolean {
+  const order = compareTimestamps(incoming.stamp, stored.stamp)
+  if (order !== 0) return order > 0
+  switch (ties) {
+    case 'keep':
+      return false
+    case 'take':
+      return true
+    case 'value':
+      return (
+        formatRegisterValue(incoming.value) > formatRegisterValue(stored.value) || winsTieBreak(incoming, stored, true)
+      )
+    case 'lot':
+      return winsTieBreak(incoming, stored, false)
+  }
+}
+
+/** Breaks a tie by random number, then operation id. With `onlyIfEqual`, applies only if the values are equal. */
+const winsTieBreak = (a: RegisterVersion, b: RegisterVersion, onlyIfEqual: boolean): boolean =>
+  (!onlyIfEqual || formatRegisterValue(a.value) === formatRegisterValue(b.value)) &&
+  (a.lot > b.lot || (a.lot === b.lot && a.op > b.op))
+
+/** Keeps every version that no other version supersedes (Dynamo, §4.4), in the same order on all servers. */
+function mergeSiblings(stored: readonly RegisterVersion[], incoming: RegisterVersion, config: Config): VersionMerge {
+  const successor = stored.find((version) => supersedes(version, incoming, config))
+  if (successor) return { versions: stored, outcome: 'older', comparedTo: successor }
+  const rest = stored.filter((version) => !supersedes(incoming, version, config))
+  const versions = [...rest, incoming].toSorted((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1))
+  const comparedTo = rest[0] ?? stored[0]
+  return { versions, outcome: rest.length > 0 ? 'beside' : 'newer', ...(comparedTo && { comparedTo }) }
+}
+
+/** Returns true if `a` replaces `b`. With `dots` off, a server's second write always seems to follow its first. */
+const supersedes = (a: RegisterVersion, b: RegisterVersion, config: Config): boolean =>
+  config.rules['dots']
+    ? descendsFrom(a, b)
+    : isDominatedBy(toVersionVector(getCausalHistory(b)), toVersionVector(getCausalHistory(a)))
+
+const sortKey = ({ by, stamp, op }: RegisterVersion): string => `${by} ${stamp.time} ${op}`
+
+/** Returns the placeholder values for a note that compares two versions. */
+export const getComparisonValues = (key: string, incoming: RegisterVersion, stored: RegisterVersion) => ({
+  what: formatKeyValue(key, incoming),
+  stamp: formatVersionClock(incoming),
+  held: formatKeyValue(key, stored),
+  heldStamp: formatVersionClock(stored),
+})
+
+export const formatKeyValue = (key: string, { value }: RegisterVersion): string =>
+  `${key} = ${formatRegisterValue(value)}`
+
+function getMergeNotes(
+  key: string,
+  incoming: RegisterVersion,
+  stored: readonly RegisterVersion[],
+  { outcome, comparedTo, versions }: VersionMerge,
+  config: Config,
+): readonly EngineEffect[] {
+  if (comparedTo === undefined) return []
+  const values = getComparisonValues(key, incoming, comparedTo)
+  const isVector = config.order === 'version vector'
+  switch (outcome) {
+    case 'same':
+      return []
+    case 'newer':
+      return [isVector ? supersededNote(key, incoming, stored, versions) : note('replaces', values)]
+    case 'older':
+      if (!isVector) return [note('drops', values, 'routine')]
+      return [note(descendsFrom(comparedTo, incoming) ? 'superseded' : 'seemsOlder', values, 'routine')]
+    case 'tieWon':
+    case 'tieLost':
+      return [note(getTieNoteId(outcome, config, values.what === values.held), values)]
+    case 'beside':
+      return [note('keepsBoth', values)]
+    case 'forced':
+      return [note('takesLast', values)]
+  }
+}
+
+/** Returns one note for all versions that `incoming` replaced. Without dots, these can include unseen versions. */
+function supersededNote(
+  key: string,
+  incoming: RegisterVersion,
+  stored: readonly RegisterVersion[],
+  remaining: readonly RegisterVersion[],
+): EngineEffect {
+  const replaced = stored.filter((version) => !remaining.includes(version))
+  const isSeen = replaced.every((version) => descendsFrom(incoming, version))
+  return note(isSeen ? 'supersedes' : 'seemsNewer', {
+    what: formatKeyValue(key, incoming),
+    stamp: formatVersionClock(incoming),
+    gone: replaced.map((version) => `${formatKeyValue(key, version)} ${formatVersionClock(version)}`).join(' and '),
+  })
+}
+
+/** Returns the note id for a tie. With `ties: 'value'`, equal values are decided by the random number. */
+function getTieNoteId(outcome: 'tieWon' | 'tieLost', { ties }: Config, isEqual: boolean) {
+  switch (isEqual && ties === 'value' ? 'lot' : ties) {
+    case 'keep':
+      return 'tieKeeps'
+    case 'take':
+      return 'tieTakes'
+    case 'value':
+      return outcome === 'tieWon' ? 'tieByValueWon' : 'tieByValueLost'
+    case 'lot':
+      return outcome === 'tieWon' ? 'tieByLotWon' : 'tieByLotLost'
+  }
+}

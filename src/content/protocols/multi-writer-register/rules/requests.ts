@@ -1,0 +1,252 @@
+import { msToMicros } from '../../../../core/engine/protocol.ts'
+import type { EventContext, NodeId } from '../../../../core/engine/protocol.ts'
+import { emptyCausalHistory, mergeCausalHistories, toVersionVector } from '../causal-history.ts'
+import { counterTimestamp, maxTimestamp, monotonicTimestamp, formatTimestamp } from '../timestamps.ts'
+import type { Timestamp } from '../timestamps.ts'
+import {
+  checksClockSkew,
+  DEFAULT_KEY,
+  usesLogicalClock,
+  getOtherServers,
+  registerSpec,
+  usesServerTimestamps,
+} from '../definitions.ts'
+import type {
+  PendingWrite,
+  Config,
+  Decision,
+  RegisterDisk,
+  On,
+  RegisterRequest,
+  CausalContext,
+  RegisterServer,
+} from '../definitions.ts'
+import { formatVersionClock, getCausalHistory, formatRegisterValue } from '../versions.ts'
+import type { RegisterVersion } from '../versions.ts'
+import { getComparisonValues, formatKeyValue, applyVersion } from './merge-versions.ts'
+import { acknowledgeWrite } from './commit-wait.ts'
+
+const { note, send } = registerSpec
+
+export const isRead = (_server: RegisterServer, { message }: On<'request'>): boolean => message.op === 'read'
+
+export const isWrite = (_server: RegisterServer, { message }: On<'request'>): boolean => message.op === 'write'
+
+const findStoredWrite = (
+  { disk }: RegisterServer,
+  { id, key = DEFAULT_KEY }: RegisterRequest,
+): RegisterVersion | undefined => (disk.store[key] ?? []).find(({ op }) => op === id)
+
+/** Returns true for a retried write that is already stored, and so must not get a new timestamp. */
+export const isDuplicate = (server: RegisterServer, { message }: On<'request'>): boolean =>
+  message.op === 'write' && findStoredWrite(server, message) !== undefined
+
+/** Replies with the local value: `null`, a single value, or a list of unmerged siblings. */
+export function handleRead({ disk }: RegisterServer, { from, message }: On<'request'>): Decision {
+  const stored = disk.store[message.key ?? DEFAULT_KEY] ?? []
+  const values = stored.map(({ value }) => value)
+  const value = values.length > 1 ? values : (values[0] ?? null)
+  const response = { type: 'response', id: message.id, outcome: 'ok', value, seen: toCausalContext(stored) } as const
+  return { effects: [send(from, response)] }
+}
+
+/** Returns the causal context of some versions. Its history is empty unless version vectors are used. */
+const toCausalContext = (versions: readonly RegisterVersion[]): CausalContext => ({
+  stamp: versions.reduce<Timestamp | null>((highest, { stamp }) => maxTimestamp(highest, stamp), null),
+  history: versions
+    .filter(({ stamp }) => stamp.kind === 'vector')
+    .reduce((history, version) => mergeCausalHistories(history, getCausalHistory(version)), emptyCausalHistory),
+})
+
+export function handleDuplicate(server: RegisterServer, event: On<'request'>): Decision {
+  const { from, message } = event
+  const stored = findStoredWrite(server, message)
+  const { patch, effects = [] } = acknowledgeWrite(server, from, message, stored && toCausalContext([stored]), event)
+  return { ...(patch && { patch }), effects: [...effects, note('recognised', { client: from }, 'routine')] }
+}
+
+export const rejectUnknownOp = (_: RegisterServer, { from, message }: On<'request'>): Decision => ({
+  effects: [send(from, { type: 'response', id: message.id, outcome: 'failed' })],
+})
+
+/** Returns the servers to contact before a write, for a sequence number, their timestamps or a clock skew check. */
+function getPeersToQuery(server: RegisterServer, config: Config): readonly NodeId[] {
+  if (config.order === 'sequencer') return isSequencer(server) ? [] : server.members.slice(0, 1)
+  const mustQuery = checksClockSkew(config) || (config.after === 'servers' && usesServerTimestamps(config))
+  return mustQuery ? getOtherServers(server) : []
+}
+
+const isSequencer = ({ self, members }: RegisterServer): boolean => self === members[0]
+
+export function handleWrite(server: RegisterServer, event: On<'request'>): Decision {
+  const { from: client, message: request, config } = event
+  const awaiting = getPeersToQuery(server, config)
+  if (awaiting.length === 0) return acceptWrite(server, client, request, null, event)
+  const { id, key = DEFAULT_KEY, value = null } = request
+  const stamp = checksClockSkew(config) ? nextTimestamp(server, request, null, event) : null
+  const pending: PendingWrite = { client, request, awaiting, maxTimestamp: null }
+  const others = server.pendingWrites.filter((write) => write.client !== client)
+  return {
+    patch: { pendingWrites: [...others, pending] },
+    effects: [
+      ...awaiting.map((peer) => send(peer, { type: 'ask', id, key, stamp })),
+      note(
+        'asksFirst',
+        { client, what: `${key} = ${formatRegisterValue(value)}`, others: awaiting.join(', ') },
+        'routine',
+      ),
+    ],
+  }
+}
+
+export function handleTimestampRequest(server: RegisterServer, event: On<'ask'>): Decision {
+  const { from, message, config } = event
+  const { id, key, stamp } = message
+  const aheadMs = stamp === null ? 0 : getSkewMs(stamp, event)
+  if (stamp && checksClockSkew(config) && aheadMs > config.maxAheadMs) {
+    return {
+      effects: [
+        send(from, { type: 'tell', id, answer: 'tooFarAhead', stamp: null }),
+        note('objects', { from, stamp: formatTimestamp(stamp), aheadMs: Math.round(aheadMs) }, 'surprising'),
+      ],
+    }
+  }
+  if (config.order === 'sequencer') return isSequencer(server) ? issueSequenceNumber(server, event) : {}
+  const stored = config.after === 'servers' ? (server.disk.store[key] ?? []) : []
+  const highest = stored.reduce<Timestamp | null>((top, version) => maxTimestamp(top, version.stamp), null)
+  return { effects: [send(from, { type: 'tell', id, answer: 'fine', stamp: highest })] }
+}
+
+/** Returns how far a timestamp is ahead of the local clock, or 0 for a counter timestamp. */
+const getSkewMs = ({ kind, time }: Timestamp, { wall }: On<'ask'>): number =>
+  kind === 'clock' ? (msToMicros(time) - wall) / 1000 : 0
+
+function issueSequenceNumber(server: RegisterServer, { from, message }: On<'ask'>): Decision {
+  const sequence = server.disk.sequence + 1
+  const stamp = counterTimestamp(sequence)
+  return {
+    patch: { disk: { ...server.disk, sequence } },
+    effects: [
+      send(from, { type: 'tell', id: message.id, answer: 'fine', stamp }),
+      note('numbers', { from, stamp: formatTimestamp(stamp) }, 'routine'),
+    ],
+  }
+}
+
+const findPendingWrite = ({ pendingWrites }: RegisterServer, { from, message }: On<'tell'>): PendingWrite | undefined =>
+  pendingWrites.find(({ request, awaiting }) => request.id === message.id && awaiting.includes(from))
+
+export function handleTimestampResponse(server: RegisterServer, event: On<'tell'>): Decision {
+  const { from, message } = event
+  const pending = findPendingWrite(server, event)
+  if (!pending) return {}
+  const others = server.pendingWrites.filter((write) => write !== pending)
+  const { client, request } = pending
+  if (message.answer === 'tooFarAhead') {
+    return {
+      patch: { pendingWrites: others },
+      effects: [
+        send(client, { type: 'redirect', id: request.id }),
+        note('refuses', { by: from, client }, 'surprising'),
+      ],
+    }
+  }
+  const peerTimestamp = maxTimestamp(pending.maxTimestamp, message.stamp)
+  const awaiting = pending.awaiting.filter((id) => id !== from)
+  if (awaiting.length > 0)
+    return { patch: { pendingWrites: [...others, { ...pending, awaiting, maxTimestamp: peerTimestamp }] } }
+  const { patch, effects = [] } = acceptWrite(server, client, request, peerTimestamp, event)
+  return { patch: { ...patch, pendingWrites: others }, effects }
+}
+
+/** Timestamps a write, then stores and replicates it unless a stored version wins. Acknowledges it either way. */
+function acceptWrite(
+  server: RegisterServer,
+  client: NodeId,
+  request: RegisterRequest,
+  peerTimestamp: Timestamp | null,
+  event: EventContext<Config>,
+): Decision {
+  const { config } = event
+  const { key = DEFAULT_KEY } = request
+  const stamp = nextTimestamp(server, request, peerTimestamp, event)
+  const version = createVersion(server, client, request, stamp, event)
+  const before = recordTimestamp(server.disk, stamp, config, peerTimestamp === null)
+  const { disk, outcome, effects: notes } = applyVersion(before, key, version, config)
+  const [stored] = disk.store[key] ?? []
+  const isDropped = stored !== undefined && (outcome === 'older' || outcome === 'tieLost')
+  const { patch, effects = [] } = acknowledgeWrite(server, client, request, toCausalContext([version]), event)
+  return {
+    patch: { ...patch, disk },
+    effects: [
+      ...effects,
+      ...(isDropped && outcome === 'older' ? [] : notes),
+      ...(isDropped
+        ? [note('saysOkAndDrops', { ...getComparisonValues(key, version, stored), client }, 'surprising')]
+        : [
+            ...getOtherServers(server).map((id) => send(id, { type: 'replicate', key, version })),
+            note(
+              'stamps',
+              { client, what: formatKeyValue(key, version), stamp: formatVersionClock(version) },
+              'routine',
+            ),
+          ]),
+    ],
+  }
+}
+
+const createVersion = (
+  { self }: RegisterServer,
+  client: NodeId,
+  { id, value = null, lot = 0, stamp: clientTimestamp, seen }: RegisterRequest,
+  stamp: Timestamp,
+  { config }: EventContext<Config>,
+): RegisterVersion => ({
+  op: id,
+  value,
+  stamp,
+  by: stamp === clientTimestamp ? client : self,
+  lot,
+  seen: config.order === 'version vector' ? (seen?.history ?? emptyCausalHistory) : emptyCausalHistory,
+})
+
+/** Returns a write's timestamp. `peerTimestamp` is the peers' highest timestamp or the sequencer's number. */
+function nextTimestamp(
+  { self, disk }: RegisterServer,
+  request: RegisterRequest,
+  peerTimestamp: Timestamp | null,
+  { wall, config }: EventContext<Config>,
+): Timestamp {
+  const last = config.rules['stamps-rise'] || usesLogicalClock(config) ? disk.lastTimestamp : null
+  const seen = config.after === 'client' ? (request.seen?.stamp ?? null) : null
+  const floor = maxTimestamp(last, maxTimestamp(seen, peerTimestamp))
+  switch (config.order) {
+    case 'server clock':
+    case 'hybrid':
+      return monotonicTimestamp(wall, floor)
+    case 'lamport':
+      return counterTimestamp((floor?.time ?? 0) + 1)
+    case 'client clock':
+    case 'client counter':
+      // A request that was sent before the `order` setting changed has no client timestamp.
+      return request.stamp ?? monotonicTimestamp(wall, floor)
+    case 'sequencer':
+      return peerTimestamp ?? counterTimestamp(disk.sequence + 1)
+    case 'version vector':
+      return { kind: 'vector', time: countOwnWrites(self, disk, request.key) + 1, count: 0 }
+  }
+}
+
+/** Counts this server's writes to a key. Replaced writes remain in the causal history of their successors. */
+const countOwnWrites = (self: string, { store }: RegisterDisk, key = DEFAULT_KEY): number =>
+  Math.max(0, ...(store[key] ?? []).map((version) => toVersionVector(getCausalHistory(version))[self] ?? 0))
+
+/** Records an assigned timestamp on disk. `isOwnNumber` is true if the sequencer numbered its own write. */
+function recordTimestamp(disk: RegisterDisk, stamp: Timestamp, config: Config, isOwnNumber: boolean): RegisterDisk {
+  const isNumbered = config.order === 'sequencer' && isOwnNumber
+  return {
+    ...disk,
+    ...(isNumbered && { sequence: stamp.time }),
+    ...(usesServerTimestamps(config) && { lastTimestamp: stamp }),
+  }
+}
