@@ -1,147 +1,143 @@
 import type { BootInfo, EngineEffect, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import { holdersOf, nobody, nodeOf } from './cluster.ts'
-import type { Cluster, HostId } from './cluster.ts'
-import { replayed } from './disk.ts'
-import type { Copies, Disk, Unlogged } from './disk.ts'
-import type { Asked, HostMessage, Join, Standing } from './messages.ts'
-import type { Call } from './table.ts'
+import { getPartitionHosts, NO_CLUSTER, getHostNode } from './cluster.ts'
+import type { ClusterMembership, HostId } from './cluster.ts'
+import { replayCommandLog } from './disk.ts'
+import type { ReplicasByPartition, HostDisk, UnloggedCalls } from './disk.ts'
+import type { MultiPartitionRequest, HostMessage, JoinRequest, ReplicaProgress } from './messages.ts'
+import type { ProcedureCall } from './table.ts'
 
-// ---------------------------------------------------------------- what a host remembers
-
-/** A call that its leader has run and that not every copy has. */
-export interface Pending {
+/** A call that the partition leader has executed, but that some replica has not acknowledged. */
+export interface PendingCall {
   readonly number: number
-  readonly call: Call
+  readonly call: ProcedureCall
   readonly client: NodeId
-  /** Of all that this copy had written after it. */
+  /** The hash of the leader's replica after this call. */
   readonly hash: number
   readonly sentAt: Micros
 }
 
-/** A call that its partition’s leader has still to run, or is running. */
-export interface InLine {
+/** A call that is waiting or running at its partition's leader. */
+export interface QueuedCall {
   readonly partition: number
-  readonly call: Call
-  /** Null: a report, for which nobody waits. */
+  readonly call: ProcedureCall
+  /** `null` for a report or a fragment of a multi-partition call, which get no response of their own. */
   readonly client: NodeId | null
-  /** When it will have run, on this host’s clock. Null: it has not begun. */
-  readonly until: Micros | null
-  /** A part of a call for all partitions: has it been run, and waits for the others? */
-  readonly stands?: boolean
-  /** Of a report: how many calls’ time it still needs after this. */
-  readonly left?: number
+  /** The time at which the call finishes, on this host's clock. `null` if it is not running. */
+  readonly endsAt: Micros | null
+  /** Set only on a fragment of a multi-partition call: true once it has run and is waiting for the other partitions. */
+  readonly isBlocked?: boolean
+  /** For a report: the work that remains after the current piece, in units of `callMs`. */
+  readonly remainingCalls?: number
 }
 
-interface Gathering extends Asked {
-  /** Those that stand still for it, beside the host’s own. */
-  readonly standing: readonly number[]
+interface MultiPartitionCall extends MultiPartitionRequest {
+  /** The partitions led by other hosts that have run their fragment and are blocked. */
+  readonly blocked: readonly number[]
 }
 
-/** What a partition’s leader knows. */
-export interface Leading {
-  /** How far the others have come, as heard in this cluster. */
-  readonly standings: Readonly<Record<NodeId, Standing>>
-  readonly pending: readonly Pending[]
-  /** So many calls are on every copy. */
-  readonly settled: number
+export interface PartitionLeaderState {
+  /** The progress that each other replica has reported in the current epoch. */
+  readonly progress: Readonly<Record<NodeId, ReplicaProgress>>
+  readonly pending: readonly PendingCall[]
+  /** The number of calls that every replica has acknowledged. */
+  readonly committed: number
 }
 
-/** Without a disk all is in memory: who crashes comes back with nothing. */
-export interface Host {
+/** The state of one host. Only `disk` survives a crash. */
+export interface StoreHost {
   readonly self: NodeId
   readonly members: readonly NodeId[]
   readonly id: HostId
-  readonly cluster: Cluster
-  /** Who is to make up the next cluster, while that is being agreed on. It only ever loses hosts. */
-  readonly next: readonly HostId[] | null
-  /** The first that this host said for it. */
-  readonly widest: readonly HostId[]
-  /** What the others have said for it. */
-  readonly said: Readonly<Record<NodeId, readonly HostId[]>>
-  /** When each of them was last heard, on this host’s clock. */
-  readonly heardAt: Readonly<Record<NodeId, Micros>>
-  readonly copies: Copies
-  /** Null: nothing is kept there. */
-  readonly disk: Disk | null
-  /** Calls that have been run since the log was last written. */
-  readonly unlogged: Unlogged
-  /** Who else has booted, while this host waits to be taken in. */
-  readonly back: Readonly<Record<NodeId, Join>>
-  readonly leading: Readonly<Record<number, Leading>>
-  /** In the order in which they came. Where calls take no time it is empty. */
-  readonly line: readonly InLine[]
-  /** One after the other; only who leads the first partition has any. */
-  readonly gathering: readonly Gathering[]
+  readonly cluster: ClusterMembership
+  /** The proposed members of the next epoch, or `null` if no change is under way. A proposal can only shrink. */
+  readonly proposal: readonly HostId[] | null
+  /** This host's first, and therefore largest, proposal for the next epoch. */
+  readonly firstProposal: readonly HostId[]
+  readonly peerProposals: Readonly<Record<NodeId, readonly HostId[]>>
+  /** The time of the last heartbeat from each peer, on this host's clock. */
+  readonly lastContactAt: Readonly<Record<NodeId, Micros>>
+  readonly replicas: ReplicasByPartition
+  /** `null` if nothing has been saved. */
+  readonly disk: HostDisk | null
+  /** The calls executed since the command log was last flushed. */
+  readonly unlogged: UnloggedCalls
+  readonly joinRequests: Readonly<Record<NodeId, JoinRequest>>
+  readonly leaderState: Readonly<Record<number, PartitionLeaderState>>
+  /** The waiting and running calls, in arrival order. Stays empty for ordinary calls if `callMs` is 0. */
+  readonly queue: readonly QueuedCall[]
+  /** The queued multi-partition calls. Only the leader of partition 0 has any, and it coordinates one at a time. */
+  readonly multiPartitionCalls: readonly MultiPartitionCall[]
   readonly isStopped: boolean
 }
 
-const nothing = {
+const INITIAL_FIELDS = {
   id: '',
-  cluster: nobody,
-  next: null,
-  widest: [],
-  said: {},
-  heardAt: {},
-  copies: {},
+  cluster: NO_CLUSTER,
+  proposal: null,
+  firstProposal: [],
+  peerProposals: {},
+  lastContactAt: {},
+  replicas: {},
   disk: null,
   unlogged: {},
-  back: {},
-  leading: {},
-  line: [],
-  gathering: [],
+  joinRequests: {},
+  leaderState: {},
+  queue: [],
+  multiPartitionCalls: [],
   isStopped: false,
 }
 
-/** Without a cluster and without data. */
-export const empty = ({ self, members }: Pick<Host, 'self' | 'members'>): Host => ({
-  ...nothing,
+export const createEmptyHost = ({ self, members }: Pick<StoreHost, 'self' | 'members'>): StoreHost => ({
+  ...INITIAL_FIELDS,
   self,
   members,
 })
 
-/** With the data that is on its disk. */
-export function boot({ self, members, disk: left, config }: Omit<BootInfo<Config>, 'clients' | 'run'>): Host {
-  const disk = (left as Disk | null | undefined) ?? null
-  return { ...empty({ self, members }), disk, copies: disk ? replayed(disk, self, config) : {} }
+export function initStoreHost({
+  self,
+  members,
+  disk: stored,
+  config,
+}: Omit<BootInfo<Config>, 'clients' | 'run'>): StoreHost {
+  const disk = (stored as HostDisk | null | undefined) ?? null
+  return { ...createEmptyHost({ self, members }), disk, replicas: disk ? replayCommandLog(disk, self, config) : {} }
 }
 
-/** Whom this host reckons with: those of its cluster, or those who are to make up the next. */
-export const peersOf = ({ self, next, cluster }: Host): readonly NodeId[] =>
-  (next ?? cluster.hosts).map(nodeOf).filter((node) => node !== self)
+/** Returns the other nodes in the proposed membership, or in the current one if there is no proposal. */
+export const getHostPeers = ({ self, proposal, cluster }: StoreHost): readonly NodeId[] =>
+  (proposal ?? cluster.hosts).map(getHostNode).filter((node) => node !== self)
 
-/** The others that have a partition. */
-export const replicasOf = ({ self, cluster }: Host, partition: number): readonly NodeId[] =>
-  holdersOf(cluster, partition).filter((node) => node !== self)
+export const getOtherReplicas = ({ self, cluster }: StoreHost, partition: number): readonly NodeId[] =>
+  getPartitionHosts(cluster, partition).filter((node) => node !== self)
 
-export const leads = ({ self, cluster }: Host, partition: number): boolean => holdersOf(cluster, partition)[0] === self
+export const isPartitionLeader = ({ self, cluster }: StoreHost, partition: number): boolean =>
+  getPartitionHosts(cluster, partition)[0] === self
 
-/** The partitions that this host is to have. */
-export const partitionsOf = ({ self, cluster: { catalog } }: Host): readonly number[] =>
+export const getHostedPartitions = ({ self, cluster: { catalog } }: StoreHost): readonly number[] =>
   catalog.homes.flatMap((home, partition) => (home.includes(self) ? [partition] : []))
 
-const UNSEEN: Leading = { standings: {}, pending: [], settled: 0 }
+const INITIAL_LEADER_STATE: PartitionLeaderState = { progress: {}, pending: [], committed: 0 }
 
-export const leadingOf = ({ leading }: Host, partition: number): Leading => leading[partition] ?? UNSEEN
+export const getLeaderState = ({ leaderState }: StoreHost, partition: number): PartitionLeaderState =>
+  leaderState[partition] ?? INITIAL_LEADER_STATE
 
-const NO_COPY: Standing = { calls: -1, hash: 0 }
+const NO_REPLICA: ReplicaProgress = { calls: -1, hash: 0 }
 
-export const standingOf = ({ copies, unlogged }: Host, partition: number): Standing => {
-  const { calls, hash } = copies[partition] ?? NO_COPY
-  const waiting = unlogged[partition]?.length ?? 0
-  return { calls, hash, ...(waiting > 0 && { logged: calls - waiting }) }
+export const getReplicaProgress = ({ replicas, unlogged }: StoreHost, partition: number): ReplicaProgress => {
+  const { calls, hash } = replicas[partition] ?? NO_REPLICA
+  const unflushed = unlogged[partition]?.length ?? 0
+  return { calls, hash, ...(unflushed > 0 && { logged: calls - unflushed }) }
 }
 
-// ---------------------------------------------------------------- what can be set, and what is told
-
 const duration = { kind: 'number', min: 1, max: 60_000, unit: 'ms' } as const
-const guide = 'VoltDB, Using VoltDB, “Avoiding Network Partitions”'
+const partitionGuide = 'VoltDB, Using VoltDB, “Avoiding Network Partitions”'
 const paper = 'Stonebraker & Weisberg 2013, The VoltDB Main Memory DBMS'
-const coding = 'VoltDB, Using VoltDB, “Stored Procedures and Determinism”'
+const determinismGuide = 'VoltDB, Using VoltDB, “Stored Procedures and Determinism”'
 
-export const partitionedStore = protocolSpec({
-  types: {} as { state: Host; messages: HostMessage },
+export const partitionedStoreSpec = protocolSpec({
+  types: {} as { state: StoreHost; messages: HostMessage },
   timers: ['heartbeat', 'call', 'flush'],
   settings: {
     partitions: {
@@ -257,22 +253,22 @@ export const partitionedStore = protocolSpec({
     'partition-detection': {
       title: 'A side that may be the smaller one stops',
       why: 'Cut in two, the database goes on as two, and each sells what the other sells.',
-      source: guide,
+      source: partitionGuide,
     },
     'seeded-random': {
       title: 'Random numbers are seeded with the call’s own number',
       why: 'Each copy rolls a die of its own, and the copies come to differ.',
-      source: coding,
+      source: determinismGuide,
     },
     'call-time': {
       title: '“Now” is when the call was accepted, on every copy',
       why: 'Each copy looks at its own clock, and at its own moment.',
-      source: coding,
+      source: determinismGuide,
     },
     'ordered-rows': {
       title: 'A query that takes one of many rows says which: ORDER BY',
       why: 'Each copy takes the row that it finds first, and copies may store rows in different orders.',
-      source: coding,
+      source: determinismGuide,
     },
     'compare-writes': {
       title: 'What the copies have written is compared before the client is answered',
@@ -281,7 +277,6 @@ export const partitionedStore = protocolSpec({
     },
   },
   sentences: {
-    // Calls
     runs: '{client} calls {procedure}: {node} runs it as call {number}: {what}.',
     waits: '{node} is busy with another call, so that of {client} waits in line.',
     stopsAll: '{client} needs all partitions, so {node} has each of them stand still until all have run the call.',
@@ -292,7 +287,6 @@ export const partitionedStore = protocolSpec({
       'After the same calls {peer} has written something other than {node}, so {node} stops the whole database rather than answer.',
     isToldToStop: '{from} has found that the copies have diverged, so {node} stops too.',
 
-    // Who is there
     misses:
       '{node} has heard nothing from {peer} for {silentMs} ms. Whether {peer} is dead or the link is cut, it cannot tell.',
     goesOn: 'All agree, so {node} goes on as one of {hosts} hosts, in epoch {epoch}.',
@@ -304,39 +298,35 @@ export const partitionedStore = protocolSpec({
     stopsIncomplete: 'Some partition has no copy on the hosts that are left, so {node} stops.',
     stopsEmpty: '{node} is to lead a partition of which nobody has a copy any more, so it stops.',
 
-    // Disks
     saves: '{node} writes a snapshot to its disk: all its data as it is after {calls}.',
     restores: '{node} reads the snapshot on its disk: all its data as it was after {calls}.',
     replays: 'The log of {node} has {calls} since then, so it runs each of them again, in order.',
     startsFromDisks:
       'All hosts are back, so {node} goes on as one of {hosts}, in epoch {epoch}, with what the disks have.',
 
-    // Coming back
     comesBack: 'Its data was in memory only, so {node} starts with nothing and asks to be taken in.',
     discards: 'An operator has {node} start afresh: all that it had is gone, and it asks to be taken in.',
     admits: '{peer} has nothing and asks to be taken in, so {node} proposes it to the others.',
     isTakenIn: 'All agree, so {node} is one of {hosts} hosts in epoch {epoch}, and waits for its data.',
 
-    // Clients
     clientTurnedAway: 'The database on {server} takes no calls, so the {op} of {node} was not done: it failed.',
     clientFollows: '{server} does not lead this partition, so {node} asks {leader}.',
   },
 })
 
-export type Config = ConfigOf<typeof partitionedStore>
-export type Event = EventOf<typeof partitionedStore>
+export type Config = ConfigOf<typeof partitionedStoreSpec>
+export type Event = EventOf<typeof partitionedStoreSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<Host>
+export type Decision = DecisionOf<StoreHost>
 
-/** What has become of a host, and what it does about it. */
-export interface Turn {
-  readonly now: Host
+export interface HostUpdate {
+  readonly state: StoreHost
   readonly effects: readonly EngineEffect[]
 }
 
-export const andThen = ({ now, effects }: Turn, next: (now: Host) => Turn): Turn => {
-  const turn = next(now)
-  return { now: turn.now, effects: [...effects, ...turn.effects] }
+export const chainHostUpdate = ({ state, effects }: HostUpdate, next: (state: StoreHost) => HostUpdate): HostUpdate => {
+  const update = next(state)
+  return { state: update.state, effects: [...effects, ...update.effects] }
 }
 
-export const decided = ({ now, effects }: Turn): Decision => ({ patch: now, effects })
+export const toHostDecision = ({ state, effects }: HostUpdate): Decision => ({ patch: state, effects })

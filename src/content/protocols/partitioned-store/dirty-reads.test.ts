@@ -4,15 +4,15 @@ import type { Scenario } from '../../../core/engine/scenario.ts'
 import { finish } from '../../../runtime/verdicts.ts'
 import { split } from '../testing/script.ts'
 import { protocol } from './protocol.ts'
-import { stores } from './testing/stores.ts'
+import { storeScenario } from './testing/harness.ts'
 
-/** Ana orders at n1, which may be cut off by then, and Ben reads there. */
-function judged(script: readonly Intervention[], change: Partial<Scenario> = {}) {
+/** Runs a scenario in which Ana orders at n1 and Ben then reads there. Returns the verdict, reason and count. */
+function checkDirtyReads(script: readonly Intervention[], overrides: Partial<Scenario> = {}) {
   const { verdicts, measures } = finish(
-    stores({
+    storeScenario({
       nodes: 3,
       clients: 2,
-      knobs: { kSafety: 2, ...change.knobs },
+      knobs: { kSafety: 2, ...overrides.knobs },
       workload: [
         { atMs: 400, client: 'c1', op: 'order', key: 'seat', value: 'Ana', to: 'n1' },
         { atMs: 450, client: 'c2', op: 'read', key: 'seat', to: 'n1' },
@@ -25,17 +25,17 @@ function judged(script: readonly Intervention[], change: Partial<Scenario> = {})
   return [holds, holds ? '' : why, measures['dirtyReads']]
 }
 
-const cut = split(305, 'n1 c1 c2', 'n2 n3')
+const isolateN1 = split(305, 'n1 c1 c2', 'n2 n3')
 
-test('a row is taken back that was shown by a host which the others went on without', () => {
+test('reports a dirty read if the majority continues without a row that was read', () => {
   const why = 'n1 showed c2 seat 1 = Ana, and n2 has gone on without it.'
-  expect(judged([cut])).toEqual([false, why, 1])
+  expect(checkDirtyReads([isolateN1])).toEqual([false, why, 1])
 })
 
 test.each<[string, readonly Intervention[], Partial<Scenario>]>([
-  ['the network is mended in time', [cut, { atMs: 600, do: 'heal' }], {}],
-  ['the others had the row too', [{ atMs: 500, do: 'crash', node: 'n1' }], {}],
-  ['nobody is shown it before they have it', [cut], { knobs: { reads: 'safe' } }],
-])('it is not where %s', (_, script, change) => {
-  expect(judged(script, change)).toEqual([true, '', 0])
+  ['the partition heals in time', [isolateN1, { atMs: 600, do: 'heal' }], {}],
+  ['the other replicas have the row', [{ atMs: 500, do: 'crash', node: 'n1' }], {}],
+  ['reads are safe', [isolateN1], { knobs: { reads: 'safe' } }],
+])('reports no dirty read if %s', (_, script, overrides) => {
+  expect(checkDirtyReads(script, overrides)).toEqual([true, '', 0])
 })

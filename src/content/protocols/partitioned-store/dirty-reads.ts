@@ -1,154 +1,169 @@
 import type { Config, StepInfo, Invariant, Metric, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { RequestMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { partitionOf } from './cluster.ts'
-import { isOpen } from './rules/calls.ts'
-import { rowsIn, tableOf } from './table.ts'
-import type { Copy, Row } from './table.ts'
-import { leadingOf, leads } from './definitions.ts'
-import type { Host } from './definitions.ts'
-import { isServing } from './view.ts'
+import { getPartitionForKey } from './cluster.ts'
+import { canAcceptCalls } from './rules/replication.ts'
+import { getWrittenRows, getReplicaTable } from './table.ts'
+import type { PartitionReplica, TableRow } from './table.ts'
+import { getLeaderState, isPartitionLeader } from './definitions.ts'
+import type { StoreHost } from './definitions.ts'
+import { isHostServing } from './view.ts'
 
-interface Answer {
+interface ServedRead {
   readonly client: NodeId
   readonly partition: number
   readonly key: string
-  /** It shows what the calls up to this one have written. */
+  /** The read reflects the writes of all calls up to this one. */
   readonly call: number
   readonly waitedMs: number
 }
 
-/** The reads that this host has answered in this step: one that has come, or those that have waited for the other copies. */
-function readsAnswered(
+/** Returns the reads that a host answered in this step: a fast read, or safe reads that just committed. */
+function getServedReads(
   { type, message, from = '', mono }: StepInfo,
-  before: NodeState<Host>,
-  after: NodeState<Host>,
+  before: NodeState<StoreHost>,
+  after: NodeState<StoreHost>,
   { reads }: Config,
-): readonly Answer[] {
-  if (!isServing(after)) return []
-  const { cluster, copies, leading } = after.context
+): readonly ServedRead[] {
+  if (!isHostServing(after)) return []
+  const { cluster, replicas, leaderState } = after.context
   if (type === 'request' && reads === 'fast') {
     const { op, key = '' } = message as RequestMessage
-    const partition = partitionOf(cluster.catalog, key)
-    const copy = copies[partition]
-    if (op === 'read' && copy) return [{ client: from, partition, key, call: copy.calls, waitedMs: 0 }]
+    const partition = getPartitionForKey(cluster.catalog, key)
+    const replica = replicas[partition]
+    if (op === 'read' && replica) return [{ client: from, partition, key, call: replica.calls, waitedMs: 0 }]
   }
-  if (leading === before.context.leading) return []
-  return Object.entries(before.context.leading).flatMap(([name, { pending }]) => {
+  if (leaderState === before.context.leaderState) return []
+  return Object.entries(before.context.leaderState).flatMap(([name, { pending }]) => {
     const partition = Number(name)
-    const { settled } = leadingOf(after.context, partition)
+    const { committed } = getLeaderState(after.context, partition)
     return pending
-      .filter(({ call, number }) => call.procedure === 'read' && number <= settled)
-      .map(({ call: { key }, client, number, sentAt }): Answer => {
+      .filter(({ call, number }) => call.procedure === 'read' && number <= committed)
+      .map(({ call: { key }, client, number, sentAt }): ServedRead => {
         return { client, partition, key, call: number, waitedMs: microsToMs(mono - sentAt) }
       })
   })
 }
 
-interface Shown {
+interface ObservedRow {
   readonly client: NodeId
   readonly partition: number
   readonly key: string
-  readonly row: Row
-  readonly by: NodeId
+  readonly row: TableRow
+  readonly node: NodeId
   readonly epoch: number
 }
 
-interface Led {
-  readonly by: NodeId
+interface LeaderReplica {
+  readonly node: NodeId
   readonly epoch: number
-  readonly copy: Copy
+  readonly replica: PartitionReplica
 }
 
-interface Reads {
-  /** By the operation that has written the row: who was the last to be shown it. */
-  readonly shown: Readonly<Record<string, Shown>>
-  /** Of each partition what its leader has, in the last cluster that there was. */
-  readonly led: Readonly<Record<number, Led>>
+interface ReadHistory {
+  /** The last read of each row, keyed by the operation that wrote the row. */
+  readonly observed: Readonly<Record<string, ObservedRow>>
+  /** For each partition, the leader's replica in the latest epoch. */
+  readonly leaders: Readonly<Record<number, LeaderReplica>>
 }
 
-function withShown(h: Reads, answers: readonly Answer[], { id: by, context }: NodeState<Host>): Reads {
-  if (answers.length === 0) return h
-  const { copies, cluster } = context
-  const shown = { ...h.shown }
-  for (const { client, partition, key, call } of answers) {
-    const copy = copies[partition]
-    for (const row of copy ? rowsIn(tableOf(copy, key), call) : [])
-      shown[row.op] = { client, partition, key, row, by, epoch: cluster.epoch }
+function recordReads(
+  history: ReadHistory,
+  reads: readonly ServedRead[],
+  { id: node, context }: NodeState<StoreHost>,
+): ReadHistory {
+  if (reads.length === 0) return history
+  const { replicas, cluster } = context
+  const observed = { ...history.observed }
+  for (const { client, partition, key, call } of reads) {
+    const replica = replicas[partition]
+    for (const row of replica ? getWrittenRows(getReplicaTable(replica, key), call) : [])
+      observed[row.op] = { client, partition, key, row, node, epoch: cluster.epoch }
   }
-  return { ...h, shown }
+  return { ...history, observed }
 }
 
-/** A leader that does not take calls yet may still be given what others have. */
-function withLed(h: Reads, before: NodeState<Host>, { id: by, context }: NodeState<Host>): Reads {
-  const { copies, leading, cluster } = context
-  if (copies === before.context.copies && leading === before.context.leading) return h
+/** Records the leader's replicas. Skips a leader that is not accepting calls yet, since it may still catch up. */
+function recordLeaders(
+  history: ReadHistory,
+  before: NodeState<StoreHost>,
+  { id: node, context }: NodeState<StoreHost>,
+): ReadHistory {
+  const { replicas, leaderState, cluster } = context
+  if (replicas === before.context.replicas && leaderState === before.context.leaderState) return history
   const { epoch } = cluster
-  const led = Object.entries(copies).flatMap(([name, copy]): readonly (readonly [number, Led])[] => {
+  const changed = Object.entries(replicas).flatMap(([name, replica]): readonly (readonly [number, LeaderReplica])[] => {
     const partition = Number(name)
-    const known = h.led[partition]
-    const isLast = known === undefined || epoch > known.epoch || (epoch === known.epoch && by === known.by)
-    const isNew = isLast && copy !== known?.copy && leads(context, partition) && isOpen(context, partition)
-    return isNew ? [[partition, { by, epoch, copy }]] : []
+    const known = history.leaders[partition]
+    const isLatest = known === undefined || epoch > known.epoch || (epoch === known.epoch && node === known.node)
+    const isNew =
+      isLatest &&
+      replica !== known?.replica &&
+      isPartitionLeader(context, partition) &&
+      canAcceptCalls(context, partition)
+    return isNew ? [[partition, { node, epoch, replica }]] : []
   })
-  return led.length === 0 ? h : { ...h, led: { ...h.led, ...Object.fromEntries(led) } }
+  return changed.length === 0
+    ? history
+    : { ...history, leaders: { ...history.leaders, ...Object.fromEntries(changed) } }
 }
 
-/** Shown before it was on every copy, and whoever went on does not have it. */
-const takenBack = ({ shown, led }: Reads): readonly Shown[] =>
-  Object.values(shown).filter(({ partition, key, row, epoch }) => {
-    const last = led[partition]
+/** Returns the rows that a client read but that the leader of a later epoch does not have. */
+const findDirtyReads = ({ observed, leaders }: ReadHistory): readonly ObservedRow[] =>
+  Object.values(observed).filter(({ partition, key, row, epoch }) => {
+    const last = leaders[partition]
     if (last === undefined || last.epoch <= epoch) return false
-    return !tableOf(last.copy, key).taken.some(({ op }) => op === row.op)
+    return !getReplicaTable(last.replica, key).taken.some(({ op }) => op === row.op)
   })
 
-const start = (): Reads => ({ shown: {}, led: {} })
+const start = (): ReadHistory => ({ observed: {}, leaders: {} })
 
-const step: Metric<Reads, Host>['step'] = (h, event, before, after, config) =>
-  isServing(after) ? withLed(withShown(h, readsAnswered(event, before, after, config), after), before, after) : h
+const step: Metric<ReadHistory, StoreHost>['step'] = (history, event, before, after, config) =>
+  isHostServing(after)
+    ? recordLeaders(recordReads(history, getServedReads(event, before, after, config), after), before, after)
+    : history
 
-export const noDirtyReads: Invariant<Reads, Host> = {
+export const noDirtyReadsInvariant: Invariant<ReadHistory, StoreHost> = {
   id: 'no-dirty-reads',
   title: 'What somebody has read is not taken back',
   of: 'read',
   start,
-  step(then, event, before, after, config) {
-    const h = step(then, event, before, after, config)
-    const [gone] = h === then ? [] : takenBack(h)
-    if (!gone) return { state: h }
-    const { client, key, row, by, partition } = gone
+  step(previous, event, before, after, config) {
+    const state = step(previous, event, before, after, config)
+    const [dirty] = state === previous ? [] : findDirtyReads(state)
+    if (!dirty) return { state }
+    const { client, key, row, node, partition } = dirty
     const name = `${key} ${row.number} = ${String(row.value)}`
-    const next = h.led[partition]?.by ?? after.id
-    const why = `${by} showed ${client} ${name}, and ${next} has gone on without it.`
-    return { state: h, violation: { why, nodes: [by, next], entries: [name] } }
+    const next = state.leaders[partition]?.node ?? after.id
+    const why = `${node} showed ${client} ${name}, and ${next} has gone on without it.`
+    return { state, violation: { why, nodes: [node, next], entries: [name] } }
   },
 }
 
-export const dirtyReads: Metric<Reads, Host> = {
+export const dirtyReadsMetric: Metric<ReadHistory, StoreHost> = {
   id: 'dirtyReads',
   unit: 'rows',
   of: 'read',
   start,
   step,
-  value: (h) => takenBack(h).length,
+  value: (history) => findDirtyReads(history).length,
 }
 
-interface Waited {
+interface WaitTotals {
   readonly reads: number
   readonly ms: number
 }
 
-/** For the other copies, on average. */
-export const readWaitMs: Metric<Waited, Host> = {
+export const readWaitMetric: Metric<WaitTotals, StoreHost> = {
   id: 'readWaitMs',
   title: 'Mean time that a read waits for the other copies',
   unit: 'ms',
   of: 'read',
   start: () => ({ reads: 0, ms: 0 }),
-  step: (h, event, before, after, config) =>
-    readsAnswered(event, before, after, config).reduce(
+  step: (totals, event, before, after, config) =>
+    getServedReads(event, before, after, config).reduce(
       ({ reads, ms }, { waitedMs }) => ({ reads: reads + 1, ms: ms + waitedMs }),
-      h,
+      totals,
     ),
   value: ({ reads, ms }) => (reads === 0 ? null : Math.round(ms / reads)),
 }

@@ -6,19 +6,19 @@ import { breaks } from '../testing/breaks.ts'
 import { survives } from '../testing/survives.ts'
 import type { Storms } from '../testing/survives.ts'
 import { protocol } from './protocol.ts'
-import { isServing } from './view.ts'
-import type { Host } from './definitions.ts'
+import { isHostServing } from './view.ts'
+import type { StoreHost } from './definitions.ts'
 
 const FAULTS_UNTIL_MS = 3000
 
-/** The power goes off and on everywhere. */
-const outage = (atMs: number, servers: readonly string[]): readonly Intervention[] => [
+/** Crashes all servers at once and restarts them one by one. */
+const powerOutage = (atMs: number, servers: readonly string[]): readonly Intervention[] => [
   ...servers.map((node) => ({ atMs, do: 'crash', node }) as const),
   ...servers.map((node, i) => ({ atMs: atMs + 100 + 70 * i, do: 'restart', node }) as const),
 ]
 
-/** In the midst of faults, and once more when all of them are over. */
-const storms: Storms = {
+/** Random faults with two power outages: one during the faults and one after they have healed. */
+const options: Storms = {
   protocol,
   checks: ['acked-writes-survive'],
   weather({ seed }) {
@@ -58,23 +58,23 @@ const storms: Storms = {
           untilMs: FAULTS_UNTIL_MS,
           faultCount: 6,
         }),
-        ...outage(FAULTS_UNTIL_MS / 2, servers),
+        ...powerOutage(FAULTS_UNTIL_MS / 2, servers),
         { atMs: FAULTS_UNTIL_MS + 5, do: 'heal', all: true },
-        ...outage(FAULTS_UNTIL_MS + 10, servers),
+        ...powerOutage(FAULTS_UNTIL_MS + 10, servers),
       ],
     }
   },
 }
 
-survives('what was acknowledged is there when the power comes back', {
-  ...storms,
+survives('acknowledged writes survive a power outage', {
+  ...options,
   and({ world }) {
-    const hosts = world.nodes.filter(({ client }) => !client).map(({ state: now }) => now as NodeState<Host>)
+    const hosts = world.nodes.filter(({ client }) => !client).map(({ state }) => state as NodeState<StoreHost>)
     const states = hosts.map((host) => host.leaf.path)
-    if (!hosts.every(isServing)) throw new Error(`they are ${states.join()}`)
+    if (!hosts.every(isHostServing)) throw new Error(`not all hosts are serving: ${states.join()}`)
   },
 })
 
-breaks(storms, {
+breaks(options, {
   commandLog: { seed: 1, by: 'acked-writes-survive', knobs: { commandLog: 'async', flushEveryMs: 300 } },
 })

@@ -1,50 +1,57 @@
 import { hashId } from '../../../core/engine/random.ts'
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { Catalog } from './cluster.ts'
-import { run } from './table.ts'
-import type { Call, Copy, Rules } from './table.ts'
+import type { DatabaseCatalog } from './cluster.ts'
+import { executeProcedureCall } from './table.ts'
+import type { ProcedureCall, PartitionReplica, SafetyRulesConfig } from './table.ts'
 
 /**
- * What a host has on disk, if it keeps anything there: VoltDB’s snapshots and command log. The log has the calls, not what came of them
- * (Using VoltDB, “Command Logging and Recovery”).
+ * A host's durable state: VoltDB's snapshots and command log. The log stores calls, not their results (Using VoltDB,
+ * "Command Logging and Recovery").
  */
-export interface Disk {
-  /** The last cluster that the host belonged to. */
+export interface HostDisk {
+  /** The epoch of the last cluster that the host belonged to. */
   readonly epoch: number
-  readonly catalog: Catalog
-  readonly saved: Readonly<Record<number, Saved>>
+  readonly catalog: DatabaseCatalog
+  readonly saved: Readonly<Record<number, SavedPartition>>
 }
 
-/** A partition as it was after some call, and all calls that came next: none is run twice, and none left out. */
-interface Saved {
-  readonly snapshot: Copy
-  readonly log: readonly Call[]
+/** A snapshot of a partition and the calls that follow it, with no gaps or duplicates. */
+interface SavedPartition {
+  readonly snapshot: PartitionReplica
+  readonly log: readonly ProcedureCall[]
 }
 
-export type Copies = Readonly<Record<number, Copy>>
-export type Unlogged = Readonly<Record<number, readonly Call[]>>
+export type ReplicasByPartition = Readonly<Record<number, PartitionReplica>>
+export type UnloggedCalls = Readonly<Record<number, readonly ProcedureCall[]>>
 
-export const snapshotsOf = (copies: Copies): Disk['saved'] => mapped(copies, (snapshot) => ({ snapshot, log: [] }))
+export const takeSnapshots = (replicas: ReplicasByPartition): HostDisk['saved'] =>
+  mapPartitions(replicas, (snapshot) => ({ snapshot, log: [] }))
 
-/** Where the log does not lead to a copy, which has come whole from another host, that is saved as it is. */
-export const logged = (saved: Disk['saved'], copies: Copies, unlogged: Unlogged): Disk['saved'] =>
-  mapped(copies, (copy, partition) => {
-    const { snapshot, log } = saved[partition] ?? { snapshot: copy, log: [] }
+/** Appends the unlogged calls. A replica that the log cannot reproduce (after a state transfer) is snapshotted. */
+export const appendToCommandLog = (
+  saved: HostDisk['saved'],
+  replicas: ReplicasByPartition,
+  unlogged: UnloggedCalls,
+): HostDisk['saved'] =>
+  mapPartitions(replicas, (replica, partition) => {
+    const { snapshot, log } = saved[partition] ?? { snapshot: replica, log: [] }
     const calls = [...log, ...(unlogged[partition] ?? [])]
-    return snapshot.calls + calls.length === copy.calls ? { snapshot, log: calls } : { snapshot: copy, log: [] }
+    return snapshot.calls + calls.length === replica.calls ? { snapshot, log: calls } : { snapshot: replica, log: [] }
   })
 
-/** From the snapshot on each call is run again. What the call does not decide, this host does anew. */
-export const replayed = ({ saved }: Disk, self: NodeId, config: Rules): Copies =>
-  mapped(saved, ({ snapshot, log }) =>
-    log.reduce((copy, call) => {
+/** Replays each partition's log on its snapshot. Nondeterministic procedures may produce different values. */
+export const replayCommandLog = ({ saved }: HostDisk, self: NodeId, config: SafetyRulesConfig): ReplicasByPartition =>
+  mapPartitions(saved, ({ snapshot, log }) =>
+    log.reduce((replica, call) => {
       const random = () => (hashId(`${self} ${call.id}`) >>> 0) / 4_294_967_296
-      return run(copy, call, { wall: call.acceptedAt, random, config })
+      return executeProcedureCall(replica, call, { wall: call.acceptedAt, random, config })
     }, snapshot),
   )
 
-const mapped = <From, To>(
+const mapPartitions = <From, To>(
   record: Readonly<Record<number, From>>,
-  change: (each: From, partition: number) => To,
+  transform: (value: From, partition: number) => To,
 ): Readonly<Record<number, To>> =>
-  Object.fromEntries(Object.entries(record).map(([partition, each]) => [partition, change(each, Number(partition))]))
+  Object.fromEntries(
+    Object.entries(record).map(([partition, value]) => [partition, transform(value, Number(partition))]),
+  )

@@ -5,16 +5,16 @@ import { breaks } from '../testing/breaks.ts'
 import { survives } from '../testing/survives.ts'
 import type { Storms, Survived } from '../testing/survives.ts'
 import { protocol } from './protocol.ts'
-import type { Host } from './definitions.ts'
-import { givenUp } from './testing/waived-checks.ts'
-import { isServing } from './view.ts'
+import type { StoreHost } from './definitions.ts'
+import { getWaivedChecks } from './testing/waived-checks.ts'
+import { isHostServing } from './view.ts'
 
 const FAULTS_UNTIL_MS = 3000
 
-/** Three people call procedures on two to five hosts; whoever has slept too long has stopped, and is told to begin anew. */
-const storms: Storms = {
+/** Three clients call procedures on two to five hosts. A paused host may have been removed, so it is told to rejoin. */
+const options: Storms = {
   protocol,
-  givenUp,
+  givenUp: getWaivedChecks,
   weather({ seed }) {
     const nodes = 2 + (seed % 4)
     const every = { every: 200, untilMs: FAULTS_UNTIL_MS }
@@ -51,32 +51,32 @@ const storms: Storms = {
       faults: 0,
       script: [
         ...faults,
-        ...faults.flatMap((line): Intervention[] =>
-          line.do === 'resume' ? [{ atMs: line.atMs + 350, do: 'op', node: line.node, op: 'rejoin' }] : [],
+        ...faults.flatMap((fault): Intervention[] =>
+          fault.do === 'resume' ? [{ atMs: fault.atMs + 350, do: 'op', node: fault.node, op: 'rejoin' }] : [],
         ),
       ],
     }
   },
 }
 
-const hostsOf = ({ world }: Survived) =>
-  world.nodes.filter(({ client }) => !client).map(({ state: now }) => now as NodeState<Host>)
+const getHosts = ({ world }: Survived) =>
+  world.nodes.filter(({ client }) => !client).map(({ state }) => state as NodeState<StoreHost>)
 
-survives('through whatever faults there is one database, and its copies are equal', {
-  ...storms,
+survives('there is no split brain and no replica divergence under random faults', {
+  ...options,
   pinned: {
-    1797811788: 'n1 lost its disk, and that of n2 had stored nothing: they began anew, and a row was given once more',
+    1797811788: 'n1 lost its disk and n2 had saved nothing, so a row was sold again after the restart',
   },
-  // It is no proof if all had stopped, or nobody had ever been missed.
+  // Guards against vacuous runs, in which all hosts stop or the membership never changes.
   often: {
-    'changes of membership': [1, (run) => Math.max(...hostsOf(run).map(({ context }) => context.cluster.epoch)) - 1],
-    'ms that reads wait for the other copies': [5, ({ measure }) => measure('readWaitMs') || 0],
-    'a database that serves': [0.5, (run) => (hostsOf(run).some(isServing) ? 1 : 0)],
+    'changes of membership': [1, (run) => Math.max(...getHosts(run).map(({ context }) => context.cluster.epoch)) - 1],
+    'ms that reads wait for the other copies': [5, ({ measure: getMetric }) => getMetric('readWaitMs') || 0],
+    'a database that serves': [0.5, (run) => (getHosts(run).some(isHostServing) ? 1 : 0)],
   },
 })
 
-// The comparison is a net: it is missed where something else lets copies part.
-breaks(storms, {
+// `compare-writes` is a safety net: it matters only if another disabled rule lets replicas diverge.
+breaks(options, {
   'partition-detection': { seed: 5, by: 'one-database' },
   'one-at-a-time': { seed: 1, by: 'one-database', knobs: { callMs: 20 } },
   'seeded-random': { seed: 1, by: 'same-calls-same-rows' },

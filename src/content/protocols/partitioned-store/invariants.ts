@@ -1,148 +1,155 @@
 import type { Invariant, Metric, NodeId, NodeState, Violation } from '../../../core/engine/protocol.ts'
-import { dirtyReads, noDirtyReads, readWaitMs } from './dirty-reads.ts'
-import { rowsIn, rowsReadBy, tableOf } from './table.ts'
-import type { Copy, Row } from './table.ts'
-import { leadingOf } from './definitions.ts'
-import type { Host } from './definitions.ts'
-import { clusterOf, isServing } from './view.ts'
+import { dirtyReadsMetric, noDirtyReadsInvariant, readWaitMetric } from './dirty-reads.ts'
+import { getWrittenRows, countRowsScanned, getReplicaTable } from './table.ts'
+import type { PartitionReplica, TableRow } from './table.ts'
+import { getLeaderState } from './definitions.ts'
+import type { StoreHost } from './definitions.ts'
+import { clusterOf, isHostServing } from './view.ts'
 
-// ---------------------------------------------------------------- copies that part
+/** A replica's content after some call, as seen by an observer of all hosts. */
 
-/** What the copies of one cluster held after each call, as somebody sees it who sees them all. */
-
-interface Seen {
+interface ReplicaSample {
   readonly node: NodeId
-  readonly copy: Copy
+  readonly replica: PartitionReplica
 }
 
-interface Parting {
+interface ReplicaDivergence {
   readonly nodes: readonly NodeId[]
   readonly calls: number
-  /** What only one of them holds. */
+  /** The rows that only one of the two replicas has. */
   readonly rows: readonly string[]
 }
 
-interface Partings {
-  /** By cluster and partition, then by the number of calls: who was there first, and what it held then. */
-  readonly seen: Readonly<Record<string, Readonly<Record<number, Seen>>>>
-  /** The first time that two copies differed after the same calls, by cluster and partition. */
-  readonly parted: Readonly<Record<string, Parting>>
-  /** Calls answered although the copies had parted by then. */
-  readonly servedSince: number
+interface DivergenceState {
+  /** The first replica to reach each call count, keyed by cluster and partition, then by call count. */
+  readonly samples: Readonly<Record<string, Readonly<Record<number, ReplicaSample>>>>
+  /** The first divergence in each cluster and partition. */
+  readonly diverged: Readonly<Record<string, ReplicaDivergence>>
+  readonly servedAfterDivergence: number
 }
 
-const NO_PARTINGS: Partings = { seen: {}, parted: {}, servedSince: 0 }
+const NO_DIVERGENCE: DivergenceState = { samples: {}, diverged: {}, servedAfterDivergence: 0 }
 
-/** Nobody is further behind than that for long. */
-const REMEMBERED = 64
+/** The number of recent calls to keep samples for. No replica lags further than this for long. */
+const MAX_SAMPLES = 64
 
-function follow(h: Partings, before: NodeState<Host>, after: NodeState<Host>): Partings {
-  if (!isServing(after) || before.context === after.context) return h
-  const { cluster, copies, leading } = after.context
-  let now = h
-  for (const [partition, copy] of Object.entries(copies)) {
-    const place = `${cluster.hosts.join()} ${partition}`
-    if (copy !== before.context.copies[Number(partition)]) now = see(now, place, after.id, copy)
-    if (leading === before.context.leading) continue
-    const settled = leadingOf(after.context, Number(partition)).settled
+function trackDivergence(
+  state: DivergenceState,
+  before: NodeState<StoreHost>,
+  after: NodeState<StoreHost>,
+): DivergenceState {
+  if (!isHostServing(after) || before.context === after.context) return state
+  const { cluster, replicas, leaderState } = after.context
+  let next = state
+  for (const [partition, replica] of Object.entries(replicas)) {
+    const groupKey = `${cluster.hosts.join()} ${partition}`
+    if (replica !== before.context.replicas[Number(partition)]) next = recordSample(next, groupKey, after.id, replica)
+    if (leaderState === before.context.leaderState) continue
+    const committed = getLeaderState(after.context, Number(partition)).committed
     const since = Math.max(
-      leadingOf(before.context, Number(partition)).settled,
-      (now.parted[place]?.calls ?? Infinity) - 1,
+      getLeaderState(before.context, Number(partition)).committed,
+      (next.diverged[groupKey]?.calls ?? Infinity) - 1,
     )
-    if (settled > since) now = { ...now, servedSince: now.servedSince + settled - since }
+    if (committed > since) next = { ...next, servedAfterDivergence: next.servedAfterDivergence + committed - since }
   }
-  return now
+  return next
 }
 
-function see(h: Partings, place: string, node: NodeId, copy: Copy): Partings {
-  const { calls } = copy
-  const known = h.seen[place] ?? {}
-  const first = known[calls]
+function recordSample(
+  state: DivergenceState,
+  groupKey: string,
+  node: NodeId,
+  replica: PartitionReplica,
+): DivergenceState {
+  const { calls } = replica
+  const previous = state.samples[groupKey] ?? {}
+  const first = previous[calls]
   if (!first) {
-    const { [calls - REMEMBERED]: _, ...kept } = known
-    return { ...h, seen: { ...h.seen, [place]: { ...kept, [calls]: { node, copy } } } }
+    const { [calls - MAX_SAMPLES]: _, ...rest } = previous
+    return { ...state, samples: { ...state.samples, [groupKey]: { ...rest, [calls]: { node, replica } } } }
   }
-  if (h.parted[place] || (holdSame(first.copy, copy) && holdSame(copy, first.copy))) return h
-  const rows = [...onlyIn(first, copy), ...onlyIn({ node, copy }, first.copy)]
-  return { ...h, parted: { ...h.parted, [place]: { nodes: [first.node, node], calls, rows } } }
+  if (state.diverged[groupKey] || (hasSameRows(first.replica, replica) && hasSameRows(replica, first.replica)))
+    return state
+  const rows = [...listRowsOnlyIn(first, replica), ...listRowsOnlyIn({ node, replica }, first.replica)]
+  return { ...state, diverged: { ...state.diverged, [groupKey]: { nodes: [first.node, node], calls, rows } } }
 }
 
-const holdSame = (one: Copy, two: Copy): boolean =>
-  Object.entries(one.tables).every(([key, { taken }]) => {
-    const others = tableOf(two, key).taken
+const hasSameRows = (a: PartitionReplica, b: PartitionReplica): boolean =>
+  Object.entries(a.tables).every(([key, { taken }]) => {
+    const others = getReplicaTable(b, key).taken
     return (
       taken.length === others.length &&
       taken.every(({ number, value }, i) => number === others[i]?.number && value === others[i].value)
     )
   })
 
-/** `n1 ticket 1 = 4`: what this one has, and the other has not. */
-const onlyIn = ({ node, copy }: Seen, other: Copy): readonly string[] =>
-  Object.entries(copy.tables).flatMap(([key, table]) =>
-    rowsIn(table)
+/** Lists the rows that the sample has and `other` lacks, such as `n1 ticket 1 = 4`. */
+const listRowsOnlyIn = ({ node, replica }: ReplicaSample, other: PartitionReplica): readonly string[] =>
+  Object.entries(replica.tables).flatMap(([key, table]) =>
+    getWrittenRows(table)
       .filter(
-        ({ number, value }) => !tableOf(other, key).taken.some((row) => row.number === number && row.value === value),
+        ({ number, value }) =>
+          !getReplicaTable(other, key).taken.some((row) => row.number === number && row.value === value),
       )
       .map(({ number, value }) => `${node} ${key} ${number} = ${String(value)}`),
   )
 
-/** Whoever serves again has copied its rows from others. */
-const hasStopped = (_found: Violation, before: NodeState<Host>, after: NodeState<Host>): boolean =>
-  isServing(before) && !isServing(after)
+/** Stopping resolves a violation, because the host copies its rows from other hosts before it serves again. */
+const hasStopped = (_violation: Violation, before: NodeState<StoreHost>, after: NodeState<StoreHost>): boolean =>
+  isHostServing(before) && !isHostServing(after)
 
 interface Sale {
   readonly key: string
-  readonly row: Row
+  readonly row: TableRow
 }
 
-/** What has been answered in this step: it is on every copy that this leader knows of. */
-function answeredIn(before: NodeState<Host>, after: NodeState<Host>): readonly Sale[] {
-  if (!isServing(after) || before.context.leading === after.context.leading) return []
-  return Object.keys(after.context.leading).flatMap((name) => {
+/** Returns the rows whose calls this leader committed in this step. */
+function getCommittedSales(before: NodeState<StoreHost>, after: NodeState<StoreHost>): readonly Sale[] {
+  if (!isHostServing(after) || before.context.leaderState === after.context.leaderState) return []
+  return Object.keys(after.context.leaderState).flatMap((name) => {
     const partition = Number(name)
-    const from = leadingOf(before.context, partition).settled
-    const to = leadingOf(after.context, partition).settled
-    return to > from ? salesIn(after.context, partition, from, to) : []
+    const from = getLeaderState(before.context, partition).committed
+    const to = getLeaderState(after.context, partition).committed
+    return to > from ? getSalesBetween(after.context, partition, from, to) : []
   })
 }
 
-const salesIn = ({ copies }: Host, partition: number, from: number, to: number): readonly Sale[] =>
-  Object.entries(copies[partition]?.tables ?? {}).flatMap(([key, { taken }]) =>
+const getSalesBetween = ({ replicas }: StoreHost, partition: number, from: number, to: number): readonly Sale[] =>
+  Object.entries(replicas[partition]?.tables ?? {}).flatMap(([key, { taken }]) =>
     taken.filter(({ call }) => call > from && call <= to).map((row) => ({ key, row })),
   )
 
-interface Given {
+interface Assignment {
   readonly op: string
   readonly value: string
   readonly by: NodeId
 }
 
 interface Sales {
-  /** By table and row number. */
-  readonly given: Readonly<Record<string, Given>>
-  /** The cluster in which each host serves now. */
+  /** Keyed by table and row number. */
+  readonly assigned: Readonly<Record<string, Assignment>>
   readonly clusters: Readonly<Record<NodeId, string | undefined>>
 }
 
-/** Two databases would give the same row to two people. One database does that too, after it has lost the first sale. */
-const givenOnce: Invariant<Sales, Host> = {
+/** Detects a row assigned to two clients: by a split brain, or by one database that lost the first sale. */
+const noRowAssignedTwice: Invariant<Sales, StoreHost> = {
   id: 'one-database',
   title: 'No row is given twice',
-  start: () => ({ given: {}, clusters: {} }),
-  step(known, _event, before, after) {
+  start: () => ({ assigned: {}, clusters: {} }),
+  step(previous, _event, before, after) {
     const cluster = clusterOf(after)
-    const isSame = known.clusters[after.id] === cluster
-    const h = isSame ? known : { ...known, clusters: { ...known.clusters, [after.id]: cluster } }
-    const sales = answeredIn(before, after)
-    if (sales.length === 0) return { state: h }
-    const next = { ...h.given }
+    const isSame = previous.clusters[after.id] === cluster
+    const state = isSame ? previous : { ...previous, clusters: { ...previous.clusters, [after.id]: cluster } }
+    const sales = getCommittedSales(before, after)
+    if (sales.length === 0) return { state }
+    const next = { ...state.assigned }
     let violation: Violation | undefined
     for (const { key, row } of sales) {
       const name = `${key} ${row.number}`
       const earlier = next[name]
       const value = String(row.value)
       if (earlier && earlier.op !== row.op) {
-        const isSplit = (h.clusters[earlier.by] ?? cluster) !== cluster
+        const isSplit = (state.clusters[earlier.by] ?? cluster) !== cluster
         const why =
           earlier.by === after.id
             ? `${after.id} gave ${name} to ${earlier.value}, and then to ${value}.`
@@ -151,135 +158,143 @@ const givenOnce: Invariant<Sales, Host> = {
       }
       next[name] ??= { op: row.op, value, by: after.id }
     }
-    return { state: { ...h, given: next }, ...(violation && { violation }) }
+    return { state: { ...state, assigned: next }, ...(violation && { violation }) }
   },
   isResolved: hasStopped,
 }
 
-const parting = (
+const divergenceInvariant = (
   id: string,
   title: string,
-  violationOf: (now: Partings, then: Partings) => Violation | undefined,
-): Invariant<Partings, Host> => ({
+  findViolation: (next: DivergenceState, previous: DivergenceState) => Violation | undefined,
+): Invariant<DivergenceState, StoreHost> => ({
   id,
   title,
-  start: () => NO_PARTINGS,
-  step(then, _event, before, after) {
-    const h = follow(then, before, after)
-    const violation = h === then ? undefined : violationOf(h, then)
-    return { state: h, ...(violation && { violation }) }
+  start: () => NO_DIVERGENCE,
+  step(previous, _event, before, after) {
+    const state = trackDivergence(previous, before, after)
+    const violation = state === previous ? undefined : findViolation(state, previous)
+    return { state, ...(violation && { violation }) }
   },
   isResolved: hasStopped,
 })
 
-const violationAt = ({ nodes, calls, rows }: Parting, more = ''): Violation => ({
-  why: `After the same ${calls === 1 ? 'call' : `${calls} calls`} ${listOf(rows)}${more}.`,
+const toViolation = ({ nodes, calls, rows }: ReplicaDivergence, suffix = ''): Violation => ({
+  why: `After the same ${calls === 1 ? 'call' : `${calls} calls`} ${formatRows(rows)}${suffix}.`,
   nodes,
   entries: rows,
 })
 
-/** `n1 had ticket 1 = 4 and n2 had ticket 1 = 2`. */
-const listOf = (rows: readonly string[]): string => rows.map((row) => row.replace(' ', ' had ')).join(' and ')
+/** Formats rows as `n1 had ticket 1 = 4 and n2 had ticket 1 = 2`. */
+const formatRows = (rows: readonly string[]): string => rows.map((row) => row.replace(' ', ' had ')).join(' and ')
 
-const sameCallsSameRows = parting('same-calls-same-rows', 'Same calls, same rows', ({ parted }, then) => {
-  const found = Object.entries(parted).find(([place]) => !then.parted[place])?.[1]
-  return found && violationAt(found)
-})
+const sameCallsSameRows = divergenceInvariant(
+  'same-calls-same-rows',
+  'Same calls, same rows',
+  ({ diverged }, previous) => {
+    const found = Object.entries(diverged).find(([groupKey]) => !previous.diverged[groupKey])?.[1]
+    return found && toViolation(found)
+  },
+)
 
-const noAnswerAfterParting = parting(
+const noResponseAfterDivergence = divergenceInvariant(
   'no-answer-after-parting',
   'Copies that differ do not answer',
-  ({ parted, servedSince }, then) => {
-    const [found] = Object.values(parted)
-    return found && servedSince > then.servedSince
-      ? violationAt(found, ', and a client was told OK all the same')
+  ({ diverged, servedAfterDivergence }, previous) => {
+    const [found] = Object.values(diverged)
+    return found && servedAfterDivergence > previous.servedAfterDivergence
+      ? toViolation(found, ', and a client was told OK all the same')
       : undefined
   },
 )
 
-export const invariants = [givenOnce, sameCallsSameRows, noAnswerAfterParting, noDirtyReads]
+export const invariants = [noRowAssignedTwice, sameCallsSameRows, noResponseAfterDivergence, noDirtyReadsInvariant]
 
-/** Of each row the orders that were answered with it, on whatever side. */
-type Sold = Readonly<Record<string, readonly string[]>>
+/** For each row, the ids of the committed orders that received it, on any side of a network partition. */
+type OrdersByRow = Readonly<Record<string, readonly string[]>>
 
-const oversold: Metric<Sold, Host> = {
+const oversold: Metric<OrdersByRow, StoreHost> = {
   id: 'oversold',
   title: 'Sold more than once',
   unit: 'rows',
   start: () => ({}),
-  step(h, _event, before, after) {
-    const sales = answeredIn(before, after)
-    if (sales.length === 0) return h
-    const sold = { ...h }
+  step(state, _event, before, after) {
+    const sales = getCommittedSales(before, after)
+    if (sales.length === 0) return state
+    const sold = { ...state }
     for (const { key, row } of sales) {
       const name = `${key} ${row.number}`
       sold[name] = [...new Set([...(sold[name] ?? []), row.op])]
     }
     return sold
   },
-  value: (h) => Object.values(h).filter(({ length }) => length > 1).length,
+  value: (state) => Object.values(state).filter(({ length }) => length > 1).length,
 }
 
-const ordersRefused: Metric<readonly string[], Host> = {
+const ordersRefused: Metric<readonly string[], StoreHost> = {
   id: 'ordersRefused',
   unit: 'orders',
   start: () => [],
-  step(h, { type, message }, _before, after) {
-    if (type !== 'request' || !message || isServing(after)) return h
+  step(state, { type, message }, _before, after) {
+    if (type !== 'request' || !message || isHostServing(after)) return state
     const { id, op } = message as unknown as { readonly id: string; readonly op: string }
-    return op === 'order' && !h.includes(id) ? [...h, id] : h
+    return op === 'order' && !state.includes(id) ? [...state, id] : state
   },
-  value: (h) => h.length,
+  value: (state) => state.length,
 }
 
-interface Reading {
+interface ScanTotals {
   readonly calls: number
   readonly rows: number
 }
 
-const rowsReadPerCall: Metric<Reading, Host> = {
+const rowsReadPerCall: Metric<ScanTotals, StoreHost> = {
   id: 'rowsReadPerCall',
   unit: 'rows',
   start: () => ({ calls: 0, rows: 0 }),
-  step(h, { type, message }, before, after, config) {
-    if (type !== 'request' || !message) return h
+  step(state, { type, message }, before, after, config) {
+    if (type !== 'request' || !message) return state
     const { key = '' } = message as { readonly key?: string }
-    const ran = Object.entries(after.context.copies).find(
-      ([partition, copy]) => copy !== before.context.copies[Number(partition)],
+    const changed = Object.entries(after.context.replicas).find(
+      ([partition, replica]) => replica !== before.context.replicas[Number(partition)],
     )
-    const then = ran && before.context.copies[Number(ran[0])]
-    return then ? { calls: h.calls + 1, rows: h.rows + rowsReadBy(then, key, config) } : h
+    const previous = changed && before.context.replicas[Number(changed[0])]
+    return previous ? { calls: state.calls + 1, rows: state.rows + countRowsScanned(previous, key, config) } : state
   },
   value: ({ calls, rows }) => (calls === 0 ? null : Math.round((10 * rows) / calls) / 10),
 }
 
-const ofPartings = (id: string, title: string, value: (h: Partings) => number | null): Metric<Partings, Host> => ({
+const divergenceMetric = (
+  id: string,
+  title: string,
+  value: (state: DivergenceState) => number | null,
+): Metric<DivergenceState, StoreHost> => ({
   id,
   title,
   unit: 'calls',
-  start: () => NO_PARTINGS,
-  step: (h, _event, before, after) => follow(h, before, after),
+  start: () => NO_DIVERGENCE,
+  step: (state, _event, before, after) => trackDivergence(state, before, after),
   value,
 })
 
-/** Null while the copies have not parted. */
-const callsAlike = ofPartings('callsAlike', 'Calls before the copies differed', ({ parted }) => {
-  const first = Object.values(parted).map(({ calls }) => calls - 1)
+/** The number of calls before the replicas first diverged, or `null` if they have not. */
+const callsBeforeDivergence = divergenceMetric('callsAlike', 'Calls before the copies differed', ({ diverged }) => {
+  const first = Object.values(diverged).map(({ calls }) => calls - 1)
   return first.length === 0 ? null : Math.min(...first)
 })
 
-const callsServedAfterMismatch = ofPartings(
+const callsServedAfterMismatch = divergenceMetric(
   'callsServedAfterMismatch',
   'Calls served after the copies differed',
-  ({ servedSince }) => servedSince,
+  ({ servedAfterDivergence }) => servedAfterDivergence,
 )
 
-export const measures = [
+export const metrics = [
   oversold,
   ordersRefused,
   rowsReadPerCall,
-  callsAlike,
+  callsBeforeDivergence,
   callsServedAfterMismatch,
-  dirtyReads,
-  readWaitMs,
+  dirtyReadsMetric,
+  readWaitMetric,
 ]

@@ -1,92 +1,98 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { Cluster, HostId } from './cluster.ts'
-import type { Call, Copy } from './table.ts'
+import type { ClusterMembership, HostId } from './cluster.ts'
+import type { ProcedureCall, PartitionReplica } from './table.ts'
 
-/** What hosts say to each other. */
-
-/** How far a host has come with a partition. */
-export interface Standing {
-  /** Calls run; −1 where the host has no copy yet. */
+export interface ReplicaProgress {
+  /** The number of calls executed, or -1 if the host has no replica yet. */
   readonly calls: number
   readonly hash: number
-  /** So many of the calls are in the log on disk. Left out: all, or there is none. */
+  /** The number of calls in the command log. Omitted if all are logged or there is no log. */
   readonly logged?: number
 }
 
-/** Its sender lives, belongs to this cluster, and wants the next one to be made up of these. */
+/** A heartbeat with the sender's cluster, its proposed next membership (`next`) and its progress (`standings`). */
 interface Heartbeat {
   readonly type: 'heartbeat'
-  readonly cluster: Cluster
+  readonly cluster: ClusterMembership
   readonly next: readonly HostId[] | null
-  readonly standings: Readonly<Record<number, Standing>>
+  readonly standings: Readonly<Record<number, ReplicaProgress>>
 }
 
-interface OfPartition {
+interface PartitionMessage {
   readonly epoch: number
   readonly partition: number
 }
 
-/** A partition’s leader has the others run a call too. */
-interface Run extends OfPartition {
+/** A partition leader's instruction to the other replicas to execute a call. */
+interface RunCall extends PartitionMessage {
   readonly type: 'run'
   readonly number: number
-  readonly call: Call
+  readonly call: ProcedureCall
 }
 
-interface Ran extends OfPartition, Standing {
+interface RunCallAck extends PartitionMessage, ReplicaProgress {
   readonly type: 'ran'
 }
 
-/** All of a partition, for one who lacks more than calls that are still known. */
-interface Whole extends OfPartition {
+/** A copy of a whole partition, sent to a replica that is too far behind to catch up from the pending calls. */
+interface StateTransfer extends PartitionMessage {
   readonly type: 'copy'
-  readonly copy: Copy
+  readonly copy: PartitionReplica
 }
 
-/** A host that has booted wants to be taken in. */
-export interface Join {
+export interface JoinRequest {
   readonly type: 'join'
   readonly host: HostId
-  /** What it has on disk. Left out: nothing. */
+  /** A summary of the host's disk. Omitted if the disk is empty. */
   readonly saved?: { readonly epoch: number; readonly partitions: readonly number[] }
 }
 
-/** The copies have parted, or the last one is gone: nobody goes on. */
+/** An instruction to stop the database because replicas have diverged. */
 interface Halt {
   readonly type: 'halt'
   readonly epoch: number
 }
 
-/** Run your part of this call, and then nothing else until you are told to go on. */
-interface Stand extends OfPartition {
+/** An instruction to execute one fragment of a multi-partition call, then block until `goOn` arrives. */
+interface RunFragment extends PartitionMessage {
   readonly type: 'stand'
-  readonly call: Call
+  readonly call: ProcedureCall
 }
 
-interface Stands extends OfPartition {
+interface FragmentDone extends PartitionMessage {
   readonly type: 'stands'
   readonly id: string
 }
 
-interface GoOn {
+interface ReleasePartitions {
   readonly type: 'goOn'
   readonly epoch: number
   readonly id: string
-  /** The client that waits for it at this host. */
+  /** The client that the receiving host must respond to, if any. */
   readonly answers?: NodeId
 }
 
-/** A call for all partitions, and which host the client has asked: that one will answer. */
-export interface Asked {
-  readonly call: Call
+/** A call that needs all partitions. `askedOf` is the host that received it and will respond to the client. */
+export interface MultiPartitionRequest {
+  readonly call: ProcedureCall
   readonly client: NodeId
   readonly askedOf: NodeId
 }
 
-/** To whoever leads the first partition: this call needs all of them. */
-interface Gather extends Asked {
+/** A multi-partition call, forwarded to the coordinator (the leader of partition 0). */
+interface ForwardToCoordinator extends MultiPartitionRequest {
   readonly type: 'gather'
   readonly epoch: number
 }
 
-export type HostMessage = Heartbeat | Run | Ran | Whole | Join | Halt | Gather | Stand | Stands | GoOn
+export type HostMessage =
+  | Heartbeat
+  | RunCall
+  | RunCallAck
+  | StateTransfer
+  | JoinRequest
+  | Halt
+  | ForwardToCoordinator
+  | RunFragment
+  | FragmentDone
+  | ReleasePartitions

@@ -1,26 +1,26 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
-import { invariants, measures } from './invariants.ts'
-import * as calls from './rules/calls.ts'
-import * as everywhere from './rules/everywhere.ts'
+import { invariants, metrics } from './invariants.ts'
+import * as replication from './rules/replication.ts'
+import * as multiPartition from './rules/multi-partition.ts'
 import * as membership from './rules/membership.ts'
-import * as restarting from './rules/restarting.ts'
-import * as turns from './rules/turns.ts'
-import { boot, partitionedStore } from './definitions.ts'
-import { clusterOf, copiesOf, keepsCopies, label, marks, replica, takesWrites, view } from './view.ts'
+import * as clusterRestart from './rules/cluster-restart.ts'
+import * as callQueue from './rules/call-queue.ts'
+import { initStoreHost, partitionedStoreSpec } from './definitions.ts'
+import { clusterOf, replicationFactor, isReplica, label, visuals, replica, acceptsWrites, view } from './view.ts'
 
-const rules = { ...membership, ...restarting, ...calls, ...turns, ...everywhere }
+const rules = { ...membership, ...clusterRestart, ...replication, ...callQueue, ...multiPartition }
 
 /**
- * A database in memory after VoltDB (Stonebraker & Weisberg 2013): partitions on K + 1 hosts each, stored procedures that every copy runs
- * by itself in one order, and hosts that agree on who is left when one falls silent.
+ * An in-memory database modeled on VoltDB (Stonebraker & Weisberg 2013). Each partition is on K + 1 hosts, all replicas
+ * execute stored procedures in the same order, and hosts agree on a new membership after a failure.
  */
-export const protocol = defineProtocol(partitionedStore, rules, {
+export const protocol = defineProtocol(partitionedStoreSpec, rules, {
   id: 'partitioned-store',
   version: 2,
   title: 'Partitioned store',
   wallClockOps: ['stamp'],
-  // What a die or a clock gives is in nobody’s call, and a read shows that too: so only orders are in the history that is judged.
+  // Only `order` is in the checked history: reads also return `roll` and `stamp` values, which no request contains.
   operations: [
     {
       op: 'order',
@@ -37,87 +37,87 @@ export const protocol = defineProtocol(partitionedStore, rules, {
     { op: 'report', label: 'Run a report over all rows', by: 'operator', takes: [], changes: false },
     { op: 'rejoin', label: 'Start afresh, with the data of the others', by: 'operator', takes: [] },
   ],
-  // A disk that forgets is none that was relied on: without a log it is all in memory.
+  // Disk faults are tolerated because, without a command log, the database does not rely on the disk.
   tolerates: [...DEFAULT_TOLERATED_FAULTS, 'wipe', 'noFsync'],
   invariants,
-  metrics: measures,
+  metrics,
   view,
-  visuals: marks,
+  visuals,
   label,
   replica,
-  isReplica: keepsCopies,
-  replicationFactor: copiesOf,
-  acceptsWrites: takesWrites,
+  isReplica,
+  replicationFactor,
+  acceptsWrites,
   clusterOf,
-  start: boot,
+  start: initStoreHost,
   chart: {
     initial: 'booting',
     on: {
-      op: [{ guard: 'isReport' }, { target: '.joining', actions: 'discard' }],
+      op: [{ guard: 'isReportCommand' }, { target: '.joining', actions: 'wipeAndRejoin' }],
     },
     states: {
       booting: {
         on: {
           start: [
-            { guard: 'isFounding', target: 'serving', actions: 'found' },
-            { target: 'joining', actions: 'comeBack' },
+            { guard: 'isInitialStart', target: 'serving', actions: 'createDatabase' },
+            { target: 'joining', actions: 'recoverHost' },
           ],
         },
       },
       serving: {
         on: {
-          heartbeatTimeout: { actions: 'beat' },
-          heartbeat: { guard: 'isPeer', actions: 'hear' },
-          join: { guard: 'canAdmit', actions: 'admit' },
+          heartbeatTimeout: { actions: 'handleHeartbeatTimeout' },
+          heartbeat: { guard: 'isFromPeerHost', actions: 'handleHostHeartbeat' },
+          join: { guard: 'canAdmitHost', actions: 'admitHost' },
           request: [
-            { guard: 'needsAll', actions: 'passOn' },
-            { guard: 'takesTime', actions: 'lineUp' },
-            { actions: 'serve' },
+            { guard: 'isMultiPartitionCall', actions: 'forwardToCoordinator' },
+            { guard: 'mustQueueCall', actions: 'enqueueCall' },
+            { actions: 'handleCallRequest' },
           ],
-          flushTimeout: { actions: 'flush' },
-          callTimeout: { actions: ['end', 'releaseAll'] },
-          gather: { guard: 'isOfThis', actions: 'gather' },
+          flushTimeout: { actions: 'handleFlushTimeout' },
+          callTimeout: { actions: ['handleCallTimeout', 'releaseIfAllBlocked'] },
+          gather: { guard: 'isCurrentEpoch', actions: 'gather' },
           stand: { actions: 'stand' },
-          stands: { actions: ['hearStanding', 'releaseAll'] },
-          goOn: { guard: 'isOfThis', actions: 'goOn' },
-          op: { guard: 'isReport', actions: 'report' },
-          run: { actions: 'runToo' },
-          ran: { actions: 'count' },
-          copy: { actions: 'take' },
-          halt: { guard: 'isOfThis', target: 'stopped', actions: 'obeyHalt' },
+          stands: { actions: ['handleFragmentDone', 'releaseIfAllBlocked'] },
+          goOn: { guard: 'isCurrentEpoch', actions: 'goOn' },
+          op: { guard: 'isReportCommand', actions: 'enqueueReport' },
+          run: { actions: 'executeReplicatedCall' },
+          ran: { actions: 'handleCallAck' },
+          copy: { actions: 'handleStateTransfer' },
+          halt: { guard: 'isCurrentEpoch', target: 'stopped', actions: 'handleHalt' },
         },
         always: [
-          { guard: 'isStopped', target: 'stopped' },
-          { guard: 'hasLostData', target: 'stopped', actions: 'stopEmpty' },
+          { guard: 'isHostStopped', target: 'stopped' },
+          { guard: 'hasLostPartition', target: 'stopped', actions: 'noteLostPartition' },
         ],
         initial: 'counting',
         states: {
           counting: {
             always: [
-              { guard: 'isAlone', target: 'alone' },
-              { guard: 'leadsFirst', target: 'leading' },
+              { guard: 'isOnlyHost', target: 'alone' },
+              { guard: 'leadsFirstPartition', target: 'leading' },
               { target: 'following' },
             ],
           },
-          leading: { always: { guard: 'isAlone', target: 'alone' } },
-          following: { always: { guard: 'leadsFirst', target: 'counting' } },
-          alone: { always: { guard: 'hasCompany', target: 'counting' } },
+          leading: { always: { guard: 'isOnlyHost', target: 'alone' } },
+          following: { always: { guard: 'leadsFirstPartition', target: 'counting' } },
+          alone: { always: { guard: 'hasOtherHosts', target: 'counting' } },
         },
       },
-      stopped: { entry: 'beSilent', on: { request: { actions: 'turnAway' } } },
+      stopped: { entry: 'stopHeartbeats', on: { request: { actions: 'rejectCall' } } },
       joining: {
         on: {
-          heartbeatTimeout: { actions: 'knock' },
-          join: { actions: 'hearWhoIsBack' },
+          heartbeatTimeout: { actions: 'retryJoin' },
+          join: { actions: 'recordJoinRequest' },
           heartbeat: [
-            { guard: 'isInvitation', actions: 'accept' },
-            { guard: 'isPeer', actions: 'hear' },
+            { guard: 'isClusterInvitation', actions: 'acceptInvitation' },
+            { guard: 'isFromPeerHost', actions: 'handleHostHeartbeat' },
           ],
-          request: { actions: 'turnAway' },
+          request: { actions: 'rejectCall' },
         },
         always: [
-          { guard: 'isIn', target: 'serving' },
-          { guard: 'canRestart', actions: 'restart' },
+          { guard: 'isClusterMember', target: 'serving' },
+          { guard: 'canRestartCluster', actions: 'restartCluster' },
         ],
       },
     },

@@ -3,11 +3,11 @@ import type { OpSpec, Scenario } from '../../../core/engine/scenario.ts'
 import { finish } from '../../../runtime/verdicts.ts'
 import { split } from '../testing/script.ts'
 import { protocol } from './protocol.ts'
-import { stores } from './testing/stores.ts'
+import { storeScenario } from './testing/harness.ts'
 
-/** Each rule is there for a reason: the same run keeps every promise with it, and breaks one without it. */
+/** Each run passes with the safety rule on and violates an invariant with the rule off. */
 
-const asks = (atMs: number, op: string, client: string, to: string, value?: string): OpSpec => ({
+const request = (atMs: number, op: string, client: string, to: string, value?: string): OpSpec => ({
   atMs,
   client,
   op,
@@ -15,15 +15,15 @@ const asks = (atMs: number, op: string, client: string, to: string, value?: stri
   to,
   ...(value !== undefined && { value }),
 })
-const own = protocol.invariants.map(({ id }) => id)
+const invariantIds = protocol.invariants.map(({ id }) => id)
 
-const broken = (change: Partial<Scenario>, rulesOff: readonly string[]) =>
-  finish({ ...stores({ clients: 2 }), ...change, rulesOff: [...rulesOff] }, protocol).verdicts.flatMap(
-    ({ check, holds, why }) => (own.includes(check) && holds === false ? [why] : []),
+const getViolations = (overrides: Partial<Scenario>, rulesOff: readonly string[]) =>
+  finish({ ...storeScenario({ clients: 2 }), ...overrides, rulesOff: [...rulesOff] }, protocol).verdicts.flatMap(
+    ({ check, holds, why }) => (invariantIds.includes(check) && holds === false ? [why] : []),
   )
 
 const twice = (op: string): Partial<Scenario> => ({
-  workload: [asks(100, op, 'c1', 'n1'), asks(2500, op, 'c1', 'n1')],
+  workload: [request(100, op, 'c1', 'n1'), request(2500, op, 'c1', 'n1')],
 })
 
 test.each<[string, Partial<Scenario>, string, string[]]>([
@@ -31,7 +31,7 @@ test.each<[string, Partial<Scenario>, string, string[]]>([
     'partition-detection',
     {
       script: [split(305, 'n1 c1', 'n2 c2')],
-      workload: [asks(2000, 'order', 'c1', 'n1', 'Ana'), asks(2000, 'order', 'c2', 'n2', 'Ben')],
+      workload: [request(2000, 'order', 'c1', 'n1', 'Ana'), request(2000, 'order', 'c2', 'n2', 'Ben')],
     },
     'n1 gave seat 1 to Ana, and n2 gave it to Ben: there are two databases.',
     [],
@@ -40,7 +40,7 @@ test.each<[string, Partial<Scenario>, string, string[]]>([
     'one-at-a-time',
     {
       knobs: { partitions: 1, callMs: 100 },
-      workload: [asks(2000, 'order', 'c1', 'n1', 'Ana'), asks(2050, 'order', 'c2', 'n1', 'Ben')],
+      workload: [request(2000, 'order', 'c1', 'n1', 'Ana'), request(2050, 'order', 'c2', 'n1', 'Ben')],
     },
     'n1 gave seat 1 to Ana, and then to Ben.',
     [],
@@ -58,20 +58,20 @@ test.each<[string, Partial<Scenario>, string, string[]]>([
     'After the same 2 calls n1 had seat 2 = 0:02 and n2 had seat 100 = 0:02.',
     [],
   ],
-  // A net below the others: it is missed only where one of them is.
+  // `compare-writes` is a safety net: it matters only if another rule is off too.
   [
     'compare-writes',
     twice('roll'),
     'After the same 2 calls n1 had seat 2 = 6 and n2 had seat 2 = 2, and a client was told OK all the same.',
     ['seeded-random'],
   ],
-])('`%s`', (rule, change, why, others) => {
-  expect(broken(change, others)).not.toContain(why)
-  expect(broken(change, [rule, ...others])).toContain(why)
+])('disabling `%s` violates an invariant', (rule, overrides, why, alsoOff) => {
+  expect(getViolations(overrides, alsoOff)).not.toContain(why)
+  expect(getViolations(overrides, [rule, ...alsoOff])).toContain(why)
 })
 
-test('with the comparison on the first difference stops the whole database, and nobody is answered', () => {
-  const { world, measures } = finish({ ...stores(), ...twice('roll'), rulesOff: ['seeded-random'] }, protocol)
-  expect(world.nodes.map(({ state: now }) => now.leaf.path)).toEqual(['stopped', 'stopped', 'idle'])
+test('`compare-writes` halts the database at the first divergence, without responding', () => {
+  const { world, measures } = finish({ ...storeScenario(), ...twice('roll'), rulesOff: ['seeded-random'] }, protocol)
+  expect(world.nodes.map(({ state }) => state.leaf.path)).toEqual(['stopped', 'stopped', 'idle'])
   expect(measures).toMatchObject({ ok: 1, callsAlike: 1, callsServedAfterMismatch: 0 })
 })

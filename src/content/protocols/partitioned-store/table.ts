@@ -2,123 +2,128 @@ import type { Config, Micros, Value } from '../../../core/engine/protocol.ts'
 import { scaleToInteger, hashId, drawUniform } from '../../../core/engine/random.ts'
 
 /**
- * What is in one partition, and what stored procedures do to it. A procedure is the whole transaction: it takes one of the rows that
- * wait, the oldest of which are all equally old, and writes something into it.
+ * The tables of a partition and the stored procedures that change them. Each call is one transaction, which takes a
+ * free row and writes a value into it.
  */
 
-export interface Row {
+export interface TableRow {
   readonly number: number
   readonly value: Value
-  /** The operation that wrote it, and the how-many-eth call of the partition that was. */
+  /** The id of the operation that wrote the row. `call` is that call's sequence number in the partition. */
   readonly op: string
   readonly call: number
 }
 
 interface Table {
-  /** The numbers of the rows that wait, in the order in which they lie in memory. */
+  /** The numbers of the free rows, in storage order. */
   readonly waiting: readonly number[]
-  /** One after the other: of two in the same row, the later one is what is written there. */
-  readonly taken: readonly Row[]
+  /** The writes, in order. If two have the same row number, the later one overwrites the earlier. */
+  readonly taken: readonly TableRow[]
 }
 
-export interface Copy {
-  /** So many calls have been run, all in one order, one after the other. */
+export interface PartitionReplica {
   readonly calls: number
-  /** Of all that they have written. */
+  /** A running hash of all writes, used to detect divergence between replicas. */
   readonly hash: number
   readonly stock: number
   readonly tables: Readonly<Record<string, Table>>
 }
 
-export const emptyCopy = (stock: number): Copy => ({ calls: 0, hash: 0, stock, tables: {} })
+export const createPartitionReplica = (stock: number): PartitionReplica => ({ calls: 0, hash: 0, stock, tables: {} })
 
-/** What is sent to the copies: not what the procedure does, but that it is to be run. */
-export interface Call {
-  /** The operation’s id. */
+/** An invocation of a stored procedure. Replicas receive the call, not its result, and execute it themselves. */
+export interface ProcedureCall {
+  /** The id of the client's operation. */
   readonly id: string
   readonly procedure: string
   readonly key: string
   readonly value: Value
-  /** When it was accepted, by the clock of the host that did. */
+  /** The time at which the call was accepted, on the accepting host's clock. */
   readonly acceptedAt: Micros
-  /** The row that it found free when it began, if others may have taken that one since. Left out: it looks when it writes. */
+  /** The row that was free when the call began, if calls can overlap. If omitted, it is chosen at write time. */
   readonly found?: number
 }
 
-/** Where it is run: the machine’s own clock and draws. */
-export type Rules = Pick<Config, 'rules'>
+export type SafetyRulesConfig = Pick<Config, 'rules'>
 
-interface Place {
+interface ExecutionContext {
   readonly wall: Micros
   readonly random: () => number
-  readonly config: Rules
+  readonly config: SafetyRulesConfig
 }
 
-export function tableOf({ tables, stock }: Copy, key: string): Table {
-  const untouched = (): Table => ({ waiting: Array.from({ length: stock }, (_, i) => i + 1), taken: [] })
-  return tables[key] ?? untouched()
+export function getReplicaTable({ tables, stock }: PartitionReplica, key: string): Table {
+  const createTable = (): Table => ({ waiting: Array.from({ length: stock }, (_, i) => i + 1), taken: [] })
+  return tables[key] ?? createTable()
 }
 
-export function freeRow(copy: Copy, key: string, config: Rules): number | undefined {
-  const { waiting } = tableOf(copy, key)
+export function findFreeRow(replica: PartitionReplica, key: string, config: SafetyRulesConfig): number | undefined {
+  const { waiting } = getReplicaTable(replica, key)
   return config.rules['ordered-rows'] && waiting.length > 0 ? Math.min(...waiting) : waiting[0]
 }
 
-/** A call that comes a second time finds its row and does no more. */
-export function run(copy: Copy, call: Call, place: Place): Copy {
-  const calls = copy.calls + 1
-  if (call.procedure === 'read') return { ...copy, calls }
-  const { waiting, taken } = tableOf(copy, call.key)
-  const number = call.found ?? freeRow(copy, call.key, place.config)
-  if (number === undefined || taken.some(({ op }) => op === call.id)) return { ...copy, calls }
-  const value = written(call, place)
+/** Executes a call on a replica. A duplicate call is counted but writes nothing. */
+export function executeProcedureCall(
+  replica: PartitionReplica,
+  call: ProcedureCall,
+  context: ExecutionContext,
+): PartitionReplica {
+  const calls = replica.calls + 1
+  if (call.procedure === 'read') return { ...replica, calls }
+  const { waiting, taken } = getReplicaTable(replica, call.key)
+  const number = call.found ?? findFreeRow(replica, call.key, context.config)
+  if (number === undefined || taken.some(({ op }) => op === call.id)) return { ...replica, calls }
+  const value = computeValue(call, context)
   const table = {
-    waiting: waiting.filter((each) => each !== number),
+    waiting: waiting.filter((free) => free !== number),
     taken: [...taken, { number, value, op: call.id, call: calls }],
   }
   return {
-    ...copy,
+    ...replica,
     calls,
-    hash: hashId(`${copy.hash} ${number} ${String(value)}`),
-    tables: { ...copy.tables, [call.key]: table },
+    hash: hashId(`${replica.hash} ${number} ${String(value)}`),
+    tables: { ...replica.tables, [call.key]: table },
   }
 }
 
-const SIDES = 6
+const DIE_SIDES = 6
 
-/** `0:04`: read to the second. */
-function clockText(time: Micros): string {
+/** Formats a time as minutes and seconds: `0:04`. */
+function formatClock(time: Micros): string {
   const seconds = Math.floor(time / 1_000_000)
   return `${Math.floor(seconds / 60)}:${String(((seconds % 60) + 60) % 60).padStart(2, '0')}`
 }
 
-function written({ id, procedure, value, acceptedAt }: Call, { wall, random, config }: Place): Value {
+function computeValue(
+  { id, procedure, value, acceptedAt }: ProcedureCall,
+  { wall, random, config }: ExecutionContext,
+): Value {
   switch (procedure) {
     case 'roll': {
       const drawn = config.rules['seeded-random'] ? (hashId(id) >>> 0) / 4_294_967_296 : random()
-      return scaleToInteger(drawUniform(drawn, 'die'), 1, SIDES)
+      return scaleToInteger(drawUniform(drawn, 'die'), 1, DIE_SIDES)
     }
     case 'stamp':
-      return clockText(config.rules['call-time'] ? acceptedAt : wall)
+      return formatClock(config.rules['call-time'] ? acceptedAt : wall)
     default:
       return value
   }
 }
 
-/** Without an order the first row that lies there will do; to find the lowest, all that wait must be looked at. */
-export const rowsReadBy = (copy: Copy, key: string, config: Rules): number =>
-  Math.min(tableOf(copy, key).waiting.length, config.rules['ordered-rows'] ? Infinity : 1)
+/** Returns the rows scanned to pick a free one: all free rows with ORDER BY, otherwise just the first. */
+export const countRowsScanned = (replica: PartitionReplica, key: string, config: SafetyRulesConfig): number =>
+  Math.min(getReplicaTable(replica, key).waiting.length, config.rules['ordered-rows'] ? Infinity : 1)
 
-/** The same rows on another machine. They lie there as they came, the last one first. */
-export const copied = (copy: Copy): Copy => ({
-  ...copy,
+/** Reverses the storage order of the free rows, because a state transfer need not preserve that order. */
+export const reverseRowOrder = (replica: PartitionReplica): PartitionReplica => ({
+  ...replica,
   tables: Object.fromEntries(
-    Object.entries(copy.tables).map(([key, table]) => [key, { ...table, waiting: table.waiting.toReversed() }]),
+    Object.entries(replica.tables).map(([key, table]) => [key, { ...table, waiting: table.waiting.toReversed() }]),
   ),
 })
 
-/** What is written in the rows, by their numbers; where a call is named, as it was then. */
-export const rowsIn = ({ taken }: Table, call = Infinity): readonly Row[] =>
+/** Returns the written rows, sorted by number. If `call` is given, returns them as of that call. */
+export const getWrittenRows = ({ taken }: Table, call = Infinity): readonly TableRow[] =>
   [...new Map(taken.flatMap((row) => (row.call <= call ? [[row.number, row]] : []))).values()].toSorted(
     (a, b) => a.number - b.number,
   )

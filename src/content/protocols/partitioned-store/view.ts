@@ -1,129 +1,137 @@
 import type { ReplicaEntry, MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
 import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { partitionOf, type Catalog } from './cluster.ts'
-import { isAlone } from './rules/membership.ts'
-import { rowsIn } from './table.ts'
-import type { Row } from './table.ts'
+import { getPartitionForKey, type DatabaseCatalog } from './cluster.ts'
+import { isOnlyHost } from './rules/membership.ts'
+import { getWrittenRows } from './table.ts'
+import type { TableRow } from './table.ts'
 import type { HostMessage } from './messages.ts'
-import { leadingOf, leads } from './definitions.ts'
-import type { Host, InLine } from './definitions.ts'
+import { getLeaderState, isPartitionLeader } from './definitions.ts'
+import type { StoreHost, QueuedCall } from './definitions.ts'
 
-export const isServing = ({ leaf }: NodeState<Host>): boolean => leaf.path.startsWith('serving')
+export const isHostServing = ({ leaf }: NodeState<StoreHost>): boolean => leaf.path.startsWith('serving')
 
-export function view(node: NodeState<Host>): View {
-  const { cluster, line } = node.context
-  // Before the cluster is founded each may come to lead.
+export function view(node: NodeState<StoreHost>): View {
+  const { cluster, queue } = node.context
+  // Before the cluster is created, any host may become a leader.
   if (node.leaf.path === 'booting') return { kind: 'follower', label: 'starting' }
-  if (!isServing(node)) return { kind: 'other', label: node.leaf.path }
-  const stands = line.some((each) => each.stands)
-  if (!leads(node.context, 0)) {
-    const hasPartners = cluster.catalog.homes.some((home) => home.length > 1)
-    return { kind: 'follower', label: stands ? 'STANDS' : hasPartners ? 'COPY' : 'PART' }
+  if (!isHostServing(node)) return { kind: 'other', label: node.leaf.path }
+  const isBlocked = queue.some((entry) => entry.isBlocked)
+  if (!isPartitionLeader(node.context, 0)) {
+    const isReplicated = cluster.catalog.homes.some((home) => home.length > 1)
+    return { kind: 'follower', label: isBlocked ? 'STANDS' : isReplicated ? 'COPY' : 'PART' }
   }
   const { epoch } = cluster
-  const wasFoundedAlone = isAlone(node.context) && epoch === 1
-  const does = wasFoundedAlone ? (line.length > 0 ? 'WORKS' : 'FREE') : isAlone(node.context) ? 'ALONE' : 'LEADS'
-  return { kind: 'leader', epoch, label: `${stands ? 'STANDS' : does} E${epoch}` }
+  const wasFoundedAlone = isOnlyHost(node.context) && epoch === 1
+  const status = wasFoundedAlone ? (queue.length > 0 ? 'WORKS' : 'FREE') : isOnlyHost(node.context) ? 'ALONE' : 'LEADS'
+  return { kind: 'leader', epoch, label: `${isBlocked ? 'STANDS' : status} E${epoch}` }
 }
 
-export const marks = (node: NodeState<Host>): readonly Visual[] => [
+export const visuals = (node: NodeState<StoreHost>): readonly Visual[] => [
   createRow(
     'log',
     'Rows',
-    rowsOf(node).map(({ row: { number, value, op }, isSettled }) => ({
+    getStoredRows(node).map(({ row: { number, value, op }, isCommitted }) => ({
       at: number,
       text: `${number}: ${String(value)}`,
-      state: isSettled ? 'plain' : 'open',
+      state: isCommitted ? 'plain' : 'open',
       description: `Row ${number}: ${String(value)}.`,
       op,
     })),
   ),
-  ...partsOf(node.context.cluster.catalog),
+  ...partitionVisuals(node.context.cluster.catalog),
   {
     is: 'place',
     key: 'line',
     as: 'queue',
     name: 'In line',
-    items: isServing(node) ? [...node.context.line, ...toGather(node.context)].map(thingOf) : [],
+    items: isHostServing(node)
+      ? [...node.context.queue, ...getWaitingMultiPartitionCalls(node.context)].map(queueItem)
+      : [],
   },
 ]
 
-/** The first of them is in line already. */
-const toGather = ({ gathering }: Host): readonly Waiting[] =>
-  gathering.slice(1).map(({ call }) => ({ call, until: null }))
+/** Returns the multi-partition calls that have not started. The first call's fragments are already in the queue. */
+const getWaitingMultiPartitionCalls = ({ multiPartitionCalls }: StoreHost): readonly QueueEntry[] =>
+  multiPartitionCalls.slice(1).map(({ call }) => ({ call, endsAt: null }))
 
-type Waiting = Pick<InLine, 'call' | 'until' | 'stands'>
+type QueueEntry = Pick<QueuedCall, 'call' | 'endsAt' | 'isBlocked'>
 
-const thingOf = ({ call: { id, procedure, key, value }, until, stands }: Waiting): Item => ({
+const queueItem = ({ call: { id, procedure, key, value }, endsAt, isBlocked }: QueueEntry): Item => ({
   text: value === null ? procedure : String(value),
-  state: until === null && !stands ? 'plain' : 'open',
-  description: `${stands ? 'Stands still for' : until === null ? 'Waits' : 'Runs'}: ${procedure} ${key}`.trimEnd(),
+  state: endsAt === null && !isBlocked ? 'plain' : 'open',
+  description: `${isBlocked ? 'Stands still for' : endsAt === null ? 'Waits' : 'Runs'}: ${procedure} ${key}`.trimEnd(),
   op: id,
 })
 
-/** Which hosts share which partition; where there is only one, the rows say it. */
-const partsOf = ({ homes }: Catalog): readonly Visual[] =>
+/** Returns a node group for each partition, or none if there is only one partition. */
+const partitionVisuals = ({ homes }: DatabaseCatalog): readonly Visual[] =>
   homes.length < 2
     ? []
-    : homes.map((ends, partition) => ({
+    : homes.map((nodeIds, partition) => ({
         is: 'tie',
         key: `part ${partition + 1}`,
         as: 'part',
-        nodeIds: ends,
-        description: `Part ${partition + 1} of the data, on ${ends.length} ${ends.length === 1 ? 'host' : 'hosts'}`,
+        nodeIds,
+        description: `Part ${partition + 1} of the data, on ${nodeIds.length} ${nodeIds.length === 1 ? 'host' : 'hosts'}`,
       }))
 
-const text = ({ number, value }: Row): string => `${number}·${String(value)}`
+const formatRow = ({ number, value }: TableRow): string => `${number}·${String(value)}`
 
-interface Held {
+interface StoredRow {
   readonly key: string
-  readonly row: Row
-  /** It is on every copy. */
-  readonly isSettled: boolean
+  readonly row: TableRow
+  /** True if every replica has the row, as far as this host knows. */
+  readonly isCommitted: boolean
 }
 
-/** A leader knows which calls are on every copy. A host that stops leaves what it had in a last snapshot. */
-function rowsOf(node: NodeState<Host>): readonly Held[] {
+/** Lists a host's rows. Only a leader knows which are uncommitted; a host that is not serving has none committed. */
+function getStoredRows(node: NodeState<StoreHost>): readonly StoredRow[] {
   const { context } = node
-  return Object.entries(context.copies).flatMap(([name, { tables }]) => {
+  return Object.entries(context.replicas).flatMap(([name, { tables }]) => {
     const partition = Number(name)
-    const settled = leads(context, partition) ? leadingOf(context, partition).settled : Infinity
+    const committed = isPartitionLeader(context, partition) ? getLeaderState(context, partition).committed : Infinity
     return Object.entries(tables).flatMap(([key, table]) =>
-      rowsIn(table).map((row): Held => ({ key, row, isSettled: isServing(node) && row.call <= settled })),
+      getWrittenRows(table).map((row): StoredRow => ({
+        key,
+        row,
+        isCommitted: isHostServing(node) && row.call <= committed,
+      })),
     )
   })
 }
 
-export const replica = (node: NodeState<Host>): readonly ReplicaEntry[] =>
-  rowsOf(node).map(({ key, row, isSettled }) => ({
+export const replica = (node: NodeState<StoreHost>): readonly ReplicaEntry[] =>
+  getStoredRows(node).map(({ key, row, isCommitted }) => ({
     key,
-    value: text(row),
+    value: formatRow(row),
     op: row.op,
-    state: isSettled ? 'committed' : 'stored',
+    state: isCommitted ? 'committed' : 'stored',
   }))
 
-/** What lies in the partitions that it has. Who is empty is still to get them. */
-export const keepsCopies = ({ context: { cluster, copies } }: NodeState<Host>, key?: string): boolean =>
-  key === undefined ? Object.keys(copies).length > 0 : copies[partitionOf(cluster.catalog, key)] !== undefined
+/** Returns whether the host has a replica of the partition of `key`, or of any partition if `key` is omitted. */
+export const isReplica = ({ context: { cluster, replicas } }: NodeState<StoreHost>, key?: string): boolean =>
+  key === undefined
+    ? Object.keys(replicas).length > 0
+    : replicas[getPartitionForKey(cluster.catalog, key)] !== undefined
 
-/** Who has crashed has forgotten that it had one, and the others have not. */
-export const copiesOf = ({ context: { cluster } }: NodeState<Host>, key: string): number =>
-  cluster.catalog.homes[partitionOf(cluster.catalog, key)]?.length ?? 0
+/** Returns the number of replicas of the key's partition. 0 on a crashed host, which has lost the catalog. */
+export const replicationFactor = ({ context: { cluster } }: NodeState<StoreHost>, key: string): number =>
+  cluster.catalog.homes[getPartitionForKey(cluster.catalog, key)]?.length ?? 0
 
-/** Where there are others, they must agree. */
-export const takesWrites = (node: NodeState<Host>): boolean => isServing(node) && isAlone(node.context)
+/** Returns whether the host can commit writes on its own, which it can only as the sole host. */
+export const acceptsWrites = (node: NodeState<StoreHost>): boolean => isHostServing(node) && isOnlyHost(node.context)
 
-export const clusterOf = (node: NodeState<Host>): string | undefined =>
-  isServing(node) ? node.context.cluster.hosts.join() : undefined
+export const clusterOf = (node: NodeState<StoreHost>): string | undefined =>
+  isHostServing(node) ? node.context.cluster.hosts.join() : undefined
 
-export function label(sent: HostMessage | ClientMessage): MessageLabel | undefined {
-  switch (sent.type) {
+export function label(message: HostMessage | ClientMessage): MessageLabel | undefined {
+  switch (message.type) {
     case 'heartbeat':
-      if (sent.next === null) return { text: '♥', routine: true }
-      return { text: `${sent.next.length} ${sent.cluster.savedIn ? 'back' : 'left'}`, routine: false }
+      if (message.next === null) return { text: '♥', routine: true }
+      return { text: `${message.next.length} ${message.cluster.savedIn ? 'back' : 'left'}`, routine: false }
     case 'run':
-      return { text: `run: ${sent.call.procedure} ${sent.call.key}`, routine: false }
+      return { text: `run: ${message.call.procedure} ${message.call.key}`, routine: false }
     case 'ran':
       return { text: 'ran it', routine: true }
     case 'copy':
@@ -131,7 +139,7 @@ export function label(sent: HostMessage | ClientMessage): MessageLabel | undefin
     case 'join':
       return { text: 'take me in', routine: false }
     case 'gather':
-      return { text: sent.call.procedure, routine: false }
+      return { text: message.call.procedure, routine: false }
     case 'stand':
       return { text: 'stand still', routine: false }
     case 'stands':

@@ -1,289 +1,316 @@
 import type { EngineEffect, NodeId } from '../../../../core/engine/protocol.ts'
-import { areSame, homesOf, hostId, isComplete, mayGoOn, nodeOf } from '../cluster.ts'
-import type { Cluster, HostId } from '../cluster.ts'
-import { emptyCopy } from '../table.ts'
-import type { Join } from '../messages.ts'
 import {
-  andThen,
-  boot,
-  decided,
-  empty,
-  leads,
-  partitionedStore,
-  partitionsOf,
-  peersOf,
-  standingOf,
+  areSameHosts,
+  placePartitions,
+  createHostId,
+  coversAllPartitions,
+  isSurvivingSide,
+  getHostNode,
+} from '../cluster.ts'
+import type { ClusterMembership, HostId } from '../cluster.ts'
+import { createPartitionReplica } from '../table.ts'
+import type { JoinRequest } from '../messages.ts'
+import {
+  chainHostUpdate,
+  initStoreHost,
+  toHostDecision,
+  createEmptyHost,
+  isPartitionLeader,
+  partitionedStoreSpec,
+  getHostedPartitions,
+  getHostPeers,
+  getReplicaProgress,
 } from '../definitions.ts'
-import type { Config, Decision, Event, Host, On, Turn } from '../definitions.ts'
-import { answerSettled, learn, sendAgain, toAll } from './calls.ts'
-import { giveUpStanding, remind } from './everywhere.ts'
-import { callsText, enterOnDisk, saveIfDue } from './saving.ts'
+import type { Config, Decision, Event, StoreHost, On, HostUpdate } from '../definitions.ts'
+import { commitAllPartitions, handleReplicaProgress, resendPendingCalls, sendToHosts } from './replication.ts'
+import { abortMultiPartitionCalls, resendFragmentMessages } from './multi-partition.ts'
+import { formatCallCount, persistMembership, snapshotIfDue } from './durability.ts'
 
-const { note, startTimer, stopTimer } = partitionedStore
+const { note, startTimer, stopTimer } = partitionedStoreSpec
 
-// ---------------------------------------------------------------- belonging
+/** Returns whether the run is just starting. Hosts that boot at time 0 form the cluster; later ones must join. */
+export const isInitialStart = (_host: StoreHost, { mono }: On<'start'>): boolean => mono === 0
 
-/** A host founds the cluster, shows that it lives, and hears who else does. */
-
-/** Those that run when it all begins are the cluster. Whoever boots later must be taken in. */
-export const isFounding = (_host: Host, { mono }: On<'start'>): boolean => mono === 0
-
-export function found({ self, members }: Host, { config }: On<'start'>): Decision {
-  const cluster = foundingCluster(members, config)
-  const alone = { ...empty({ self, members }), id: hostId(self, 0), cluster }
-  const heardAt = Object.fromEntries(members.map((member) => [member, 0]))
-  const copies = Object.fromEntries(partitionsOf(alone).map((partition) => [partition, emptyCopy(config.stock)]))
-  const now = enterOnDisk({ ...alone, heardAt, copies }, cluster, config)
-  return { patch: now, effects: [...heartbeats(now), awaitBeat(config)] }
+export function createDatabase({ self, members }: StoreHost, { config }: On<'start'>): Decision {
+  const cluster = createInitialCluster(members, config)
+  const base = { ...createEmptyHost({ self, members }), id: createHostId(self, 0), cluster }
+  const lastContactAt = Object.fromEntries(members.map((member) => [member, 0]))
+  const replicas = Object.fromEntries(
+    getHostedPartitions(base).map((partition) => [partition, createPartitionReplica(config.stock)]),
+  )
+  const state = persistMembership({ ...base, lastContactAt, replicas }, cluster, config)
+  return { patch: state, effects: [...sendHeartbeats(state), startHeartbeatTimer(config)] }
 }
 
-const foundingCluster = (members: readonly NodeId[], config: Config): Cluster => ({
+const createInitialCluster = (members: readonly NodeId[], config: Config): ClusterMembership => ({
   epoch: 1,
-  hosts: members.map((member) => hostId(member, 0)),
+  hosts: members.map((member) => createHostId(member, 0)),
   catalog: {
-    homes: homesOf(members, config),
+    homes: placePartitions(members, config),
     stock: config.stock,
     ...(config.splitBy !== 'key' && { splitBy: config.splitBy }),
   },
 })
 
-const awaitBeat = ({ heartbeatMs }: Config): EngineEffect => startTimer('heartbeat', heartbeatMs)
+const startHeartbeatTimer = ({ heartbeatMs }: Config): EngineEffect => startTimer('heartbeat', heartbeatMs)
 
-/** To all whom this host reckons with. */
-function heartbeats(host: Host): readonly EngineEffect[] {
-  const { cluster, next } = host
-  const standings = Object.fromEntries(partitionsOf(host).map((partition) => [partition, standingOf(host, partition)]))
-  return toAll(peersOf(host), { type: 'heartbeat', cluster, next, standings })
+function sendHeartbeats(host: StoreHost): readonly EngineEffect[] {
+  const { cluster, proposal } = host
+  const standings = Object.fromEntries(
+    getHostedPartitions(host).map((partition) => [partition, getReplicaProgress(host, partition)]),
+  )
+  return sendToHosts(getHostPeers(host), { type: 'heartbeat', cluster, next: proposal, standings })
 }
 
-/** Time to show that it lives, and to see who does not. */
-export function beat(host: Host, event: On<'heartbeatTimeout'>): Decision {
-  const { now, effects } = andThen(saveIfDue(host, event), (saved) => watchOver(saved, event))
-  return { patch: now, effects: [...effects, awaitBeat(event.config)] }
+export function handleHeartbeatTimeout(host: StoreHost, event: On<'heartbeatTimeout'>): Decision {
+  const { state, effects } = chainHostUpdate(snapshotIfDue(host, event), (saved) => detectFailures(saved, event))
+  return { patch: state, effects: [...effects, startHeartbeatTimer(event.config)] }
 }
 
-function watchOver(host: Host, event: On<'heartbeatTimeout'>): Turn {
+function detectFailures(host: StoreHost, event: On<'heartbeatTimeout'>): HostUpdate {
   const { mono, config } = event
-  const peers = peersOf(host)
-  // Who has just been asked in has been silent only since now.
-  const heardAt = { ...Object.fromEntries(peers.map((peer) => [peer, mono])), ...host.heardAt }
-  const silentMs = (peer: NodeId): number => (mono - (heardAt[peer] ?? mono)) / 1000
-  const silent = peers.filter((peer) => silentMs(peer) > config.timeoutMs)
-  const now = { ...host, heardAt }
-  if (silent.length === 0) return { now, effects: [...heartbeats(now), ...sendAgain(now, event), ...remind(now)] }
-  const effects = silent.map((peer) => note('misses', { peer, silentMs: Math.round(silentMs(peer)) }))
-  return andThen({ now, effects }, () => answerSettled(want(now, without(now, silent), event), config))
+  const peers = getHostPeers(host)
+  // A newly invited host has no contact time yet, so its timeout starts now.
+  const lastContactAt = { ...Object.fromEntries(peers.map((peer) => [peer, mono])), ...host.lastContactAt }
+  const silentMs = (peer: NodeId): number => (mono - (lastContactAt[peer] ?? mono)) / 1000
+  const suspects = peers.filter((peer) => silentMs(peer) > config.timeoutMs)
+  const state = { ...host, lastContactAt }
+  if (suspects.length === 0)
+    return {
+      state,
+      effects: [...sendHeartbeats(state), ...resendPendingCalls(state, event), ...resendFragmentMessages(state)],
+    }
+  const effects = suspects.map((peer) => note('misses', { peer, silentMs: Math.round(silentMs(peer)) }))
+  return chainHostUpdate({ state, effects }, () =>
+    commitAllPartitions(proposeMembership(state, hostsWithout(state, suspects), event), config),
+  )
 }
 
-export const beSilent = (): Decision => ({ effects: [stopTimer('heartbeat')] })
+export const stopHeartbeats = (): Decision => ({ effects: [stopTimer('heartbeat')] })
 
-/** Only who is reckoned with is listened to: two clusters never become one by themselves. */
-export const isPeer = (host: Host, { from }: On<'heartbeat'>): boolean => peersOf(host).includes(from)
+/** Returns whether the sender is a peer. Other heartbeats are ignored, so two clusters never merge on their own. */
+export const isFromPeerHost = (host: StoreHost, { from }: On<'heartbeat'>): boolean => getHostPeers(host).includes(from)
 
-export function hear(host: Host, event: On<'heartbeat'>): Decision {
+export function handleHostHeartbeat(host: StoreHost, event: On<'heartbeat'>): Decision {
   const { from, message, mono } = event
-  const now = { ...host, heardAt: { ...host.heardAt, [from]: mono } }
-  const turn = andThen(keepUp(now, event), (kept) =>
-    message.next !== null && message.cluster.epoch === kept.cluster.epoch && !kept.isStopped
-      ? consider(kept, from, message.next, event)
-      : { now: kept, effects: [] },
+  const state = { ...host, lastContactAt: { ...host.lastContactAt, [from]: mono } }
+  const update = chainHostUpdate(catchUpEpoch(state, event), (current) =>
+    message.next !== null && message.cluster.epoch === current.cluster.epoch && !current.isStopped
+      ? mergeProposal(current, from, message.next, event)
+      : { state: current, effects: [] },
   )
-  const isSame = message.cluster.epoch === turn.now.cluster.epoch && isIn(turn.now) && !turn.now.isStopped
-  return decided(answerSettled(isSame ? andThen(turn, (same) => learnAll(same, event)) : turn, event.config))
+  const isSameEpoch =
+    message.cluster.epoch === update.state.cluster.epoch && isClusterMember(update.state) && !update.state.isStopped
+  return toHostDecision(
+    commitAllPartitions(
+      isSameEpoch ? chainHostUpdate(update, (next) => recordAllProgress(next, event)) : update,
+      event.config,
+    ),
+  )
 }
 
-/** The other is in a later cluster: with this host, or without it. */
-function keepUp(host: Host, event: On<'heartbeat'>): Turn {
+/** Handles a heartbeat from a later epoch: enters it if this host is a member, else proposes to drop its hosts. */
+function catchUpEpoch(host: StoreHost, event: On<'heartbeat'>): HostUpdate {
   const { cluster } = event.message
-  if (cluster.epoch <= host.cluster.epoch) return { now: host, effects: [] }
-  if (cluster.hosts.includes(host.id)) return enter(host, cluster, event)
-  return isIn(host) ? want(host, without(host, cluster.hosts.map(nodeOf)), event) : { now: host, effects: [] }
+  if (cluster.epoch <= host.cluster.epoch) return { state: host, effects: [] }
+  if (cluster.hosts.includes(host.id)) return enterEpoch(host, cluster, event)
+  return isClusterMember(host)
+    ? proposeMembership(host, hostsWithout(host, cluster.hosts.map(getHostNode)), event)
+    : { state: host, effects: [] }
 }
 
-const learnAll = (host: Host, event: On<'heartbeat'>): Turn =>
-  Object.entries(event.message.standings).reduce<Turn>(
-    (turn, [partition, standing]) =>
-      andThen(turn, (now) => learn(now, { ...event, partition: Number(partition), standing })),
-    { now: host, effects: [] },
+const recordAllProgress = (host: StoreHost, event: On<'heartbeat'>): HostUpdate =>
+  Object.entries(event.message.standings).reduce<HostUpdate>(
+    (update, [partition, progress]) =>
+      chainHostUpdate(update, (state) =>
+        handleReplicaProgress(state, { ...event, partition: Number(partition), progress }),
+      ),
+    { state: host, effects: [] },
   )
 
-/** All hosts have failed, and agree to begin again. */
-const isFromDisks = ({ savedIn }: Cluster): boolean => savedIn !== undefined
+const isDiskRestart = ({ savedIn }: ClusterMembership): boolean => savedIn !== undefined
 
-/** Of what was on its disk it keeps what is not older than that of others; in a cluster that runs, nothing. */
-export const withCopiesOf = (host: Host, cluster: Cluster): Host => ({
+/** Adopts `cluster`. Keeps only replicas saved in their partition's latest epoch, and none if `cluster` is running. */
+export const withRestoredReplicas = (host: StoreHost, cluster: ClusterMembership): StoreHost => ({
   ...host,
   cluster,
-  copies: Object.fromEntries(
-    Object.entries(host.copies).filter(([partition]) => host.disk?.epoch === cluster.savedIn?.[Number(partition)]),
+  replicas: Object.fromEntries(
+    Object.entries(host.replicas).filter(([partition]) => host.disk?.epoch === cluster.savedIn?.[Number(partition)]),
   ),
 })
 
-export const joinOf = ({ id, disk }: Host): Join => ({
+export const createJoinRequest = ({ id, disk }: StoreHost): JoinRequest => ({
   type: 'join',
   host: id,
   ...(disk && { saved: { epoch: disk.epoch, partitions: Object.keys(disk.saved).map(Number) } }),
 })
 
-/** Does it belong to the cluster that it knows? Who is about to be taken in does not yet. */
-export const isIn = ({ cluster, id }: Host): boolean => cluster.hosts.includes(id)
+/** Returns whether this host is in the cluster that it knows. An invited host is not a member yet. */
+export const isClusterMember = ({ cluster, id }: StoreHost): boolean => cluster.hosts.includes(id)
 
-export const isStopped = (host: Host): boolean => host.isStopped
+export const isHostStopped = (host: StoreHost): boolean => host.isStopped
 
-export const leadsFirst = (host: Host): boolean => leads(host, 0)
+export const leadsFirstPartition = (host: StoreHost): boolean => isPartitionLeader(host, 0)
 
-export const isAlone = ({ cluster }: Host): boolean => cluster.hosts.length === 1
+export const isOnlyHost = ({ cluster }: StoreHost): boolean => cluster.hosts.length === 1
 
-export const hasCompany = (host: Host): boolean => !isAlone(host)
-
-// ---------------------------------------------------------------- agreeing
+export const hasOtherHosts = (host: StoreHost): boolean => !isOnlyHost(host)
 
 /**
- * Who makes up the next cluster. Each host says whom it still reckons with, and takes that back only to leave out more; those who all say
- * the same are the next cluster.
+ * Membership agreement: each host proposes the members of the next epoch and may only shrink its proposal. The epoch
+ * starts when all proposed members have made the same proposal.
  */
 
-/** Whom this host still reckons with after it has lost these. */
-const without = (host: Host, lost: readonly NodeId[]): readonly HostId[] =>
-  (host.next ?? host.cluster.hosts).filter((id) => !lost.includes(nodeOf(id)))
+const hostsWithout = (host: StoreHost, lost: readonly NodeId[]): readonly HostId[] =>
+  (host.proposal ?? host.cluster.hosts).filter((id) => !lost.includes(getHostNode(id)))
 
-/** It wants the next cluster to be made up of `next`, tells so, and stops where that may not or cannot go on. */
-export function want(host: Host, next: readonly HostId[], event: Event): Turn {
+/** Proposes the next membership. Stops the host if `proposal` fails partition detection or lacks a partition. */
+export function proposeMembership(host: StoreHost, proposal: readonly HostId[], event: Event): HostUpdate {
   const { cluster } = host
-  // Who is missing may have gone on alone, and have what the disks of the others lack.
-  if (isFromDisks(cluster) && host.next !== null && next.length < host.next.length) return knockAsNew(host, event)
-  const widest = host.next === null ? next : host.widest
-  const now = { ...host, next, widest }
-  if (isIn(host)) {
-    // Who has agreed to take somebody in counts that one too: the others may have done it by now.
-    const before = [cluster.hosts, widest].find((hosts) => !mayGoOn(hosts, next))
-    if (before && event.config.rules['partition-detection']) return stopAsSmaller(now, before, next)
-    if (!isComplete(cluster, next))
-      return { now: { ...now, isStopped: true }, effects: [note('stopsIncomplete', {}, 'surprising')] }
+  // A missing host may have continued alone, and have data that the other disks lack.
+  if (isDiskRestart(cluster) && host.proposal !== null && proposal.length < host.proposal.length)
+    return rejoinWithNewId(host, event)
+  const firstProposal = host.proposal === null ? proposal : host.firstProposal
+  const state = { ...host, proposal, firstProposal }
+  if (isClusterMember(host)) {
+    // The first proposal counts too: the other hosts may already have admitted the joining host.
+    const before = [cluster.hosts, firstProposal].find((hosts) => !isSurvivingSide(hosts, proposal))
+    if (before && event.config.rules['partition-detection']) return stopAsMinority(state, before, proposal)
+    if (!coversAllPartitions(cluster, proposal))
+      return { state: { ...state, isStopped: true }, effects: [note('stopsIncomplete', {}, 'surprising')] }
   }
-  const turn = agree(now, event)
-  return turn.now === now ? { now, effects: heartbeats(now) } : turn
+  const update = enterIfAgreed(state, event)
+  return update.state === state ? { state, effects: sendHeartbeats(state) } : update
 }
 
-function stopAsSmaller(host: Host, before: readonly HostId[], next: readonly HostId[]): Turn {
+function stopAsMinority(host: StoreHost, before: readonly HostId[], next: readonly HostId[]): HostUpdate {
   const [lowest = ''] = before
   const left = before.filter((id) => next.includes(id)).length
   const reason =
     2 * left === before.length
-      ? note('stopsAsHalf', { lowest: nodeOf(lowest) }, 'surprising')
+      ? note('stopsAsHalf', { lowest: getHostNode(lowest) }, 'surprising')
       : note('stopsAsSmaller', { left, hosts: before.length }, 'surprising')
-  return { now: { ...host, isStopped: true }, effects: [reason] }
+  return { state: { ...host, isStopped: true }, effects: [reason] }
 }
 
-/** What another has said for the next cluster. Who leaves this host out is left out itself. */
-function consider(host: Host, from: NodeId, wanted: readonly HostId[], event: Event): Turn {
-  const now = { ...host, said: { ...host.said, [from]: wanted } }
-  const { next, id } = now
-  const isLeftOut = !wanted.includes(id)
-  const left = isLeftOut ? without(now, [from]) : (next ?? wanted).filter((each) => wanted.includes(each))
-  return next !== null && areSame(left, next) ? agree(now, event) : want(now, left, event)
+/** Intersects a peer's proposal with this host's. If the peer's proposal excludes this host, drops the peer instead. */
+function mergeProposal(host: StoreHost, from: NodeId, proposed: readonly HostId[], event: Event): HostUpdate {
+  const state = { ...host, peerProposals: { ...host.peerProposals, [from]: proposed } }
+  const { proposal, id } = state
+  const isLeftOut = !proposed.includes(id)
+  const remaining = isLeftOut
+    ? hostsWithout(state, [from])
+    : (proposal ?? proposed).filter((hostId) => proposed.includes(hostId))
+  return proposal !== null && areSameHosts(remaining, proposal)
+    ? enterIfAgreed(state, event)
+    : proposeMembership(state, remaining, event)
 }
 
-function agree(host: Host, event: Event): Turn {
-  const { next, said, cluster } = host
-  if (next === null || !peersOf(host).every((peer) => areSame(next, said[peer]))) return { now: host, effects: [] }
-  return enter(host, { epoch: cluster.epoch + 1, hosts: next, catalog: cluster.catalog }, event)
+function enterIfAgreed(host: StoreHost, event: Event): HostUpdate {
+  const { proposal, peerProposals, cluster } = host
+  if (proposal === null || !getHostPeers(host).every((peer) => areSameHosts(proposal, peerProposals[peer])))
+    return { state: host, effects: [] }
+  return enterEpoch(host, { epoch: cluster.epoch + 1, hosts: proposal, catalog: cluster.catalog }, event)
 }
 
-/** From here on this host takes nothing from who is not in this cluster. */
-function enter(host: Host, cluster: Cluster, event: Event): Turn {
+/** Starts the new epoch. From now on the host ignores hosts outside `cluster`. */
+function enterEpoch(host: StoreHost, cluster: ClusterMembership, event: Event): HostUpdate {
   const { mono } = event
-  const heardAt = Object.fromEntries(cluster.hosts.map((id) => [nodeOf(id), mono]))
-  const leading = Object.fromEntries(
-    Object.entries(host.leading).map(([partition, known]) => [partition, { ...known, standings: {} }]),
+  const lastContactAt = Object.fromEntries(cluster.hosts.map((id) => [getHostNode(id), mono]))
+  const leaderState = Object.fromEntries(
+    Object.entries(host.leaderState).map(([partition, previous]) => [partition, { ...previous, progress: {} }]),
   )
-  const entered = { ...host, cluster, next: null, widest: [], said: {}, back: {}, heardAt, leading }
-  const now = enterOnDisk(entered, cluster, event.config)
-  return andThen({ now, effects: [membershipNote(host, cluster), ...heartbeats(now)] }, (told) =>
-    giveUpStanding(told, event),
+  const entered = {
+    ...host,
+    cluster,
+    proposal: null,
+    firstProposal: [],
+    peerProposals: {},
+    joinRequests: {},
+    lastContactAt,
+    leaderState,
+  }
+  const state = persistMembership(entered, cluster, event.config)
+  return chainHostUpdate({ state, effects: [membershipNote(host, cluster), ...sendHeartbeats(state)] }, (next) =>
+    abortMultiPartitionCalls(next, event),
   )
 }
 
-function membershipNote(before: Host, { epoch, hosts }: Cluster): EngineEffect {
-  if (isFromDisks(before.cluster)) return note('startsFromDisks', { hosts: hosts.length, epoch })
-  if (!isIn(before)) return note('isTakenIn', { hosts: hosts.length, epoch })
+function membershipNote(before: StoreHost, { epoch, hosts }: ClusterMembership): EngineEffect {
+  if (isDiskRestart(before.cluster)) return note('startsFromDisks', { hosts: hosts.length, epoch })
+  if (!isClusterMember(before)) return note('isTakenIn', { hosts: hosts.length, epoch })
   return hosts.length === 1 ? note('goesOnAlone', { epoch }) : note('goesOn', { hosts: hosts.length, epoch })
 }
 
-// ---------------------------------------------------------------- joining
+/** Returns whether to admit the sender. Only the lowest host admits, and only after the old incarnation is removed. */
+export const canAdmitHost = ({ cluster: { hosts }, id, proposal }: StoreHost, { from }: On<'join'>): boolean =>
+  hosts[0] === id && proposal === null && !hosts.some((hostId) => getHostNode(hostId) === from)
 
-/** A host with nothing comes into a cluster that runs. */
-
-/** The lowest host takes in who has nothing, one at a time, once its earlier life has been missed. */
-export const canAdmit = ({ cluster: { hosts }, id, next }: Host, { from }: On<'join'>): boolean =>
-  hosts[0] === id && next === null && !hosts.some((each) => nodeOf(each) === from)
-
-export function admit(host: Host, event: On<'join'>): Decision {
-  const turn = want(host, [...host.cluster.hosts, event.message.host], event)
-  return { patch: turn.now, effects: [note('admits', { peer: event.from }), ...turn.effects] }
+export function admitHost(host: StoreHost, event: On<'join'>): Decision {
+  const update = proposeMembership(host, [...host.cluster.hosts, event.message.host], event)
+  return { patch: update.state, effects: [note('admits', { peer: event.from }), ...update.effects] }
 }
 
-/** Who boots later has what is on its disk. Only if all have booted does that count. */
-export function comeBack(host: Host, event: On<'start'>): Decision {
-  const { now, effects } = knockAsNew(host, event)
-  return { patch: now, effects: [...whatIsLeft(now), ...effects, awaitBeat(event.config)] }
+/** Restores a restarted host from disk and asks to join. The restored data is used only if all hosts restarted. */
+export function recoverHost(host: StoreHost, event: On<'start'>): Decision {
+  const { state, effects } = rejoinWithNewId(host, event)
+  return { patch: state, effects: [...recoveryNotes(state), ...effects, startHeartbeatTimer(event.config)] }
 }
 
-function whatIsLeft({ disk }: Host): readonly EngineEffect[] {
+function recoveryNotes({ disk }: StoreHost): readonly EngineEffect[] {
   if (!disk) return [note('comesBack')]
   const saved = Object.values(disk.saved)
-  const snapshot = saved.reduce((sum, each) => sum + each.snapshot.calls, 0)
-  const logged = saved.reduce((sum, each) => sum + each.log.length, 0)
+  const snapshot = saved.reduce((sum, partition) => sum + partition.snapshot.calls, 0)
+  const logged = saved.reduce((sum, partition) => sum + partition.log.length, 0)
   return [
-    note('restores', { calls: callsText(snapshot) }),
-    ...(logged > 0 ? [note('replays', { calls: callsText(logged) })] : []),
+    note('restores', { calls: formatCallCount(snapshot) }),
+    ...(logged > 0 ? [note('replays', { calls: formatCallCount(logged) })] : []),
   ]
 }
 
-/** An operator has it begin anew: whatever it had is gone. */
-export function discard({ self, members }: Host, event: On<'op'>): Decision {
-  const { now, effects } = knockAsNew(empty({ self, members }), event)
+/** Handles the operator's `rejoin` command: discards all data and asks to join. */
+export function wipeAndRejoin({ self, members }: StoreHost, event: On<'op'>): Decision {
+  const { state, effects } = rejoinWithNewId(createEmptyHost({ self, members }), event)
   return {
-    patch: now,
-    effects: [note('discards', {}, 'surprising'), ...effects, awaitBeat(event.config)],
+    patch: state,
+    effects: [note('discards', {}, 'surprising'), ...effects, startHeartbeatTimer(event.config)],
   }
 }
 
-/** Under a new id: what it has said under the last one may still be on its way. */
-function knockAsNew(host: Host, { mono, config }: Event): Turn {
-  const now = { ...boot({ ...host, config }), id: hostId(host.self, mono) }
-  return { now, effects: ask(now) }
+/** Asks to join under a new id, because messages sent under the old one may still be in flight. */
+function rejoinWithNewId(host: StoreHost, { mono, config }: Event): HostUpdate {
+  const state = { ...initStoreHost({ ...host, config }), id: createHostId(host.self, mono) }
+  return { state, effects: sendJoinRequests(state) }
 }
 
-const ask = (host: Host): readonly EngineEffect[] =>
-  toAll(
+const sendJoinRequests = (host: StoreHost): readonly EngineEffect[] =>
+  sendToHosts(
     host.members.filter((member) => member !== host.self),
-    joinOf(host),
+    createJoinRequest(host),
   )
 
-/** Until it is in it asks again, under a new id where those who had asked it in have gone silent. */
-export function knock(host: Host, event: On<'heartbeatTimeout'>): Decision {
+/** Repeats the join attempt, under a new id if the inviting hosts have stopped responding. */
+export function retryJoin(host: StoreHost, event: On<'heartbeatTimeout'>): Decision {
   const { mono, config } = event
-  const isHeard = (peer: NodeId): boolean => mono - (host.heardAt[peer] ?? -Infinity) <= config.timeoutMs * 1000
-  const peers = peersOf(host)
-  const isAwaited = isFromDisks(host.cluster) ? peers.every(isHeard) : peers.some(isHeard)
-  const turn = isAwaited
-    ? { now: host, effects: heartbeats(host) }
-    : host.next === null
-      ? { now: host, effects: ask(host) }
-      : knockAsNew(host, event)
-  return { patch: turn.now, effects: [...turn.effects, awaitBeat(config)] }
+  const isAlive = (peer: NodeId): boolean => mono - (host.lastContactAt[peer] ?? -Infinity) <= config.timeoutMs * 1000
+  const peers = getHostPeers(host)
+  const isInvited = isDiskRestart(host.cluster) ? peers.every(isAlive) : peers.some(isAlive)
+  const update = isInvited
+    ? { state: host, effects: sendHeartbeats(host) }
+    : host.proposal === null
+      ? { state: host, effects: sendJoinRequests(host) }
+      : rejoinWithNewId(host, event)
+  return { patch: update.state, effects: [...update.effects, startHeartbeatTimer(config)] }
 }
 
-/** A cluster wants this host in. */
-export const isInvitation = ({ id, cluster }: Host, { message }: On<'heartbeat'>): boolean =>
+export const isClusterInvitation = ({ id, cluster }: StoreHost, { message }: On<'heartbeat'>): boolean =>
   message.cluster.epoch > cluster.epoch && !message.cluster.hosts.includes(id) && message.next?.includes(id) === true
 
-export function accept(host: Host, event: On<'heartbeat'>): Decision {
+export function acceptInvitation(host: StoreHost, event: On<'heartbeat'>): Decision {
   const { from, message, mono } = event
   const { cluster, next } = message
-  const known = isFromDisks(cluster) ? (next ?? []).map(nodeOf) : [from]
-  const heardAt = Object.fromEntries(known.map((node) => [node, mono]))
-  const invited = { ...withCopiesOf(host, cluster), next: null, said: {}, heardAt }
-  return decided(consider(invited, from, next ?? [], event))
+  const contacts = isDiskRestart(cluster) ? (next ?? []).map(getHostNode) : [from]
+  const lastContactAt = Object.fromEntries(contacts.map((node) => [node, mono]))
+  const invited = { ...withRestoredReplicas(host, cluster), proposal: null, peerProposals: {}, lastContactAt }
+  return toHostDecision(mergeProposal(invited, from, next ?? [], event))
 }

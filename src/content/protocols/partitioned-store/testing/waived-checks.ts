@@ -3,26 +3,26 @@ import type { TestRun } from '../../../../core/engine/testing/test-run.ts'
 import { isAsked } from '../../testing/waived-checks.ts'
 import type { GivenUp } from '../../testing/waived-checks.ts'
 
-export const givenUp: GivenUp = (scenario, replay) => [
-  // Who begins anew throws away what it has: without another copy that is all there was.
+export const getWaivedChecks: GivenUp = (scenario, replay) => [
+  // `rejoin` discards the host's data, which is lost if there is no other replica.
   ...(isAsked(scenario, 'rejoin') && (scenario.nodes === 1 || scenario.knobs?.['kSafety'] === 0)
     ? ['acked-writes-survive']
     : []),
-  // Where all hosts have failed and begin again from their disks, a row that is on none of these is free once more.
-  ...(mayForget(scenario) && hasBegunAgain(replay()) ? ['one-database', 'no-dirty-reads'] : []),
-  // A fast read shows what may go with the host.
-  ...(scenario.knobs?.['reads'] !== 'safe' && scenario.script.some((line) => line.do !== 'op')
+  // After a restart from disk, a row that was saved on no disk is free again.
+  ...(mayLoseCalls(scenario) && hasRestartedFromDisk(replay()) ? ['one-database', 'no-dirty-reads'] : []),
+  // A fast read may return uncommitted rows, which a fault can lose.
+  ...(scenario.knobs?.['reads'] !== 'safe' && scenario.script.some((intervention) => intervention.do !== 'op')
     ? ['no-dirty-reads']
     : []),
 ]
 
-const hasBegunAgain = (run: TestRun): boolean => run.notes('startsFromDisks').length > 0
+const hasRestartedFromDisk = (run: TestRun): boolean => run.notes('startsFromDisks').length > 0
 
-/** The log was written too late, a disk lied, or one was lost: no database could know what was in it. */
-function mayForget({ knobs, script }: Scenario): boolean {
+/** Returns whether a restart from disk may lose calls: no synchronous log, a skipped fsync or a wiped disk. */
+function mayLoseCalls({ knobs, script }: Scenario): boolean {
   const { commandLog = 'off', snapshotEveryMs = 0 } = knobs ?? {}
-  const isDone = (...kinds: readonly string[]) => script.some((line) => kinds.includes(line.do))
-  const isLogged = commandLog === 'sync' && !isDone('wipe', 'noFsync')
+  const hasFault = (...kinds: readonly string[]) => script.some((intervention) => kinds.includes(intervention.do))
+  const isLogged = commandLog === 'sync' && !hasFault('wipe', 'noFsync')
   const hasDisk = commandLog !== 'off' || snapshotEveryMs !== 0
-  return hasDisk && !isLogged && isDone('crash', 'wipe', 'diskFull')
+  return hasDisk && !isLogged && hasFault('crash', 'wipe', 'diskFull')
 }

@@ -1,0 +1,173 @@
+import { describe, expect, test } from 'vitest'
+import type { OpSpec } from '../../../core/engine/scenario.ts'
+import { cut, split } from '../testing/script.ts'
+import { finish } from '../../../runtime/verdicts.ts'
+import { protocol } from './protocol.ts'
+import { runStoreScenario, storeScenario } from './testing/harness.ts'
+
+const request = (atMs: number, op: string, to = 'n1', value?: string): OpSpec => ({
+  atMs,
+  client: 'c1',
+  op,
+  key: 'seat',
+  to,
+  ...(value !== undefined && { value }),
+})
+const orderOp = (atMs: number, value = 'Ana', to = 'n1'): OpSpec => request(atMs, 'order', to, value)
+const isolateN2 = split(305, 'n1 c1', 'n2')
+
+describe('a call', () => {
+  test('is executed by every replica before it is answered', () => {
+    const run = runStoreScenario({ workload: [orderOp(100), orderOp(200, 'Ben')] })
+    expect(run.outcomes()).toEqual(['ok@24', 'ok@24'])
+    expect(run.responses()).toEqual([1, 2])
+    expect(['n1', 'n2'].map((id) => run.rows(id, 'seat'))).toEqual(['1·Ana 2·Ben', '1·Ana 2·Ben'])
+  })
+
+  test('is redirected to the partition leader', () => {
+    const run = runStoreScenario({ workload: [orderOp(100, 'Ana', 'n2')] })
+    expect(run.notes('clientFollows', 'runs')).toEqual(['clientFollows c1@104', 'runs n1@106'])
+    expect(run.outcomes()).toEqual(['ok@28'])
+  })
+
+  test('blocks on an unreachable replica until that host is declared failed', () => {
+    const run = runStoreScenario({ workload: [orderOp(400)], script: [isolateN2] })
+    expect(run.notes('misses')).toContain('misses n1@1000')
+    expect(run.outcomes()).toEqual(['ok@602'])
+  })
+
+  test('has an unknown outcome if the client times out first', () => {
+    const run = runStoreScenario({ knobs: { clientTimeoutMs: 300 }, workload: [orderOp(400)], script: [isolateN2] })
+    expect(run.outcomes()).toEqual(['unknown@300'])
+    expect(run.rows('n1', 'seat')).toBe('1·Ana')
+  })
+
+  test('completes even if the call or its acknowledgement is lost', () => {
+    const runDropping = (from: string, to: string, type: string) => {
+      const run = runStoreScenario({ workload: [orderOp(100)], script: [{ atMs: 50, do: 'drop', from, to, type }] })
+      return [...run.outcomes(), run.rows('n2', 'seat')]
+    }
+    expect(runDropping('n1', 'n2', 'run')).toEqual(['ok@322', '1·Ana'])
+    // The next heartbeat carries the same progress as the lost acknowledgement.
+    expect(runDropping('n2', 'n1', 'ran')).toEqual(['ok@112', '1·Ana'])
+  })
+
+  test('takes effect once if the request is duplicated', () => {
+    const run = runStoreScenario({
+      workload: [orderOp(100)],
+      script: [{ atMs: 50, do: 'duplicate', from: 'c1', to: 'n1', type: 'request' }],
+    })
+    expect(run.rows('n2', 'seat')).toBe('1·Ana')
+    expect(run.host('n2').replicas[0]?.calls).toBe(2)
+  })
+
+  test('fails if no free row is left', () => {
+    const run = runStoreScenario({ knobs: { stock: 1 }, workload: [orderOp(100), orderOp(200)] })
+    expect(run.outcomes()).toEqual(['ok@24', 'failed@24'])
+  })
+})
+
+test('a fast read is served by the contacted replica and may be stale', () => {
+  const run = runStoreScenario({
+    clients: 2,
+    workload: [
+      orderOp(100),
+      { atMs: 105, client: 'c2', op: 'read', key: 'seat', to: 'n2' },
+      { atMs: 125, client: 'c2', op: 'read', key: 'seat', to: 'n2' },
+    ],
+  })
+  expect(run.responses()).toEqual([1, [], ['Ana']])
+})
+
+test('a safe read waits for all replicas and returns exactly the earlier writes', () => {
+  const run = runStoreScenario({
+    clients: 3,
+    knobs: { reads: 'safe' },
+    workload: [
+      orderOp(100),
+      { atMs: 101, client: 'c2', op: 'read', key: 'seat', to: 'n2' },
+      { ...orderOp(110, 'Ben'), client: 'c3' },
+    ],
+  })
+  expect(run.notes('runs')).toEqual(['runs n1@102', 'runs n1@107', 'runs n1@112'])
+  expect(run.outcomes()).toEqual(['ok@24', 'ok@28', 'ok@24'])
+  expect(run.responses()).toEqual([1, ['Ana'], 2])
+})
+
+describe('when the leader crashes', () => {
+  test('the new leader first catches up on a call that only another replica received', () => {
+    const run = runStoreScenario({
+      nodes: 3,
+      knobs: { kSafety: 2 },
+      workload: [orderOp(100), orderOp(2500, 'Ben', 'n2')],
+      script: [
+        { atMs: 50, do: 'drop', from: 'n1', to: 'n2', type: 'run' },
+        { atMs: 105, do: 'crash', node: 'n1' },
+      ],
+    })
+    expect(run.rows('n2', 'seat', 500)).toBe('')
+    expect(run.notes('copies')).toEqual(['copies n2@830'])
+    expect(['n2', 'n3'].map((id) => run.rows(id, 'seat'))).toEqual(['1·Ana 2·Ben', '1·Ana 2·Ben'])
+  })
+})
+
+describe('K-safety', () => {
+  const statesAfterCrashes = (kSafety: number, ...nodes: readonly string[]) =>
+    runStoreScenario({
+      nodes: 5,
+      knobs: { kSafety, partitions: 5 },
+      script: nodes.map((node, i) => ({ atMs: 305 + 1000 * i, do: 'crash', node })),
+    }).states()
+
+  test('the database survives K host failures', () => {
+    expect(statesAfterCrashes(0, 'n3')).toEqual(['stopped', 'stopped', 'down', 'stopped', 'stopped'])
+    expect(statesAfterCrashes(1, 'n3')).toEqual(['serving 4', 'serving 4', 'down', 'serving 4', 'serving 4'])
+    expect(statesAfterCrashes(2, 'n3', 'n4')).toEqual(['serving 3', 'serving 3', 'down', 'down', 'serving 3'])
+  })
+
+  test('the database survives more than K failures if every partition keeps a replica', () => {
+    expect(statesAfterCrashes(1, 'n3', 'n4')).toEqual(['stopped', 'stopped', 'down', 'down', 'stopped'])
+    expect(statesAfterCrashes(1, 'n3', 'n5')).toEqual(['serving 3', 'serving 3', 'down', 'serving 3', 'down'])
+  })
+
+  test('a host that has rejoined but has no data yet does not count as a replica', () => {
+    const run = runStoreScenario({
+      nodes: 3,
+      workload: [orderOp(100)],
+      script: [
+        { atMs: 305, do: 'crash', node: 'n2' },
+        { atMs: 1505, do: 'restart', node: 'n2' },
+        cut(1506, 'n1', 'n2', true),
+        { atMs: 1507, do: 'heal', from: 'n1', to: 'n2' },
+        { atMs: 1508, do: 'drop', from: 'n1', to: 'n2', type: 'copy' },
+        { atMs: 1550, do: 'crash', node: 'n1' },
+      ],
+    })
+    expect(run.notes('stopsEmpty')).toHaveLength(1)
+    expect(run.states()).toEqual(['down', 'stopped', 'stopped'])
+  })
+})
+
+test('a restarted host starts empty and receives the whole partition', () => {
+  const run = runStoreScenario({
+    workload: [orderOp(100), orderOp(1500, 'Ben')],
+    script: [
+      { atMs: 305, do: 'crash', node: 'n2' },
+      { atMs: 2005, do: 'restart', node: 'n2' },
+    ],
+  })
+  expect(run.notes('comesBack', 'copies')).toEqual(['comesBack n2@2005', 'copies n2@2045'])
+  expect(run.rows('n2', 'seat')).toBe('1·Ana 2·Ben')
+})
+
+test('an order does not count as lost on hosts that do not store its partition', () => {
+  const keys = ['a', 'b', 'c', 'd', 'e', 'f']
+  const workload = keys.map((key, i) => ({ atMs: 100 * (i + 1), op: 'order', key }))
+  const runOrders = (kSafety: number) =>
+    finish(storeScenario({ nodes: 3, knobs: { partitions: 3, kSafety }, workload }), protocol)
+  for (const kSafety of [0, 1, 2]) {
+    const { measures, verdicts } = runOrders(kSafety)
+    expect(measures).toMatchObject({ ok: keys.length, ackedLost: 0 })
+    expect(verdicts.filter(({ holds }) => holds === false)).toEqual([])
+  }
+})

@@ -1,0 +1,41 @@
+import { toHostDecision } from '../definitions.ts'
+import type { NodeId } from '../../../../core/engine/protocol.ts'
+import type { ClusterMembership } from '../cluster.ts'
+import type { JoinRequest } from '../messages.ts'
+import type { Decision, Event, StoreHost, On } from '../definitions.ts'
+import { createJoinRequest, proposeMembership, withRestoredReplicas } from './membership.ts'
+
+/**
+ * After a total failure, the database restarts from disk once all hosts are back. Each partition is restored from the
+ * hosts of the latest epoch that had it, because earlier epochs may hold calls that never committed.
+ */
+
+/** Stores another host's join request. It is kept only while this host is joining too. */
+export const recordJoinRequest = ({ joinRequests }: StoreHost, { from, message }: On<'join'>): Decision => ({
+  patch: { joinRequests: { ...joinRequests, [from]: message } },
+})
+
+const getJoinRequest = (host: StoreHost, member: NodeId): JoinRequest | undefined =>
+  member === host.self ? createJoinRequest(host) : host.joinRequests[member]
+
+/** Returns whether all hosts are back and this host, as the first one with a disk, should start the restart. */
+export const canRestartCluster = (host: StoreHost): boolean =>
+  host.proposal === null &&
+  host.disk !== null &&
+  host.members.every((member) => getJoinRequest(host, member) !== undefined) &&
+  host.members.find((member) => getJoinRequest(host, member)?.saved) === host.self
+
+export function restartCluster(host: StoreHost, event: Event): Decision {
+  const { disk, members } = host
+  if (!disk) return {}
+  const joins = members.flatMap((member) => getJoinRequest(host, member) ?? [])
+  const savedIn: Record<number, number> = {}
+  for (const { saved } of joins)
+    for (const partition of saved?.partitions ?? [])
+      savedIn[partition] = Math.max(savedIn[partition] ?? 0, saved?.epoch ?? 0)
+  const epoch = Math.max(...joins.map(({ saved }) => saved?.epoch ?? 0))
+  const cluster: ClusterMembership = { epoch, hosts: [], catalog: disk.catalog, savedIn }
+  const lastContactAt = Object.fromEntries(members.map((member) => [member, event.mono]))
+  const hosts = joins.map((join) => join.host)
+  return toHostDecision(proposeMembership({ ...withRestoredReplicas(host, cluster), lastContactAt }, hosts, event))
+}

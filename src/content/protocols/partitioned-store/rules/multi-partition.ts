@@ -1,0 +1,136 @@
+import type { EngineEffect } from '../../../../core/engine/protocol.ts'
+import { getPartitionHosts } from '../cluster.ts'
+import type { MultiPartitionRequest } from '../messages.ts'
+import { chainHostUpdate, toHostDecision, isPartitionLeader, partitionedStoreSpec } from '../definitions.ts'
+import type { Decision, Event, StoreHost, QueuedCall, On, HostUpdate } from '../definitions.ts'
+import { toProcedureCall } from './replication.ts'
+import { startQueuedCalls, sendFragmentDone } from './call-queue.ts'
+
+const { note, send } = partitionedStoreSpec
+
+/**
+ * Multi-partition calls. Each partition runs its fragment, then blocks until all have done so. The leader of partition
+ * 0 coordinates one such call at a time, because two could deadlock.
+ */
+
+export const isMultiPartitionCall = (_host: StoreHost, { message, config }: On<'request'>): boolean =>
+  message.op === 'prices' && config.priceList === 'divided'
+
+export function forwardToCoordinator(host: StoreHost, event: On<'request'>): Decision {
+  const { epoch } = host.cluster
+  const [leader] = getPartitionHosts(host.cluster, 0)
+  const request = { call: toProcedureCall(event), client: event.from, askedOf: host.self }
+  if (leader === host.self) return toHostDecision(enqueue(host, request, event))
+  return leader === undefined ? {} : { effects: [send(leader, { type: 'gather', epoch, ...request })] }
+}
+
+/** Queues a multi-partition call that another host forwarded to the coordinator. */
+export const gather = (host: StoreHost, event: On<'gather'>): Decision => {
+  const { call, client, askedOf } = event.message
+  return isPartitionLeader(host, 0) ? toHostDecision(enqueue(host, { call, client, askedOf }, event)) : {}
+}
+
+function enqueue(host: StoreHost, request: MultiPartitionRequest, event: Event): HostUpdate {
+  if (host.multiPartitionCalls.some(({ call }) => call.id === request.call.id)) return { state: host, effects: [] }
+  const state = { ...host, multiPartitionCalls: [...host.multiPartitionCalls, { ...request, blocked: [] }] }
+  return host.multiPartitionCalls.length > 0 ? { state, effects: [] } : startNextCall(state, event)
+}
+
+function startNextCall(host: StoreHost, event: Event): HostUpdate {
+  const [next] = host.multiPartitionCalls
+  if (!next) return { state: host, effects: [] }
+  const ledPartitions = getAllPartitions(host).filter((partition) => isPartitionLeader(host, partition))
+  const queue = [...host.queue, ...ledPartitions.map((partition) => createFragment(next.call, partition))]
+  const { state, effects } = startQueuedCalls({ ...host, queue }, event)
+  return { state, effects: [note('stopsAll', { client: next.client }), ...effects, ...sendFragments(host)] }
+}
+
+const getAllPartitions = ({ cluster }: StoreHost): readonly number[] => [...cluster.catalog.homes.keys()]
+
+const createFragment = (call: QueuedCall['call'], partition: number): QueuedCall => ({
+  partition,
+  call,
+  client: null,
+  endsAt: null,
+  isBlocked: false,
+})
+
+/** Sends the current call to the remote partitions that are not blocked yet. */
+function sendFragments(host: StoreHost): readonly EngineEffect[] {
+  const [first] = host.multiPartitionCalls
+  if (!first) return []
+  const { epoch } = host.cluster
+  return getAllPartitions(host)
+    .filter((partition) => !isPartitionLeader(host, partition) && !first.blocked.includes(partition))
+    .flatMap((partition) =>
+      getPartitionHosts(host.cluster, partition)
+        .slice(0, 1)
+        .map((leader) => send(leader, { type: 'stand', epoch, partition, call: first.call })),
+    )
+}
+
+/** Queues this partition's fragment of a multi-partition call, unless it is a duplicate. */
+export function stand(host: StoreHost, event: On<'stand'>): Decision {
+  const { epoch, partition, call } = event.message
+  const isKnown = host.queue.some((entry) => entry.partition === partition && entry.call.id === call.id)
+  if (epoch !== host.cluster.epoch || isKnown) return {}
+  return toHostDecision(startQueuedCalls({ ...host, queue: [...host.queue, createFragment(call, partition)] }, event))
+}
+
+export const resendFragmentMessages = (host: StoreHost): readonly EngineEffect[] => [
+  ...sendFragments(host),
+  ...host.queue.filter(({ isBlocked }) => isBlocked).flatMap((fragment) => sendFragmentDone(host, fragment)),
+]
+
+export function handleFragmentDone(host: StoreHost, { from, message }: On<'stands'>): Decision {
+  const { epoch, partition, id } = message
+  const [first, ...later] = host.multiPartitionCalls
+  if (epoch !== host.cluster.epoch) return {}
+  // The call has already finished, and the sender has not received the release.
+  if (first?.call.id !== id) return { effects: [send(from, { type: 'goOn', epoch, id })] }
+  return { patch: { multiPartitionCalls: [{ ...first, blocked: [...first.blocked, partition] }, ...later] } }
+}
+
+/** Once every partition has run its fragment, completes the call and unblocks them all. */
+export function releaseIfAllBlocked(host: StoreHost, event: Event): Decision {
+  const [first, ...multiPartitionCalls] = host.multiPartitionCalls
+  if (!first) return {}
+  const { call, client, askedOf, blocked } = first
+  const isBlockedFragment = ({ isBlocked, call: { id } }: QueuedCall): boolean => isBlocked === true && id === call.id
+  const localBlocked = host.queue.filter(isBlockedFragment).map(({ partition }) => partition)
+  const hasRun = (partition: number): boolean => blocked.includes(partition) || localBlocked.includes(partition)
+  if (!getAllPartitions(host).every(hasRun)) return {}
+  const { epoch } = host.cluster
+  const leaders = getAllPartitions(host).flatMap((partition) => getPartitionHosts(host.cluster, partition).slice(0, 1))
+  const others = [...new Set([...leaders, askedOf])].filter((node) => node !== host.self)
+  const effects = [
+    ...(askedOf === host.self ? [send(client, { type: 'response', id: call.id, outcome: 'ok' })] : []),
+    ...others.map((node) =>
+      send(node, { type: 'goOn', epoch, id: call.id, ...(node === askedOf && { answers: client }) }),
+    ),
+  ]
+  const state = { ...host, multiPartitionCalls, queue: host.queue.filter((entry) => !isBlockedFragment(entry)) }
+  return toHostDecision(
+    chainHostUpdate(
+      chainHostUpdate({ state, effects }, (released) => startQueuedCalls(released, event)),
+      (started) => startNextCall(started, event),
+    ),
+  )
+}
+
+/** Unblocks this host's partitions after a multi-partition call. Responds to the client in `answers`, if any. */
+export function goOn(host: StoreHost, event: On<'goOn'>): Decision {
+  const { id, answers } = event.message
+  const effects = answers === undefined ? [] : [send(answers, { type: 'response', id, outcome: 'ok' })]
+  const queue = host.queue.filter(({ call }) => call.id !== id)
+  return toHostDecision(
+    chainHostUpdate({ state: { ...host, queue }, effects }, (state) => startQueuedCalls(state, event)),
+  )
+}
+
+/** Drops all multi-partition calls on a membership change, because the coordinator or a participant may be gone. */
+export const abortMultiPartitionCalls = (host: StoreHost, event: Event): HostUpdate =>
+  startQueuedCalls(
+    { ...host, multiPartitionCalls: [], queue: host.queue.filter(({ isBlocked }) => isBlocked === undefined) },
+    event,
+  )

@@ -1,0 +1,317 @@
+import type { EngineEffect, NodeId, Value } from '../../../../core/engine/protocol.ts'
+import { getPartitionHosts, getHostNode, getPartitionForKey } from '../cluster.ts'
+import { reverseRowOrder, getWrittenRows, executeProcedureCall, getReplicaTable } from '../table.ts'
+import type { ProcedureCall, PartitionReplica, TableRow } from '../table.ts'
+import type { HostMessage, ReplicaProgress } from '../messages.ts'
+import {
+  chainHostUpdate,
+  toHostDecision,
+  getLeaderState,
+  isPartitionLeader,
+  partitionedStoreSpec,
+  getOtherReplicas,
+  getReplicaProgress,
+} from '../definitions.ts'
+import type {
+  Config,
+  Decision,
+  Event,
+  StoreHost,
+  PartitionLeaderState,
+  On,
+  PendingCall,
+  HostUpdate,
+} from '../definitions.ts'
+import { bufferCallForLog, flushCommandLog } from './durability.ts'
+
+const { note, send } = partitionedStoreSpec
+
+const withReplica = (host: StoreHost, partition: number, replica: PartitionReplica): StoreHost => ({
+  ...host,
+  replicas: { ...host.replicas, [partition]: replica },
+})
+
+const withLeaderState = (host: StoreHost, partition: number, leaderState: PartitionLeaderState): StoreHost => ({
+  ...host,
+  leaderState: { ...host.leaderState, [partition]: leaderState },
+})
+
+export const sendToHosts = (nodes: readonly NodeId[], message: HostMessage): readonly EngineEffect[] =>
+  nodes.map((node) => send(node, message))
+
+/** Serves a fast read locally. Other calls are ordered and replicated by the partition leader. */
+export function handleCallRequest(host: StoreHost, event: On<'request'>): Decision {
+  const { self, cluster, replicas } = host
+  const { from, message, config } = event
+  const { id, op, key = '' } = message
+  const partition = getPartitionForKey(cluster.catalog, key)
+  const replica = replicas[partition]
+  // Any replica serves a fast read immediately. A safe read is ordered like any other call.
+  if (op === 'read' && replica && config.reads === 'fast')
+    return { effects: [send(from, { type: 'response', id, outcome: 'ok', value: readValues(replica, key) })] }
+  const [leader] = getPartitionHosts(cluster, partition)
+  if (leader !== self || !replica) {
+    const isElsewhere = leader !== undefined && leader !== self
+    return { effects: [send(from, { type: 'redirect', id, ...(isElsewhere && { leader }) })] }
+  }
+  if (!canAcceptCalls(host, partition)) return rejectCall(host, event)
+  return toHostDecision(
+    executeAndReplicate(host, partition, replica, { call: toProcedureCall(event), client: from }, event),
+  )
+}
+
+export const rejectCall = (_host: StoreHost, { from, message }: On<'request'>): Decision => ({
+  effects: [send(from, { type: 'redirect', id: message.id })],
+})
+
+/** Returns whether no replica is ahead of this leader. The previous leader's last call may have reached only some. */
+export const canAcceptCalls = (host: StoreHost, partition: number): boolean =>
+  getOtherReplicas(host, partition).every((node) => {
+    const progress = getLeaderState(host, partition).progress[node]
+    return progress !== undefined && progress.calls <= getReplicaProgress(host, partition).calls
+  })
+
+export function toProcedureCall({ message, wall }: On<'request'>): ProcedureCall {
+  const { id, op: procedure, key = '', value = null } = message
+  return { id, procedure, key, value, acceptedAt: wall }
+}
+
+export function executeAndReplicate(
+  host: StoreHost,
+  partition: number,
+  replica: PartitionReplica,
+  { call, client }: Pick<PendingCall, 'call' | 'client'>,
+  event: Event,
+): HostUpdate {
+  const after = executeProcedureCall(replica, call, event)
+  const number = after.calls
+  const leaderState = getLeaderState(host, partition)
+  const pending = [...leaderState.pending, { number, call, client, hash: after.hash, sentAt: event.mono }]
+  const { epoch } = host.cluster
+  const state = withReplica(withLeaderState(host, partition, { ...leaderState, pending }), partition, after)
+  const effects = [
+    note('runs', { client, number, ...describeOutcome(after, call) }),
+    ...sendToHosts(getOtherReplicas(host, partition), { type: 'run', epoch, partition, number, call }),
+  ]
+  return chainHostUpdate(
+    chainHostUpdate({ state, effects }, (executed) => bufferCallForLog(executed, partition, call, event.config)),
+    (logged) => commitCalls(logged, partition, event.config),
+  )
+}
+
+const readValues = (replica: PartitionReplica, key: string, call?: number): readonly Value[] =>
+  getWrittenRows(getReplicaTable(replica, key), call).map(({ value }) => value)
+
+const findWrittenRow = (replica: PartitionReplica, { key, id }: ProcedureCall): TableRow | undefined =>
+  getReplicaTable(replica, key).taken.find(({ op }) => op === id)
+
+function describeOutcome(
+  replica: PartitionReplica,
+  call: ProcedureCall,
+): { readonly procedure: string; readonly what: string } {
+  const row = findWrittenRow(replica, call)
+  if (call.procedure === 'read')
+    return { procedure: 'read', what: `${call.key} has ${readValues(replica, call.key).join(', ') || 'no rows'}` }
+  return {
+    procedure: call.procedure,
+    what: row ? `${call.key} ${row.number} = ${String(row.value)}` : `no ${call.key} is left`,
+  }
+}
+
+/** Responds to the calls that every replica has executed (and, with a synchronous command log, flushed). */
+function commitCalls(host: StoreHost, partition: number, { commandLog }: Config): HostUpdate {
+  const replica = host.replicas[partition]
+  const leaderState = getLeaderState(host, partition)
+  if (!replica || leaderState.pending.length === 0) return { state: host, effects: [] }
+  const committableCalls = ({ calls, logged = calls }: ReplicaProgress): number =>
+    commandLog === 'sync' ? logged : calls
+  const others = getOtherReplicas(host, partition).map((node) => leaderState.progress[node])
+  const committed = Math.min(
+    committableCalls(getReplicaProgress(host, partition)),
+    ...others.map((progress) => (progress ? committableCalls(progress) : -1)),
+  )
+  const isCommitted = ({ number }: PendingCall): boolean => number <= committed
+  const done = leaderState.pending.filter(isCommitted)
+  if (done.length === 0) return { state: host, effects: [] }
+  const pending = leaderState.pending.filter((call) => !isCommitted(call))
+  return {
+    state: withLeaderState(host, partition, { ...leaderState, pending, committed }),
+    effects: done.map((call) => respond(replica, call)),
+  }
+}
+
+/** Builds the response to a call: the row number for an `order`, otherwise the values read or the value written. */
+function respond(replica: PartitionReplica, { call, client, number }: PendingCall): EngineEffect {
+  const { id, procedure, key } = call
+  if (procedure === 'read')
+    return send(client, { type: 'response', id, outcome: 'ok', value: readValues(replica, key, number) })
+  const row = findWrittenRow(replica, call)
+  if (!row) return send(client, { type: 'response', id, outcome: 'failed' })
+  const value = procedure === 'order' ? row.number : row.value
+  return send(client, { type: 'response', id, outcome: 'ok', value })
+}
+
+/** Commits pending calls in every partition that this host leads, since a replica they awaited may be gone. */
+export const commitAllPartitions = (update: HostUpdate, config: Config): HostUpdate =>
+  update.state.isStopped
+    ? update
+    : Object.keys(update.state.leaderState).reduce<HostUpdate>(
+        (all, partition) => chainHostUpdate(all, (state) => commitCalls(state, Number(partition), config)),
+        update,
+      )
+
+/** Resends calls that are unacknowledged after one heartbeat interval. */
+export const resendPendingCalls = (
+  host: StoreHost,
+  { mono, config }: On<'heartbeatTimeout'>,
+): readonly EngineEffect[] =>
+  Object.entries(host.leaderState).flatMap(([name, { pending, progress }]) => {
+    const partition = Number(name)
+    return pending
+      .filter(({ sentAt }) => mono - sentAt >= config.heartbeatMs * 1000)
+      .flatMap(({ number, call }) =>
+        sendToHosts(
+          getOtherReplicas(host, partition).filter((node) => (progress[node]?.calls ?? -1) < number),
+          { type: 'run', epoch: host.cluster.epoch, partition, number, call },
+        ),
+      )
+  })
+
+/** Each replica executes the calls serially, without locks. A replica that is too far behind gets a state transfer. */
+
+const isFromLeader = ({ cluster }: StoreHost, { from, message }: On<'run' | 'copy'>): boolean =>
+  message.epoch === cluster.epoch && getPartitionHosts(cluster, message.partition)[0] === from
+
+export function executeReplicatedCall(host: StoreHost, event: On<'run'>): Decision {
+  const { from, message } = event
+  const { partition, number, call } = message
+  const replica = host.replicas[partition]
+  if (!replica || !isFromLeader(host, event) || number > replica.calls + 1) return {}
+  if (number <= replica.calls) return { effects: acknowledge(host, partition, event.config) }
+  const after = executeProcedureCall(replica, call, event)
+  const { state, effects } = bufferCallForLog(withReplica(host, partition, after), partition, call, event.config)
+  const narration = note('runsToo', { leader: from, ...describeOutcome(after, call) })
+  return { patch: state, effects: [narration, ...effects, ...acknowledge(state, partition, event.config)] }
+}
+
+/** Acknowledges to the partition leader. With a synchronous command log, sends nothing until the log is flushed. */
+function acknowledge(host: StoreHost, partition: number, { commandLog }: Config): readonly EngineEffect[] {
+  const { epoch } = host.cluster
+  const progress = getReplicaProgress(host, partition)
+  if (commandLog === 'sync' && progress.logged !== undefined) return []
+  return sendToHosts(getPartitionHosts(host.cluster, partition).slice(0, 1), {
+    type: 'ran',
+    epoch,
+    partition,
+    ...progress,
+  })
+}
+
+export function handleFlushTimeout(host: StoreHost, { config }: On<'flushTimeout'>): Decision {
+  // A snapshot or a state transfer has already saved the buffered calls.
+  if (Object.keys(host.unlogged).length === 0)
+    return toHostDecision(commitAllPartitions({ state: host, effects: [] }, config))
+  const state = flushCommandLog(host, config)
+  const acks = Object.keys(host.unlogged)
+    .map(Number)
+    .filter((partition) => config.commandLog === 'sync' && !isPartitionLeader(host, partition))
+    .flatMap((partition) => acknowledge(state, partition, config))
+  return toHostDecision(commitAllPartitions({ state, effects: acks }, config))
+}
+
+export function handleCallAck(host: StoreHost, event: On<'ran'>): Decision {
+  const { type: _, epoch, partition, ...progress } = event.message
+  if (epoch !== host.cluster.epoch) return {}
+  const update = handleReplicaProgress(host, { ...event, partition, progress })
+  return toHostDecision(
+    update.state.isStopped ? update : chainHostUpdate(update, (state) => commitCalls(state, partition, event.config)),
+  )
+}
+
+interface ProgressReport extends Pick<On<'ran'>, 'from' | 'config'> {
+  readonly partition: number
+  readonly progress: ReplicaProgress
+}
+
+/** Records another replica's progress, and sends it the whole partition if the pending calls cannot catch it up. */
+export function handleReplicaProgress(
+  host: StoreHost,
+  { from, partition, progress, config }: ProgressReport,
+): HostUpdate {
+  const own = host.replicas[partition]
+  const [leader] = getPartitionHosts(host.cluster, partition)
+  const transfer = (copy: PartitionReplica): readonly EngineEffect[] => [
+    send(from, { type: 'copy', epoch: host.cluster.epoch, partition, copy }, estimateBytes(copy)),
+  ]
+  if (!isPartitionLeader(host, partition)) {
+    const isBehind = from === leader && own !== undefined && progress.calls < own.calls
+    return { state: host, effects: isBehind ? transfer(own) : [] }
+  }
+  const leaderState = getLeaderState(host, partition)
+  const before = leaderState.progress[from]
+  const latest = before && isLater(before, progress) ? before : progress
+  const state = withLeaderState(host, partition, {
+    ...leaderState,
+    progress: { ...leaderState.progress, [from]: latest },
+  })
+  if (!own) return { state, effects: [] }
+  if (config.rules['compare-writes'] && hasDiverged(own, leaderState.pending, progress)) return halt(state, from)
+  return { state, effects: latest.calls < own.calls - leaderState.pending.length ? transfer(own) : [] }
+}
+
+const isLater = (a: ReplicaProgress, b: ReplicaProgress): boolean =>
+  a.calls > b.calls || (a.calls === b.calls && (a.logged ?? a.calls) > (b.logged ?? b.calls))
+
+const estimateBytes = ({ calls }: PartitionReplica): number => 200 + 50 * calls
+
+/** Returns whether another replica's hash differs from this one's after the same number of calls. */
+function hasDiverged(
+  own: PartitionReplica,
+  pending: readonly PendingCall[],
+  { calls, hash }: ReplicaProgress,
+): boolean {
+  const expected = calls === own.calls ? own.hash : pending.find(({ number }) => number === calls)?.hash
+  return expected !== undefined && expected !== hash
+}
+
+function halt(host: StoreHost, peer: NodeId): HostUpdate {
+  const { epoch, hosts } = host.cluster
+  const others = hosts.map(getHostNode).filter((node) => node !== host.self)
+  return {
+    state: { ...host, isStopped: true },
+    effects: [note('parted', { peer }, 'surprising'), ...sendToHosts(others, { type: 'halt', epoch })],
+  }
+}
+
+export const isCurrentEpoch = ({ cluster }: StoreHost, { message }: On<'halt' | 'gather' | 'goOn'>): boolean =>
+  message.epoch === cluster.epoch
+
+export const handleHalt = (_host: StoreHost, { from }: On<'halt'>): Decision => ({
+  effects: [note('isToldToStop', { from }, 'surprising')],
+})
+
+/** Installs a newer replica, sent by the partition leader or to a new leader that is still catching up. */
+export function handleStateTransfer(host: StoreHost, event: On<'copy'>): Decision {
+  const { from, message } = event
+  const { epoch, partition, copy } = message
+  const isCatchingUp =
+    isPartitionLeader(host, partition) && epoch === host.cluster.epoch && !canAcceptCalls(host, partition)
+  if ((!isCatchingUp && !isFromLeader(host, event)) || copy.calls <= getReplicaProgress(host, partition).calls)
+    return {}
+  const { [partition]: _, ...unlogged } = host.unlogged
+  const state = flushCommandLog(withReplica({ ...host, unlogged }, partition, reverseRowOrder(copy)), event.config)
+  return {
+    patch: state,
+    effects: [note('copies', { from }), ...(isCatchingUp ? [] : acknowledge(state, partition, event.config))],
+  }
+}
+
+export const hasLostPartition = (host: StoreHost): boolean =>
+  host.cluster.catalog.homes.some(
+    (_, partition) =>
+      isPartitionLeader(host, partition) &&
+      !host.replicas[partition] &&
+      getOtherReplicas(host, partition).every((node) => getLeaderState(host, partition).progress[node]?.calls === -1),
+  )
+
+export const noteLostPartition = (): Decision => ({ effects: [note('stopsEmpty', {}, 'surprising')] })
