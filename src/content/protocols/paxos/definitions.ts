@@ -2,28 +2,26 @@ import type { BootInfo, NodeId, Value } from '../../../core/engine/protocol.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
-// ---------------------------------------------------------------- what servers say
-
-/** A value with its number. Numbers are never used twice: each proposer has its own. */
+/** A proposal number and its value. Proposers draw from disjoint sets of numbers. */
 export interface Proposal {
   readonly n: number
   readonly value: Value
 }
 
-/** Phase 1 (a) */
+/** Phase 1a: asks an acceptor to promise to accept no proposal numbered below `n`. */
 interface Prepare {
   readonly type: 'prepare'
   readonly n: number
 }
 
-/** Phase 1 (b): it accepts nothing below `n` any more; `accepted` is the highest-numbered proposal that it has accepted. */
-interface Promised {
+/** Phase 1b: a promise to accept nothing below `n`, with the highest-numbered proposal accepted so far. */
+interface PromiseMessage {
   readonly type: 'promise'
   readonly n: number
   readonly accepted: Proposal | null
 }
 
-/** Phase 2 (a) */
+/** Phase 2a: asks an acceptor to accept a proposal. */
 interface Accept {
   readonly type: 'accept'
   readonly proposal: Proposal
@@ -34,66 +32,64 @@ interface Accepted {
   readonly n: number
 }
 
-/** It has promised more to somebody else (§2.4). */
-interface Refuse {
+/** Rejects proposal `n` because the acceptor has promised a higher number (§2.4). */
+interface Nack {
   readonly type: 'refuse'
   readonly n: number
   readonly promised: number
 }
 
-/** §2.3: a distinguished learner tells the others. */
+/** Sent by the distinguished learner to announce the chosen value (§2.3). */
 interface Chosen {
   readonly type: 'chosen'
   readonly value: Value
 }
 
-export type PaxosMessage = Prepare | Promised | Accept | Accepted | Refuse | Chosen
+export type PaxosMessage = Prepare | PromiseMessage | Accept | Accepted | Nack | Chosen
 
-// ---------------------------------------------------------------- what a server knows
-
-/** What an acceptor must not forget (§2.5). */
-interface Disk {
-  /** The highest number that it has promised to heed; 0: none. */
+/** The acceptor state that must survive a crash (§2.5). */
+interface AcceptorDisk {
+  /** The highest proposal number promised, or 0 if there is none. */
   readonly promised: number
   readonly accepted: Proposal | null
 }
 
-/** Whoever has asked for a value waits for the one that is chosen. */
-export interface Asker {
+/** A client that requested a value and is waiting for one to be chosen. */
+export interface WaitingClient {
   readonly client: NodeId
   readonly id: string
 }
 
-/** Each server is proposer, acceptor and learner. */
-export interface Server {
+/** The state of a Paxos server, which acts as proposer, acceptor and learner. */
+export interface PaxosServer {
   readonly self: NodeId
   readonly members: readonly NodeId[]
-  readonly disk: Disk
+  readonly disk: AcceptorDisk
 
-  // As a proposer
-  readonly askers: readonly Asker[]
-  /** What it would propose if it were free to. */
-  readonly wish: Value
-  /** The highest number that it has seen anywhere. */
-  readonly highest: number
-  /** Its present proposal; its value is settled in phase 2. */
+  // Proposer state
+  readonly waitingClients: readonly WaitingClient[]
+  /** The value to propose if no acceptor reports an accepted proposal. */
+  readonly preferredValue: Value
+  /** The highest proposal number seen in any message. */
+  readonly highestSeen: number
+  /** The current proposal. Its value is final only in phase 2. */
   readonly proposal: Proposal | null
   readonly promises: readonly { readonly from: NodeId; readonly accepted: Proposal | null }[]
   readonly acceptedBy: readonly NodeId[]
 
-  // As a learner
+  // Learner state
   readonly chosen: { readonly value: Value } | null
 }
 
-export function boot({ self, members, disk }: Pick<BootInfo, 'self' | 'members' | 'disk'>): Server {
-  const kept = (disk as Disk | undefined) ?? { promised: 0, accepted: null }
+export function initPaxosServer({ self, members, disk }: Pick<BootInfo, 'self' | 'members' | 'disk'>): PaxosServer {
+  const stored = (disk as AcceptorDisk | undefined) ?? { promised: 0, accepted: null }
   return {
     self,
     members,
-    disk: kept,
-    askers: [],
-    wish: null,
-    highest: kept.promised,
+    disk: stored,
+    waitingClients: [],
+    preferredValue: null,
+    highestSeen: stored.promised,
     proposal: null,
     promises: [],
     acceptedBy: [],
@@ -101,12 +97,10 @@ export function boot({ self, members, disk }: Pick<BootInfo, 'self' | 'members' 
   }
 }
 
-// ---------------------------------------------------------------- what can be set, and what is told
-
 const paper = (section: string) => `Lamport 2001, Paxos Made Simple, ${section}`
 
-export const paxos = protocolSpec({
-  types: {} as { state: Server; messages: PaxosMessage },
+export const paxosSpec = protocolSpec({
+  types: {} as { state: PaxosServer; messages: PaxosMessage },
   timers: ['retry'],
   settings: {
     retryMs: {
@@ -160,9 +154,10 @@ export const paxos = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof paxos>
-export type Event = EventOf<typeof paxos>
+export type Config = ConfigOf<typeof paxosSpec>
+export type Event = EventOf<typeof paxosSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<Server>
+export type Decision = DecisionOf<PaxosServer>
 
-export const othersOf = ({ self, members }: Server): readonly NodeId[] => members.filter((member) => member !== self)
+export const getPaxosPeers = ({ self, members }: PaxosServer): readonly NodeId[] =>
+  members.filter((member) => member !== self)

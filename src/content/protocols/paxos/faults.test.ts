@@ -3,19 +3,19 @@ import { survives } from '../testing/survives.ts'
 import type { Storms } from '../testing/survives.ts'
 import { protocol } from './protocol.ts'
 
-const storms: Storms = {
+const options: Storms = {
   protocol,
-  weather: ({ pick: one }) => ({
-    nodes: one('nodes', [3, 5]),
+  weather: ({ pick }) => ({
+    nodes: pick('nodes', [3, 5]),
     knobs: {
-      retryMs: one('retryMs', [
+      retryMs: pick('retryMs', [
         [20, 60],
         [50, 200],
       ] as const),
       clientTimeoutMs: 300,
       clientRetries: 1,
     },
-    // All that matters is over once a value is chosen: it must take a while.
+    // Heavy loss and long delays postpone the decision: faults no longer matter once a value is chosen.
     workload: ['c1', 'c2'].map((client, i) => ({
       client,
       op: 'propose',
@@ -28,12 +28,12 @@ const storms: Storms = {
   }),
 }
 
-survives('one value is chosen, whatever fails', {
-  ...storms,
-  often: { attempts: [2, ({ measure }) => measure('attempts')] },
+survives('at most one value is chosen under random faults', {
+  ...options,
+  often: { attempts: [2, ({ measure: getMetric }) => getMetric('attempts')] },
 })
 
-breaks(storms, {
+breaks(options, {
   'adopt-accepted': { seed: 1, by: 'one-value' },
   'keep-promises': { seed: 2, by: 'one-value' },
   'ask-a-majority': { seed: 2, by: 'one-value' },

@@ -1,79 +1,79 @@
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Invariant, Metric, Micros, NodeId, NodeState, Value } from '../../../core/engine/protocol.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import type { Proposal, Server } from './definitions.ts'
+import type { Proposal, PaxosServer } from './definitions.ts'
 
-/** What this step has made an acceptor accept. */
-function acceptedIn(before: NodeState<Server>, after: NodeState<Server>): Proposal | null {
+/** Returns the proposal that an acceptor accepted in this step, or `null`. */
+function getNewlyAccepted(before: NodeState<PaxosServer>, after: NodeState<PaxosServer>): Proposal | null {
   const { accepted } = after.context.disk
   return accepted === before.context.disk.accepted ? null : accepted
 }
 
-interface Known {
-  readonly members: number
-  /** The acceptors of each proposal, by its number and value. A proposer that lost its disk can use one number for two values. */
-  readonly by: Readonly<Record<string, readonly NodeId[]>>
-  /** The first value that was chosen, or taken for it. */
+interface AgreementState {
+  readonly clusterSize: number
+  /** The acceptors of each proposal, keyed by number and value: a proposer that lost its disk can reuse a number. */
+  readonly acceptors: Readonly<Record<string, readonly NodeId[]>>
+  /** The first value that was chosen or learned. */
   readonly chosen: { readonly value: Value; readonly why: string } | null
 }
 
 /**
- * "A value is chosen when a single proposal with that value has been accepted by a majority of the acceptors" (§2.2); and "a process never
- * learns that a value has been chosen unless it actually has been" (§2.1).
+ * Agreement. "A value is chosen when a single proposal with that value has been accepted by a majority of the
+ * acceptors" (§2.2), and "a process never learns that a value has been chosen unless it actually has been" (§2.1).
  */
-const oneValue: Invariant<Known, Server> = {
+const singleValueChosen: Invariant<AgreementState, PaxosServer> = {
   id: 'one-value',
   title: 'Only one value is ever chosen',
-  start: (nodes) => ({ members: nodes.length, by: {}, chosen: null }),
-  step(before, _event, was, after) {
-    const accepted = acceptedIn(was, after)
+  start: (nodes) => ({ clusterSize: nodes.length, acceptors: {}, chosen: null }),
+  step(previous, _event, before, after) {
+    const accepted = getNewlyAccepted(before, after)
     const proposal = JSON.stringify([accepted?.n, accepted?.value])
-    const by = accepted ? [...new Set([...(before.by[proposal] ?? []), after.id])] : []
-    const h = accepted ? { ...before, by: { ...before.by, [proposal]: by } } : before
-    const learnt = after.context.chosen === was.context.chosen ? null : after.context.chosen
-    const found =
-      accepted && by.length === majorityOf(h.members)
+    const acceptors = accepted ? [...new Set([...(previous.acceptors[proposal] ?? []), after.id])] : []
+    const state = accepted ? { ...previous, acceptors: { ...previous.acceptors, [proposal]: acceptors } } : previous
+    const learned = after.context.chosen === before.context.chosen ? null : after.context.chosen
+    const decision =
+      accepted && acceptors.length === majorityOf(state.clusterSize)
         ? {
             value: accepted.value,
-            why: `${by.join(' and ')} ${by.length === 1 ? 'has' : 'have'} accepted ${String(accepted.value)}`,
-            nodes: by,
+            why: `${acceptors.join(' and ')} ${acceptors.length === 1 ? 'has' : 'have'} accepted ${String(accepted.value)}`,
+            nodes: acceptors,
           }
-        : learnt && {
-            value: learnt.value,
-            why: `${after.id} took ${String(learnt.value)} for chosen`,
+        : learned && {
+            value: learned.value,
+            why: `${after.id} took ${String(learned.value)} for chosen`,
             nodes: [after.id],
           }
-    if (!found) return { state: h }
-    const { value, why, nodes } = found
-    if (!h.chosen) return { state: { ...h, chosen: { value, why } } }
-    if (JSON.stringify(h.chosen.value) === JSON.stringify(value)) return { state: h }
-    return { state: h, violation: { why: `${h.chosen.why}, and ${why}.`, nodes } }
+    if (!decision) return { state }
+    const { value, why, nodes } = decision
+    if (!state.chosen) return { state: { ...state, chosen: { value, why } } }
+    if (JSON.stringify(state.chosen.value) === JSON.stringify(value)) return { state }
+    return { state, violation: { why: `${state.chosen.why}, and ${why}.`, nodes } }
   },
 }
 
-export const invariants = [oneValue]
+export const invariants = [singleValueChosen]
 
-interface Asking {
+interface DecisionTiming {
   readonly since: Micros | null
   readonly until: Micros | null
 }
 
-/** From the first request until a proposer knows what is chosen. */
-const decidedAfterMs: Metric<Asking, Server> = {
+/** The time from the first client request until a proposer learns the chosen value. */
+const decidedAfterMs: Metric<DecisionTiming, PaxosServer> = {
   id: 'decidedAfterMs',
   title: 'Time until a proposer knew what is chosen',
   unit: 'ms',
   start: () => ({ since: null, until: null }),
-  step(h, { at, type }, _before, after) {
-    if (h.since === null) return type === 'request' ? { ...h, since: at } : h
-    return h.until === null && after.context.chosen ? { ...h, until: at } : h
+  step(state, { at, type }, _before, after) {
+    if (state.since === null) return type === 'request' ? { ...state, since: at } : state
+    return state.until === null && after.context.chosen ? { ...state, until: at } : state
   },
   value: ({ since, until }) => (since === null || until === null ? null : microsToMs(until - since)),
   lowerBound: ({ since, until }, at) => (since !== null && until === null ? microsToMs(at - since) : null),
 }
 
-/** How often somebody has asked for promises. */
-const attempts: Metric<number, Server> = {
+/** The number of times that a proposer started phase 1. */
+const prepareRounds: Metric<number, PaxosServer> = {
   id: 'attempts',
   title: 'Times that promises were asked for',
   unit: 'attempts',
@@ -83,24 +83,28 @@ const attempts: Metric<number, Server> = {
   value: (sum) => sum,
 }
 
-interface Wishes {
-  readonly asked: readonly Value[]
+interface RequestedValues {
+  readonly requested: readonly Value[]
   readonly chosen: Value
 }
 
-/** 1 where what was asked for first is known to be chosen, 2 where it is the second, and so on. */
-const chosenWish: Metric<Wishes, Server> = {
+/** The position of the chosen value among the requested values: 1 for the first request, 2 for the second, etc. */
+const chosenRequestRank: Metric<RequestedValues, PaxosServer> = {
   id: 'chosenWish',
   title: 'Request whose value is chosen, counted from the first',
   unit: 'requests',
-  start: () => ({ asked: [], chosen: null }),
-  step(h, _event, { context: before }, { context: after }) {
-    const { wish, chosen } = after
-    const isNew = wish !== null && wish !== before.wish && !h.asked.includes(wish)
-    if (!isNew && (chosen === null || h.chosen !== null)) return h
-    return { asked: isNew ? [...h.asked, wish] : h.asked, chosen: h.chosen ?? chosen?.value ?? null }
+  start: () => ({ requested: [], chosen: null }),
+  step(state, _event, { context: before }, { context: after }) {
+    const { preferredValue, chosen } = after
+    const isNew =
+      preferredValue !== null && preferredValue !== before.preferredValue && !state.requested.includes(preferredValue)
+    if (!isNew && (chosen === null || state.chosen !== null)) return state
+    return {
+      requested: isNew ? [...state.requested, preferredValue] : state.requested,
+      chosen: state.chosen ?? chosen?.value ?? null,
+    }
   },
-  value: ({ asked, chosen }) => (chosen === null ? null : asked.indexOf(chosen) + 1),
+  value: ({ requested, chosen }) => (chosen === null ? null : requested.indexOf(chosen) + 1),
 }
 
-export const measures = [decidedAfterMs, attempts, chosenWish]
+export const metrics = [decidedAfterMs, prepareRounds, chosenRequestRank]

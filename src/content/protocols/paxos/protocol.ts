@@ -1,12 +1,12 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { warnIfEvenClusterSize } from '../../../core/protocol-kit/quorum.ts'
-import { invariants, measures } from './invariants.ts'
+import { invariants, metrics } from './invariants.ts'
 import * as rules from './rules.ts'
-import { boot, paxos } from './definitions.ts'
-import { label, marks, view } from './view.ts'
+import { initPaxosServer, paxosSpec } from './definitions.ts'
+import { label, visuals, view } from './view.ts'
 
-/** Paxos for a single value: Lamport, "Paxos Made Simple", 2001. Each server is proposer, acceptor and learner. */
-export const protocol = defineProtocol(paxos, rules, {
+/** Single-decree Paxos (Lamport, "Paxos Made Simple", 2001). Each server is proposer, acceptor and learner. */
+export const protocol = defineProtocol(paxosSpec, rules, {
   id: 'paxos',
   version: 1,
   title: 'Paxos',
@@ -14,52 +14,52 @@ export const protocol = defineProtocol(paxos, rules, {
     { op: 'propose', label: 'Ask for a value', by: 'client', takes: ['value'], template: 'have {value} chosen' },
   ],
   invariants,
-  metrics: measures,
+  metrics,
   optionalChecks: [{ check: 'falls-silent' }],
   configWarnings: (_config, servers) => warnIfEvenClusterSize(servers),
   view,
   label,
-  visuals: marks,
+  visuals,
   replicates: false,
-  start: boot,
+  start: initPaxosServer,
   persistent: (_server, { disk }, { rules: { 'promise-is-durable': isDurable } }) => (isDurable ? disk : undefined),
   chart: {
     initial: 'idle',
     on: {
-      prepare: { actions: 'promise' },
-      accept: { actions: 'accept' },
+      prepare: { actions: 'handlePrepare' },
+      accept: { actions: 'handleAccept' },
     },
     states: {
       idle: {
         on: {
-          request: { target: 'preparing', actions: 'wish' },
-          chosen: { target: 'learned', actions: 'learn' },
+          request: { target: 'preparing', actions: 'handleProposeRequest' },
+          chosen: { target: 'learned', actions: 'handleChosen' },
         },
       },
       preparing: {
-        entry: 'prepare',
-        always: { guard: 'isHeeded', target: 'proposing' },
+        entry: 'sendPrepare',
+        always: { guard: 'hasPromiseQuorum', target: 'proposing' },
         on: {
-          promise: { actions: 'countPromise' },
-          refuse: { actions: 'heedRefusal' },
+          promise: { actions: 'handlePromise' },
+          refuse: { actions: 'handleNack' },
           retryTimeout: { target: 'preparing', reenter: true },
-          request: { actions: 'waitToo' },
-          chosen: { target: 'learned', actions: 'learn' },
+          request: { actions: 'addWaitingClient' },
+          chosen: { target: 'learned', actions: 'handleChosen' },
         },
       },
       proposing: {
-        entry: 'propose',
-        always: { guard: 'isAccepted', target: 'learned', actions: 'choose' },
+        entry: 'sendAccept',
+        always: { guard: 'hasAcceptQuorum', target: 'learned', actions: 'announceChosen' },
         on: {
-          accepted: { actions: 'countAccepted' },
-          refuse: { actions: 'heedRefusal' },
+          accepted: { actions: 'handleAccepted' },
+          refuse: { actions: 'handleNack' },
           retryTimeout: { target: 'preparing' },
-          request: { actions: 'waitToo' },
-          chosen: { target: 'learned', actions: 'learn' },
+          request: { actions: 'addWaitingClient' },
+          chosen: { target: 'learned', actions: 'handleChosen' },
         },
       },
       learned: {
-        on: { request: { actions: 'tellChosen' } },
+        on: { request: { actions: 'respondWithChosen' } },
       },
     },
   },

@@ -6,90 +6,90 @@ import { broken, cluster } from '../testing/cluster.ts'
 import { cut } from '../testing/script.ts'
 import { protocol } from './protocol.ts'
 
-/** By the paper’s sections. Ana speaks to n1, Ben to n3; 10 ms between servers, 2 ms to them. */
-const ask = (atMs: number, client: string, value: string): OpSpec => ({
+/** Client c1 sends to n1, and c2 to n3. Latency is 10 ms between servers and 2 ms to clients. */
+const propose = (atMs: number, client: string, value: string): OpSpec => ({
   atMs,
   client,
   op: 'propose',
   value,
   to: client === 'c1' ? 'n1' : 'n3',
 })
-const scenario = (change: Partial<Scenario>) => cluster(protocol, { clients: 2 }, change)
-const played = (change: Partial<Scenario>) => runTestScenario(scenario(change), protocol)
+const scenario = (overrides: Partial<Scenario>) => cluster(protocol, { clients: 2 }, overrides)
+const runScenario = (overrides: Partial<Scenario>) => runTestScenario(scenario(overrides), protocol)
 
-/** n2 alone hears both. */
-const apart: Intervention = cut(50, 'n1', 'n3')
-const redThenBlue = [ask(100, 'c1', 'red'), ask(300, 'c2', 'blue')]
+/** After this cut, only n2 can reach both proposers. */
+const cutN1N3: Intervention = cut(50, 'n1', 'n3')
+const redThenBlue = [propose(100, 'c1', 'red'), propose(300, 'c2', 'blue')]
 
 describe('§2.2 choosing a value', () => {
-  test('two round trips: a majority promises, a majority accepts', () => {
-    const run = played({ workload: [ask(100, 'c1', 'red')] })
+  test('chooses a value in two round trips', () => {
+    const run = runScenario({ workload: [propose(100, 'c1', 'red')] })
     expect(run.outcomes()).toEqual(['ok@44'])
     expect(run.responses()).toEqual(['red'])
   })
 
-  test('phase 2 (a): whoever hears of an accepted value proposes that, and not its own', () => {
-    const run = played({ workload: redThenBlue, script: [apart] })
+  test('phase 2a: a proposer adopts an accepted value instead of its own', () => {
+    const run = runScenario({ workload: redThenBlue, script: [cutN1N3] })
     expect(run.notes('adopts')).toEqual(['adopts n3@322'])
     expect(run.responses()).toEqual(['red', 'red'])
   })
 
-  test('phase 2 (a): of several accepted values it is the one with the highest number', () => {
-    const unheard: Intervention = { atMs: 100, do: 'drop', from: 'n1', to: 'n2', type: 'accept', nth: 1 }
-    const run = played({ workload: redThenBlue, script: [apart, unheard], knobs: { retryMs: [500, 500] } })
+  test('phase 2a: a proposer adopts the value of the highest-numbered accepted proposal', () => {
+    const drop: Intervention = { atMs: 100, do: 'drop', from: 'n1', to: 'n2', type: 'accept', nth: 1 }
+    const run = runScenario({ workload: redThenBlue, script: [cutN1N3, drop], knobs: { retryMs: [500, 500] } })
     expect(run.notes('adopts')).toEqual(['adopts n1@622'])
     expect(run.responses()).toEqual(['blue', 'blue'])
   })
 
-  test('a value that nobody accepted vanishes with its proposer', () => {
+  test('a value that no acceptor accepted is lost when its proposer crashes', () => {
     const crash: Intervention = { atMs: 115, do: 'crash', node: 'n1' }
-    expect(played({ workload: redThenBlue, script: [crash] }).responses()[1]).toBe('blue')
+    expect(runScenario({ workload: redThenBlue, script: [crash] }).responses()[1]).toBe('blue')
   })
 
-  test('phase 2 (b): an acceptor refuses what is below its promise', () => {
-    const run = played({ workload: [ask(100, 'c1', 'red'), ask(115, 'c2', 'blue')] })
+  test('phase 2b: an acceptor rejects a proposal numbered below its promise', () => {
+    const run = runScenario({ workload: [propose(100, 'c1', 'red'), propose(115, 'c2', 'blue')] })
     expect(run.notes('refuses').length).toBeGreaterThan(0)
     expect(new Set(run.responses()).size).toBe(1)
   })
 })
 
-test('§2.3 a value is chosen before any proposer knows it, and one that asks again claims no more than it has heard', () => {
-  const unheard: Intervention = { atMs: 100, do: 'drop', from: 'n2', to: 'n1', type: 'accepted', nth: 1 }
-  const run = played({ workload: [ask(100, 'c1', 'red')], script: [apart, unheard] })
+test('§2.3 a proposer that missed the decision retries without claiming there is none', () => {
+  const drop: Intervention = { atMs: 100, do: 'drop', from: 'n2', to: 'n1', type: 'accepted', nth: 1 }
+  const run = runScenario({ workload: [propose(100, 'c1', 'red')], script: [cutN1N3, drop] })
   expect([run.notes('accepts')[0], run.notes('triesAgain').length]).toEqual(['accepts n2@132', 1])
   expect(protocol.noteTemplates['triesAgain']).toMatch(/has heard of no decision/)
 })
 
 describe('§2.4 progress', () => {
   const duel = (retryMs: readonly [number, number]) =>
-    played({ knobs: { retryMs }, workload: [ask(100, 'c1', 'red'), ask(110, 'c2', 'blue')], endMs: 3000 })
+    runScenario({ knobs: { retryMs }, workload: [propose(100, 'c1', 'red'), propose(110, 'c2', 'blue')], endMs: 3000 })
 
-  test('two who try again sooner than two round trips overbid each other for ever', () => {
+  test('dueling proposers livelock if they retry in less than two round trips', () => {
     const run = duel([30, 30])
     expect(run.events('note').filter(({ note }) => note === 'triesAgain').length).toBeGreaterThan(100)
     expect(run.notes('chosen')).toEqual([])
   })
 
-  test('with a random wait one of them gets through', () => {
+  test('a randomized retry timeout ends the livelock', () => {
     expect(new Set(duel([30, 130]).responses()).size).toBe(1)
   })
 })
 
-test('§2.5 an acceptor that starts again keeps its promise and what it has accepted', () => {
+test('§2.5 an acceptor keeps its promise and accepted proposal across a restart', () => {
   const restart: Intervention[] = [
     { atMs: 200, do: 'crash', node: 'n2' },
     { atMs: 210, do: 'restart', node: 'n2' },
   ]
-  expect(played({ workload: redThenBlue, script: [apart, ...restart] }).responses()).toEqual(['red', 'red'])
+  expect(runScenario({ workload: redThenBlue, script: [cutN1N3, ...restart] }).responses()).toEqual(['red', 'red'])
 })
 
-describe('without a rule two values are chosen', () => {
+describe('two values are chosen without the safety rule', () => {
   const restart: Intervention[] = [
     { atMs: 200, do: 'crash', node: 'n2' },
     { atMs: 210, do: 'restart', node: 'n2' },
   ]
-  /** n3 has its promise from n2 before n1 asks there to accept. */
-  const late: Intervention = {
+  /** Delays n1's accept request until n2 has made its promise to n3. */
+  const delayAccept: Intervention = {
     atMs: 100,
     do: 'hold',
     from: 'n1',
@@ -98,23 +98,23 @@ describe('without a rule two values are chosen', () => {
     nth: 1,
     forMs: 60,
   }
-  const expectTwoValues = (rule: string, change: Partial<Scenario>) => {
-    expect(broken(scenario(change), protocol)).toEqual([])
-    expect(broken(scenario(change), protocol, rule)).toEqual(['one-value'])
+  const expectTwoValues = (rule: string, overrides: Partial<Scenario>) => {
+    expect(broken(scenario(overrides), protocol)).toEqual([])
+    expect(broken(scenario(overrides), protocol, rule)).toEqual(['one-value'])
   }
 
-  test('`adopt-accepted`', () => expectTwoValues('adopt-accepted', { workload: redThenBlue, script: [apart] }))
+  test('`adopt-accepted`', () => expectTwoValues('adopt-accepted', { workload: redThenBlue, script: [cutN1N3] }))
 
   test('`keep-promises`', () =>
     expectTwoValues('keep-promises', {
-      workload: [ask(100, 'c1', 'red'), ask(115, 'c2', 'blue')],
-      script: [apart, late],
+      workload: [propose(100, 'c1', 'red'), propose(115, 'c2', 'blue')],
+      script: [cutN1N3, delayAccept],
       knobs: { retryMs: [1000, 1000] },
     }))
 
   test('`ask-a-majority`', () =>
-    expectTwoValues('ask-a-majority', { workload: redThenBlue, script: [apart, cut(50, 'n1', 'n2')] }))
+    expectTwoValues('ask-a-majority', { workload: redThenBlue, script: [cutN1N3, cut(50, 'n1', 'n2')] }))
 
   test('`promise-is-durable`', () =>
-    expectTwoValues('promise-is-durable', { workload: redThenBlue, script: [apart, ...restart] }))
+    expectTwoValues('promise-is-durable', { workload: redThenBlue, script: [cutN1N3, ...restart] }))
 })

@@ -1,197 +1,217 @@
 import type { EngineEffect, NodeId, Value } from '../../../core/engine/protocol.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { othersOf, paxos } from './definitions.ts'
-import type { Asker, Config, Decision, Event, On, PaxosMessage, Proposal, Server } from './definitions.ts'
+import { getPaxosPeers, paxosSpec } from './definitions.ts'
+import type { WaitingClient, Config, Decision, Event, On, PaxosMessage, Proposal, PaxosServer } from './definitions.ts'
 
-const { note, send, startTimer, stopTimer } = paxos
+const { note, send, startTimer, stopTimer } = paxosSpec
 
-const tell = (server: Server, message: PaxosMessage): readonly EngineEffect[] =>
-  othersOf(server).map((id) => send(id, message))
+const broadcast = (server: PaxosServer, message: PaxosMessage): readonly EngineEffect[] =>
+  getPaxosPeers(server).map((id) => send(id, message))
 
-const textOf = (value: Value): string => String(value)
+const formatValue = (value: Value): string => String(value)
 
-// ---------------------------------------------------------------- somebody wants a value
+// Client requests
 
-const askerOf = ({ from: client, message: { id } }: On<'request'>): Asker => ({ client, id })
+const toWaitingClient = ({ from: client, message: { id } }: On<'request'>): WaitingClient => ({ client, id })
 
-export const wish = (_server: Server, event: On<'request'>): Decision => ({
-  patch: { askers: [askerOf(event)], wish: event.message.value ?? event.message.key ?? null },
+export const handleProposeRequest = (_server: PaxosServer, event: On<'request'>): Decision => ({
+  patch: { waitingClients: [toWaitingClient(event)], preferredValue: event.message.value ?? event.message.key ?? null },
 })
 
-/** One value is enough for all who ask meanwhile. */
-export const waitToo = ({ askers }: Server, event: On<'request'>): Decision => ({
-  patch: { askers: [...askers.filter(({ id }) => id !== event.message.id), askerOf(event)] },
+/** Adds a client to the proposal in progress. All waiting clients get the same chosen value. */
+export const addWaitingClient = ({ waitingClients }: PaxosServer, event: On<'request'>): Decision => ({
+  patch: { waitingClients: [...waitingClients.filter(({ id }) => id !== event.message.id), toWaitingClient(event)] },
 })
 
-const answer = ({ client, id }: Asker, value: Value): EngineEffect =>
+const respond = ({ client, id }: WaitingClient, value: Value): EngineEffect =>
   send(client, { type: 'response', id, outcome: 'ok', value })
 
-export const tellChosen = ({ chosen }: Server, event: On<'request'>): Decision =>
-  chosen ? { effects: [answer(askerOf(event), chosen.value)] } : {}
+export const respondWithChosen = ({ chosen }: PaxosServer, event: On<'request'>): Decision =>
+  chosen ? { effects: [respond(toWaitingClient(event), chosen.value)] } : {}
 
-// ---------------------------------------------------------------- Phase 1 (§2.2)
+// Phase 1 (§2.2)
 
-/** "Different proposers choose their numbers from disjoint sets of numbers" (§2.5): here each counts in steps of so many as there are. */
-function nextNumber({ self, members, highest }: Server): number {
+/**
+ * Returns this server's next number above `highestSeen`. Server i of N uses i, i + N, i + 2N, …, so that "different
+ * proposers choose their numbers from disjoint sets of numbers" (§2.5).
+ */
+function nextProposalNumber({ self, members, highestSeen }: PaxosServer): number {
   const first = members.indexOf(self) + 1
-  const steps = Math.floor((highest - first) / members.length) + 1
+  const steps = Math.floor((highestSeen - first) / members.length) + 1
   return first + members.length * Math.max(0, steps)
 }
 
 /**
- * (a) "A proposer selects a proposal number n and sends a prepare request with number n to a majority of acceptors": to all, since some
- * may be down. It is an acceptor itself, and heeds its own number.
+ * Phase 1a: "A proposer selects a proposal number n and sends a prepare request with number n to a majority of
+ * acceptors." Sends it to all of them, since some may be down. The proposer also makes the promise itself.
  */
-export function prepare(server: Server, event: Event): Decision {
-  const { self, disk, wish: wanted } = server
+export function sendPrepare(server: PaxosServer, event: Event): Decision {
+  const { self, disk, preferredValue } = server
   const [min, max] = event.config.retryMs
-  const n = nextNumber(server)
+  const n = nextProposalNumber(server)
   return {
     patch: {
-      highest: n,
-      proposal: { n, value: wanted },
+      highestSeen: n,
+      proposal: { n, value: preferredValue },
       promises: [{ from: self, accepted: disk.accepted }],
       acceptedBy: [],
       disk: { ...disk, promised: n },
     },
     effects: [
       startTimer('retry', min, max),
-      ...tell(server, { type: 'prepare', n }),
-      event.type === 'retryTimeout' ? note('triesAgain', { n }) : note('prepares', { wish: textOf(wanted), n }),
+      ...broadcast(server, { type: 'prepare', n }),
+      event.type === 'retryTimeout'
+        ? note('triesAgain', { n })
+        : note('prepares', { wish: formatValue(preferredValue), n }),
     ],
   }
 }
 
 /**
- * (b) "If an acceptor receives a prepare request with number n greater than that of any prepare request to which it has already
- * responded, then it responds to the request with a promise not to accept any more proposals numbered less than n and with the
- * highest-numbered proposal (if any) that it has accepted."
+ * Phase 1b: "If an acceptor receives a prepare request with number n greater than that of any prepare request to which
+ * it has already responded, then it responds to the request with a promise not to accept any more proposals numbered
+ * less than n and with the highest-numbered proposal (if any) that it has accepted."
  */
-export function promise(server: Server, { from, message: { n }, config }: On<'prepare'>): Decision {
-  const { disk, highest } = server
+export function handlePrepare(server: PaxosServer, { from, message: { n }, config }: On<'prepare'>): Decision {
+  const { disk, highestSeen } = server
   const { promised, accepted } = disk
-  if (n < promised && config.rules['keep-promises']) return refuse(from, n, promised)
-  const told = accepted
-    ? note('promisesAndTells', { from, n, value: textOf(accepted.value) })
+  if (n < promised && config.rules['keep-promises']) return sendNack(from, n, promised)
+  const promiseNote = accepted
+    ? note('promisesAndTells', { from, n, value: formatValue(accepted.value) })
     : note('promises', { from, n })
   return {
-    patch: { highest: Math.max(highest, n), disk: { ...disk, promised: Math.max(promised, n) } },
-    effects: [send(from, { type: 'promise', n, accepted }), told],
+    patch: { highestSeen: Math.max(highestSeen, n), disk: { ...disk, promised: Math.max(promised, n) } },
+    effects: [send(from, { type: 'promise', n, accepted }), promiseNote],
   }
 }
 
-/** "It should probably inform the proposer, who should then abandon its proposal" (§2.4). */
-const refuse = (from: NodeId, n: number, promised: number): Decision => ({
+/** Rejects a proposal: an acceptor "should probably inform the proposer, who should then abandon its proposal" (§2.4). */
+const sendNack = (from: NodeId, n: number, promised: number): Decision => ({
   effects: [send(from, { type: 'refuse', n, promised }), note('refuses', { from, n, promised })],
 })
 
-const isPresent = ({ proposal }: Server, { message }: On<'promise' | 'accepted' | 'refuse'>): boolean =>
+const isForCurrentProposal = ({ proposal }: PaxosServer, { message }: On<'promise' | 'accepted' | 'refuse'>): boolean =>
   proposal?.n === message.n
 
-export function countPromise(server: Server, event: On<'promise'>): Decision {
+export function handlePromise(server: PaxosServer, event: On<'promise'>): Decision {
   const { from, message } = event
-  if (!isPresent(server, event) || server.promises.some((each) => each.from === from)) return {}
+  if (!isForCurrentProposal(server, event) || server.promises.some((response) => response.from === from)) return {}
   return { patch: { promises: [...server.promises, { from, accepted: message.accepted }] } }
 }
 
-const needed = ({ members }: Server, { rules }: Config): number =>
+const quorumSize = ({ members }: PaxosServer, { rules }: Config): number =>
   rules['ask-a-majority'] ? majorityOf(members.length) : 1
 
-export const isHeeded = (server: Server, { config }: Event): boolean => server.promises.length >= needed(server, config)
+export const hasPromiseQuorum = (server: PaxosServer, { config }: Event): boolean =>
+  server.promises.length >= quorumSize(server, config)
 
-// ---------------------------------------------------------------- Phase 2 (§2.2)
+// Phase 2 (§2.2)
 
 /**
- * (a) "…then it sends an accept request to each of those acceptors for a proposal numbered n with a value v, where v is the value of the
- * highest-numbered proposal among the responses, or is any value if the responses reported no proposals."
+ * Phase 2a: the proposer "sends an accept request to each of those acceptors for a proposal numbered n with a value v,
+ * where v is the value of the highest-numbered proposal among the responses, or is any value if the responses reported
+ * no proposals."
  */
-export function propose(server: Server, { config }: Event): Decision {
-  const { proposal, promises, wish: wanted, disk, self } = server
+export function sendAccept(server: PaxosServer, { config }: Event): Decision {
+  const { proposal, promises, preferredValue, disk, self } = server
   if (!proposal) return {}
   const { n } = proposal
-  const accepted = highestOf(promises.flatMap((each) => each.accepted ?? []))
-  const isFree = accepted === undefined || !config.rules['adopt-accepted']
-  const own: Proposal = { n, value: isFree ? wanted : accepted.value }
-  // Another proposer may have had its promise meanwhile.
-  const isOwnToo = disk.promised <= n || !config.rules['keep-promises']
+  const accepted = highestProposal(promises.flatMap((response) => response.accepted ?? []))
+  const usesOwnValue = accepted === undefined || !config.rules['adopt-accepted']
+  const own: Proposal = { n, value: usesOwnValue ? preferredValue : accepted.value }
+  // This server's own acceptor may have promised a higher number to another proposer in the meantime.
+  const acceptsLocally = disk.promised <= n || !config.rules['keep-promises']
   return {
     patch: {
       proposal: own,
-      acceptedBy: isOwnToo ? [self] : [],
-      ...(isOwnToo && { disk: { ...disk, accepted: own } }),
+      acceptedBy: acceptsLocally ? [self] : [],
+      ...(acceptsLocally && { disk: { ...disk, accepted: own } }),
     },
-    effects: [...tell(server, { type: 'accept', proposal: own }), tellWhy(own, accepted, wanted, isFree)],
+    effects: [
+      ...broadcast(server, { type: 'accept', proposal: own }),
+      noteProposedValue(own, accepted, preferredValue, usesOwnValue),
+    ],
   }
 }
 
-const highestOf = (proposals: readonly Proposal[]): Proposal | undefined => proposals.toSorted((a, b) => b.n - a.n)[0]
+const highestProposal = (proposals: readonly Proposal[]): Proposal | undefined =>
+  proposals.toSorted((a, b) => b.n - a.n)[0]
 
-function tellWhy(own: Proposal, accepted: Proposal | undefined, wanted: Value, isFree: boolean): EngineEffect {
-  const [value, n] = [textOf(own.value), own.n]
+function noteProposedValue(
+  own: Proposal,
+  accepted: Proposal | undefined,
+  preferredValue: Value,
+  usesOwnValue: boolean,
+): EngineEffect {
+  const [value, n] = [formatValue(own.value), own.n]
   if (!accepted) return note('proposes', { value, n })
-  if (!isFree) return note('adopts', { value, n, wish: textOf(wanted) })
-  return note('ignoresAccepted', { value: textOf(accepted.value), wish: textOf(wanted) }, 'surprising')
+  if (!usesOwnValue) return note('adopts', { value, n, wish: formatValue(preferredValue) })
+  return note(
+    'ignoresAccepted',
+    { value: formatValue(accepted.value), wish: formatValue(preferredValue) },
+    'surprising',
+  )
 }
 
 /**
- * (b) "If an acceptor receives an accept request for a proposal numbered n, it accepts the proposal unless it has already responded to a
- * prepare request having a number greater than n."
+ * Phase 2b: "If an acceptor receives an accept request for a proposal numbered n, it accepts the proposal unless it has
+ * already responded to a prepare request having a number greater than n."
  */
-export function accept(server: Server, { from, message: { proposal }, config }: On<'accept'>): Decision {
-  const { disk, highest } = server
+export function handleAccept(server: PaxosServer, { from, message: { proposal }, config }: On<'accept'>): Decision {
+  const { disk, highestSeen } = server
   const { n, value } = proposal
   const { promised } = disk
   const isBelow = n < promised
-  if (isBelow && config.rules['keep-promises']) return refuse(from, n, promised)
+  if (isBelow && config.rules['keep-promises']) return sendNack(from, n, promised)
   return {
     patch: {
-      highest: Math.max(highest, n),
+      highestSeen: Math.max(highestSeen, n),
       disk: { promised: Math.max(promised, n), accepted: proposal },
     },
     effects: [
       send(from, { type: 'accepted', n }),
       isBelow
-        ? note('breaksPromise', { promised, value: textOf(value), n }, 'surprising')
-        : note('accepts', { from, value: textOf(value), n }),
+        ? note('breaksPromise', { promised, value: formatValue(value), n }, 'surprising')
+        : note('accepts', { from, value: formatValue(value), n }),
     ],
   }
 }
 
-export function countAccepted(server: Server, event: On<'accepted'>): Decision {
+export function handleAccepted(server: PaxosServer, event: On<'accepted'>): Decision {
   const { from } = event
-  if (!isPresent(server, event) || server.acceptedBy.includes(from)) return {}
+  if (!isForCurrentProposal(server, event) || server.acceptedBy.includes(from)) return {}
   return { patch: { acceptedBy: [...server.acceptedBy, from] } }
 }
 
-export const isAccepted = (server: Server, { config }: Event): boolean =>
-  server.acceptedBy.length >= needed(server, config)
+export const hasAcceptQuorum = (server: PaxosServer, { config }: Event): boolean =>
+  server.acceptedBy.length >= quorumSize(server, config)
 
-/** Its next number must be higher than the one that was promised to somebody else. */
-export const heedRefusal = ({ highest }: Server, { message }: On<'refuse'>): Decision => ({
-  patch: { highest: Math.max(highest, message.promised) },
+/** Records the acceptor's promised number, so that the next proposal exceeds it. */
+export const handleNack = ({ highestSeen }: PaxosServer, { message }: On<'refuse'>): Decision => ({
+  patch: { highestSeen: Math.max(highestSeen, message.promised) },
 })
 
-// ---------------------------------------------------------------- learning a chosen value (§2.3)
+// Learning a chosen value (§2.3)
 
-export function choose(server: Server): Decision {
+export function announceChosen(server: PaxosServer): Decision {
   const { proposal, acceptedBy, members } = server
   if (!proposal) return {}
   const { n, value } = proposal
-  const values = { count: acceptedBy.length, members: members.length, n, value: textOf(value) }
-  const { patch, effects } = know(server, value)
+  const values = { count: acceptedBy.length, members: members.length, n, value: formatValue(value) }
+  const { patch, effects } = learnValue(server, value)
   return {
     patch,
-    effects: [...effects, ...tell(server, { type: 'chosen', value }), note('chosen', values)],
+    effects: [...effects, ...broadcast(server, { type: 'chosen', value }), note('chosen', values)],
   }
 }
 
-export function learn(server: Server, { from, message: { value } }: On<'chosen'>): Decision {
+export function handleChosen(server: PaxosServer, { from, message: { value } }: On<'chosen'>): Decision {
   if (server.chosen) return {}
-  const { patch, effects } = know(server, value)
-  return { patch, effects: [...effects, note('learns', { from, value: textOf(value) }, 'routine')] }
+  const { patch, effects } = learnValue(server, value)
+  return { patch, effects: [...effects, note('learns', { from, value: formatValue(value) }, 'routine')] }
 }
 
-const know = ({ askers }: Server, value: Value): Required<Decision> => ({
-  patch: { chosen: { value }, askers: [], proposal: null },
-  effects: [stopTimer('retry'), ...askers.map((asker) => answer(asker, value))],
+const learnValue = ({ waitingClients }: PaxosServer, value: Value): Required<Decision> => ({
+  patch: { chosen: { value }, waitingClients: [], proposal: null },
+  effects: [stopTimer('retry'), ...waitingClients.map((client) => respond(client, value))],
 })

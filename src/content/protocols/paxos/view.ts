@@ -1,13 +1,11 @@
 import type { MessageLabel, NodeState, Value, View } from '../../../core/engine/protocol.ts'
 import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
-import type { PaxosMessage, Proposal, Server } from './definitions.ts'
+import type { PaxosMessage, Proposal, PaxosServer } from './definitions.ts'
 
-const text = ({ n, value }: Proposal): string => `${String(value)} · #${n}`
+const formatProposal = ({ n, value }: Proposal): string => `${String(value)} · #${n}`
 
-// ---------------------------------------------------------------- servers
-
-export function view({ leaf, context: { proposal, chosen } }: NodeState<Server>): View {
+export function view({ leaf, context: { proposal, chosen } }: NodeState<PaxosServer>): View {
   switch (leaf.path) {
     case 'preparing':
       return { kind: 'candidate', label: `asks, #${proposal?.n ?? 0}` }
@@ -20,9 +18,9 @@ export function view({ leaf, context: { proposal, chosen } }: NodeState<Server>)
   }
 }
 
-/** What it must not forget: what it has accepted, and up to which number it has promised. */
-export const marks = ({ context: { self, disk, chosen } }: NodeState<Server>): readonly Visual[] => [
-  createRow('accepted', 'Accepted', disk.accepted ? [acceptedThing(disk.accepted, chosen)] : []),
+/** Returns the visuals of an acceptor's persistent state: its accepted proposal and its promised number. */
+export const visuals = ({ context: { self, disk, chosen } }: NodeState<PaxosServer>): readonly Visual[] => [
+  createRow('accepted', 'Accepted', disk.accepted ? [toAcceptedItem(disk.accepted, chosen)] : []),
   createRow(
     'promised',
     'Heeds nothing below',
@@ -32,30 +30,28 @@ export const marks = ({ context: { self, disk, chosen } }: NodeState<Server>): r
   ),
 ]
 
-const acceptedThing = (accepted: Proposal, chosen: { readonly value: Value } | null): Item => ({
-  text: text(accepted),
+const toAcceptedItem = (accepted: Proposal, chosen: { readonly value: Value } | null): Item => ({
+  text: formatProposal(accepted),
   state: chosen?.value === accepted.value ? 'sure' : 'open',
   description: `Accepted: ${String(accepted.value)}, with number ${accepted.n}.`,
 })
 
-// ---------------------------------------------------------------- messages
-
-export function label(sent: PaxosMessage | ClientMessage): MessageLabel | undefined {
-  switch (sent.type) {
+export function label(message: PaxosMessage | ClientMessage): MessageLabel | undefined {
+  switch (message.type) {
     case 'request':
-      return { text: `${String(sent.value ?? sent.key ?? 'a value')}, please`, routine: false }
+      return { text: `${String(message.value ?? message.key ?? 'a value')}, please`, routine: false }
     case 'prepare':
-      return { text: `heed #${sent.n}?`, routine: false }
+      return { text: `heed #${message.n}?`, routine: false }
     case 'promise':
-      return { text: sent.accepted ? `yes; had ${text(sent.accepted)}` : 'yes', routine: false }
+      return { text: message.accepted ? `yes; had ${formatProposal(message.accepted)}` : 'yes', routine: false }
     case 'accept':
-      return { text: text(sent.proposal), routine: false }
+      return { text: formatProposal(message.proposal), routine: false }
     case 'accepted':
       return { text: 'accepted', routine: false }
     case 'refuse':
-      return { text: `no: #${sent.promised}`, routine: false }
+      return { text: `no: #${message.promised}`, routine: false }
     case 'chosen':
-      return { text: `${String(sent.value)} is chosen`, routine: false }
+      return { text: `${String(message.value)} is chosen`, routine: false }
     default:
       return undefined
   }
