@@ -2,29 +2,30 @@ import { emptyChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { BootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { Database, Entry, Log, LogEnd } from './log.ts'
+import type { DatabaseState, PrimaryLogEntry, PrimaryLog, LogEnd } from './log.ts'
 
-// ---------------------------------------------------------------- what servers say
-
-/** What comes before the entries that a primary ships (`length`, `lastEpoch`), and how much of its log is safe. */
-interface FromPrimary extends LogEnd {
+/**
+ * The fields of every message from the primary. `length` and `lastEpoch` identify the entry before the shipped ones
+ * (Raft's `prevLogIndex` and `prevLogTerm`); `safe` is the primary's commit index.
+ */
+interface PrimaryHeader extends LogEnd {
   readonly epoch: number
   readonly safe: number
 }
 
-interface Ship extends FromPrimary {
+interface ShipEntries extends PrimaryHeader {
   readonly type: 'ship'
-  readonly entries: readonly Entry[]
+  readonly entries: readonly PrimaryLogEntry[]
 }
 
-/** A sign of life where there is nothing to ship. */
-interface Heartbeat extends FromPrimary {
+/** A heartbeat from the primary, which also serves as a log consistency check. */
+interface Heartbeat extends PrimaryHeader {
   readonly type: 'heartbeat'
 }
 
 /**
- * `has`: the backup has the primary's first `length` entries. `differs`: its log is another one, and may agree with the
- * primary's up to `length`, where its own entry is of `lastEpoch`. `refused`: a later epoch has begun.
+ * A backup's response. `has`: it has the primary's first `length` entries. `differs`: the logs match at most up to
+ * `length`, where the backup's entry has `lastEpoch`. `refused`: the primary's epoch is stale.
  */
 export interface ShipAck extends LogEnd {
   readonly type: 'shipAck'
@@ -32,7 +33,7 @@ export interface ShipAck extends LogEnd {
   readonly answer: 'has' | 'differs' | 'refused'
 }
 
-/** In a dry run nobody is bound: it asks whether an election would succeed. */
+/** A vote request. With `dryRun` it is a pre-vote, which only asks whether an election would succeed. */
 interface RequestVote extends LogEnd {
   readonly type: 'requestVote'
   readonly epoch: number
@@ -41,112 +42,105 @@ interface RequestVote extends LogEnd {
 
 interface Vote {
   readonly type: 'vote'
-  /** The voter's epoch. */
+  /** The voter's current epoch. */
   readonly epoch: number
   readonly granted: boolean
-  /** What was asked. */
+  /** The epoch for which the vote was requested. */
   readonly asked: number
   readonly dryRun: boolean
 }
 
-export type ServerMessage = Ship | Heartbeat | ShipAck | RequestVote | Vote
+export type PrimaryBackupMessage = ShipEntries | Heartbeat | ShipAck | RequestVote | Vote
 
-// ---------------------------------------------------------------- what a server remembers
-
-/** What survives a crash. */
-export interface Disk {
-  /** The latest epoch it has heard of, and who got its vote in it. */
+export interface PrimaryBackupDisk {
+  /** The highest epoch that this server has seen. `votedFor` is its vote in that epoch. */
   readonly epoch: number
   readonly votedFor: NodeId | null
-  /** It is the primary of `epoch`; under manual failover it still is when it comes back. */
-  readonly primary: boolean
-  readonly log: Log
-  /** Entries that a later primary's log had no place for. Kept for people to look at, never served. */
-  readonly rollback: readonly Entry[]
-  /** The standbys that `sync` waits for, if an operator has said which; otherwise all. */
-  readonly waitsFor: readonly NodeId[] | null
-  /** The latest. */
+  /** Whether this server is the primary of `epoch`. With manual failover it resumes that role after a restart. */
+  readonly isPrimary: boolean
+  readonly log: PrimaryLog
+  /** Writes that were truncated because they conflicted with a later primary's log. Shown, but never served. */
+  readonly rollback: readonly PrimaryLogEntry[]
+  /** The standbys that `sync` waits for, as set by an operator. `null` means all. */
+  readonly syncStandbys: readonly NodeId[] | null
   readonly snapshot: Snapshot | null
 }
 
-/** All as it was at one moment of this server's own clock. */
+/** A copy of all values at `takenAt`, on the server's own clock. */
 interface Snapshot {
   readonly takenAt: Micros
-  readonly values: Database['values']
+  readonly values: DatabaseState['values']
 }
 
-export interface Server {
+export interface DatabaseServer {
   readonly self: NodeId
-  /** All servers, this one too. */
+  /** All servers, including this one. */
   readonly members: readonly NodeId[]
-  readonly disk: Disk
-  /** Whom it follows. */
-  readonly leader: NodeId | null
-  /** When it last heard from a primary, on its own clock. */
-  readonly heardAt: Micros
-  /** How many entries of its log are known to be on as many nodes as the acknowledgement asks for. */
-  readonly safe: number
-  /** A candidate's: who is for it. */
+  readonly disk: PrimaryBackupDisk
+  readonly knownPrimary: NodeId | null
+  /** The time of the last message from a primary, on this server's clock. */
+  readonly lastHeardAt: Micros
+  /** The number of log entries known to be on as many servers as `ack` requires (a majority for `async`). */
+  readonly commitIndex: number
+  /** Candidate only: the servers that granted their vote. */
   readonly votes: readonly NodeId[]
-  /** A primary's. */
-  readonly office: Office | null
+  readonly primaryState: PrimaryState | null
 }
 
-/** What a primary keeps in memory only: it ends with the office, and dies with the process. */
-export interface Office {
-  readonly database: Database
-  readonly peers: Readonly<Record<NodeId, Peer>>
-  /** Writes without an answer, in the order of the log. */
-  readonly waiting: readonly Waiting[]
-  /** The `ship` timer runs: entries wait for the next batch. */
-  readonly batching: boolean
-  /** Semi-synchronous acknowledgement has waited too long and gone back to asynchronous. */
-  readonly fellBack: boolean
-  /** Who waits for something out of the snapshot. */
-  readonly recovery: { readonly id: string; readonly client: NodeId; readonly key: string } | null
+/** A primary's volatile state, discarded when it steps down or crashes. */
+export interface PrimaryState {
+  readonly database: DatabaseState
+  readonly backups: Readonly<Record<NodeId, BackupProgress>>
+  /** Writes that have not been acknowledged to their clients, in log order. */
+  readonly unacked: readonly UnackedWrite[]
+  /** Whether the `ship` timer is running, so that new entries wait for the next batch. */
+  readonly isBatching: boolean
+  /** Whether semi-synchronous replication timed out and fell back to asynchronous. */
+  readonly isAsyncFallback: boolean
+  /** The pending request to restore a key from the snapshot. */
+  readonly pendingRestore: { readonly id: string; readonly client: NodeId; readonly key: string } | null
 }
 
-export interface Peer {
-  /** How many entries have been shipped to it; the rest of the log is its send queue. */
-  readonly sent: number
-  /** How many it is known to have. */
-  readonly acked: number
-  readonly heardAt: Micros
+export interface BackupProgress {
+  /** The number of entries shipped to this backup. The rest of the log is its send queue. */
+  readonly sentLength: number
+  /** The number of entries that this backup has acknowledged. */
+  readonly ackedLength: number
+  readonly lastAckAt: Micros
 }
 
-export interface Waiting {
+export interface UnackedWrite {
   readonly id: string
   readonly client: NodeId
-  /** The log's length with this write in it. */
+  /** The log length up to and including this write. */
   readonly length: number
-  readonly since: Micros
-  /** Of an inserted row. */
+  readonly receivedAt: Micros
+  /** The id of the new row, for an insert. */
   readonly key?: string
 }
 
-const NEW_DISK: Disk = {
+const NEW_DISK: PrimaryBackupDisk = {
   epoch: 0,
   votedFor: null,
-  primary: false,
+  isPrimary: false,
   log: emptyChunkedList(),
   rollback: [],
-  waitsFor: null,
+  syncStandbys: null,
   snapshot: null,
 }
 
-export function boot({ self, members, disk: left }: BootInfo<never>): Server {
-  const disk = (left as Disk | undefined) ?? NEW_DISK
-  return { self, members, disk, leader: null, heardAt: 0, safe: 0, votes: [], office: null }
+export function initDatabaseServer({ self, members, disk: saved }: BootInfo<never>): DatabaseServer {
+  const disk = (saved as PrimaryBackupDisk | undefined) ?? NEW_DISK
+  return { self, members, disk, knownPrimary: null, lastHeardAt: 0, commitIndex: 0, votes: [], primaryState: null }
 }
 
-export const othersOf = ({ self, members }: Server): readonly NodeId[] => members.filter((member) => member !== self)
-
-// ---------------------------------------------------------------- what can be set, and what is told
+export const getOtherMembers = ({ self, members }: DatabaseServer): readonly NodeId[] =>
+  members.filter((member) => member !== self)
 
 const duration = { kind: 'number', min: 1, max: 60_000, unit: 'ms' } as const
 
-export const primaryBackup = protocolSpec({
-  types: {} as { state: Server; messages: ServerMessage },
+export const primaryBackupSpec = protocolSpec({
+  types: {} as { state: DatabaseServer; messages: PrimaryBackupMessage },
   timers: ['detect', 'heartbeat', 'ship', 'stepDown', 'semiSync', 'snapshot', 'unpack'],
   settings: {
     ack: {
@@ -236,7 +230,7 @@ export const primaryBackup = protocolSpec({
     },
   },
   sentences: {
-    // Who leads
+    // Elections and failover
     waitsForOperator:
       '{node} did not hear from {leader} for {silentMs} ms. Failover is manual, so it waits for an operator.',
     soundsOut:
@@ -271,7 +265,7 @@ export const primaryBackup = protocolSpec({
     firstRow: '{node} has no row yet, so that of {client} gets the id {id}.',
     nextRow: 'The highest id that {node} knows is {highest}, so the new row of {client} gets {id}.',
 
-    // Copying the log
+    // Log replication
     rolledBack:
       'The log of {leader}, primary of term {epoch}, lacks {writes} of {node}, so {node} moves that out of its log into its rollback.',
     goesBack: 'The log of {from} differs from that of {node}, so {node} ships again from entry {next}.',
@@ -285,7 +279,7 @@ export const primaryBackup = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof primaryBackup>
-export type Event = EventOf<typeof primaryBackup>
+export type Config = ConfigOf<typeof primaryBackupSpec>
+export type Event = EventOf<typeof primaryBackupSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<Server>
+export type Decision = DecisionOf<DatabaseServer>

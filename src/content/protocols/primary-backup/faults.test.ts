@@ -4,29 +4,29 @@ import { breaks } from '../testing/breaks.ts'
 import { survives } from '../testing/survives.ts'
 import type { Storms } from '../testing/survives.ts'
 import { protocol } from './protocol.ts'
-import type { Entry } from './log.ts'
-import type { Server } from './definitions.ts'
-import { automatic, failovers } from './testing/failovers.ts'
+import type { PrimaryLogEntry } from './log.ts'
+import type { DatabaseServer } from './definitions.ts'
+import { automaticFailovers, randomFailovers } from './testing/fault-overrides.ts'
 
-/** Entries of one place and one epoch that are not the same, which only one primary can have written. */
-function disagreements(logs: readonly (readonly Entry[])[]): string[] {
+/** Returns the positions at which logs have different entries of the same epoch, which implies two primaries. */
+function findConflicts(logs: readonly (readonly PrimaryLogEntry[])[]): string[] {
   const written = new Map<string, string | undefined>()
   return logs.flatMap((log) =>
     log.flatMap(({ epoch, write }, i) => {
-      const place = `${i + 1} of epoch ${epoch}`
-      if (!written.has(place)) written.set(place, write?.id)
-      return written.get(place) === write?.id ? [] : [place]
+      const slot = `${i + 1} of epoch ${epoch}`
+      if (!written.has(slot)) written.set(slot, write?.id)
+      return written.get(slot) === write?.id ? [] : [slot]
     }),
   )
 }
 
-survives('one primary an epoch, nothing done twice, logs that agree: whatever is tolerated', {
+survives('keeps one primary per epoch and matching logs without duplicate writes', {
   protocol,
-  weather: failovers,
+  weather: randomFailovers,
   and({ world }) {
     const servers = world.nodes.filter(({ client }) => !client)
-    const logs = servers.map(({ state: now }) => chunkedSlice((now.context as Server).disk.log))
-    expect(disagreements(logs)).toEqual([])
+    const logs = servers.map(({ state }) => chunkedSlice((state.context as DatabaseServer).disk.log))
+    expect(findConflicts(logs)).toEqual([])
     for (const log of logs) {
       const ids = log.flatMap(({ write }) => (write ? [write.id] : []))
       expect(new Set(ids).size, 'an operation twice in a log').toBe(ids.length)
@@ -34,11 +34,11 @@ survives('one primary an epoch, nothing done twice, logs that agree: whatever is
   },
 })
 
-const storms: Storms = { protocol, weather: automatic, checks: ['acked-writes-survive'] }
+const options: Storms = { protocol, weather: automaticFailovers, checks: ['acked-writes-survive'] }
 
-survives('what a majority acknowledged survives automatic failover', storms)
+survives('writes acknowledged by a majority survive automatic failover', options)
 
-breaks(storms, {
+breaks(options, {
   'majority-to-promote': { seed: 1, by: 'one-primary-per-epoch' },
   'up-to-date-log-wins': { seed: 4, by: 'acked-writes-survive' },
 })

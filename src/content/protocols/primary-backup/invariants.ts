@@ -1,11 +1,11 @@
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { electionSafetyInvariant } from '../../../core/protocol-kit/election-safety.ts'
-import type { Server } from './definitions.ts'
+import type { DatabaseServer } from './definitions.ts'
 
 export const isPrimary = ({ leaf }: NodeState): boolean => leaf.path === 'primary'
 
-const onePrimaryPerEpoch = electionSafetyInvariant<Server>({
+const onePrimaryPerEpoch = electionSafetyInvariant<DatabaseServer>({
   id: 'one-primary-per-epoch',
   title: 'Each term has at most one primary',
   getClaimedTerm: (before, after) =>
@@ -20,73 +20,75 @@ const onePrimaryPerEpoch = electionSafetyInvariant<Server>({
 
 export const invariants = [onePrimaryPerEpoch]
 
-/** How many writes lie in each server's rollback. */
+/** The number of rolled-back writes on each server. */
 type Rollbacks = Readonly<Record<NodeId, number>>
 
-const rollbackOf = ({ context }: NodeState): number => (context as Partial<Server>).disk?.rollback?.length ?? 0
+const countRollback = ({ context }: NodeState): number =>
+  (context as Partial<DatabaseServer>).disk?.rollback?.length ?? 0
 
 const rolledBack: Metric<Rollbacks> = {
   id: 'rolledBack',
   title: 'Writes rolled back',
   unit: 'writes',
   start: () => ({}),
-  step(h, _event, _before, after) {
-    const count = rollbackOf(after)
-    return count === (h[after.id] ?? 0) ? h : { ...h, [after.id]: count }
+  step(counts, _event, _before, after) {
+    const count = countRollback(after)
+    return count === (counts[after.id] ?? 0) ? counts : { ...counts, [after.id]: count }
   },
-  value: (h) => Object.values(h).reduce((sum, count) => sum + count, 0),
+  value: (counts) => Object.values(counts).reduce((sum, count) => sum + count, 0),
 }
 
-/** How often somebody got out of a snapshot what was no longer there. */
-const olderGivenBack: Metric<number> = {
+/** The number of times that a snapshot restored a value that had since been overwritten or lost. */
+const snapshotRestores: Metric<number> = {
   id: 'olderGivenBack',
   title: 'Times that a snapshot gave back what was gone',
   unit: 'times',
   start: () => 0,
   step(count, { type }, before) {
-    const { office, disk } = before.context as Partial<Server>
-    if (type !== 'unpackTimeout' || !office?.recovery) return count
-    const { key } = office.recovery
-    return disk?.snapshot?.values[key] === office.database.values[key] ? count : count + 1
+    const { primaryState, disk } = before.context as Partial<DatabaseServer>
+    if (type !== 'unpackTimeout' || !primaryState?.pendingRestore) return count
+    const { key } = primaryState.pendingRestore
+    return disk?.snapshot?.values[key] === primaryState.database.values[key] ? count : count + 1
   },
   value: (count) => count,
 }
 
-/** By the clocks of those concerned, which is how their logs tell it. */
-interface Offices {
-  /** When each primary last took a request. */
-  readonly served: Readonly<Record<NodeId, Micros>>
+/** The state of the overlap metric. All times are wall-clock times, as they would appear in the servers' logs. */
+interface OverlapState {
+  /** The time at which each primary last received a request. */
+  readonly lastServedAt: Readonly<Record<NodeId, Micros>>
   readonly takeover?: { readonly node: NodeId; readonly wall: Micros }
   readonly longest: Micros
-  /** Some clock was wrong; else the logs tell what happened. */
-  readonly isAskew: boolean
+  /** Whether any clock was wrong. If not, the metric is not reported. */
+  readonly hasSkew: boolean
 }
 
-/** How long two were primary at once, if their logs are read by the times in them. */
-const overlapByClocksMs: Metric<Offices> = {
+/** The longest time for which two servers appear to be primary at once, according to their own clocks. */
+const overlapByClocksMs: Metric<OverlapState> = {
   id: 'overlapByClocksMs',
   title: 'Two primaries at once, by the times in their logs',
   unit: 'ms',
-  start: () => ({ served: {}, longest: 0, isAskew: false }),
-  step(h, { type, at, wall }, before, after) {
-    if (!isPrimary(after)) return h
-    const isAskew = h.isAskew || wall !== at
-    if (!isPrimary(before)) return longer({ ...h, isAskew, takeover: { node: after.id, wall } })
-    return type === 'request' ? longer({ ...h, isAskew, served: { ...h.served, [after.id]: wall } }) : h
+  start: () => ({ lastServedAt: {}, longest: 0, hasSkew: false }),
+  step(state, { type, at, wall }, before, after) {
+    if (!isPrimary(after)) return state
+    const hasSkew = state.hasSkew || wall !== at
+    if (!isPrimary(before)) return updateLongest({ ...state, hasSkew, takeover: { node: after.id, wall } })
+    return type === 'request'
+      ? updateLongest({ ...state, hasSkew, lastServedAt: { ...state.lastServedAt, [after.id]: wall } })
+      : state
   },
-  value: ({ longest, isAskew }) => (isAskew ? microsToMs(longest) : null),
+  value: ({ longest, hasSkew }) => (hasSkew ? microsToMs(longest) : null),
 }
 
-function longer(h: Offices): Offices {
-  const { takeover, served } = h
-  const overlaps = Object.entries(served).flatMap(([node, last]) =>
+function updateLongest(state: OverlapState): OverlapState {
+  const { takeover, lastServedAt } = state
+  const overlaps = Object.entries(lastServedAt).flatMap(([node, last]) =>
     takeover && node !== takeover.node ? [last - takeover.wall] : [],
   )
-  return { ...h, longest: Math.max(h.longest, ...overlaps) }
+  return { ...state, longest: Math.max(state.longest, ...overlaps) }
 }
 
-/** How often a server became the primary after the first one. */
-const takeovers: Metric<number, Server> = {
+const failovers: Metric<number, DatabaseServer> = {
   id: 'takeovers',
   title: 'Times that the primary was replaced',
   unit: 'times',
@@ -96,4 +98,4 @@ const takeovers: Metric<number, Server> = {
   value: (latest) => Math.max(0, latest - 1),
 }
 
-export const measures = [rolledBack, olderGivenBack, overlapByClocksMs, takeovers]
+export const metrics = [rolledBack, snapshotRestores, overlapByClocksMs, failovers]

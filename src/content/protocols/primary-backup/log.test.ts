@@ -1,71 +1,72 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { toChunkedList, chunkedSlice } from '../../../core/engine/chunked-list.ts'
-import { commonLength, endOf, epochAt, isUpToDate, merge, replay } from './log.ts'
-import type { Entry, Log } from './log.ts'
+import { maxCommonLength, getLogEnd, epochAt, isLogEndUpToDate, mergeEntries, replayLog } from './log.ts'
+import type { PrimaryLogEntry, PrimaryLog } from './log.ts'
 
-const entry = (epoch: number, id: string): Entry => ({
+const entry = (epoch: number, id: string): PrimaryLogEntry => ({
   epoch,
   write: { id, session: 's', serial: 1, key: 'x', value: id },
 })
-const logOf = (...epochs: number[]): Log => toChunkedList(epochs.map((epoch, i) => entry(epoch, `${epoch}.${i}`)))
+const logOf = (...epochs: number[]): PrimaryLog =>
+  toChunkedList(epochs.map((epoch, i) => entry(epoch, `${epoch}.${i}`)))
 
-describe('§5.4.1 which log is more up to date', () => {
+describe('§5.4.1 up-to-date log comparison', () => {
   test.each([
-    ['a later last epoch beats any length', [2], [1, 1, 1], true],
-    ['an earlier one loses to any length', [1, 1, 1], [2], false],
-    ['with equal last epochs the longer wins', [1, 2, 2], [1, 2], true],
-    ['the shorter loses', [1, 2], [1, 2, 2], false],
-    ['equal is enough', [1, 2], [1, 2], true],
-    ['nothing against nothing', [], [], true],
+    ['a higher last epoch beats a longer log', [2], [1, 1, 1], true],
+    ['a lower last epoch loses to a shorter log', [1, 1, 1], [2], false],
+    ['with equal last epochs, the longer log wins', [1, 2, 2], [1, 2], true],
+    ['with equal last epochs, the shorter log loses', [1, 2], [1, 2, 2], false],
+    ['an identical log is up to date', [1, 2], [1, 2], true],
+    ['two empty logs are equally up to date', [], [], true],
   ])('%s', (_, candidate, voter, wins) => {
-    expect(isUpToDate(endOf(logOf(...candidate)), logOf(...voter))).toBe(wins)
+    expect(isLogEndUpToDate(getLogEnd(logOf(...candidate)), logOf(...voter))).toBe(wins)
   })
 })
 
-describe('merging a shipment', () => {
+describe('mergeEntries', () => {
   const log = logOf(1, 1, 1)
 
-  test('what is there already changes nothing, not even by being shorter', () => {
-    expect(merge(log, 0, chunkedSlice(log, 0, 2))).toEqual({ log, removed: [] })
-    expect(merge(log, 0, chunkedSlice(log, 0, 2)).log).toBe(log)
+  test('leaves the log unchanged if it already has the entries', () => {
+    expect(mergeEntries(log, 0, chunkedSlice(log, 0, 2))).toEqual({ log, removed: [] })
+    expect(mergeEntries(log, 0, chunkedSlice(log, 0, 2)).log).toBe(log)
   })
 
-  test('what is new is appended', () => {
-    const { log: merged, removed } = merge(log, 2, [entry(1, '1.2'), entry(1, '1.3')])
+  test('appends new entries', () => {
+    const { log: merged, removed } = mergeEntries(log, 2, [entry(1, '1.2'), entry(1, '1.3')])
     expect([merged, removed]).toEqual([logOf(1, 1, 1, 1), []])
   })
 
-  test('what differs makes place, and all that follows it', () => {
-    const { log: merged, removed } = merge(log, 1, [entry(2, '2.1')])
+  test('truncates the log from the first conflicting entry', () => {
+    const { log: merged, removed } = mergeEntries(log, 1, [entry(2, '2.1')])
     expect([merged, removed]).toEqual([logOf(1, 2), chunkedSlice(log, 1)])
   })
 })
 
-/** Logs as they arise: epochs never fall, and an epoch's entries are one primary's. */
+/** Generates the non-decreasing epochs of a valid log. */
 const epochs = fc
   .array(fc.integer({ min: 1, max: 5 }), { maxLength: 100 })
   .map((list) => list.toSorted((a, b) => a - b))
 
-test('two logs find where they part, in no more rounds than they have epochs', () => {
+test('finds the common prefix of two logs in at most one round per epoch', () => {
   fc.assert(
-    fc.property(epochs, epochs, (mine, theirs) => {
-      const [primary, backup] = [logOf(...mine), logOf(...theirs)]
+    fc.property(epochs, epochs, (primaryEpochs, backupEpochs) => {
+      const [primary, backup] = [logOf(...primaryEpochs), logOf(...backupEpochs)]
       let sent = primary.length
       let rounds = 0
       while (epochAt(backup, sent) !== epochAt(primary, sent) || sent > backup.length) {
-        const hint = commonLength(backup, sent, epochAt(primary, sent))
-        sent = commonLength(primary, hint, epochAt(backup, hint))
+        const hint = maxCommonLength(backup, sent, epochAt(primary, sent))
+        sent = maxCommonLength(primary, hint, epochAt(backup, hint))
         rounds++
       }
       expect(rounds).toBeLessThanOrEqual(6)
-      const { log } = merge(backup, sent, chunkedSlice(primary, sent))
+      const { log } = mergeEntries(backup, sent, chunkedSlice(primary, sent))
       expect(chunkedSlice(log, sent, primary.length)).toEqual(chunkedSlice(primary, sent))
     }),
   )
 })
 
-test('a database is what its log wrote last', () => {
-  const log = toChunkedList<Entry>([entry(1, 'a'), { epoch: 2, write: null }, entry(2, 'b')])
-  expect(replay(log)).toEqual({ values: { x: 'b' }, sessions: { s: { serial: 1, length: 3 } } })
+test('replaying a log keeps the last write of each key and session', () => {
+  const log = toChunkedList<PrimaryLogEntry>([entry(1, 'a'), { epoch: 2, write: null }, entry(2, 'b')])
+  expect(replayLog(log)).toEqual({ values: { x: 'b' }, sessions: { s: { serial: 1, length: 3 } } })
 })

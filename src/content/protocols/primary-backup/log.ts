@@ -8,8 +8,7 @@ import {
 import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { Value } from '../../../core/engine/protocol.ts'
 
-export interface Write {
-  /** The operation's id. */
+export interface LoggedWrite {
   readonly id: string
   readonly session: string
   readonly serial: number
@@ -17,85 +16,84 @@ export interface Write {
   readonly value: Value
 }
 
-export interface Entry {
+export interface PrimaryLogEntry {
   readonly epoch: number
-  /** null in the entry with which a primary takes office. */
-  readonly write: Write | null
+  /** `null` in the no-op entry that a new primary appends. */
+  readonly write: LoggedWrite | null
 }
 
-/** The log is the database: a key holds what was written to it last. */
-export type Log = ChunkedList<Entry>
+/** The replicated log. The value of a key is the last write to it in the log. */
+export type PrimaryLog = ChunkedList<PrimaryLogEntry>
 
-/** The epoch of the last of the first `length` entries; 0 where there is none. */
-export const epochAt = (log: Log, length: number): number => chunkedAt(log, length - 1)?.epoch ?? 0
+/** Returns the epoch of entry number `length` (1-based), or 0 if there is no such entry. */
+export const epochAt = (log: PrimaryLog, length: number): number => chunkedAt(log, length - 1)?.epoch ?? 0
 
-const lastEpoch = (log: Log): number => chunkedLast(log)?.epoch ?? 0
+const lastEpoch = (log: PrimaryLog): number => chunkedLast(log)?.epoch ?? 0
 
-/** What a candidate says of its log. */
+/** The length of a log and the epoch of its last entry. */
 export interface LogEnd {
   readonly length: number
   readonly lastEpoch: number
 }
 
-export const endOf = (log: Log): LogEnd => ({ length: log.length, lastEpoch: lastEpoch(log) })
+export const getLogEnd = (log: PrimaryLog): LogEnd => ({ length: log.length, lastEpoch: lastEpoch(log) })
 
-/** The later last epoch wins; with equal ones the longer log (Raft §5.4.1). */
-export function isUpToDate(candidate: LogEnd, log: Log): boolean {
+/** Returns true if the candidate's log is at least as up to date: by last epoch, then length (Raft §5.4.1). */
+export function isLogEndUpToDate(candidate: LogEnd, log: PrimaryLog): boolean {
   const own = lastEpoch(log)
   return candidate.lastEpoch > own || (candidate.lastEpoch === own && candidate.length >= log.length)
 }
 
-export const isSameEnd = ({ length, lastEpoch: epoch }: LogEnd, log: Log): boolean =>
+export const isSameLogEnd = ({ length, lastEpoch: epoch }: LogEnd, log: PrimaryLog): boolean =>
   length === log.length && epoch === lastEpoch(log)
 
 /**
- * The most entries that this log can have in common with one whose entry number `length` is of `epoch`. Epochs never
- * fall along a log, so that whole epochs are skipped at once.
+ * Returns an upper bound on the prefix that `log` shares with a log whose entry number `length` has `epoch`. Epochs
+ * never decrease along a log, so whole epochs can be skipped.
  */
-export function commonLength(log: Log, length: number, epoch: number): number {
+export function maxCommonLength(log: PrimaryLog, length: number, epoch: number): number {
   let common = Math.min(length, log.length)
   while (common > 0 && epochAt(log, common) > epoch) common--
   return common
 }
 
-export interface Merged {
-  readonly log: Log
-  /** What had to make place. */
-  readonly removed: readonly Entry[]
+export interface LogMerge {
+  readonly log: PrimaryLog
+  /** The entries that were truncated because of a conflict. */
+  readonly removed: readonly PrimaryLogEntry[]
 }
 
-/** The log with `entries` after its first `length`. What is there already stays, and so does what comes after it. */
-export function merge(log: Log, length: number, entries: readonly Entry[]): Merged {
-  const known = entries.findIndex((entry, i) => !isSame(chunkedAt(log, length + i), entry))
-  if (known < 0) return { log, removed: [] }
-  const common = length + known
+/** Inserts `entries` after the first `length` entries. Truncates the log only from the first conflicting entry. */
+export function mergeEntries(log: PrimaryLog, length: number, entries: readonly PrimaryLogEntry[]): LogMerge {
+  const firstNew = entries.findIndex((entry, i) => !isSameEntry(chunkedAt(log, length + i), entry))
+  if (firstNew < 0) return { log, removed: [] }
+  const common = length + firstNew
   const merged = entries
-    .slice(known)
-    .reduce<Log>((list, entry) => chunkedPush(list, entry), chunkedTruncate(log, common))
+    .slice(firstNew)
+    .reduce<PrimaryLog>((list, entry) => chunkedPush(list, entry), chunkedTruncate(log, common))
   return { log: merged, removed: chunkedSlice(log, common) }
 }
 
-const isSame = (a: Entry | undefined, b: Entry): boolean =>
+const isSameEntry = (a: PrimaryLogEntry | undefined, b: PrimaryLogEntry): boolean =>
   a === b || (a?.epoch === b.epoch && a.write?.id === b.write?.id)
 
-/** What a server knows once it has applied its log. */
-export interface Database {
+/** The database state that results from applying a log. */
+export interface DatabaseState {
   readonly values: Readonly<Record<string, Value>>
-  /** The last write of each client session and the length of the log with it, so that a retry is recognised. */
+  /** For each client session, the serial number and log position of its last write. Used to deduplicate retries. */
   readonly sessions: Readonly<Record<string, { readonly serial: number; readonly length: number }>>
 }
 
-/** Keys that are numbers are ids of rows. */
-export const isId = (key: string): boolean => /^\d{1,12}$/.test(key)
+export const isRowId = (key: string): boolean => /^\d{1,12}$/.test(key)
 
-/** 0 where there is no row. */
-export const highestId = ({ values }: Database): number =>
+/** Returns the highest numeric key, or 0 if there are no rows. */
+export const highestRowId = ({ values }: DatabaseState): number =>
   Object.keys(values)
-    .filter(isId)
+    .filter(isRowId)
     .reduce((highest, id) => Math.max(highest, Number(id)), 0)
 
-/** The whole log, applied: what a standby does before it serves. */
-export function replay(log: Log): Database {
+/** Applies the whole log to an empty database, as a standby does before it serves requests. */
+export function replayLog(log: PrimaryLog): DatabaseState {
   const values: Record<string, Value> = {}
   const sessions: Record<string, { serial: number; length: number }> = {}
   chunkedSlice(log).forEach(({ write }, i) => {
@@ -106,7 +104,7 @@ export function replay(log: Log): Database {
   return { values, sessions }
 }
 
-export const apply = ({ values, sessions }: Database, write: Write, length: number): Database => ({
+export const applyWrite = ({ values, sessions }: DatabaseState, write: LoggedWrite, length: number): DatabaseState => ({
   values: { ...values, [write.key]: write.value },
   sessions: { ...sessions, [write.session]: { serial: write.serial, length } },
 })

@@ -1,42 +1,42 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { manner, viewOfClient } from './client.ts'
-import { invariants, isPrimary, measures } from './invariants.ts'
+import { rowTrackingClient, rowClientView } from './client.ts'
+import { invariants, isPrimary, metrics } from './invariants.ts'
 import * as elections from './rules/elections.ts'
-import * as following from './rules/following.ts'
-import * as leading from './rules/leading.ts'
-import * as serving from './rules/serving.ts'
+import * as backup from './rules/backup.ts'
+import * as primary from './rules/primary.ts'
+import * as requests from './rules/requests.ts'
 import * as snapshots from './rules/snapshots.ts'
-import { boot, primaryBackup } from './definitions.ts'
-import type { Server } from './definitions.ts'
-import { label, marks, replica, view } from './view.ts'
+import { initDatabaseServer, primaryBackupSpec } from './definitions.ts'
+import type { DatabaseServer } from './definitions.ts'
+import { label, visuals, replica, view } from './view.ts'
 
-/** A backup, or a candidate that got nowhere, has waited in vain. */
-const onSilence = [
-  { guard: 'takesOverAlone', target: '#primary', actions: 'takeOver' },
-  { guard: 'isAutomatic', target: '#dryRun', actions: 'soundOut' },
-  { target: '#backup', actions: 'missPrimary' },
+/** The transitions of a backup or candidate whose failure detector times out. */
+const onDetectTimeout = [
+  { guard: 'canSelfPromote', target: '#primary', actions: 'selfPromote' },
+  { guard: 'isAutomaticFailover', target: '#dryRun', actions: 'startPreVote' },
+  { target: '#backup', actions: 'suspectPrimary' },
 ] as const
 
 const onOperator = [
-  { guard: 'isReconfiguration', actions: 'reconfigure' },
-  { guard: 'isOrder', target: '#primary', actions: 'obeyOperator' },
-  { guard: 'isPromotion', target: '#election', actions: 'standAsTold' },
+  { guard: 'isReconfiguration', actions: 'setSyncStandbys' },
+  { guard: 'isForcedPromotion', target: '#primary', actions: 'promoteByOperator' },
+  { guard: 'isPromoteCommand', target: '#election', actions: 'forceElection' },
 ] as const
 
-const rules = { ...elections, ...following, ...leading, ...serving, ...snapshots }
+const rules = { ...elections, ...backup, ...primary, ...requests, ...snapshots }
 
 /**
- * One primary takes the writes and ships its log to the backups: MySQL's and PostgreSQL's replication under manual failover,
- * MongoDB's replica sets under automatic failover.
+ * Primary-backup replication: one primary accepts writes and ships its log to the backups. Manual failover models MySQL
+ * and PostgreSQL; automatic failover models MongoDB replica sets.
  */
-export const protocol = defineProtocol(primaryBackup, rules, {
+export const protocol = defineProtocol(primaryBackupSpec, rules, {
   id: 'primary-backup',
   version: 3,
   title: 'Primary-backup replication',
   leaderTitle: 'primary',
-  client: manner,
-  clientView: viewOfClient,
+  client: rowTrackingClient,
+  clientView: rowClientView,
   operations: [
     { op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'], semantics: 'write' },
     { op: 'read', label: 'Read', by: 'client', takes: ['key'], semantics: 'read' },
@@ -60,7 +60,7 @@ export const protocol = defineProtocol(primaryBackup, rules, {
         in: 'value',
         label: 'Sync waits for',
         except: 'asked',
-        candidates: ({ context }: NodeState<Server>) => context.disk.waitsFor ?? context.members,
+        candidates: ({ context }: NodeState<DatabaseServer>) => context.disk.syncStandbys ?? context.members,
       },
     },
   ],
@@ -71,25 +71,25 @@ export const protocol = defineProtocol(primaryBackup, rules, {
     { check: 'seen-writes-survive' },
     { check: 'enough-answered' },
   ],
-  metrics: measures,
+  metrics,
   view,
   label,
-  visuals: marks,
+  visuals,
   replica,
   acceptsWrites: (node) => node.up === 'up' && isPrimary(node),
   clusterOf: (node) => (isPrimary(node) ? node.id : undefined),
-  start: boot,
+  start: initDatabaseServer,
   chart: {
     initial: 'booting',
     on: { snapshotTimeout: { actions: 'takeSnapshot' } },
     states: {
       booting: {
-        exit: 'awaitSnapshot',
+        exit: 'scheduleSnapshot',
         on: {
           start: [
-            { guard: 'leadsAtFirst', target: 'primary', actions: 'leadFirst' },
-            { guard: 'leadsAgain', target: 'primary', actions: 'resumeOffice' },
-            { target: 'backup', actions: 'join' },
+            { guard: 'isInitialPrimary', target: 'primary', actions: 'startAsPrimary' },
+            { guard: 'shouldResumePrimary', target: 'primary', actions: 'resumePrimary' },
+            { target: 'backup', actions: 'startAsBackup' },
           ],
         },
       },
@@ -97,11 +97,11 @@ export const protocol = defineProtocol(primaryBackup, rules, {
         id: 'backup',
         entry: 'becomeBackup',
         on: {
-          ship: [{ guard: 'isFenced', actions: 'refuse' }, { actions: 'follow' }],
-          heartbeat: [{ guard: 'isFenced', actions: 'refuse' }, { actions: 'follow' }],
-          requestVote: { actions: 'considerVote' },
-          detectTimeout: onSilence,
-          request: { actions: 'redirect' },
+          ship: [{ guard: 'hasStaleEpoch', actions: 'rejectStalePrimary' }, { actions: 'handleAppendEntries' }],
+          heartbeat: [{ guard: 'hasStaleEpoch', actions: 'rejectStalePrimary' }, { actions: 'handleAppendEntries' }],
+          requestVote: { actions: 'handleRequestVote' },
+          detectTimeout: onDetectTimeout,
+          request: { actions: 'redirectToPrimary' },
           op: onOperator,
         },
       },
@@ -109,63 +109,69 @@ export const protocol = defineProtocol(primaryBackup, rules, {
         initial: 'dryRun',
         on: {
           ship: [
-            { guard: 'isFenced', actions: 'refuse' },
-            { target: 'backup', actions: 'follow' },
+            { guard: 'hasStaleEpoch', actions: 'rejectStalePrimary' },
+            { target: 'backup', actions: 'handleAppendEntries' },
           ],
           heartbeat: [
-            { guard: 'isFenced', actions: 'refuse' },
-            { target: 'backup', actions: 'follow' },
+            { guard: 'hasStaleEpoch', actions: 'rejectStalePrimary' },
+            { target: 'backup', actions: 'handleAppendEntries' },
           ],
-          requestVote: [{ guard: 'isLater', target: 'backup', actions: 'considerVote' }, { actions: 'considerVote' }],
-          vote: { guard: 'isLater', target: 'backup', actions: 'enterLater' },
-          detectTimeout: onSilence,
-          request: { actions: 'redirect' },
+          requestVote: [
+            { guard: 'hasHigherEpoch', target: 'backup', actions: 'handleRequestVote' },
+            { actions: 'handleRequestVote' },
+          ],
+          vote: { guard: 'hasHigherEpoch', target: 'backup', actions: 'adoptEpoch' },
+          detectTimeout: onDetectTimeout,
+          request: { actions: 'redirectToPrimary' },
           op: onOperator,
         },
         states: {
           dryRun: {
             id: 'dryRun',
             on: {
-              vote: { guard: 'wouldVoteForMe', actions: 'countVote' },
-              requestVote: { guard: 'wouldStandBack', target: '#backup', actions: 'standBack' },
+              vote: { guard: 'isPreVoteGranted', actions: 'recordVote' },
+              requestVote: { guard: 'shouldWithdraw', target: '#backup', actions: 'withdrawCandidacy' },
             },
-            always: { guard: 'hasMajority', target: 'election', actions: 'stand' },
+            always: { guard: 'hasMajority', target: 'election', actions: 'startElection' },
           },
           election: {
             id: 'election',
-            on: { vote: { guard: 'votesForMe', actions: 'countVote' } },
-            always: { guard: 'hasMajority', target: '#primary', actions: 'takeOffice' },
+            on: { vote: { guard: 'isVoteGranted', actions: 'recordVote' } },
+            always: { guard: 'hasMajority', target: '#primary', actions: 'winElection' },
           },
         },
       },
       primary: {
         id: 'primary',
-        exit: 'leaveOffice',
+        exit: 'exitPrimary',
         on: {
           ship: [
-            { guard: 'isLater', target: 'backup', actions: ['giveWay', 'follow'] },
-            { guard: 'isFenced', actions: 'refuse' },
+            { guard: 'hasHigherEpoch', target: 'backup', actions: ['yieldToHigherEpoch', 'handleAppendEntries'] },
+            { guard: 'hasStaleEpoch', actions: 'rejectStalePrimary' },
           ],
           heartbeat: [
-            { guard: 'isLater', target: 'backup', actions: ['giveWay', 'follow'] },
-            { guard: 'isFenced', actions: 'refuse' },
+            { guard: 'hasHigherEpoch', target: 'backup', actions: ['yieldToHigherEpoch', 'handleAppendEntries'] },
+            { guard: 'hasStaleEpoch', actions: 'rejectStalePrimary' },
           ],
-          shipAck: [{ guard: 'isLater', target: 'backup', actions: ['giveWay', 'enterLater'] }, { actions: 'hearAck' }],
+          shipAck: [
+            { guard: 'hasHigherEpoch', target: 'backup', actions: ['yieldToHigherEpoch', 'adoptEpoch'] },
+            { actions: 'handleShipAck' },
+          ],
           requestVote: [
-            { guard: 'isLater', target: 'backup', actions: ['giveWay', 'considerVote'] },
-            { actions: 'considerVote' },
+            { guard: 'hasHigherEpoch', target: 'backup', actions: ['yieldToHigherEpoch', 'handleRequestVote'] },
+            { actions: 'handleRequestVote' },
           ],
           heartbeatTimeout: { actions: 'sendHeartbeats' },
           shipTimeout: { actions: 'shipBatch' },
-          stepDownTimeout: { guard: 'isAutomatic', target: 'backup', actions: 'stepDown' },
-          semiSyncTimeout: { actions: 'stopWaiting' },
-          unpackTimeout: { actions: 'handOver' },
+          stepDownTimeout: { guard: 'isAutomaticFailover', target: 'backup', actions: 'stepDown' },
+          semiSyncTimeout: { actions: 'fallBackToAsync' },
+          unpackTimeout: { actions: 'finishRestore' },
           request: [
-            { guard: 'isUnpacking', actions: 'turnAway' },
-            { guard: 'isRecovery', actions: 'unpack' },
-            { actions: 'serve' },
+            { guard: 'isRestoring', actions: 'rejectWhileRestoring' },
+            { guard: 'isRestoreRequest', actions: 'startRestore' },
+            { actions: 'handleRequest' },
           ],
-          op: { guard: 'isReconfiguration', actions: 'reconfigure' },
+          op: { guard: 'isReconfiguration', actions: 'setSyncStandbys' },
         },
       },
     },

@@ -4,15 +4,15 @@ import { getNodeCollections } from '../../../core/engine/testing/collection-item
 import { write } from '../testing/cluster.ts'
 import { split } from '../testing/script.ts'
 import { protocol } from './protocol.ts'
-import { playCluster, promote } from './testing/cluster.ts'
+import { runPrimaryBackup, promoteAt } from './testing/test-run.ts'
 
 const automatic = { failover: 'automatic' } as const
-const alone: Intervention = split(500, 'n2', 'n1 n3')
+const isolateN2: Intervention = split(500, 'n2', 'n1 n3')
 
-test('a node shows what it is, and of which epoch', () => {
-  const run = playCluster({
+test("shows each node's role and epoch", () => {
+  const run = runPrimaryBackup({
     knobs: automatic,
-    script: [alone, promote(4000, 'n2')],
+    script: [isolateN2, promoteAt(4000, 'n2')],
     workload: [write(100, 1)],
   })
   expect(run.view('n1')).toMatchObject({ kind: 'leader', epoch: 1, label: 'PRIMARY E1' })
@@ -30,8 +30,8 @@ test('a node shows what it is, and of which epoch', () => {
   expect(run.view('c1')).toMatchObject({ kind: 'client', label: 'idle' })
 })
 
-test('what lies on it says what stands in the log, and how safe it is', () => {
-  const run = playCluster({ script: [promote(500, 'n2')], workload: [write(100, 1)] })
+test('shows each log entry with its epoch and commit status', () => {
+  const run = runPrimaryBackup({ script: [promoteAt(500, 'n2')], workload: [write(100, 1)] })
   const logOf = (id: string, ms?: number) => getNodeCollections(protocol, run.node(id, ms).state)[0]?.items
   expect(logOf('n2')).toEqual([
     {
@@ -47,8 +47,8 @@ test('what lies on it says what stands in the log, and how safe it is', () => {
   expect(logOf('n1', 103)?.[0]?.description).toBe('Entry 1: x = 1, of epoch 1; stored, not known to be committed.')
 })
 
-test('its store is what a read would be answered with, and says which write that was', () => {
-  const run = playCluster({ workload: [write(100, 1), write(300, 2), write(500, 7, { key: 'y' })] })
+test('shows the latest value of each key and the write that set it', () => {
+  const run = runPrimaryBackup({ workload: [write(100, 1), write(300, 2), write(500, 7, { key: 'y' })] })
   expect(getNodeCollections(protocol, run.node('n1', 503).state).at(-1)).toMatchObject({
     name: 'Store',
     items: [
@@ -71,10 +71,10 @@ test('its store is what a read would be answered with, and says which write that
   expect(getNodeCollections(protocol, run.node('c1').state)).toEqual([])
 })
 
-test('after a rollback the store holds the new primary’s value; the other lies in the rollback file', () => {
-  const run = playCluster({
+test('after a rollback, shows the new value in the store and the old in the rollback file', () => {
+  const run = runPrimaryBackup({
     knobs: automatic,
-    script: [split(500, 'n1 c1', 'n2 n3'), promote(2000, 'n2'), { atMs: 3000, do: 'heal' }],
+    script: [split(500, 'n1 c1', 'n2 n3'), promoteAt(2000, 'n2'), { atMs: 3000, do: 'heal' }],
     clients: 2,
     workload: [write(600, 2), write(2500, 7, { client: 'c2', to: 'n2' })],
   })
@@ -83,10 +83,10 @@ test('after a rollback the store holds the new primary’s value; the other lies
   expect(run.items('n1', 'rollback', 4900)).toEqual(['x = 2 · epoch 1, out'])
 })
 
-test('what is written on a packet', () => {
-  const run = playCluster({
+test('labels each message type', () => {
+  const run = runPrimaryBackup({
     knobs: automatic,
-    script: [alone, { atMs: 3000, do: 'heal' }, promote(4000, 'n2')],
+    script: [isolateN2, { atMs: 3000, do: 'heal' }, promoteAt(4000, 'n2')],
     workload: [write(100, 1), write(600, 2), { atMs: 200, client: 'c1', op: 'read', key: 'x', to: 'n3' }],
   })
   const labels = new Set(run.events('send').map(({ message }) => protocol.label(message).text))

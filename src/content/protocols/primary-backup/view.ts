@@ -4,13 +4,11 @@ import type { ReplicaEntry, CopyState, MessageLabel, NodeState, Value, View } fr
 import { createRow, type Visual, type ItemState, type Item } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { isId } from './log.ts'
-import type { Entry, Write } from './log.ts'
-import type { Disk, Server, ServerMessage, ShipAck } from './definitions.ts'
+import { isRowId } from './log.ts'
+import type { PrimaryLogEntry, LoggedWrite } from './log.ts'
+import type { PrimaryBackupDisk, DatabaseServer, PrimaryBackupMessage, ShipAck } from './definitions.ts'
 
-// ---------------------------------------------------------------- nodes
-
-export function view(node: NodeState<Server>): View {
+export function view(node: NodeState<DatabaseServer>): View {
   const { epoch } = node.context.disk
   switch (node.leaf.path) {
     case 'primary':
@@ -20,134 +18,137 @@ export function view(node: NodeState<Server>): View {
         kind: 'candidate',
         epoch,
         label: `could I lead E${epoch + 1}?`,
-        badge: votesOf(node.context),
+        badge: formatVotes(node.context),
       }
     case 'candidate.election':
-      return { kind: 'candidate', epoch, label: `candidate E${epoch}`, badge: votesOf(node.context) }
+      return { kind: 'candidate', epoch, label: `candidate E${epoch}`, badge: formatVotes(node.context) }
     default:
       return { kind: 'follower', epoch, label: `replica E${epoch}` }
   }
 }
 
-/** `1/2`: one of the two votes that it takes. */
-const votesOf = ({ votes, members }: Server): string => `${votes.length}/${majorityOf(members.length)}`
+/** Formats the votes received and the votes needed, such as `1/2`. */
+const formatVotes = ({ votes, members }: DatabaseServer): string => `${votes.length}/${majorityOf(members.length)}`
 
-/** The log, what a rollback took out of it, and the store that the log comes to. */
-export function marks({ context: { disk, safe } }: NodeState<Server>): readonly Visual[] {
+/** Returns the visuals of a server: its log, rollback file, key-value store and snapshot. */
+export function visuals({ context: { disk, commitIndex } }: NodeState<DatabaseServer>): readonly Visual[] {
   const log = chunkedSlice(disk.log)
-  const stateOf = (place: number): ItemState => (place < safe ? 'sure' : 'open')
+  const stateOf = (i: number): ItemState => (i < commitIndex ? 'sure' : 'open')
   const latest = new Map<string, Item>()
   log.forEach(({ epoch, write }, i) => {
-    if (write) latest.set(write.key, stored(write, epoch, i + 1, stateOf(i)))
+    if (write) latest.set(write.key, storeItem(write, epoch, i + 1, stateOf(i)))
   })
   return [
     createRow(
       'log',
       'Log',
-      log.map((entry, i) => thing(entry, i + 1, stateOf(i))),
+      log.map((entry, i) => logItem(entry, i + 1, stateOf(i))),
     ),
     {
       is: 'place',
       key: 'rollback',
       as: 'box',
       name: 'Rollback file, read by nobody',
-      items: disk.rollback.map((entry, i) => thing(entry, i + 1, 'out')),
+      items: disk.rollback.map((entry, i) => logItem(entry, i + 1, 'out')),
     },
     createRow('store', 'Store', [...latest.values()]),
-    ...(disk.snapshot ? [snapshotOf(disk.snapshot)] : []),
+    ...(disk.snapshot ? [snapshotBox(disk.snapshot)] : []),
   ]
 }
 
-const snapshotOf = ({ takenAt, values }: NonNullable<Disk['snapshot']>): Visual => ({
+const snapshotBox = ({ takenAt, values }: NonNullable<PrimaryBackupDisk['snapshot']>): Visual => ({
   is: 'place',
   key: 'snapshot',
   as: 'box',
   name: `Snapshot of ${(microsToMs(takenAt) / 1000).toFixed(1)} s`,
-  items: Object.entries(values).map(([key, value]) => ({ text: `${key} = ${text(value)}` })),
+  items: Object.entries(values).map(([key, value]) => ({ text: `${key} = ${formatCell(value)}` })),
 })
 
-const inWords = (state: ItemState): string => {
+const describeState = (state: ItemState): string => {
   if (state === 'out') return 'rolled back, no longer served'
   return state === 'sure' ? 'committed' : 'stored, not known to be committed'
 }
 
-function thing({ epoch, write }: Entry, at: number, state: ItemState): Item {
-  const what = write ? `${write.key} = ${text(write.value)}, of epoch ${epoch}` : `epoch ${epoch} begins`
+function logItem({ epoch, write }: PrimaryLogEntry, at: number, state: ItemState): Item {
+  const summary = write ? `${write.key} = ${formatCell(write.value)}, of epoch ${epoch}` : `epoch ${epoch} begins`
   return {
     at,
-    text: write ? `${write.key}${isId(write.key) ? '' : ' ='} ${text(write.value)}` : '',
+    text: write ? `${write.key}${isRowId(write.key) ? '' : ' ='} ${formatCell(write.value)}` : '',
     version: `epoch ${epoch}`,
     state,
-    description: `${state === 'out' ? '' : `Entry ${at}: `}${what}; ${inWords(state)}.`,
+    description: `${state === 'out' ? '' : `Entry ${at}: `}${summary}; ${describeState(state)}.`,
     ...(write && { op: write.id }),
   }
 }
 
-const text = (value: Value): string => (Array.isArray(value) ? value.map(text).join(',') : String(value))
+const formatCell = (value: Value): string => (Array.isArray(value) ? value.map(formatCell).join(',') : String(value))
 
-/** What a read would be answered with, were this node to serve: a key holds what the log wrote to it last. */
-const stored = ({ key, value, id }: Write, epoch: number, index: number, state: ItemState): Item => ({
+/** Returns the store item for the last write to a key in the log. */
+const storeItem = ({ key, value, id }: LoggedWrite, epoch: number, index: number, state: ItemState): Item => ({
   at: key,
-  text: text(value),
+  text: formatCell(value),
   state,
-  description: `${key} = ${text(value)}, by entry ${index}, of epoch ${epoch}; ${inWords(state)}.`,
+  description: `${key} = ${formatCell(value)}, by entry ${index}, of epoch ${epoch}; ${describeState(state)}.`,
   op: id,
 })
 
 /**
- * Every write in the log, and every write set aside. What is copied are entries, not the present value of a key: `x[3]` is
- * the third entry, which wrote x. So a write that no log holds is lost, and not taken for one that was overwritten.
+ * Returns every write in the log or the rollback file. Log entries are keyed by position (`x[3]` is the third entry, a
+ * write to x), so that a write that is in no log counts as lost rather than overwritten.
  */
-export function replica(node: NodeState<Server>): readonly ReplicaEntry[] {
-  const { disk, safe } = node.context
+export function replica(node: NodeState<DatabaseServer>): readonly ReplicaEntry[] {
+  const { disk, commitIndex } = node.context
   const copies: ReplicaEntry[] = []
   chunkedSlice(disk.log).forEach(({ write }, i) => {
-    if (write) copies.push(copy(write, `${write.key}[${i + 1}]`, i < safe ? 'committed' : 'stored'))
+    if (write) copies.push(toReplicaEntry(write, `${write.key}[${i + 1}]`, i < commitIndex ? 'committed' : 'stored'))
   })
-  for (const { write } of disk.rollback) if (write) copies.push(copy(write, write.key, 'undone'))
+  for (const { write } of disk.rollback) if (write) copies.push(toReplicaEntry(write, write.key, 'undone'))
   return copies
 }
 
-const copy = ({ value, id: op }: Write, key: string, fate: CopyState): ReplicaEntry => ({ key, value, op, state: fate })
+const toReplicaEntry = ({ value, id: op }: LoggedWrite, key: string, state: CopyState): ReplicaEntry => ({
+  key,
+  value,
+  op,
+  state,
+})
 
-// ---------------------------------------------------------------- messages
-
-export function label(sent: ServerMessage | ClientMessage): MessageLabel | undefined {
-  switch (sent.type) {
+export function label(message: PrimaryBackupMessage | ClientMessage): MessageLabel | undefined {
+  switch (message.type) {
     case 'ship':
       return {
-        text: `ship ${shipped(sent.entries)}, term ${sent.epoch}`,
+        text: `ship ${describeEntries(message.entries)}, term ${message.epoch}`,
         routine: false,
-        carries: sent.entries.flatMap(({ write }) => write?.id ?? []),
+        carries: message.entries.flatMap(({ write }) => write?.id ?? []),
       }
     case 'heartbeat':
-      return { text: `heartbeat, term ${sent.epoch}`, routine: true }
+      return { text: `heartbeat, term ${message.epoch}`, routine: true }
     case 'shipAck':
-      return acked(sent)
+      return ackLabel(message)
     case 'requestVote':
       return {
-        text: sent.dryRun ? `would you vote, term ${sent.epoch}?` : `vote for me, term ${sent.epoch}`,
+        text: message.dryRun ? `would you vote, term ${message.epoch}?` : `vote for me, term ${message.epoch}`,
         routine: false,
       }
     case 'vote':
-      return { text: `${sent.granted ? 'yes' : 'no'}, term ${sent.asked}`, routine: false }
+      return { text: `${message.granted ? 'yes' : 'no'}, term ${message.asked}`, routine: false }
     case 'request':
-      // The row has no key yet.
-      return sent.op === 'insert'
-        ? { text: `insert ${text(sent.value ?? null)}`, routine: false, carries: [sent.id] }
+      // An insert has no key until the primary assigns a row id.
+      return message.op === 'insert'
+        ? { text: `insert ${formatCell(message.value ?? null)}`, routine: false, carries: [message.id] }
         : undefined
     default:
       return undefined
   }
 }
 
-function shipped(entries: readonly Entry[]): string {
+function describeEntries(entries: readonly PrimaryLogEntry[]): string {
   const [first] = entries
   if (entries.length > 1 || !first) return `${entries.length} entries`
-  return first.write ? `${first.write.key} = ${text(first.write.value)}` : 'new term'
+  return first.write ? `${first.write.key} = ${formatCell(first.write.value)}` : 'new term'
 }
 
-function acked({ answer, length, epoch }: ShipAck): MessageLabel {
+function ackLabel({ answer, length, epoch }: ShipAck): MessageLabel {
   switch (answer) {
     case 'has':
       return { text: `has ${length}`, routine: true }

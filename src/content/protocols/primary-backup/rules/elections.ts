@@ -2,215 +2,216 @@ import { chunkedPush } from '../../../../core/engine/chunked-list.ts'
 import { msToMicros } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect, NodeId } from '../../../../core/engine/protocol.ts'
 import { majorityOf } from '../../../../core/protocol-kit/quorum.ts'
-import { endOf, isSameEnd, isUpToDate, replay } from '../log.ts'
-import { othersOf, primaryBackup } from '../definitions.ts'
-import type { Config, Decision, Disk, Event, Office, On, Server } from '../definitions.ts'
-import { awaitPrimary, counted, enter, silentMs } from './following.ts'
-import { shipsAtOnce, shipToAll } from './leading.ts'
+import { getLogEnd, isSameLogEnd, isLogEndUpToDate, replayLog } from '../log.ts'
+import { getOtherMembers, primaryBackupSpec } from '../definitions.ts'
+import type { Config, Decision, PrimaryBackupDisk, Event, PrimaryState, On, DatabaseServer } from '../definitions.ts'
+import { resetDetectTimer, formatCount, advanceEpoch, getSilenceMs } from './backup.ts'
+import { shipsImmediately, shipToAll } from './primary.ts'
 
-const { note, send, startTimer, stopTimer } = primaryBackup
+const { note, send, startTimer, stopTimer } = primaryBackupSpec
 
 /**
- * How the servers agree on a new primary: one vote each and epoch, on disk before it is given, and a majority decides. As in
- * MongoDB a dry run comes first, so that a server that was merely cut off unseats nobody when it is back.
+ * Primary election: each server persists one vote per epoch before sending it, and a majority decides. As in MongoDB, a
+ * dry run (pre-vote) comes first, so that a server returning from a partition does not depose the primary.
  */
 
-type Asked = On<'requestVote'>
+type VoteRequest = On<'requestVote'>
 
-export const isAutomatic = (_server: Server, { config }: Event): boolean => config.failover === 'automatic'
+export const isAutomaticFailover = (_server: DatabaseServer, { config }: Event): boolean =>
+  config.failover === 'automatic'
 
-// ---------------------------------------------------------------- asking
-
-export function soundOut(server: Server, event: Event): Decision {
+export function startPreVote(server: DatabaseServer, event: Event): Decision {
   const epoch = server.disk.epoch + 1
-  const leader = server.leader ?? 'a primary'
+  const leader = server.knownPrimary ?? 'a primary'
   return {
-    patch: { leader: null, votes: [server.self] },
+    patch: { knownPrimary: null, votes: [server.self] },
     effects: [
-      awaitPrimary(event.config),
-      note('soundsOut', { leader, silentMs: silentMs(server, event), epoch }),
-      ...ask(server, epoch, true),
+      resetDetectTimer(event.config),
+      note('soundsOut', { leader, silentMs: getSilenceMs(server, event), epoch }),
+      ...requestVotes(server, epoch, true),
     ],
   }
 }
 
-/** The dry run has succeeded. */
-export function stand(server: Server, { config }: Event): Decision {
+/** Starts a real election after a successful pre-vote. */
+export function startElection(server: DatabaseServer, { config }: Event): Decision {
   const { votes, members, disk } = server
   const values = { votes: votes.length, members: members.length, epoch: disk.epoch + 1 }
   return campaign(server, config, note('stands', values))
 }
 
-export const isPromotion = (_server: Server, { op }: On<'op'>): boolean => op.op === 'promote'
+export const isPromoteCommand = (_server: DatabaseServer, { op }: On<'op'>): boolean => op.op === 'promote'
 
-/** An operator's wish is reason enough, whether or not the primary is well. */
-export const standAsTold = (server: Server, { config }: On<'op'>): Decision =>
+/** Starts an election at an operator's request, even if the primary is healthy. */
+export const forceElection = (server: DatabaseServer, { config }: On<'op'>): Decision =>
   campaign(server, config, note('standsAsTold', { epoch: server.disk.epoch + 1 }))
 
-function campaign(server: Server, config: Config, reason: EngineEffect): Decision {
+function campaign(server: DatabaseServer, config: Config, reason: EngineEffect): Decision {
   const { self } = server
-  const disk = { ...enter(server.disk, server.disk.epoch + 1), votedFor: self }
+  const disk = { ...advanceEpoch(server.disk, server.disk.epoch + 1), votedFor: self }
   return {
-    patch: { disk, leader: null, votes: [self] },
-    effects: [awaitPrimary(config), reason, ...ask(server, disk.epoch, false)],
+    patch: { disk, knownPrimary: null, votes: [self] },
+    effects: [resetDetectTimer(config), reason, ...requestVotes(server, disk.epoch, false)],
   }
 }
 
-function ask(server: Server, epoch: number, dryRun: boolean): readonly EngineEffect[] {
-  const message = { type: 'requestVote', epoch, dryRun, ...endOf(server.disk.log) } as const
-  return othersOf(server).map((id) => send(id, message))
+function requestVotes(server: DatabaseServer, epoch: number, dryRun: boolean): readonly EngineEffect[] {
+  const message = { type: 'requestVote', epoch, dryRun, ...getLogEnd(server.disk.log) } as const
+  return getOtherMembers(server).map((id) => send(id, message))
 }
 
-// ---------------------------------------------------------------- answering
+export const handleRequestVote = (server: DatabaseServer, event: VoteRequest): Decision =>
+  event.message.dryRun ? respondToPreVote(server, event) : respondToVote(server, event)
 
-export const considerVote = (server: Server, event: Asked): Decision =>
-  event.message.dryRun ? considerDryRun(server, event) : considerElection(server, event)
-
-function considerElection(server: Server, event: Asked): Decision {
+function respondToVote(server: DatabaseServer, event: VoteRequest): Decision {
   const { from, message, config } = event
-  const entered = enter(server.disk, message.epoch)
-  const refusal = refusalOf(entered, event)
-  const disk = refusal || entered.votedFor === from ? entered : { ...entered, votedFor: from }
+  const advanced = advanceEpoch(server.disk, message.epoch)
+  const rejection = checkVote(advanced, event)
+  const disk = rejection || advanced.votedFor === from ? advanced : { ...advanced, votedFor: from }
   const { epoch } = disk
-  const reason = isUpToDate(message, disk.log) ? 'votes' : 'votesBlindly'
+  const reason = isLogEndUpToDate(message, disk.log) ? 'votes' : 'votesBlindly'
   return {
-    patch: { disk, ...(epoch !== server.disk.epoch && { leader: null }) },
+    patch: { disk, ...(epoch !== server.disk.epoch && { knownPrimary: null }) },
     effects: [
-      vote(event, epoch, refusal === null),
-      ...(refusal ? [refusal] : [note(reason, { candidate: from, epoch }), awaitPrimary(config)]),
+      sendVote(event, epoch, rejection === null),
+      ...(rejection ? [rejection] : [note(reason, { candidate: from, epoch }), resetDetectTimer(config)]),
     ],
   }
 }
 
-/** Why it does not vote for the candidate; null if it does. */
-function refusalOf(disk: Disk, event: Asked): EngineEffect | null {
+/** Returns a note that explains why the vote is denied, or `null` if it is granted. */
+function checkVote(disk: PrimaryBackupDisk, event: VoteRequest): EngineEffect | null {
   const { from, message } = event
   const { epoch, votedFor } = disk
   if (message.epoch < epoch) return note('refusesOld', { candidate: from, asked: message.epoch, epoch })
   if (votedFor !== null && votedFor !== from) return note('refusesTaken', { candidate: from, votedFor, epoch })
-  return refusalOfLog(disk, event)
+  return checkLog(disk, event)
 }
 
-const refusalOfLog = ({ log }: Disk, { from, message, config }: Asked): EngineEffect | null =>
-  config.rules['up-to-date-log-wins'] && !isUpToDate(message, log) ? note('refusesBehind', { candidate: from }) : null
+const checkLog = ({ log }: PrimaryBackupDisk, { from, message, config }: VoteRequest): EngineEffect | null =>
+  config.rules['up-to-date-log-wins'] && !isLogEndUpToDate(message, log)
+    ? note('refusesBehind', { candidate: from })
+    : null
 
-function considerDryRun(server: Server, event: Asked): Decision {
-  const refusal = refusalOfDryRun(server, event)
-  return { effects: [vote(event, server.disk.epoch, refusal === null), ...(refusal ? [refusal] : [])] }
+function respondToPreVote(server: DatabaseServer, event: VoteRequest): Decision {
+  const rejection = checkPreVote(server, event)
+  return { effects: [sendVote(event, server.disk.epoch, rejection === null), ...(rejection ? [rejection] : [])] }
 }
 
-export const wouldStandBack = (server: Server, event: Asked): boolean =>
-  event.message.dryRun && refusalOfDryRun(server, event) === null
+export const shouldWithdraw = (server: DatabaseServer, event: VoteRequest): boolean =>
+  event.message.dryRun && checkPreVote(server, event) === null
 
-/** A server that wants to lead itself leaves it to one that goes before it. */
-export const standBack = ({ disk }: Server, event: Asked): Decision => ({
-  effects: [vote(event, disk.epoch, true), awaitPrimary(event.config), note('standsBack', { candidate: event.from })],
+/** Grants a rival's pre-vote and abandons this server's own candidacy. */
+export const withdrawCandidacy = ({ disk }: DatabaseServer, event: VoteRequest): Decision => ({
+  effects: [
+    sendVote(event, disk.epoch, true),
+    resetDetectTimer(event.config),
+    note('standsBack', { candidate: event.from }),
+  ],
 })
 
-/** Why it would not vote for the candidate in a new epoch; null if it would. */
-function refusalOfDryRun(server: Server, event: Asked): EngineEffect | null {
+/** Returns a note that explains why the pre-vote is denied, or `null` if it is granted. */
+function checkPreVote(server: DatabaseServer, event: VoteRequest): EngineEffect | null {
   const { from, message } = event
   const { epoch } = server.disk
-  if (server.office) return note('refusesAsPrimary', { candidate: from, epoch }, 'routine')
-  const leader = primaryHeard(server, event)
+  if (server.primaryState) return note('refusesAsPrimary', { candidate: from, epoch }, 'routine')
+  const leader = getLivePrimary(server, event)
   if (leader !== null) return note('refusesNeedless', { candidate: from, leader }, 'routine')
   if (message.epoch <= epoch) return note('refusesOld', { candidate: from, asked: message.epoch, epoch })
-  if (isRival(server, event)) return note('refusesRival', { candidate: from })
-  return refusalOfLog(server.disk, event)
+  if (outranksCandidate(server, event)) return note('refusesRival', { candidate: from })
+  return checkLog(server.disk, event)
 }
 
-/** Of candidates with equal logs the first of the members goes first, so that two that ask at once do not split the votes. */
-const isRival = ({ self, members, votes, disk }: Server, { from, message }: Asked): boolean =>
-  votes.length > 0 && isSameEnd(message, disk.log) && members.indexOf(self) < members.indexOf(from)
+/** Returns true if this candidate has an equal log and is listed first. This tie-break avoids split votes. */
+const outranksCandidate = ({ self, members, votes, disk }: DatabaseServer, { from, message }: VoteRequest): boolean =>
+  votes.length > 0 && isSameLogEnd(message, disk.log) && members.indexOf(self) < members.indexOf(from)
 
-const primaryHeard = ({ leader, heardAt }: Server, { mono, config }: Event): NodeId | null =>
-  leader !== null && mono - heardAt < msToMicros(config.detectMs) ? leader : null
+const getLivePrimary = ({ knownPrimary, lastHeardAt }: DatabaseServer, { mono, config }: Event): NodeId | null =>
+  knownPrimary !== null && mono - lastHeardAt < msToMicros(config.detectMs) ? knownPrimary : null
 
-const vote = ({ from, message }: Asked, epoch: number, granted: boolean): EngineEffect =>
+const sendVote = ({ from, message }: VoteRequest, epoch: number, granted: boolean): EngineEffect =>
   send(from, { type: 'vote', epoch, granted, asked: message.epoch, dryRun: message.dryRun })
 
-// ---------------------------------------------------------------- counting
-
-export const wouldVoteForMe = ({ disk }: Server, { message }: On<'vote'>): boolean =>
+export const isPreVoteGranted = ({ disk }: DatabaseServer, { message }: On<'vote'>): boolean =>
   message.granted && message.dryRun && message.asked === disk.epoch + 1
 
-export const votesForMe = ({ disk }: Server, { message }: On<'vote'>): boolean =>
+export const isVoteGranted = ({ disk }: DatabaseServer, { message }: On<'vote'>): boolean =>
   message.granted && !message.dryRun && message.asked === disk.epoch
 
-/** Each voter counts once, however often its vote arrives. */
-export const countVote = ({ votes }: Server, { from }: On<'vote'>): Decision =>
+export const recordVote = ({ votes }: DatabaseServer, { from }: On<'vote'>): Decision =>
   votes.includes(from) ? {} : { patch: { votes: [...votes, from] } }
 
-export const hasMajority = ({ votes, members }: Server): boolean => votes.length >= majorityOf(members.length)
+export const hasMajority = ({ votes, members }: DatabaseServer): boolean => votes.length >= majorityOf(members.length)
 
-// ---------------------------------------------------------------- taking office
+const describeLogLength = ({ log }: PrimaryBackupDisk): string => formatCount(log.length, 'entry', 'entries')
 
-/** What a server has received is applied before it serves, and its first entry opens the epoch. */
-
-const entriesIn = ({ log }: Disk): string => counted(log.length, 'entry', 'entries')
-
-/** Elected: a majority has promised this epoch to nobody else. */
-export function takeOffice(server: Server, event: Event): Decision {
+export function winElection(server: DatabaseServer, event: Event): Decision {
   const { disk, members, votes } = server
-  const values = { votes: votes.length, members: members.length, entries: entriesIn(disk), epoch: disk.epoch }
-  return open(server, disk.epoch, event, note('elected', values))
+  const values = { votes: votes.length, members: members.length, entries: describeLogLength(disk), epoch: disk.epoch }
+  return beginEpoch(server, disk.epoch, event, note('elected', values))
 }
 
-export const takesOverAlone = (_server: Server, { config }: Event): boolean =>
+export const canSelfPromote = (_server: DatabaseServer, { config }: Event): boolean =>
   config.failover === 'automatic' && !config.rules['majority-to-promote']
 
-/** `majority-to-promote` is off: whoever misses the primary first takes over, and nobody is asked. */
-export function takeOver(server: Server, event: Event): Decision {
+/** Becomes primary without an election. Used only when the `majority-to-promote` rule is off. */
+export function selfPromote(server: DatabaseServer, event: Event): Decision {
   const epoch = server.disk.epoch + 1
-  const values = { leader: server.leader ?? 'a primary', silentMs: silentMs(server, event), epoch }
-  return open(server, epoch, event, note('tookOver', values))
+  const values = { leader: server.knownPrimary ?? 'a primary', silentMs: getSilenceMs(server, event), epoch }
+  return beginEpoch(server, epoch, event, note('tookOver', values))
 }
 
-export const isOrder = (server: Server, event: On<'op'>): boolean =>
-  isPromotion(server, event) && (event.config.failover === 'manual' || !event.config.rules['majority-to-promote'])
+export const isForcedPromotion = (server: DatabaseServer, event: On<'op'>): boolean =>
+  isPromoteCommand(server, event) && (event.config.failover === 'manual' || !event.config.rules['majority-to-promote'])
 
-/** The operator's word stands for the majority's. */
-export function obeyOperator(server: Server, event: On<'op'>): Decision {
+/** Becomes primary on an operator's command, without an election. */
+export function promoteByOperator(server: DatabaseServer, event: On<'op'>): Decision {
   const epoch = nextOwnEpoch(server)
-  return open(server, epoch, event, note('promoted', { entries: entriesIn(server.disk), epoch }))
+  return beginEpoch(server, epoch, event, note('promoted', { entries: describeLogLength(server.disk), epoch }))
 }
 
 /**
- * Every server has numbers of its own (Paxos' way to number proposals), so that two servers promoted by two hands do not begin
- * the same epoch.
+ * Returns the next epoch reserved for this server. As with Paxos proposal numbers, the servers' epochs are disjoint, so
+ * two servers that are promoted independently never share an epoch.
  */
-function nextOwnEpoch({ self, members, disk }: Server): number {
+function nextOwnEpoch({ self, members, disk }: DatabaseServer): number {
   const own = members.indexOf(self) + 1
   const rounds = Math.floor((disk.epoch - own) / members.length) + 1
   return own + Math.max(0, rounds) * members.length
 }
 
-function open(server: Server, epoch: number, event: Event, reason: EngineEffect): Decision {
+/** Becomes the primary of `epoch` and appends the no-op entry that opens it. */
+function beginEpoch(server: DatabaseServer, epoch: number, event: Event, reason: EngineEffect): Decision {
   const { disk, self } = server
   const log = chunkedPush(disk.log, { epoch, write: null })
-  return lead(server, { ...disk, epoch, votedFor: self, primary: true, log }, event, reason)
+  return becomePrimary(server, { ...disk, epoch, votedFor: self, isPrimary: true, log }, event, reason)
 }
 
-function lead(server: Server, disk: Disk, { config, mono }: Event, ...reasons: EngineEffect[]): Decision {
-  const batching = !shipsAtOnce(config)
-  // A new primary assumes that the others have what it had itself: those who differ will say so.
-  const others = othersOf(server)
-  const peer = { sent: server.disk.log.length, acked: 0, heardAt: mono }
-  const office: Office = {
-    database: replay(disk.log),
-    peers: Object.fromEntries(others.map((id) => [id, peer])),
-    waiting: [],
-    batching,
-    fellBack: false,
-    recovery: null,
+function becomePrimary(
+  server: DatabaseServer,
+  disk: PrimaryBackupDisk,
+  { config, mono }: Event,
+  ...reasons: EngineEffect[]
+): Decision {
+  const isBatching = !shipsImmediately(config)
+  // Assume that the backups have this server's log. A backup that does not will report a mismatch.
+  const others = getOtherMembers(server)
+  const peer = { sentLength: server.disk.log.length, ackedLength: 0, lastAckAt: mono }
+  const primaryState: PrimaryState = {
+    database: replayLog(disk.log),
+    backups: Object.fromEntries(others.map((id) => [id, peer])),
+    unacked: [],
+    isBatching,
+    isAsyncFallback: false,
+    pendingRestore: null,
   }
-  const shipped = shipToAll({ ...server, disk, office }, config)
+  const shipped = shipToAll({ ...server, disk, primaryState }, config)
   return {
-    patch: { disk, leader: server.self, votes: [], office: shipped.office },
+    patch: { disk, knownPrimary: server.self, votes: [], primaryState: shipped.primaryState },
     effects: [
       stopTimer('detect'),
       startTimer('heartbeat', config.heartbeatMs),
-      ...(batching ? [startTimer('ship', config.shipEveryMs)] : []),
+      ...(isBatching ? [startTimer('ship', config.shipEveryMs)] : []),
       ...(config.failover === 'automatic' && others.length > 0 ? [startTimer('stepDown', config.stepDownMs)] : []),
       ...reasons,
       ...shipped.effects,
@@ -218,33 +219,34 @@ function lead(server: Server, disk: Disk, { config, mono }: Event, ...reasons: E
   }
 }
 
-// ---------------------------------------------------------------- booting
+/** Returns true at cluster setup, but not for a server that restarts with an empty disk. */
+const isFirstBoot = ({ disk }: DatabaseServer, { mono }: On<'start'>): boolean => mono === 0 && disk.epoch === 0
 
-/** Nothing has happened yet: this is how the cluster was set up, not a server that comes back with an empty disk. */
-const isFirstBoot = ({ disk }: Server, { mono }: On<'start'>): boolean => mono === 0 && disk.epoch === 0
+const initialDisk = ({ disk, members }: DatabaseServer): PrimaryBackupDisk => ({
+  ...disk,
+  epoch: 1,
+  votedFor: members[0] ?? null,
+})
 
-const firstDisk = ({ disk, members }: Server): Disk => ({ ...disk, epoch: 1, votedFor: members[0] ?? null })
-
-export const leadsAtFirst = (server: Server, event: On<'start'>): boolean =>
+export const isInitialPrimary = (server: DatabaseServer, event: On<'start'>): boolean =>
   isFirstBoot(server, event) && server.members[0] === server.self
 
-/** In the first epoch the first server is the primary because everybody was set up so. */
-export const leadFirst = (server: Server, event: On<'start'>): Decision =>
-  lead(server, { ...firstDisk(server), primary: true }, event)
+/** Starts the first member as the primary of epoch 1, by configuration. */
+export const startAsPrimary = (server: DatabaseServer, event: On<'start'>): Decision =>
+  becomePrimary(server, { ...initialDisk(server), isPrimary: true }, event)
 
-export const leadsAgain = ({ disk }: Server, { config }: On<'start'>): boolean =>
-  disk.primary && config.failover === 'manual'
+export const shouldResumePrimary = ({ disk }: DatabaseServer, { config }: On<'start'>): boolean =>
+  disk.isPrimary && config.failover === 'manual'
 
-/** Under manual failover a primary that comes back goes on: nobody has told it otherwise. */
-export const resumeOffice = (server: Server, event: On<'start'>): Decision =>
-  lead(server, { ...server.disk }, event, note('resumed', { epoch: server.disk.epoch }))
+/** Resumes as primary after a restart under manual failover, unaware of any later promotion. */
+export const resumePrimary = (server: DatabaseServer, event: On<'start'>): Decision =>
+  becomePrimary(server, { ...server.disk }, event, note('resumed', { epoch: server.disk.epoch }))
 
-/** Boots as a backup. */
-export function join(server: Server, event: On<'start'>): Decision {
+export function startAsBackup(server: DatabaseServer, event: On<'start'>): Decision {
   const { members } = server
   const isFirst = isFirstBoot(server, event)
   return {
-    patch: { heardAt: event.mono, ...(isFirst && { disk: firstDisk(server), leader: members[0] ?? null }) },
-    effects: [awaitPrimary(event.config)],
+    patch: { lastHeardAt: event.mono, ...(isFirst && { disk: initialDisk(server), knownPrimary: members[0] ?? null }) },
+    effects: [resetDetectTimer(event.config)],
   }
 }

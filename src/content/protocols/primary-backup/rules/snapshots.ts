@@ -1,40 +1,39 @@
 import { microsToMs } from '../../../../core/engine/protocol.ts'
-import { replay } from '../log.ts'
-import { primaryBackup } from '../definitions.ts'
-import type { Decision, Event, On, Server } from '../definitions.ts'
-import { holdsOffice } from './leading.ts'
+import { replayLog } from '../log.ts'
+import { primaryBackupSpec } from '../definitions.ts'
+import type { Decision, Event, On, DatabaseServer } from '../definitions.ts'
+import { hasPrimaryState } from './primary.ts'
 
-const { note, send, startTimer } = primaryBackup
+const { note, send, startTimer } = primaryBackupSpec
 
-/** A server keeps all as it was at one moment, apart from the log: what is written later, or deleted, does not reach it. */
+/** Snapshots are point-in-time copies kept apart from the log, so later writes and deletions do not affect them. */
 
-/** 0: never. */
-export const awaitSnapshot = (_server: Server, { config: { snapshotEveryMs } }: Event): Decision =>
+/** Schedules the next snapshot, unless `snapshotEveryMs` is 0. */
+export const scheduleSnapshot = (_server: DatabaseServer, { config: { snapshotEveryMs } }: Event): Decision =>
   snapshotEveryMs === 0 ? {} : { effects: [startTimer('snapshot', snapshotEveryMs)] }
 
-export function takeSnapshot(server: Server, event: On<'snapshotTimeout'>): Decision {
-  const { values } = server.office?.database ?? replay(server.disk.log)
+export function takeSnapshot(server: DatabaseServer, event: On<'snapshotTimeout'>): Decision {
+  const { values } = server.primaryState?.database ?? replayLog(server.disk.log)
   return {
-    ...awaitSnapshot(server, event),
+    ...scheduleSnapshot(server, event),
     patch: { disk: { ...server.disk, snapshot: { takenAt: event.mono, values } } },
   }
 }
 
-// ---------------------------------------------------------------- getting back
+export const isRestoreRequest = (_server: DatabaseServer, { message }: On<'request'>): boolean =>
+  message.op === 'recover'
 
-export const isRecovery = (_server: Server, { message }: On<'request'>): boolean => message.op === 'recover'
-
-/** The server unpacks its snapshot, and serves nobody until it has found what was asked for. */
-export function unpack(server: Server, { from, message, mono, config }: On<'request'>): Decision {
+/** Starts restoring a key from the snapshot. The server rejects other requests for `unpackMs`. */
+export function startRestore(server: DatabaseServer, { from, message, mono, config }: On<'request'>): Decision {
   const { id, key = '' } = message
   const { snapshot } = server.disk
-  if (!holdsOffice(server) || snapshot?.values[key] === undefined) {
+  if (!hasPrimaryState(server) || snapshot?.values[key] === undefined) {
     return {
       effects: [send(from, { type: 'response', id, outcome: 'failed' }), note('noSnapshot', { key })],
     }
   }
   return {
-    patch: { office: { ...server.office, recovery: { id, client: from, key } } },
+    patch: { primaryState: { ...server.primaryState, pendingRestore: { id, client: from, key } } },
     effects: [
       startTimer('unpack', config.unpackMs),
       note('unpacks', { key, agoMs: Math.round(microsToMs(mono - snapshot.takenAt)) }),
@@ -42,18 +41,22 @@ export function unpack(server: Server, { from, message, mono, config }: On<'requ
   }
 }
 
-export const isUnpacking = ({ office }: Server): boolean => office !== null && office.recovery !== null
+export const isRestoring = ({ primaryState }: DatabaseServer): boolean =>
+  primaryState !== null && primaryState.pendingRestore !== null
 
-/** Whoever repeats what is being looked for will be answered. */
-export const turnAway = ({ office }: Server, { from, message: { id } }: On<'request'>): Decision =>
-  id === office?.recovery?.id ? {} : { effects: [send(from, { type: 'response', id, outcome: 'failed' })] }
+/** Rejects a request during a restore. A retry of the restore request is ignored, since it is answered later. */
+export const rejectWhileRestoring = (
+  { primaryState }: DatabaseServer,
+  { from, message: { id } }: On<'request'>,
+): Decision =>
+  id === primaryState?.pendingRestore?.id ? {} : { effects: [send(from, { type: 'response', id, outcome: 'failed' })] }
 
-export function handOver(server: Server): Decision {
-  if (!holdsOffice(server) || server.office.recovery === null) return {}
-  const { id, client, key } = server.office.recovery
+export function finishRestore(server: DatabaseServer): Decision {
+  if (!hasPrimaryState(server) || server.primaryState.pendingRestore === null) return {}
+  const { id, client, key } = server.primaryState.pendingRestore
   const value = server.disk.snapshot?.values[key] ?? null
   return {
-    patch: { office: { ...server.office, recovery: null } },
+    patch: { primaryState: { ...server.primaryState, pendingRestore: null } },
     effects: [send(client, { type: 'response', id, outcome: 'ok', value })],
   }
 }

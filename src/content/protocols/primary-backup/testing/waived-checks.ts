@@ -1,12 +1,12 @@
 import { isAsked, orderOfAnswers } from '../../testing/waived-checks.ts'
 import type { GivenUp } from '../../testing/waived-checks.ts'
 
-export const givenUp: GivenUp = (scenario) => {
+export const getWaivedChecks: GivenUp = (scenario) => {
   const { nodes, knobs = {} } = scenario
   const isPromoted = isAsked(scenario, 'promote')
   const hasSnapshots = Boolean(knobs['snapshotEveryMs'])
   return [
-    // To promote a backup while the primary lives is a failover: for a while there are two, and what only one has written is lost.
+    // Promoting a backup while the primary is alive briefly creates two primaries, and the old one's writes are lost.
     ...(isPromoted
       ? [
           'one-writer-at-once',
@@ -17,9 +17,9 @@ export const givenUp: GivenUp = (scenario) => {
           ...orderOfAnswers,
         ]
       : []),
-    // A primary serves nobody while it unpacks a snapshot.
+    // A primary rejects requests while it restores from a snapshot.
     ...(hasSnapshots && isAsked(scenario, 'recover') ? ['enough-answered'] : []),
-    // It waits for a standby, and there is none.
+    // Semi-sync waits for a standby, and a single node has none.
     ...(nodes === 1 && knobs['ack'] === 'semi-sync' ? ['enough-answered'] : []),
   ]
 }

@@ -4,22 +4,22 @@ import type { Weather } from '../../testing/random-faults.ts'
 
 const FAULTS_UNTIL_MS = 3000
 
-/** Two writers; leaders that crash, and operators who promote at random; in the end all are started again. */
-export function failovers({ pick: one, integer }: KeyedRng): Weather {
-  const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'].slice(0, one('size', [2, 3, 3, 3, 4, 5]))
-  const leaderless = Array.from({ length: 3 }, (_, i): readonly Intervention[] => {
+/** Returns overrides with two writers, primary failures, random promotions and a final restart of all servers. */
+export function randomFailovers({ pick, integer }: KeyedRng): Weather {
+  const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'].slice(0, pick('size', [2, 3, 3, 3, 4, 5]))
+  const leaderFaults = Array.from({ length: 3 }, (_, i): readonly Intervention[] => {
     const atMs = integer(`leader ${i}`, 0, FAULTS_UNTIL_MS)
     return [
-      { atMs, do: one(`fate ${i}`, ['crash', 'pause']), node: '@leader' },
+      { atMs, do: pick(`fate ${i}`, ['crash', 'pause']), node: '@leader' },
       {
         atMs: integer(`promote ${i}`, 0, FAULTS_UNTIL_MS),
         do: 'op',
         op: 'promote',
-        node: one(`heir ${i}`, nodes),
+        node: pick(`heir ${i}`, nodes),
       },
     ]
   })
-  const mended = nodes.flatMap((node): readonly Intervention[] => [
+  const restarts = nodes.flatMap((node): readonly Intervention[] => [
     { atMs: FAULTS_UNTIL_MS + 1, do: 'crash', node },
     { atMs: FAULTS_UNTIL_MS + 2, do: 'restart', node },
     { atMs: FAULTS_UNTIL_MS + 2, do: 'drift', node, driftPpm: 0 },
@@ -31,9 +31,9 @@ export function failovers({ pick: one, integer }: KeyedRng): Weather {
     endMs: 5000,
     network: { delayMs: [1, 40], clientDelayMs: [1, 10], lossPct: 2, duplicatePct: 5 },
     knobs: {
-      failover: one('failover', ['manual', 'automatic', 'automatic']),
-      shipEveryMs: one('shipEveryMs', [0, 100]),
-      stepDownMs: one('stepDownMs', [200, 1000]),
+      failover: pick('failover', ['manual', 'automatic', 'automatic']),
+      shipEveryMs: pick('shipEveryMs', [0, 100]),
+      stepDownMs: pick('stepDownMs', [200, 1000]),
       detectMs: 200,
       heartbeatMs: 40,
       semiSyncTimeoutMs: 300,
@@ -46,12 +46,12 @@ export function failovers({ pick: one, integer }: KeyedRng): Weather {
       op: 'write',
       key: 'x',
     })),
-    script: [...leaderless.flat(), ...mended],
+    script: [...leaderFaults.flat(), ...restarts],
   }
 }
 
-/** Where a majority acknowledges, and the next leader is chosen by one. */
-export const automatic = (dice: KeyedRng): Weather => {
-  const usual = failovers(dice)
-  return { ...usual, knobs: { ...usual.knobs, ack: 'majority', failover: 'automatic' }, endMs: 12_000 }
+/** Returns `randomFailovers` with majority acknowledgement and automatic failover. */
+export const automaticFailovers = (rng: KeyedRng): Weather => {
+  const base = randomFailovers(rng)
+  return { ...base, knobs: { ...base.knobs, ack: 'majority', failover: 'automatic' }, endMs: 12_000 }
 }

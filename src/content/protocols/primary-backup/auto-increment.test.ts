@@ -8,104 +8,104 @@ import type { Storms } from '../testing/survives.ts'
 import { write } from '../testing/cluster.ts'
 import { split } from '../testing/script.ts'
 import { protocol } from './protocol.ts'
-import { playCluster, promote } from './testing/cluster.ts'
-import type { Cluster } from './testing/cluster.ts'
-import { automatic } from './testing/failovers.ts'
+import { runPrimaryBackup, promoteAt } from './testing/test-run.ts'
+import type { PrimaryBackupRun } from './testing/test-run.ts'
+import { automaticFailovers } from './testing/fault-overrides.ts'
 
-/** A primary gives rows their ids as MySQL's AUTO_INCREMENT does: it counts on from the highest that it has itself. */
+/** Tests of row ids. As with MySQL's AUTO_INCREMENT, a primary continues from its highest local id. */
 
-const insert = (atMs: number, value: string, more: Partial<OpSpec> = {}): OpSpec => ({
+const insert = (atMs: number, value: string, overrides: Partial<OpSpec> = {}): OpSpec => ({
   atMs,
   client: 'c1',
   op: 'insert',
   value,
-  ...more,
+  ...overrides,
 })
 
-/** `101 Ana` */
-const rowsOf = (run: Cluster, id: string): readonly string[] =>
+/** Returns the rows in a server's log, formatted like `101 Ana`. */
+const rowsOf = (run: PrimaryBackupRun, id: string): readonly string[] =>
   chunkedSlice(run.server(id).disk.log).flatMap(({ write: row }) => (row ? [`${row.key} ${String(row.value)}`] : []))
 
-const idsTold = (run: Cluster): readonly (string | undefined)[] => run.operations().map(({ op }) => op.key)
+const returnedIds = (run: PrimaryBackupRun): readonly (string | undefined)[] => run.operations().map(({ op }) => op.key)
 
-describe('the next free id', () => {
-  test('the first row gets `firstId`, each later one the next, and its client is told which', () => {
+describe('row ids', () => {
+  test('assigns consecutive ids from `firstId` and returns them to the client', () => {
     const workload = [insert(100, 'Ana'), insert(200, 'Ben')]
-    const run = playCluster({ knobs: { firstId: 101 }, workload })
-    expect(idsTold(run)).toEqual(['101', '102'])
+    const run = runPrimaryBackup({ knobs: { firstId: 101 }, workload })
+    expect(returnedIds(run)).toEqual(['101', '102'])
     for (const id of ['n1', 'n2', 'n3']) expect(rowsOf(run, id)).toEqual(['101 Ana', '102 Ben'])
-    expect(idsTold(playCluster({ workload }))).toEqual(['1', '2'])
+    expect(returnedIds(runPrimaryBackup({ workload }))).toEqual(['1', '2'])
   })
 
-  test('a row is read, and written again, under its id', () => {
+  test('a row can be read and overwritten by its id', () => {
     const read = (atMs: number): OpSpec => ({ atMs, client: 'c1', op: 'read', key: '1' })
-    const run = playCluster({
+    const run = runPrimaryBackup({
       workload: [insert(100, 'Ana'), read(200), write(300, 7, { key: '1' }), read(400)],
     })
     expect(run.responses()).toEqual([undefined, 'Ana', undefined, 7])
   })
 
-  test('an id that somebody chose counts too, other keys do not', () => {
-    const run = playCluster({ workload: [write(50, 1), write(100, 1, { key: '41' }), insert(200, 'Ana')] })
-    expect(idsTold(run)).toEqual(['x', '41', '42'])
+  test('continues after a numeric key chosen by a client, and ignores other keys', () => {
+    const run = runPrimaryBackup({ workload: [write(50, 1), write(100, 1, { key: '41' }), insert(200, 'Ana')] })
+    expect(returnedIds(run)).toEqual(['x', '41', '42'])
   })
 
-  test('whoever takes over counts on from what has reached it: what has not, it gives away again', () => {
-    const late = { knobs: { shipEveryMs: 1000 }, clients: 2 }
-    const script = [{ atMs: 1500, do: 'crash', node: 'n1' } as const, promote(1600, 'n2')]
+  test('a new primary reuses the ids of rows that it never received', () => {
+    const lagging = { knobs: { shipEveryMs: 1000 }, clients: 2 }
+    const script = [{ atMs: 1500, do: 'crash', node: 'n1' } as const, promoteAt(1600, 'n2')]
     const workload = [insert(100, 'Ana'), insert(1100, 'Ana'), insert(1700, 'Ben', { client: 'c2', to: 'n2' })]
-    const run = playCluster({ ...late, script, workload })
+    const run = runPrimaryBackup({ ...lagging, script, workload })
     expect(rowsOf(run, 'n1')).toEqual(['1 Ana', '2 Ana'])
     expect(rowsOf(run, 'n2')).toEqual(['1 Ana', '2 Ben'])
     expect(run.notes('firstRow', 'nextRow')).toEqual(['firstRow n1@102', 'nextRow n1@1102', 'nextRow n2@1702'])
   })
 })
 
-describe('a request that comes again makes no second row', () => {
+describe('a retried insert', () => {
   const knobs = { clientTimeoutMs: 100, clientRetries: 3 }
 
-  test('and is told the id of the first', () => {
+  test('returns the original id and creates no second row', () => {
     const script = [{ atMs: 0, do: 'drop', from: 'n1', to: 'c1', type: 'response' } as const]
-    const run = playCluster({ knobs, script, workload: [insert(100, 'Ana'), insert(900, 'Ana')] })
+    const run = runPrimaryBackup({ knobs, script, workload: [insert(100, 'Ana'), insert(900, 'Ana')] })
     expect(run.notes('recognised')).toHaveLength(1)
     expect(rowsOf(run, 'n1')).toEqual(['1 Ana', '2 Ana'])
-    expect(idsTold(run)).toEqual(['1', '2'])
+    expect(returnedIds(run)).toEqual(['1', '2'])
   })
 
-  test('also where it must wait until the row is safe', () => {
+  test('creates no second row while the first is still waiting to commit', () => {
     const script: Intervention[] = [
       split(50, 'n1 c1', 'n2 n3'),
       { atMs: 120, do: 'crash', node: 'n1' },
       { atMs: 130, do: 'restart', node: 'n1' },
       { atMs: 1010, do: 'heal' },
     ]
-    const patient = { ack: 'majority', clientTimeoutMs: 300, clientRetries: 5 } as const
-    const run = playCluster({ knobs: patient, script, workload: [insert(100, 'Ana')] })
+    const retrying = { ack: 'majority', clientTimeoutMs: 300, clientRetries: 5 } as const
+    const run = runPrimaryBackup({ knobs: retrying, script, workload: [insert(100, 'Ana')] })
     expect(rowsOf(run, 'n1')).toEqual(['1 Ana'])
-    expect([run.operations()[0]?.outcome, ...idsTold(run)]).toEqual(['ok', '1'])
+    expect([run.operations()[0]?.outcome, ...returnedIds(run)]).toEqual(['ok', '1'])
   })
 })
 
-test('a log shows rows by their ids, and a client what it was last shown of its own', () => {
+test('shows rows by id in the log, and flags a client whose row has changed', () => {
   const read = (atMs: number): OpSpec => ({ atMs, client: 'c1', op: 'read', key: '1' })
-  const run = playCluster({
+  const run = runPrimaryBackup({
     workload: [write(50, 1), insert(100, 'Ana'), read(200), write(300, 7, { key: '1' }), read(400)],
   })
   expect(run.items('n1', 'log')).toEqual(['x = 1 · epoch 1, sure', '1 Ana · epoch 1, sure', '1 7 · epoch 1, sure'])
   expect(run.view('c1', 99)).not.toHaveProperty('badge')
   expect(run.view('c1', 204)).toMatchObject({ badge: '1 Ana', isBadgeError: false })
   expect(run.view('c1', 404)).toMatchObject({ badge: '1 7', isBadgeError: true })
-  const asked = { id: 'a', session: 'c1', serial: 1, value: 'Ana' }
-  expect(protocol.label({ type: 'request', op: 'insert', ...asked } as never).text).toBe('insert Ana')
+  const request = { id: 'a', session: 'c1', serial: 1, value: 'Ana' }
+  expect(protocol.label({ type: 'request', op: 'insert', ...request } as never).text).toBe('insert Ana')
   expect(protocol.label({ type: 'response', id: 'a', outcome: 'ok', key: '1' } as never).text).toBe('ok 1')
 })
 
-/** Both clients insert rows of their own all the time, whatever fails. */
+/** Fault test options in which both clients insert rows continuously. */
 const inserts: Storms = {
   protocol,
   checks: ['ids-name-one-row'],
-  weather: (dice) => ({
-    ...automatic(dice),
+  weather: (rng) => ({
+    ...automaticFailovers(rng),
     workload: ['c1', 'c2'].map((client) => ({
       every: 60,
       untilMs: 3500,
@@ -117,9 +117,9 @@ const inserts: Storms = {
   }),
 }
 
-survives('an id that a majority has acknowledged is never given again', {
+survives('never reuses an id that a majority has acknowledged', {
   ...inserts,
-  and: ({ measure }) => expect(measure('idsOwnedTwice')).toBe(0),
+  and: ({ measure: getMetric }) => expect(getMetric('idsOwnedTwice')).toBe(0),
 })
 
 breaks(inserts, {

@@ -4,26 +4,26 @@ import type { Scenario } from '../../../../core/engine/scenario.ts'
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
 import { cluster } from '../../testing/cluster.ts'
 import { protocol } from '../protocol.ts'
-import type { Server } from '../definitions.ts'
+import type { DatabaseServer } from '../definitions.ts'
 
-export const playCluster = (change: Partial<Scenario> = {}): Cluster =>
-  new Cluster(runTestScenario(cluster(protocol, change), protocol).timeline)
+export const runPrimaryBackup = (overrides: Partial<Scenario> = {}): PrimaryBackupRun =>
+  new PrimaryBackupRun(runTestScenario(cluster(protocol, overrides), protocol).timeline)
 
-export const promote = (atMs: number, node: string): Intervention => ({ atMs, do: 'op', op: 'promote', node })
+export const promoteAt = (atMs: number, node: string): Intervention => ({ atMs, do: 'op', op: 'promote', node })
 
-/** A played run, asked about what this protocol is about. */
-export class Cluster extends TestRun {
-  server(id: string, ms?: number): Server {
-    return this.node(id, ms).state.context as Server
+/** A test run with accessors for primary-backup server state. */
+export class PrimaryBackupRun extends TestRun {
+  server(id: string, ms?: number): DatabaseServer {
+    return this.node(id, ms).state.context as DatabaseServer
   }
 
-  /** `primary E2` */
+  /** Returns a server's role and epoch, such as `primary E2`. */
   role(id: string, ms?: number): string {
     const { leaf } = this.node(id, ms).state
     return `${leaf.path} E${this.server(id, ms).disk.epoch}`
   }
 
-  /** `1·1`: value and epoch of each entry; `–·2` opens epoch 2. */
+  /** Returns each log entry as `value·epoch`, such as `1·1`. `–·2` is the no-op that opens epoch 2. */
   log(id: string, ms?: number): readonly string[] {
     return chunkedSlice(this.server(id, ms).disk.log).map(
       ({ epoch, write }) => `${write ? JSON.stringify(write.value) : '–'}·${epoch}`,

@@ -1,0 +1,117 @@
+import { chunkedAt, chunkedPush } from '../../../../core/engine/chunked-list.ts'
+import type { EngineEffect, NodeId } from '../../../../core/engine/protocol.ts'
+import type { ResponseMessage } from '../../../../core/protocol-kit/client-messages.ts'
+import { applyWrite, highestRowId } from '../log.ts'
+import { primaryBackupSpec } from '../definitions.ts'
+import type { Decision, PrimaryState, On, DatabaseServer } from '../definitions.ts'
+import { ackWrite, getAckableLength, hasPrimaryState, advanceCommit, shipsImmediately, shipToAll } from './primary.ts'
+import type { PrimaryServer, ShipResult } from './primary.ts'
+
+const { note, send, startTimer } = primaryBackupSpec
+
+type Request = On<'request'>
+
+/** Redirects a client to the primary, if one is known. */
+export function redirectToPrimary({ knownPrimary }: DatabaseServer, { from, message }: Request): Decision {
+  const { id } = message
+  return {
+    effects: [
+      send(from, knownPrimary === null ? { type: 'redirect', id } : { type: 'redirect', id, leader: knownPrimary }),
+    ],
+  }
+}
+
+export function handleRequest(server: DatabaseServer, event: Request): Decision {
+  if (!hasPrimaryState(server)) return {}
+  switch (event.message.op) {
+    case 'read':
+      return { effects: [handleRead(server.primaryState, event)] }
+    case 'write':
+    case 'insert':
+      return handleWrite(server, event)
+    default:
+      return { effects: [respond(event, 'failed')] }
+  }
+}
+
+const DEFAULT_KEY = 'x'
+
+/** Reads the primary's local state, including uncommitted writes (MongoDB's read concern "local"). */
+const handleRead = ({ database }: PrimaryState, event: Request): EngineEffect =>
+  respond(event, 'ok', database.values[event.message.key ?? DEFAULT_KEY] ?? null)
+
+const respond = (
+  { from, message }: Request,
+  outcome: ResponseMessage['outcome'],
+  value?: ResponseMessage['value'],
+): EngineEffect => send(from, { type: 'response', id: message.id, outcome, ...(value !== undefined && { value }) })
+
+function handleWrite(primary: PrimaryServer, event: Request): Decision {
+  const { session, serial } = event.message
+  const last = primary.primaryState.database.sessions[session]
+  if (last && serial < last.serial) return {}
+  if (last && serial === last.serial) return handleDuplicate(primary, event, last.length)
+  const { primary: written, effects: notes } = append(primary, event)
+  const committed = advanceCommit(primary, written, event)
+  const shipped = shipsImmediately(event.config)
+    ? shipToAll(committed.primary, event.config)
+    : scheduleBatch(committed.primary.primaryState, event.config.shipEveryMs)
+  return {
+    patch: { disk: written.disk, commitIndex: committed.primary.commitIndex, primaryState: shipped.primaryState },
+    effects: [...notes, ...committed.effects, ...shipped.effects],
+  }
+}
+
+interface Appended {
+  readonly primary: PrimaryServer
+  readonly effects: readonly EngineEffect[]
+}
+
+function append(primary: PrimaryServer, { from: client, message, mono: receivedAt, config }: Request): Appended {
+  const { disk, primaryState } = primary
+  const { id, session, serial, value = null } = message
+  const row = message.op === 'insert' ? nextRowId(client, primaryState, config.firstId) : undefined
+  const key = row?.key ?? message.key ?? DEFAULT_KEY
+  const entry = { id, session, serial, key, value }
+  const log = chunkedPush(disk.log, { epoch: disk.epoch, write: entry })
+  const { length } = log
+  return {
+    primary: {
+      ...primary,
+      disk: { ...disk, log },
+      primaryState: {
+        ...primaryState,
+        database: applyWrite(primaryState.database, entry, length),
+        unacked: [...primaryState.unacked, { id, client, length, receivedAt, ...(row && { key }) }],
+      },
+    },
+    effects: row ? [row.reason] : [],
+  }
+}
+
+/** Returns the highest local row id plus one (MySQL's AUTO_INCREMENT). May reuse the id of an unreplicated row. */
+function nextRowId(client: NodeId, { database }: PrimaryState, firstId: number): { key: string; reason: EngineEffect } {
+  const highest = highestRowId(database)
+  const id = highest === 0 ? firstId : highest + 1
+  const reason = highest === 0 ? note('firstRow', { client, id }) : note('nextRow', { client, highest, id })
+  return { key: String(id), reason }
+}
+
+function scheduleBatch(primaryState: PrimaryState, shipEveryMs: number): ShipResult {
+  if (primaryState.isBatching) return { primaryState, effects: [] }
+  return { primaryState: { ...primaryState, isBatching: true }, effects: [startTimer('ship', shipEveryMs)] }
+}
+
+/** Handles a retried write: does not append it again, and acknowledges it once the original can be acknowledged. */
+function handleDuplicate(primary: PrimaryServer, event: Request, length: number): Decision {
+  const { from: client, message, mono: receivedAt, config } = event
+  const { primaryState, disk } = primary
+  const { id } = message
+  const key = message.op === 'insert' ? chunkedAt(disk.log, length - 1)?.write?.key : undefined
+  const row = key === undefined ? {} : { key }
+  const duplicateNote = note('recognised', { client })
+  if (length <= getAckableLength(primary, config)) return { effects: [ackWrite({ id, client, ...row }), duplicateNote] }
+  if (primaryState.unacked.some((write) => write.id === id)) return { effects: [duplicateNote] }
+  const unacked = [...primaryState.unacked, { id, client, length, receivedAt, ...row }]
+  return { patch: { primaryState: { ...primaryState, unacked } }, effects: [duplicateNote] }
+}
