@@ -3,174 +3,168 @@ import type { RequestMessage, ResponseMessage } from '../../../core/protocol-kit
 import { clientSpec } from '../../../core/protocol-kit/client.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { Stored, Version } from './versions.ts'
+import type { VersionedValue, VersionTag } from './versions.ts'
 
-// ---------------------------------------------------------------- what a node knows
-
-/** What survives a server's crash. */
-export interface Disk {
-  readonly copies: Readonly<Record<string, Stored>>
-  /** The keys whose writes a replica may have missed, by replica. */
+export interface QuorumDisk {
+  readonly copies: Readonly<Record<string, VersionedValue>>
+  /** Hinted handoff: for each replica, the keys whose writes it may have missed. */
   readonly hints: Readonly<Record<NodeId, readonly string[]>>
-  /** The latest request served of each life of a client. */
-  readonly served: Readonly<Record<string, number>>
+  /** The highest request serial number served for each client session. */
+  readonly lastSerials: Readonly<Record<string, number>>
 }
 
-export interface Node {
+export interface QuorumNode {
   readonly self: NodeId
-  /** The replicas. */
+  /** The ids of all replicas. */
   readonly members: readonly NodeId[]
-  /** The name that it writes under: another one after a restart, so that no version is given to two values. */
-  readonly life: string
-  /** The highest number that it has given to a version, or as a client to a request. */
-  readonly count: number
-  /** Operations under way, by their id. */
-  readonly tasks: Readonly<Record<string, Task>>
-  /** Those that the last step has ended. */
-  readonly ended: readonly Ending[]
-  /** Null: no replica itself. */
-  readonly disk: Disk | null
-  /** The server that a client asks unless the operation names one. */
-  readonly near: NodeId
+  /** The writer id used in version tags. Changes on every restart, so that no tag is used for two values. */
+  readonly incarnation: string
+  /** The highest version number or, on a client, request serial number that this node has issued. */
+  readonly counter: number
+  /** The operations in progress, by id. */
+  readonly tasks: Readonly<Record<string, QuorumTask>>
+  /** The operations that the last step completed. Read by invariants and metrics. */
+  readonly completed: readonly CompletedOp[]
+  /** `null` on a client, which is not a replica. */
+  readonly disk: QuorumDisk | null
+  /** The server that a client contacts unless the operation names one. */
+  readonly defaultServer: NodeId
 }
 
-export type OpName = 'read' | 'write' | 'cas' | 'add'
+export type QuorumOpName = 'read' | 'write' | 'cas' | 'add'
 
-/** What a client has asked for. */
-export interface Asked {
+/** An operation requested by a client. */
+export interface QuorumOp {
   readonly id: string
-  readonly op: OpName
+  readonly op: QuorumOpName
   readonly key: string
-  /** Of a cas: [expected, next]. */
+  /** For `cas`: `[expected, next]`. */
   readonly value: Value
-  /** Whom a server answers; null: the coordinator asks for itself. */
+  /** The client to respond to, or `null` if the client coordinates the operation itself. */
   readonly client: NodeId | null
 }
 
-export interface Task extends Asked {
+export interface QuorumTask extends QuorumOp {
   /**
-   * - `delegated`: a server coordinates, and the client waits for its answer.
-   * - `gather`: waits for the copies of R replicas.
-   * - `store`: waits until W replicas have kept `storing`.
-   * - `linger`: the client has its answer; what comes late still says who is behind.
+   * The progress of the operation:
+   * - `delegated`: the client waits for a server that coordinates the operation.
+   * - `gather`: waiting for the copies of R replicas.
+   * - `store`: waiting for W replicas to acknowledge `storing`.
+   * - `linger`: completed, but collecting late replies for read repair or hinted handoff.
    */
   readonly phase: 'delegated' | 'gather' | 'store' | 'linger'
-  readonly answers: readonly Answer[]
-  readonly storing: Stored | null
-  readonly kept: readonly NodeId[]
-  /** A quorum was waited for in vain, and it goes on without: there is nobody to bring anything to. */
-  readonly alone: boolean
+  readonly replies: readonly GetReply[]
+  readonly storing: VersionedValue | null
+  readonly acks: readonly NodeId[]
+  /** Whether the operation continues without a quorum after a timeout. Such a read skips the write-back. */
+  readonly isDegraded: boolean
   readonly deadline: Micros
-  /** When it asks again those that have not answered. Left out: it does not. */
-  readonly againAt?: Micros
+  /** The time to resend to replicas that have not replied. Absent if retries are off. */
+  readonly retryAt?: Micros
 }
 
-interface Answer {
+interface GetReply {
   readonly from: NodeId
-  readonly stored: Stored | null
+  readonly stored: VersionedValue | null
 }
 
-/** How an operation ended, as its coordinator sees it; `answered` and `kept` tell which replicas that rests on. */
-export interface Ending extends Pick<Asked, 'id' | 'op' | 'key'> {
+/** The result of an operation, with the replicas that it was read from and that acknowledged it. */
+export interface CompletedOp extends Pick<QuorumOp, 'id' | 'op' | 'key'> {
   readonly outcome: Outcome
   readonly value: Value
-  /** Of what was read or written; null where there was nothing, or nothing is known. */
-  readonly version: Version | null
-  /** Of what a cas compared with; null: nothing had been written, or it is no cas that won. */
-  readonly replaced: Version | null
-  readonly answered: readonly NodeId[]
-  readonly kept: readonly NodeId[]
+  /** The version that was read or written, or `null` if the key is empty or the version is unknown. */
+  readonly version: VersionTag | null
+  /** The version that a successful `cas` replaced. `null` if the key was empty, and for all other operations. */
+  readonly replaced: VersionTag | null
+  readonly readFrom: readonly NodeId[]
+  readonly acks: readonly NodeId[]
 }
 
-const NEW_DISK: Disk = { copies: {}, hints: {}, served: {} }
+const NEW_DISK: QuorumDisk = { copies: {}, hints: {}, lastSerials: {} }
 
-/** A server: a replica, and a coordinator for the clients that ask it. */
-export const bootServer = ({ self, members, disk }: BootInfo<never>): Node => ({
+/** Returns the initial state of a server, which is both a replica and a coordinator. */
+export const initQuorumServer = ({ self, members, disk }: BootInfo<never>): QuorumNode => ({
   ...newNode(self, members),
-  disk: (disk as Disk | undefined) ?? NEW_DISK,
+  disk: (disk as QuorumDisk | undefined) ?? NEW_DISK,
 })
 
-/** A client, which coordinates its operations itself or leaves that to a server. It is no replica. */
-export const bootClient = ({ self, members, clients }: BootInfo<never>): Node => ({
+/** Returns the initial state of a client, which stores no data but can coordinate its own operations. */
+export const initQuorumClient = ({ self, members, clients }: BootInfo<never>): QuorumNode => ({
   ...newNode(self, members),
-  near: members[clients.indexOf(self) % members.length] ?? members[0] ?? self,
+  defaultServer: members[clients.indexOf(self) % members.length] ?? members[0] ?? self,
 })
 
-const newNode = (self: NodeId, members: readonly NodeId[]): Node => ({
+const newNode = (self: NodeId, members: readonly NodeId[]): QuorumNode => ({
   self,
   members,
-  near: self,
-  life: self,
-  count: 0,
+  defaultServer: self,
+  incarnation: self,
+  counter: 0,
   tasks: {},
-  ended: [],
+  completed: [],
   disk: null,
 })
 
 export const DEFAULT_KEY = 'x'
 
-// ---------------------------------------------------------------- what is said
-
-/** A coordinator asks a replica for its copy, for the operation `task`: what does not read wants to know the version. */
-interface Get {
+/** A coordinator's request for a replica's copy, for operation `task`. A write uses it to learn the version. */
+interface GetRequest {
   readonly type: 'get'
   readonly task: string
-  readonly op: OpName
+  readonly op: QuorumOpName
   readonly key: string
 }
 
-export interface Got {
+export interface GetResponse {
   readonly type: 'got'
   readonly task: string
-  readonly op: OpName
+  readonly op: QuorumOpName
   readonly key: string
-  readonly stored: Stored | null
+  readonly stored: VersionedValue | null
 }
 
-/** `write` and `repair` are answered for their task, `handoff` for a write that is long over. */
-export interface Put {
+/** A request to store a copy: for a write, a read repair, or (`handoff`) a hinted handoff or anti-entropy. */
+export interface PutRequest {
   readonly type: 'put'
   readonly task: string
   readonly key: string
-  readonly stored: Stored
+  readonly stored: VersionedValue
   readonly why: 'write' | 'repair' | 'handoff'
 }
 
-/** The replica has this version, or a newer one. */
-interface Kept {
+/** A replica's acknowledgement that it has this version or a newer one. */
+interface PutAck {
   readonly type: 'kept'
   readonly task: string
   readonly key: string
-  readonly version: Version
-  readonly why: Put['why']
+  readonly version: VersionTag
+  readonly why: PutRequest['why']
 }
 
-/** What the client is told, and which version that is about. */
-interface AnswerMessage extends ResponseMessage {
-  readonly version?: Version
+/** A response to a client, with the version that was read or written. */
+interface VersionedResponse extends ResponseMessage {
+  readonly version?: VersionTag
 }
 
-type ReplicaMessage = Get | Got | Put | Kept
-export type QuorumMessage = ReplicaMessage | RequestMessage | AnswerMessage
+type ReplicaMessage = GetRequest | GetResponse | PutRequest | PutAck
+export type QuorumMessage = ReplicaMessage | RequestMessage | VersionedResponse
 
-// ---------------------------------------------------------------- what can be set, and what is told
-
-const copies = { kind: 'number', default: 2, min: 1, max: 7, step: 1 } as const
+const quorumSize = { kind: 'number', default: 2, min: 1, max: 7, step: 1 } as const
 const duration = { kind: 'number', max: 60_000, unit: 'ms' } as const
 
 const abd = 'Attiya, Bar-Noy & Dolev 1995, Sharing Memory Robustly in Message-Passing Systems'
 
-export const quorum = protocolSpec({
-  types: {} as { state: Node; messages: QuorumMessage },
+export const quorumSpec = protocolSpec({
+  types: {} as { state: QuorumNode; messages: QuorumMessage },
   timers: ['deadline', 'again', 'handoff', 'scrub'],
   settings: {
     readQuorum: {
-      ...copies,
+      ...quorumSize,
       label: 'R: replicas that a read waits for',
       costs: 'More: a read is as slow as the slowest of them, and has no quorum while fewer answer.',
     },
     writeQuorum: {
-      ...copies,
+      ...quorumSize,
       label: 'W: replicas that a write waits for',
       costs: 'More: a write is as slow as the slowest of them, and has no quorum while fewer answer.',
     },
@@ -267,7 +261,7 @@ export const quorum = protocolSpec({
     },
   },
   sentences: {
-    // What a replica does
+    // Replica notes
     shows: '{from} asks for {key}, so {node} sends its copy: {value}.',
     keeps: '{from} sends {key} = {value}, newer than {own} on {node}, so {node} keeps it and confirms.',
     takesOlder: '{from} sends {key} = {value}, older than {own} on {node}, and {node} keeps it all the same.',
@@ -276,7 +270,7 @@ export const quorum = protocolSpec({
     joins: '{from} sends {key} = {value}, so {node} joins it with what it has: {all}.',
     isNewer: '{from} sends {key} = {value}, which is no newer than {own} on {node}, so {node} keeps what it has.',
 
-    // What a coordinator does
+    // Coordinator notes
     acknowledges:
       '{node} counts {copies} of {members} confirmations for {key} = {value} and needs no more: the write is OK.',
     writesBack:
@@ -297,7 +291,7 @@ export const quorum = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof quorum>
-export type Event = EventOf<typeof quorum>
+export type Config = ConfigOf<typeof quorumSpec>
+export type Event = EventOf<typeof quorumSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<Node>
+export type Decision = DecisionOf<QuorumNode>

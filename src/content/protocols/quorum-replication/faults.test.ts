@@ -3,16 +3,16 @@ import { survives } from '../testing/survives.ts'
 import type { Storms } from '../testing/survives.ts'
 import { protocol } from './protocol.ts'
 
-/** Any R and W that overlap. */
-const storms = (knobs: Readonly<Record<string, unknown>> = {}): Storms => ({
+/** Returns fault test options with random R and W such that R + W > N. */
+const createOptions = (knobs: Readonly<Record<string, unknown>> = {}): Storms => ({
   protocol,
-  weather({ pick: one, integer }) {
-    const nodes = one('nodes', [2, 3, 3, 4, 5])
+  weather({ pick, integer }) {
+    const nodes = pick('nodes', [2, 3, 3, 4, 5])
     const readQuorum = integer('R', 1, nodes)
     return {
       nodes,
       clients: 3,
-      // No loss that lasts: a copy that was lost on its way is brought back by nobody.
+      // No random message loss, because nothing would resend a lost copy.
       network: {
         delayMs: [1, 20],
         clientDelayMs: [1, 20],
@@ -24,7 +24,7 @@ const storms = (knobs: Readonly<Record<string, unknown>> = {}): Storms => ({
         readQuorum,
         writeQuorum: integer('W', nodes - readQuorum + 1, nodes),
         withoutQuorum: 'refuse',
-        handoffEveryMs: one('handoffEveryMs', [0, 100]),
+        handoffEveryMs: pick('handoffEveryMs', [0, 100]),
         quorumTimeoutMs: 150,
         clientTimeoutMs: 400,
         ...knobs,
@@ -36,21 +36,21 @@ const storms = (knobs: Readonly<Record<string, unknown>> = {}): Storms => ({
   },
 })
 
-survives('the invariants hold under whatever is tolerated, with any R and W that overlap', storms())
+survives('the invariants hold under all tolerated faults for any overlapping R and W', createOptions())
 
-/** Versions that grow, and no reader that leaves an unfinished write as it is (Attiya, Bar-Noy & Dolev 1995). */
+/** Settings for an atomic register: versions from a quorum, and write-back (Attiya, Bar-Noy & Dolev 1995). */
 const atomic: Storms = {
-  ...storms({ repair: 'before-answer', versionsFrom: 'quorum' }),
+  ...createOptions({ repair: 'before-answer', versionsFrom: 'quorum' }),
   checks: 'all',
 }
 
-survives('with write-back every history is linearizable, whatever is tolerated', {
+survives('is linearizable with write-back under all tolerated faults', {
   ...atomic,
-  pinned: { 91: 'a write that a full disk refused was taken for acknowledged' },
+  pinned: { 91: 'a write that failed on a full disk was counted as acknowledged' },
 })
 
-survives('and so it is where a coordinator asks again', {
-  ...storms({ repair: 'before-answer', versionsFrom: 'quorum', askAgainMs: 40 }),
+survives('is linearizable with write-back and retries', {
+  ...createOptions({ repair: 'before-answer', versionsFrom: 'quorum', askAgainMs: 40 }),
   checks: 'all',
 })
 

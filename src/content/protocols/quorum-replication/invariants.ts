@@ -12,72 +12,69 @@ import type {
 } from '../../../core/engine/protocol.ts'
 import { hashId } from '../../../core/engine/random.ts'
 import { pausedTimeMetric } from '../../../core/protocol-kit/metrics.ts'
-import type { Ending, Node, QuorumMessage, Task } from './definitions.ts'
-import { isNewer } from './versions.ts'
-import type { Stored, Version } from './versions.ts'
+import type { CompletedOp, QuorumNode, QuorumMessage, QuorumTask } from './definitions.ts'
+import { isNewerTag } from './versions.ts'
+import type { VersionedValue, VersionTag } from './versions.ts'
 
-/** What a step has ended, as those see it who asked the replicas. */
-function endedBy(before: NodeState<Node>, after: NodeState<Node>): readonly Ending[] {
-  const { ended } = after.context
-  return ended === before.context.ended ? [] : ended
+function getCompletedOps(before: NodeState<QuorumNode>, after: NodeState<QuorumNode>): readonly CompletedOp[] {
+  const { completed } = after.context
+  return completed === before.context.completed ? [] : completed
 }
 
-// ---------------------------------------------------------------- replicas
-
-const versionsNeverGoBack: Invariant<null, Node> = {
+const monotonicVersions: Invariant<null, QuorumNode> = {
   id: 'versions-never-go-back',
   title: 'A replica never gives up a version for an older one',
   start: () => null,
-  step(h, { type }, before, after) {
-    const [had, has] = [before.context.disk?.copies, after.context.disk?.copies]
-    // A disk that is lost gives up nothing for anything.
-    if (!had || had === has || type === 'wipe') return { state: h }
-    for (const [key, { version, value }] of Object.entries(had)) {
-      const now = has?.[key]
-      if (now && !isNewer(version, now.version)) continue
+  step(state, { type }, before, after) {
+    const [old, current] = [before.context.disk?.copies, after.context.disk?.copies]
+    // A disk wipe is not a version regression.
+    if (!old || old === current || type === 'wipe') return { state }
+    for (const [key, { version, value }] of Object.entries(old)) {
+      const copy = current?.[key]
+      if (copy && !isNewerTag(version, copy.version)) continue
       const entry = `${key} = ${String(value)}`
       const why =
         type === 'crash'
           ? `${after.id} lost ${entry} when it crashed.`
           : `${after.id} has given up a newer version of ${key}.`
-      return { state: h, violation: { why, nodes: [after.id], entries: [entry] } }
+      return { state, violation: { why, nodes: [after.id], entries: [entry] } }
     }
-    return { state: h }
+    return { state }
   },
 }
 
 interface FirstHolder {
-  /** Key and version. */
+  /** The key and the version tag. */
   readonly name: string
   readonly node: NodeId
   readonly op: string
 }
 
-/** Who first held which write, in buckets by the hash of its name: a write copies one bucket, not all that was ever written. */
-type Writes = readonly (readonly FirstHolder[])[]
+/** The first holder of each version, in hash buckets, so that a step copies one bucket instead of the whole index. */
+type WriteIndex = readonly (readonly FirstHolder[])[]
 
 const BUCKETS = 64
 
-const nameOf = ({ key, stored: { version } }: Held): string => `${key} ${version.number} ${version.by}`
+const getVersionKey = ({ key, stored: { version } }: KeyedCopy): string => `${key} ${version.number} ${version.by}`
 
-const oneWritePerVersion: Invariant<Writes, Node> = {
+const oneWritePerVersion: Invariant<WriteIndex, QuorumNode> = {
   id: 'one-write-per-version',
   title: 'No two writes have the same version',
   start: () => Array.from({ length: BUCKETS }, () => []),
-  step(h, _event, before, after) {
-    let next = h
+  step(index, _event, before, after) {
+    let next = index
     let violation: Violation | undefined
-    for (const held of freshCopies(before, after)) {
-      const { op, version } = held.stored
-      const name = nameOf(held)
-      const place = Math.abs(hashId(name)) % BUCKETS
-      const bucket = next[place] ?? []
+    for (const copy of getNewCopies(before, after)) {
+      const { op, version } = copy.stored
+      const name = getVersionKey(copy)
+      const slot = Math.abs(hashId(name)) % BUCKETS
+      const bucket = next[slot] ?? []
       const first = bucket.find((holder) => holder.name === name)
-      if (!first) next = next.with(place, [...bucket, { name, node: after.id, op }])
+      if (!first) next = next.with(slot, [...bucket, { name, node: after.id, op }])
       else if (first.op !== op) {
         const nodes = [...new Set([first.node, after.id])]
-        const why = `${nodes.join(' and ')} ${nodes.length === 1 ? 'has' : 'have'} held different writes as version ${version.number} of ${held.key}.`
-        violation ??= { why, nodes, entries: [held.key] }
+        const why = `${nodes.join(' and ')} ${nodes.length === 1 ? 'has' : 'have'} held different writes as version ${version.number} of ${copy.key}.`
+        violation ??= { why, nodes, entries: [copy.key] }
       }
     }
     return { state: next, ...(violation && { violation }) }
@@ -86,210 +83,219 @@ const oneWritePerVersion: Invariant<Writes, Node> = {
     before.context.disk?.copies[key] !== after.context.disk?.copies[key],
 }
 
-interface Held {
+interface KeyedCopy {
   readonly key: string
-  readonly stored: Stored
+  readonly stored: VersionedValue
 }
 
-function freshCopies(before: NodeState<Node>, after: NodeState<Node>): readonly Held[] {
-  const [had, has = {}] = [before.context.disk?.copies, after.context.disk?.copies]
-  if (had === has) return []
-  return Object.entries(has).flatMap(([key, stored]) => (had?.[key] === stored ? [] : [{ key, stored }]))
+function getNewCopies(before: NodeState<QuorumNode>, after: NodeState<QuorumNode>): readonly KeyedCopy[] {
+  const [old, current = {}] = [before.context.disk?.copies, after.context.disk?.copies]
+  if (old === current) return []
+  return Object.entries(current).flatMap(([key, stored]) => (old?.[key] === stored ? [] : [{ key, stored }]))
 }
 
-// ---------------------------------------------------------------- quorums
+/** The highest acknowledged version, by key and by the number of replicas that acknowledged it. */
+type AckedVersions = Readonly<Record<string, readonly (VersionTag | undefined)[]>>
 
-/** By key, and by how many replicas had confirmed: the highest version that was acknowledged on so many. */
-type Acknowledged = Readonly<Record<string, readonly (Version | undefined)[]>>
-
-interface Overlap {
+interface OverlapState {
   readonly replicas: number
-  readonly acknowledged: Acknowledged
-  /** What had been acknowledged when a read under way began. */
-  readonly begun: Readonly<Record<string, Acknowledged>>
-  /** A read had to meet a write. */
+  readonly acknowledged: AckedVersions
+  /** The acknowledged versions at the start of each read in progress. */
+  readonly ackedAtStart: Readonly<Record<string, AckedVersions>>
+  /** Whether any read was required to see an acknowledged write. */
   readonly isTested: boolean
 }
 
 /**
- * Gifford 1979: a write on `w` replicas and a later read of `r` have one in common if r + w > N. Told of the replicas that
- * really answered, whatever R and W are set to.
+ * Quorum intersection (Gifford 1979): a write to `w` replicas and a later read of `r` overlap if r + w > N. Uses the
+ * replicas that actually replied, not the configured R and W.
  */
-const quorumsMeet: Invariant<Overlap, Node> = {
+const quorumsOverlap: Invariant<OverlapState, QuorumNode> = {
   id: 'quorums-meet',
   title: 'Reads meet every acknowledged write, if R + W > N',
   start: (nodes) => ({
     replicas: nodes.filter(({ role }) => role === 'server').length,
     acknowledged: {},
-    begun: {},
+    ackedAtStart: {},
     isTested: false,
   }),
-  step(h, event, before, after) {
-    // Those of a client that has left its operation to a server rest on no replica's answer.
-    const ended = endedBy(before, after).filter(({ answered, kept }) => answered.length + kept.length > 0)
-    const noted = noteBegun(h, before, after)
-    if (ended.length === 0) return { state: noted }
-    const missed = ended.find((ending) => dueTo(h, ending).some((due) => isNewer(due, ending.version ?? undefined)))
-    const isTested = h.isTested || ended.some((ending) => dueTo(h, ending).length > 0)
-    const next = { ...ended.reduce(acknowledge, forget(noted, ended)), isTested }
-    return missed ? { state: next, violation: missedText(missed, event) } : { state: next }
+  step(state, event, before, after) {
+    // Skip a client's record of a delegated operation, which lists no replicas.
+    const completed = getCompletedOps(before, after).filter(({ readFrom, acks }) => readFrom.length + acks.length > 0)
+    const tracked = trackNewReads(state, before, after)
+    if (completed.length === 0) return { state: tracked }
+    const missed = completed.find((completedOp) =>
+      getRequiredVersions(state, completedOp).some((required) =>
+        isNewerTag(required, completedOp.version ?? undefined),
+      ),
+    )
+    const isTested =
+      state.isTested || completed.some((completedOp) => getRequiredVersions(state, completedOp).length > 0)
+    const next = { ...completed.reduce(recordAck, untrackReads(tracked, completed)), isTested }
+    return missed ? { state: next, violation: toViolation(missed, event) } : { state: next }
   },
   whyVacuous: ({ isTested }) => (isTested ? undefined : 'No read had to meet an acknowledged write.'),
 }
 
-function noteBegun(h: Overlap, before: NodeState<Node>, after: NodeState<Node>): Overlap {
-  const [had, has] = [before.context.tasks, after.context.tasks]
-  if (had === has) return h
-  const fresh = Object.values(has).filter(({ id, op, phase }) => op === 'read' && phase !== 'delegated' && !(id in had))
-  if (fresh.length === 0) return h
-  const begun = Object.fromEntries(fresh.map(({ id }) => [id, h.acknowledged]))
-  return { ...h, begun: { ...h.begun, ...begun } }
+function trackNewReads(state: OverlapState, before: NodeState<QuorumNode>, after: NodeState<QuorumNode>): OverlapState {
+  const [old, current] = [before.context.tasks, after.context.tasks]
+  if (old === current) return state
+  const fresh = Object.values(current).filter(
+    ({ id, op, phase }) => op === 'read' && phase !== 'delegated' && !(id in old),
+  )
+  if (fresh.length === 0) return state
+  const ackedAtStart = Object.fromEntries(fresh.map(({ id }) => [id, state.acknowledged]))
+  return { ...state, ackedAtStart: { ...state.ackedAtStart, ...ackedAtStart } }
 }
 
-function forget(h: Overlap, ended: readonly Ending[]): Overlap {
-  const begun = { ...h.begun }
-  for (const { id } of ended) delete begun[id]
-  return { ...h, begun }
+function untrackReads(state: OverlapState, completed: readonly CompletedOp[]): OverlapState {
+  const ackedAtStart = { ...state.ackedAtStart }
+  for (const { id } of completed) delete ackedAtStart[id]
+  return { ...state, ackedAtStart }
 }
 
-/** What a read had to meet: the replicas that answered it are too many to have none in common with those that had it. */
-function dueTo({ replicas, acknowledged, begun }: Overlap, ending: Ending): readonly Version[] {
-  const { id, op, key, outcome, answered } = ending
+/** Returns the versions that a read must see, because its replicas must overlap those that acknowledged them. */
+function getRequiredVersions(
+  { replicas, acknowledged, ackedAtStart }: OverlapState,
+  completedOp: CompletedOp,
+): readonly VersionTag[] {
+  const { id, op, key, outcome, readFrom } = completedOp
   if (op !== 'read' || outcome !== 'ok') return []
-  const floors = (begun[id] ?? acknowledged)[key] ?? []
-  return floors.flatMap((floor, copies) => (floor !== undefined && copies + answered.length > replicas ? [floor] : []))
+  const minVersions = (ackedAtStart[id] ?? acknowledged)[key] ?? []
+  return minVersions.flatMap((floor, copies) =>
+    floor !== undefined && copies + readFrom.length > replicas ? [floor] : [],
+  )
 }
 
-function acknowledge(h: Overlap, { key, outcome, version, kept }: Ending): Overlap {
-  if (outcome !== 'ok' || version === null || kept.length === 0) return h
-  const known = h.acknowledged[key] ?? []
-  const floors = Array.from({ length: Math.max(known.length, kept.length + 1) }, (_, copies) => {
+function recordAck(state: OverlapState, { key, outcome, version, acks }: CompletedOp): OverlapState {
+  if (outcome !== 'ok' || version === null || acks.length === 0) return state
+  const known = state.acknowledged[key] ?? []
+  const minVersions = Array.from({ length: Math.max(known.length, acks.length + 1) }, (_, copies) => {
     const floor = known[copies]
-    return copies === kept.length && isNewer(version, floor) ? version : floor
+    return copies === acks.length && isNewerTag(version, floor) ? version : floor
   })
-  return { ...h, acknowledged: { ...h.acknowledged, [key]: floors } }
+  return { ...state, acknowledged: { ...state.acknowledged, [key]: minVersions } }
 }
 
-const missedText = ({ key, answered }: Ending, { node }: StepInfo) => ({
-  why: `${node} read ${key} from ${[...new Set(answered)].join(', ')} and missed an acknowledged write, although more replies were counted for the read and the write together than there are replicas.`,
-  nodes: [...new Set([node, ...answered])],
+const toViolation = ({ key, readFrom }: CompletedOp, { node }: StepInfo) => ({
+  why: `${node} read ${key} from ${[...new Set(readFrom)].join(', ')} and missed an acknowledged write, although more replies were counted for the read and the write together than there are replicas.`,
+  nodes: [...new Set([node, ...readFrom])],
   entries: [key],
 })
 
-export const invariants = [versionsNeverGoBack, oneWritePerVersion, quorumsMeet]
+export const invariants = [monotonicVersions, oneWritePerVersion, quorumsOverlap]
 
-/** What the clients get, and what it takes. */
-
-interface Step {
+interface ClientStep {
   readonly event: StepInfo
   readonly client: NodeId
-  readonly begun: readonly Task[]
-  readonly ended: readonly Ending[]
+  readonly started: readonly QuorumTask[]
+  readonly completed: readonly CompletedOp[]
 }
 
-/** A measure of what begins and ends at clients, whoever coordinates it. */
-const atClients = <H>(
+/** Creates a metric over the operations that start and complete at clients, regardless of the coordinator. */
+const clientMetric = <S>(
   id: string,
   title: string,
   unit: string,
-  start: H,
-  step: (h: H, step: Step) => H,
-  value: (h: H) => number | null,
-): Metric<H, Node> => ({
+  start: S,
+  step: (state: S, step: ClientStep) => S,
+  value: (state: S) => number | null,
+): Metric<S, QuorumNode> => ({
   id,
   title,
   unit,
   start: () => start,
-  step(h, event, before, after) {
-    if (after.role !== 'client' || before.context === after.context) return h
-    const ended = endedBy(before, after)
-    const begun = event.type === 'op' ? begunBy(before, after) : []
-    return begun.length + ended.length === 0 ? h : step(h, { event, client: after.id, begun, ended })
+  step(state, event, before, after) {
+    if (after.role !== 'client' || before.context === after.context) return state
+    const completed = getCompletedOps(before, after)
+    const started = event.type === 'op' ? getStartedTasks(before, after) : []
+    return started.length + completed.length === 0
+      ? state
+      : step(state, { event, client: after.id, started, completed })
   },
   value,
 })
 
-const begunBy = (before: NodeState<Node>, after: NodeState<Node>): readonly Task[] =>
+const getStartedTasks = (before: NodeState<QuorumNode>, after: NodeState<QuorumNode>): readonly QuorumTask[] =>
   Object.values(after.context.tasks).filter(({ id }) => !(id in before.context.tasks))
 
-const isAnswered = ({ op, outcome }: Ending): boolean => op === 'read' && outcome === 'ok'
-
-// ---------------------------------------------------------------- reads
+const isSuccessfulRead = ({ op, outcome }: CompletedOp): boolean => op === 'read' && outcome === 'ok'
 
 interface Latencies {
-  readonly since: Readonly<Record<NodeId, Micros>>
-  readonly took: ChunkedList<Micros>
+  readonly startedAt: Readonly<Record<NodeId, Micros>>
+  readonly latencies: ChunkedList<Micros>
 }
 
-/** From the call of a read to its answer; the median. */
-const readLatencyMs = atClients<Latencies>(
+/** The median latency of successful reads. */
+const readLatencyMs = clientMetric<Latencies>(
   'readLatencyMs',
   'Read latency',
   'ms',
-  { since: {}, took: emptyChunkedList() },
-  ({ since, took }, { event: { at }, client, begun, ended }) => ({
-    since: begun.length > 0 ? { ...since, [client]: at } : since,
-    took: ended.some(isAnswered) ? chunkedPush(took, at - (since[client] ?? at)) : took,
+  { startedAt: {}, latencies: emptyChunkedList() },
+  ({ startedAt, latencies }, { event: { at }, client, started, completed }) => ({
+    startedAt: started.length > 0 ? { ...startedAt, [client]: at } : startedAt,
+    latencies: completed.some(isSuccessfulRead) ? chunkedPush(latencies, at - (startedAt[client] ?? at)) : latencies,
   }),
-  ({ took }) => medianMs(chunkedSlice(took)),
+  ({ latencies }) => medianMs(chunkedSlice(latencies)),
 )
 
-function medianMs(took: readonly Micros[]): number | null {
-  const sorted = took.toSorted((a, b) => a - b)
-  const [lower, upper] = [sorted[Math.ceil(took.length / 2) - 1], sorted[Math.floor(took.length / 2)]]
+function medianMs(latencies: readonly Micros[]): number | null {
+  const sorted = latencies.toSorted((a, b) => a - b)
+  const [lower, upper] = [sorted[Math.ceil(latencies.length / 2) - 1], sorted[Math.floor(latencies.length / 2)]]
   return lower === undefined || upper === undefined ? null : microsToMs((lower + upper) / 2)
 }
 
-/** By key. */
-interface Known {
-  /** The newest version that anybody has been told of as written. */
-  readonly acknowledged: Readonly<Record<string, Version>>
-  /** Newest ones of their time, although a write that was called later has been acknowledged under an older number. */
-  readonly replaced: Readonly<Record<string, Version>>
+/** The acknowledged writes of each key. */
+interface AckedState {
+  /** The newest acknowledged version. */
+  readonly acknowledged: Readonly<Record<string, VersionTag>>
+  /** A version that a later write should have replaced, although that write was given a lower version number. */
+  readonly replaced: Readonly<Record<string, VersionTag>>
 }
 
-interface Freshness extends Known {
-  /** What had been acknowledged when the present call of each client began. */
-  readonly called: Readonly<Record<NodeId, Known>>
+interface Freshness extends AckedState {
+  /** The acknowledged writes at the start of each client's current operation. */
+  readonly ackedAtCall: Readonly<Record<NodeId, AckedState>>
   readonly stale: number
 }
 
-const NOTHING: Known = { acknowledged: {}, replaced: {} }
+const NONE_ACKED: AckedState = { acknowledged: {}, replaced: {} }
 
-const knownIn = ({ acknowledged, replaced }: Known): Known => ({ acknowledged, replaced })
+const toAckedState = ({ acknowledged, replaced }: AckedState): AckedState => ({ acknowledged, replaced })
 
-/** Reads that returned what another write had taken the place of, and that had been acknowledged before they were called. */
-export const staleReads = atClients<Freshness>(
+/** The number of reads that missed a write that was acknowledged before they started. */
+export const staleReads = clientMetric<Freshness>(
   'staleReads',
   'Reads that missed an acknowledged write',
   'reads',
-  { ...NOTHING, called: {}, stale: 0 },
-  (h, { client, begun, ended }) => {
-    const called = begun.length > 0 ? { ...h.called, [client]: knownIn(h) } : h.called
-    const before = called[client] ?? NOTHING
-    const isStale = (ending: Ending): boolean => isAnswered(ending) && isOld(ending, before)
+  { ...NONE_ACKED, ackedAtCall: {}, stale: 0 },
+  (state, { client, started, completed }) => {
+    const ackedAtCall = started.length > 0 ? { ...state.ackedAtCall, [client]: toAckedState(state) } : state.ackedAtCall
+    const before = ackedAtCall[client] ?? NONE_ACKED
+    const isStale = (completedOp: CompletedOp): boolean =>
+      isSuccessfulRead(completedOp) && isStaleRead(completedOp, before)
     return {
-      ...ended.reduce((known, ending) => remember(known, ending, before), knownIn(h)),
-      called,
-      stale: h.stale + ended.filter(isStale).length,
+      ...completed.reduce((known, completedOp) => recordWrite(known, completedOp, before), toAckedState(state)),
+      ackedAtCall,
+      stale: state.stale + completed.filter(isStale).length,
     }
   },
   ({ stale }) => stale,
 )
 
-function isOld({ key, version }: Ending, { acknowledged, replaced }: Known): boolean {
-  const [floor, gone] = [acknowledged[key], replaced[key]]
-  if (floor !== undefined && isNewer(floor, version ?? undefined)) return true
-  return gone !== undefined && version !== null && !isNewer(version, gone)
+function isStaleRead({ key, version }: CompletedOp, { acknowledged, replaced }: AckedState): boolean {
+  const [floor, superseded] = [acknowledged[key], replaced[key]]
+  if (floor !== undefined && isNewerTag(floor, version ?? undefined)) return true
+  return superseded !== undefined && version !== null && !isNewerTag(version, superseded)
 }
 
-function remember(known: Known, { op, key, outcome, version }: Ending, before: Known): Known {
+function recordWrite(known: AckedState, { op, key, outcome, version }: CompletedOp, before: AckedState): AckedState {
   if (op === 'read' || outcome !== 'ok' || version === null) return known
   const { acknowledged, replaced } = known
   const floor = before.acknowledged[key]
   return {
-    acknowledged: isNewer(version, acknowledged[key]) ? { ...acknowledged, [key]: version } : acknowledged,
-    replaced: floor !== undefined && isNewer(floor, version) ? { ...replaced, [key]: floor } : replaced,
+    acknowledged: isNewerTag(version, acknowledged[key]) ? { ...acknowledged, [key]: version } : acknowledged,
+    replaced: floor !== undefined && isNewerTag(floor, version) ? { ...replaced, [key]: floor } : replaced,
   }
 }
 
@@ -298,21 +304,21 @@ interface Traffic {
   readonly messages: number
 }
 
-/** What coordinators and replicas say to each other about a read, repairs too. */
-const messagesPerRead: Metric<Traffic, Node> = {
+/** The mean number of messages between coordinators and replicas per read, including read repair. */
+const messagesPerRead: Metric<Traffic, QuorumNode> = {
   id: 'messagesPerRead',
   unit: 'messages',
   start: () => ({ reads: 0, messages: 0 }),
-  step(h, { message, type }, before, after) {
-    if (isAboutRead(message as QuorumMessage | undefined)) return { ...h, messages: h.messages + 1 }
-    if (type !== 'op' && type !== 'request') return h
-    const begun = begunBy(before, after).filter(({ op, phase }) => op === 'read' && phase !== 'delegated')
-    return begun.length === 0 ? h : { ...h, reads: h.reads + begun.length }
+  step(traffic, { message, type }, before, after) {
+    if (isReadMessage(message as QuorumMessage | undefined)) return { ...traffic, messages: traffic.messages + 1 }
+    if (type !== 'op' && type !== 'request') return traffic
+    const started = getStartedTasks(before, after).filter(({ op, phase }) => op === 'read' && phase !== 'delegated')
+    return started.length === 0 ? traffic : { ...traffic, reads: traffic.reads + started.length }
   },
   value: ({ reads, messages }) => (reads === 0 ? null : messages / reads),
 }
 
-function isAboutRead(message: QuorumMessage | undefined): boolean {
+function isReadMessage(message: QuorumMessage | undefined): boolean {
   switch (message?.type) {
     case 'get':
     case 'got':
@@ -325,58 +331,57 @@ function isAboutRead(message: QuorumMessage | undefined): boolean {
   }
 }
 
-// ---------------------------------------------------------------- whoever asks
+/** For each client, the number of completed requests and how many of them succeeded. */
+type RequestCounts = Readonly<Record<NodeId, { readonly total: number; readonly ok: number }>>
 
-/** By client: how many of its requests have ended, and how many of these were answered ok. */
-type Answered = Readonly<Record<NodeId, { readonly ended: number; readonly ok: number }>>
-
-/** The share of its requests that were answered ok, of the client that fared worst: what CAP asks of every node that lives. */
-const leastAnsweredShare = atClients<Answered>(
+/** The lowest success rate of any client. CAP availability requires every live node to respond. */
+const minSuccessRate = clientMetric<RequestCounts>(
   'leastAnsweredShare',
   'Share answered of the client that fared worst',
   'share',
   {},
-  (h, { client, ended }) => {
-    if (ended.length === 0) return h
-    const known = h[client] ?? { ended: 0, ok: 0 }
-    const ok = ended.filter(({ outcome }) => outcome === 'ok').length
-    return { ...h, [client]: { ended: known.ended + ended.length, ok: known.ok + ok } }
+  (counts, { client, completed }) => {
+    if (completed.length === 0) return counts
+    const known = counts[client] ?? { total: 0, ok: 0 }
+    const ok = completed.filter(({ outcome }) => outcome === 'ok').length
+    return { ...counts, [client]: { total: known.total + completed.length, ok: known.ok + ok } }
   },
-  (h) => {
-    const shares = Object.values(h).map(({ ended, ok }) => ok / ended)
+  (counts) => {
+    const shares = Object.values(counts).map(({ total, ok }) => ok / total)
     return shares.length === 0 ? null : Math.min(...shares)
   },
 )
 
-/** Compare-and-sets that were told yes, by the version that they replaced. */
+/** The number of successful compare-and-sets, by the version that they replaced. */
 type Winners = Readonly<Record<string, number>>
 
-/** The most compare-and-sets that replaced one and the same version. More than one is one too many. */
-const casWinners: Metric<Winners, Node> = {
+/** The most compare-and-sets that replaced the same version. More than one violates atomicity. */
+const casWinners: Metric<Winners, QuorumNode> = {
   id: 'casWinners',
   title: 'Compare-and-sets that replaced the same version',
   unit: 'operations',
   start: () => ({}),
-  step(h, _event, before, after) {
-    const won = endedBy(before, after).filter(isCasWon)
-    return won.length === 0 ? h : won.map(nameOfReplaced).reduce(countOne, h)
+  step(winners, _event, before, after) {
+    const won = getCompletedOps(before, after).filter(isSuccessfulCas)
+    return won.length === 0 ? winners : won.map(getReplacedKey).reduce(increment, winners)
   },
-  value: (h) => Math.max(0, ...Object.values(h)),
+  value: (winners) => Math.max(0, ...Object.values(winners)),
 }
 
-/** As its coordinator sees it: for a client that has only heard of it no replica stands. */
-const isCasWon = ({ op, outcome, value, kept }: Ending): boolean =>
-  op === 'cas' && outcome === 'ok' && value === true && kept.length > 0
+/** Returns true for a successful `cas` at its coordinator. The record of a delegating client has no acks. */
+const isSuccessfulCas = ({ op, outcome, value, acks }: CompletedOp): boolean =>
+  op === 'cas' && outcome === 'ok' && value === true && acks.length > 0
 
-const nameOfReplaced = ({ key, replaced }: Ending): string => `${key} ${replaced?.number ?? 0} ${replaced?.by ?? ''}`
+const getReplacedKey = ({ key, replaced }: CompletedOp): string =>
+  `${key} ${replaced?.number ?? 0} ${replaced?.by ?? ''}`
 
-const countOne = (h: Winners, name: string): Winners => ({ ...h, [name]: (h[name] ?? 0) + 1 })
+const increment = (winners: Winners, name: string): Winners => ({ ...winners, [name]: (winners[name] ?? 0) + 1 })
 
-export const measures = [
+export const metrics = [
   readLatencyMs,
   staleReads,
   messagesPerRead,
-  leastAnsweredShare,
+  minSuccessRate,
   casWinners,
   pausedTimeMetric('Time that servers were stopped', ({ role }) => role !== 'client'),
 ]

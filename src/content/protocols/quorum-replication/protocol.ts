@@ -1,54 +1,55 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { defineRole } from '../../../core/protocol-kit/role.ts'
-import { invariants, measures } from './invariants.ts'
-import * as coordinating from './rules/coordinating.ts'
-import * as phases from './rules/phases.ts'
-import * as replicating from './rules/replicating.ts'
-import { bootClient, bootServer, quorum } from './definitions.ts'
-import { label, marks, repairOverwrites, replica, view } from './view.ts'
+import { invariants, metrics } from './invariants.ts'
+import * as coordinator from './rules/coordinator.ts'
+import * as guards from './rules/guards.ts'
+import * as replicaRules from './rules/replica.ts'
+import { initQuorumClient, initQuorumServer, quorumSpec } from './definitions.ts'
+import { label, visuals, repairOverwrites, replica, view } from './view.ts'
 
-const rules = { ...coordinating, ...replicating, ...phases }
+const rules = { ...coordinator, ...replicaRules, ...guards }
 
-/** The rounds of the operation that it has been asked for, one after the other. */
-const client = defineRole(quorum, rules, {
-  start: bootClient,
+/** The client role, whose states follow the phases of its current operation. */
+const client = defineRole(quorumSpec, rules, {
+  start: initQuorumClient,
   chart: {
     initial: 'idle',
     on: {
-      got: { actions: 'hearGot' },
-      kept: { actions: 'hearKept' },
-      deadlineTimeout: { actions: 'expire' },
-      againTimeout: { actions: 'askAgain' },
+      got: { actions: 'handleGetResponse' },
+      kept: { actions: 'handlePutAck' },
+      deadlineTimeout: { actions: 'expireTasks' },
+      againTimeout: { actions: 'retryRequests' },
     },
     states: {
-      idle: { on: { start: { actions: 'begin' }, op: { target: 'asked', actions: 'ask' } } },
+      idle: { on: { start: { actions: 'startQuorumNode' }, op: { target: 'asked', actions: 'startOperation' } } },
       asked: {
         always: [
           { guard: 'isDelegated', target: 'waiting' },
-          { guard: 'isGathering', target: 'gathering' },
-          { guard: 'isStoring', target: 'storing' },
+          { guard: 'isInReadPhase', target: 'gathering' },
+          { guard: 'isInWritePhase', target: 'storing' },
         ],
       },
       waiting: {
-        on: { response: { actions: 'hearAnswer' } },
-        always: { guard: 'isAnswered', target: 'idle' },
+        on: { response: { actions: 'handleResponse' } },
+        always: { guard: 'isComplete', target: 'idle' },
       },
       gathering: {
         always: [
-          { guard: 'isStoring', target: 'storing' },
-          { guard: 'isAnswered', target: 'idle' },
+          { guard: 'isInWritePhase', target: 'storing' },
+          { guard: 'isComplete', target: 'idle' },
         ],
       },
-      storing: { always: { guard: 'isAnswered', target: 'idle' } },
+      storing: { always: { guard: 'isComplete', target: 'idle' } },
     },
   },
 })
 
 /**
- * No server leads: whoever coordinates asks the replicas and waits for R or W of them. With R + W > N that is Gifford's weighted
- * voting and Dynamo's dial; with majorities and write-back it is the atomic register of Attiya, Bar-Noy and Dolev.
+ * Leaderless quorum replication: a coordinator contacts all replicas and waits for R or W of them. With R + W > N this
+ * is Gifford's weighted voting, as used in Dynamo; with majorities and write-back it is the atomic register of Attiya,
+ * Bar-Noy and Dolev (ABD).
  */
-export const protocol = defineProtocol(quorum, rules, {
+export const protocol = defineProtocol(quorumSpec, rules, {
   id: 'quorum',
   version: 2,
   title: 'Read and write quorums',
@@ -62,8 +63,8 @@ export const protocol = defineProtocol(quorum, rules, {
   clientsPickServer: ({ coordination }) => coordination === 'client',
   invariants,
   optionalChecks: [{ check: 'enough-answered' }],
-  metrics: measures,
-  /** Gifford 1979: else there are two quorums that have nobody in common. */
+  metrics,
+  /** Warns unless R + W > N, which guarantees that read and write quorums overlap (Gifford 1979). */
   configWarnings: ({ readQuorum, writeQuorum }, servers) =>
     readQuorum + writeQuorum > servers
       ? []
@@ -71,28 +72,28 @@ export const protocol = defineProtocol(quorum, rules, {
           `With ${servers} servers, ${readQuorum} + ${writeQuorum} is not more than ${servers}: a read may miss the last write.`,
         ],
   view,
-  visuals: marks,
+  visuals,
   replica,
   repairOverwrites,
   label,
-  start: bootServer,
+  start: initQuorumServer,
   persistent: (_node, { disk }, { rules: on }) => (on['stored-before-ack'] ? disk : undefined),
   chart: {
     initial: 'booting',
     states: {
-      booting: { on: { start: { target: 'serving', actions: 'begin' } } },
+      booting: { on: { start: { target: 'serving', actions: 'startQuorumNode' } } },
       serving: {
         initial: 'replica',
         on: {
-          request: { actions: 'serve' },
-          get: { actions: 'show' },
-          put: { actions: 'keep' },
-          got: { actions: 'hearGot' },
-          kept: { actions: 'hearKept' },
-          deadlineTimeout: { actions: 'expire' },
-          againTimeout: { actions: 'askAgain' },
-          handoffTimeout: { actions: 'handOff' },
-          scrubTimeout: { actions: 'scrub' },
+          request: { actions: 'handleRequest' },
+          get: { actions: 'handleGet' },
+          put: { actions: 'handlePut' },
+          got: { actions: 'handleGetResponse' },
+          kept: { actions: 'handlePutAck' },
+          deadlineTimeout: { actions: 'expireTasks' },
+          againTimeout: { actions: 'retryRequests' },
+          handoffTimeout: { actions: 'sendHints' },
+          scrubTimeout: { actions: 'runAntiEntropy' },
         },
         states: {
           replica: { always: { guard: 'isBusy', target: 'coordinator' } },

@@ -1,80 +1,78 @@
 import type { Value } from '../../../core/engine/protocol.ts'
 
-/**
- * The age of a value: a number that grows, and the life of the coordinator that chose it, which decides between equal numbers (the
- * tags of Lynch & Shvartsman 1997).
- */
-export interface Version {
+/** A version tag (Lynch & Shvartsman 1997): a number, with the coordinator's incarnation (`by`) to break ties. */
+export interface VersionTag {
   readonly number: number
   readonly by: string
 }
 
-/** What a replica holds under a key. */
-export interface Stored {
-  readonly version: Version
+/** A replica's copy of a key. */
+export interface VersionedValue {
+  readonly version: VersionTag
   readonly value: Value
-  /** The id of the operation that wrote it. */
+  /** The id of the operation that wrote the value. */
   readonly op: string
-  /** Of a list: the ids of the operations that added its entries, one each. */
+  /** For a list: the id of the operation that added each entry. */
   readonly addedBy?: readonly string[]
 }
 
-type Entry = readonly [by: string, value: Value]
+type ListEntry = readonly [by: string, value: Value]
 
-const entriesOf = ({ value, addedBy = [] }: Stored): readonly Entry[] =>
+const getListEntries = ({ value, addedBy = [] }: VersionedValue): readonly ListEntry[] =>
   addedBy.map((by, i) => [by, (value as readonly Value[])[i] ?? null])
 
-/** One that does not depend on which came first. */
-const inOrder = (entries: Iterable<Entry>): readonly Entry[] => [...entries].toSorted(([a], [b]) => (a < b ? -1 : 1))
+/** Sorts list entries by operation id, so that the order does not depend on arrival order. */
+const sortByOpId = (entries: Iterable<ListEntry>): readonly ListEntry[] =>
+  [...entries].toSorted(([a], [b]) => (a < b ? -1 : 1))
 
-const listOf = (entries: readonly Entry[]): Required<Pick<Stored, 'value' | 'addedBy'>> => ({
+const toListValue = (entries: readonly ListEntry[]): Required<Pick<VersionedValue, 'value' | 'addedBy'>> => ({
   value: entries.map(([, value]) => value),
   addedBy: entries.map(([by]) => by),
 })
 
 /**
- * The whole list, with one more entry. What was no list before becomes its first one. A list that is joined with others is kept in their
- * order from the first: whoever takes it whole holds what those do who have joined it with their own.
+ * Returns the list with one more entry. A previous non-list value becomes the first entry. In `join` mode the list is
+ * always sorted, so that replicas that copy it agree with replicas that merge it.
  */
-export function withEntry(
-  before: Stored | null,
-  { op, value }: Pick<Stored, 'op' | 'value'>,
+export function appendToList(
+  before: VersionedValue | null,
+  { op, value }: Pick<VersionedValue, 'op' | 'value'>,
   lists: 'replace' | 'join',
-): Required<Pick<Stored, 'value' | 'addedBy'>> {
-  const entries = before ? entriesOf(before.addedBy ? before : listed(before)) : []
+): Required<Pick<VersionedValue, 'value' | 'addedBy'>> {
+  const entries = before ? getListEntries(before.addedBy ? before : asList(before)) : []
   const all = [...entries, [op, value] as const]
-  return listOf(lists === 'join' ? inOrder(all) : all)
+  return toListValue(lists === 'join' ? sortByOpId(all) : all)
 }
 
-const listed = (stored: Stored): Stored => ({ ...stored, value: [stored.value], addedBy: [stored.op] })
+const asList = (stored: VersionedValue): VersionedValue => ({ ...stored, value: [stored.value], addedBy: [stored.op] })
 
-/** All that is in either list; the version of the newer. */
-export function joined(one: Stored, other: Stored): Stored {
-  if (!one.addedBy || !other.addedBy) return isNewer(one.version, other.version) ? one : other
-  const all = new Map([...entriesOf(one), ...entriesOf(other)])
-  return { ...(isNewer(one.version, other.version) ? one : other), ...listOf(inOrder(all)) }
+/** Returns the union of two lists, with the newer version. If either is not a list, returns the newer copy. */
+export function mergeListCopies(a: VersionedValue, b: VersionedValue): VersionedValue {
+  if (!a.addedBy || !b.addedBy) return isNewerTag(a.version, b.version) ? a : b
+  const all = new Map([...getListEntries(a), ...getListEntries(b)])
+  return { ...(isNewerTag(a.version, b.version) ? a : b), ...toListValue(sortByOpId(all)) }
 }
 
-/** Whatever there is, is newer than nothing. */
-export function isNewer(version: Version, other: Version | undefined): boolean {
+/** Returns true if `version` is newer than `other`, or if `other` is `undefined`. */
+export function isNewerTag(version: VersionTag, other: VersionTag | undefined): boolean {
   if (other === undefined) return true
   return version.number === other.number ? version.by > other.by : version.number > other.number
 }
 
-export const isSame = (version: Version | undefined, other: Version | undefined): boolean =>
+export const isSameTag = (version: VersionTag | undefined, other: VersionTag | undefined): boolean =>
   version?.number === other?.number && version?.by === other?.by
 
-export const joinedAll = (copies: readonly (Stored | null)[]): Stored | null =>
-  copies.reduce((all, copy) => (all && copy ? joined(all, copy) : (all ?? copy)), null)
+export const mergeAllListCopies = (copies: readonly (VersionedValue | null)[]): VersionedValue | null =>
+  copies.reduce((all, copy) => (all && copy ? mergeListCopies(all, copy) : (all ?? copy)), null)
 
-/** Null of nothing but nulls. */
-export function newestOf(copies: readonly (Stored | null)[]): Stored | null {
-  let newest: Stored | null = null
-  for (const copy of copies) if (copy && isNewer(copy.version, newest?.version)) newest = copy
+/** Returns the copy with the highest version, or `null` if there is none. */
+export function findNewestCopy(copies: readonly (VersionedValue | null)[]): VersionedValue | null {
+  let newest: VersionedValue | null = null
+  for (const copy of copies) if (copy && isNewerTag(copy.version, newest?.version)) newest = copy
   return newest
 }
 
-export function text(value: Value | undefined): string {
+export function formatQuorumValue(value: Value | undefined): string {
   if (value === undefined || value === null) return 'nothing'
   if (!Array.isArray(value)) return String(value)
   return value.length === 1 ? '1 entry' : `${value.length} entries`

@@ -1,15 +1,13 @@
 import type { Config, ReplicaEntry, MessageLabel, NodeState, Value, View } from '../../../core/engine/protocol.ts'
 import { createRow, type Visual } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
-import type { Got, Node, QuorumMessage, Task } from './definitions.ts'
-import { isNewer, text } from './versions.ts'
-import type { Stored } from './versions.ts'
+import type { GetResponse, QuorumNode, QuorumMessage, QuorumTask } from './definitions.ts'
+import { isNewerTag, formatQuorumValue } from './versions.ts'
+import type { VersionedValue } from './versions.ts'
 
-// ---------------------------------------------------------------- nodes
-
-export function view({ role, leaf, context: { tasks } }: NodeState<Node>): View {
-  const working = Object.values(tasks).find(({ phase }) => phase !== 'linger')
-  const badge = working && badgeOf(working)
+export function view({ role, leaf, context: { tasks } }: NodeState<QuorumNode>): View {
+  const active = Object.values(tasks).find(({ phase }) => phase !== 'linger')
+  const badge = active && progressBadge(active)
   return {
     kind: role === 'client' ? 'client' : 'other',
     label: leaf.path.replace('serving.', ''),
@@ -17,31 +15,32 @@ export function view({ role, leaf, context: { tasks } }: NodeState<Node>): View 
   }
 }
 
-/** How many it has heard from: copies, then confirmations. */
-function badgeOf({ phase, answers, kept }: Task): string | undefined {
-  if (phase === 'gather') return `${answers.length} heard`
-  return phase === 'store' ? `${kept.length} stored` : undefined
+/** Returns the number of replies (first phase) or acks (second phase) received so far. */
+function progressBadge({ phase, replies, acks }: QuorumTask): string | undefined {
+  if (phase === 'gather') return `${replies.length} heard`
+  return phase === 'store' ? `${acks.length} stored` : undefined
 }
 
-const keysOf = (copies: Readonly<Record<string, Stored>>): readonly (readonly [string, Stored])[] =>
-  Object.entries(copies).toSorted(([a], [b]) => (a < b ? -1 : 1))
+const sortedEntries = (
+  copies: Readonly<Record<string, VersionedValue>>,
+): readonly (readonly [string, VersionedValue])[] => Object.entries(copies).toSorted(([a], [b]) => (a < b ? -1 : 1))
 
-export const marks = ({ context: { disk } }: NodeState<Node>): readonly Visual[] => [
+export const visuals = ({ context: { disk } }: NodeState<QuorumNode>): readonly Visual[] => [
   createRow(
     'store',
     'Store',
-    keysOf(disk?.copies ?? {}).map(([key, { value, version, op }]) => ({
+    sortedEntries(disk?.copies ?? {}).map(([key, { value, version, op }]) => ({
       at: key,
-      text: text(value),
+      text: formatQuorumValue(value),
       version: `v${version.number}`,
-      description: `${key} = ${text(value)}, version ${version.number}.`,
+      description: `${key} = ${formatQuorumValue(value)}, version ${version.number}.`,
       op,
     })),
   ),
 ]
 
-export const replica = ({ context: { disk } }: NodeState<Node>): readonly ReplicaEntry[] =>
-  keysOf(disk?.copies ?? {}).flatMap(([key, { value, op, addedBy }]) =>
+export const replica = ({ context: { disk } }: NodeState<QuorumNode>): readonly ReplicaEntry[] =>
+  sortedEntries(disk?.copies ?? {}).flatMap(([key, { value, op, addedBy }]) =>
     addedBy
       ? addedBy.map((by, i) => ({
           key,
@@ -52,27 +51,25 @@ export const replica = ({ context: { disk } }: NodeState<Node>): readonly Replic
       : [{ key, value, op, state: 'stored' }],
   )
 
-export function repairOverwrites(servers: readonly NodeState<Node>[], config: Config): readonly string[] {
+export function repairOverwrites(servers: readonly NodeState<QuorumNode>[], config: Config): readonly string[] {
   if (config['repair'] === 'none') return []
   const stores = servers.map(({ context }) => context.disk?.copies ?? {})
-  const isOutdated = ([key, { version, addedBy }]: readonly [string, Stored]): boolean =>
-    !addedBy && stores.some((store) => store[key] && isNewer(store[key].version, version))
+  const isOutdated = ([key, { version, addedBy }]: readonly [string, VersionedValue]): boolean =>
+    !addedBy && stores.some((store) => store[key] && isNewerTag(store[key].version, version))
   return stores.flatMap((store) => Object.entries(store).filter(isOutdated)).map(([, { op }]) => op)
 }
 
-// ---------------------------------------------------------------- messages
-
-export function label(sent: QuorumMessage | ClientMessage): MessageLabel | undefined {
-  switch (sent.type) {
+export function label(message: QuorumMessage | ClientMessage): MessageLabel | undefined {
+  switch (message.type) {
     case 'get':
-      return { text: sent.op === 'write' ? `version of ${sent.key}?` : `${sent.key}?`, routine: false }
+      return { text: message.op === 'write' ? `version of ${message.key}?` : `${message.key}?`, routine: false }
     case 'got':
-      return { text: gotText(sent), routine: false }
+      return { text: formatGetResponse(message), routine: false }
     case 'put':
       return {
-        text: `${PUTS[sent.why]} ${sent.key} = ${text(sent.stored.value)}`,
+        text: `${PUT_LABELS[message.why]} ${message.key} = ${formatQuorumValue(message.stored.value)}`,
         routine: false,
-        carries: [sent.stored.op],
+        carries: [message.stored.op],
       }
     case 'kept':
       return { text: 'kept', routine: true }
@@ -81,7 +78,7 @@ export function label(sent: QuorumMessage | ClientMessage): MessageLabel | undef
   }
 }
 
-const gotText = ({ op, key, stored }: Got): string =>
-  op === 'write' ? `version ${stored?.version.number ?? 0}` : `${key} = ${text(stored?.value)}`
+const formatGetResponse = ({ op, key, stored }: GetResponse): string =>
+  op === 'write' ? `version ${stored?.version.number ?? 0}` : `${key} = ${formatQuorumValue(stored?.value)}`
 
-const PUTS = { write: 'keep', repair: 'repair', handoff: 'hand over' } as const
+const PUT_LABELS = { write: 'keep', repair: 'repair', handoff: 'hand over' } as const

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import type { Node } from './definitions.ts'
-import { playCluster } from './testing/cluster.ts'
+import type { QuorumNode } from './definitions.ts'
+import { runQuorum } from './testing/test-run.ts'
 
-describe('a list', () => {
+describe('list values', () => {
   const adds = ['c1', 'c2'].flatMap((client, i) =>
     [1, 2, 3].map((value) => ({
       atMs: 100 * value,
@@ -13,14 +13,14 @@ describe('a list', () => {
     })),
   )
   const guests = (lists: string, workload = adds) =>
-    playCluster({ clients: 2, knobs: { coordination: 'client', lists }, workload }).items('n1', 'store')
+    runQuorum({ clients: 2, knobs: { coordination: 'client', lists }, workload }).items('n1', 'store')
 
-  test('that is written back replaces what others have added meanwhile, unless lists are joined', () => {
+  test('concurrent adds overwrite each other unless lists are joined', () => {
     expect(guests('replace')).toEqual([expect.stringContaining('3 entries')])
     expect(guests('join')).toEqual([expect.stringContaining('6 entries')])
   })
 
-  test('that is joined has one order, also at a replica that takes it whole', () => {
+  test('a joined list has the same order on replicas that merge it and that copy it', () => {
     const add = (atMs: number, client: string, value: number) => ({
       atMs,
       client,
@@ -29,7 +29,7 @@ describe('a list', () => {
       value,
       to: 'n1',
     })
-    const run = playCluster({
+    const run = runQuorum({
       clients: 2,
       knobs: { lists: 'join' },
       workload: [add(100, 'c2', 1), add(500, 'c1', 2)],
@@ -38,18 +38,18 @@ describe('a list', () => {
         { atMs: 300, do: 'heal' },
       ],
     })
-    const held = (ms: number) =>
-      ['n1', 'n2', 'n3'].map((id) => (run.node(id, ms).state.context as Node).disk?.copies['guests']?.value)
-    expect(held(400)).toEqual([[1], [1], undefined])
-    expect(held(1000)).toEqual([
+    const listsAt = (ms: number) =>
+      ['n1', 'n2', 'n3'].map((id) => (run.node(id, ms).state.context as QuorumNode).disk?.copies['guests']?.value)
+    expect(listsAt(400)).toEqual([[1], [1], undefined])
+    expect(listsAt(1000)).toEqual([
       [2, 1],
       [2, 1],
       [2, 1],
     ])
   })
 
-  test('grows by one where people take turns', () => {
-    const inTurn = adds.map((add, i) => ({ ...add, atMs: 100 * (i + 1) }))
-    expect(guests('replace', inTurn)).toEqual([expect.stringContaining('6 entries')])
+  test('sequential adds lose no entries', () => {
+    const sequential = adds.map((add, i) => ({ ...add, atMs: 100 * (i + 1) }))
+    expect(guests('replace', sequential)).toEqual([expect.stringContaining('6 entries')])
   })
 })

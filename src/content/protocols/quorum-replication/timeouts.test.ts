@@ -3,12 +3,12 @@ import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { NodeView } from '../../../core/engine/world.ts'
 import { finish } from '../../../runtime/verdicts.ts'
 import { cluster, read, write } from '../testing/cluster.ts'
-import type { Node } from './definitions.ts'
+import type { QuorumNode } from './definitions.ts'
 import { protocol } from './protocol.ts'
-import { playCluster } from './testing/cluster.ts'
+import { runQuorum } from './testing/test-run.ts'
 
-/** n3 and the client c3 that asks it are cut off. */
-const cut: Intervention = {
+/** A partition that separates n3 and its client c3 from the rest. */
+const partition: Intervention = {
   atMs: 500,
   do: 'partition',
   sides: [
@@ -18,44 +18,44 @@ const cut: Intervention = {
 }
 const heal: Intervention = { atMs: 1500, do: 'heal' }
 
-describe('a cut that is over while the coordinator waits', () => {
-  const patient = { quorumTimeoutMs: 3000, clientTimeoutMs: 4000 }
-  const parted = { clients: 3, endMs: 5000, workload: [write(100, 1), read(600, { client: 'c3' })] }
-  const script = [cut, { ...heal, atMs: 700 }]
+describe('a partition that heals while the coordinator waits', () => {
+  const longTimeouts = { quorumTimeoutMs: 3000, clientTimeoutMs: 4000 }
+  const base = { clients: 3, endMs: 5000, workload: [write(100, 1), read(600, { client: 'c3' })] }
+  const script = [partition, { ...heal, atMs: 700 }]
 
-  test('ends in a refusal if it asks only once', () => {
-    expect(playCluster({ ...parted, script, knobs: patient }).outcomes()).toEqual(['ok@44', 'failed@3004'])
+  test('fails the read if requests are not retried', () => {
+    expect(runQuorum({ ...base, script, knobs: longTimeouts }).outcomes()).toEqual(['ok@44', 'failed@3004'])
   })
 
-  test('costs only time if it asks again', () => {
-    const run = playCluster({ ...parted, script, knobs: { ...patient, askAgainMs: 60 } })
+  test('only delays the read if requests are retried', () => {
+    const run = runQuorum({ ...base, script, knobs: { ...longTimeouts, askAgainMs: 60 } })
     expect(run.outcomes()).toEqual(['ok@44', 'ok 1@144'])
     expect(run.notes('asksAgain')).toEqual(['asksAgain n3@662', 'asksAgain n3@722'])
   })
 
-  test('a write is sent again, too, and only to those that have not confirmed it', () => {
+  test('resends a write only to replicas that have not acknowledged it', () => {
     const lost: Intervention = { atMs: 0, do: 'drop', from: 'n1', to: 'n3', type: 'put', nth: 1 }
-    const knobs = { ...patient, writeQuorum: 3, askAgainMs: 60 }
-    const run = playCluster({ workload: [write(100, 1)], script: [lost], knobs })
+    const knobs = { ...longTimeouts, writeQuorum: 3, askAgainMs: 60 }
+    const run = runQuorum({ workload: [write(100, 1)], script: [lost], knobs })
     expect([run.outcomes(), run.copies()]).toEqual([['ok@104'], ['1 · v1', '1 · v1', '1 · v1']])
     const puts = run.timeline.trace.filter((event) => event.kind === 'send' && event.message.type === 'put')
     expect(puts).toHaveLength(3)
   })
 })
 
-describe('no quorum in time', () => {
+describe('quorum timeout', () => {
   const workload = [write(100, 1), read(600, { client: 'c3' }), write(900, 2, { client: 'c3' })]
-  const parted = { clients: 3, workload, script: [cut] }
+  const base = { clients: 3, workload, script: [partition] }
 
-  test('refuse: a read fails, and so does a write that nobody has stored yet', () => {
-    const run = playCluster({ ...parted, knobs: { withoutQuorum: 'refuse' } })
+  test('refuse: fails reads, and writes that no replica has stored', () => {
+    const run = runQuorum({ ...base, knobs: { withoutQuorum: 'refuse' } })
     expect(run.outcomes()).toEqual(['ok@44', 'failed@204', 'failed@204'])
     expect(run.notes('refuses')).toEqual(['refuses n3@802', 'refuses n3@1102'])
     expect(run.copies()).toEqual(['1 · v1', '1 · v1', '1 · v1'])
   })
 
-  test('answer: with what it has, however old', () => {
-    const run = playCluster({ ...parted, knobs: { withoutQuorum: 'answer' } })
+  test('answer: completes reads and writes with the local copy', () => {
+    const run = runQuorum({ ...base, knobs: { withoutQuorum: 'answer' } })
     expect(run.outcomes()).toEqual(['ok@44', 'ok 1@204', 'ok@404'])
     expect(run.notes('goesOnAlone', 'acknowledgesAlone')).toEqual([
       'goesOnAlone n3@802',
@@ -65,9 +65,9 @@ describe('no quorum in time', () => {
     expect(run.copies()).toEqual(['1 · v1', '1 · v1', '2 · v2'])
   })
 
-  test('a write that is on one replica already cannot be called off: nobody knows', () => {
-    const own = { withoutQuorum: 'refuse', versionsFrom: 'own-count', clientTimeoutMs: 400 } as const
-    const run = playCluster({ ...parted, knobs: own })
+  test('a write that one replica has already stored has an unknown outcome', () => {
+    const knobs = { withoutQuorum: 'refuse', versionsFrom: 'own-count', clientTimeoutMs: 400 } as const
+    const run = runQuorum({ ...base, knobs })
     expect([run.outcomes()[2], run.notes('leavesOpen'), run.copies()]).toEqual([
       'unknown@400',
       ['leavesOpen n3@1102'],
@@ -75,40 +75,40 @@ describe('no quorum in time', () => {
     ])
   })
 
-  test('a client that asks the replicas itself says so itself', () => {
+  test('a coordinating client fails its own operations', () => {
     const knobs = { coordination: 'client', withoutQuorum: 'refuse' } as const
-    const run = playCluster({ ...parted, knobs })
+    const run = runQuorum({ ...base, knobs })
     expect(run.outcomes()).toEqual(['ok@8', 'failed@200', 'failed@200'])
   })
 
-  test('nobody at all answers: there is nothing to answer with', () => {
+  test('fails even in `answer` mode if no replica replies', () => {
     const knobs = { coordination: 'client', withoutQuorum: 'answer' } as const
     const script = ['n1', 'n2', 'n3'].map((node): Intervention => ({ atMs: 500, do: 'crash', node }))
-    expect(playCluster({ knobs, workload: [read(600)], script }).outcomes()).toEqual(['failed@200'])
+    expect(runQuorum({ knobs, workload: [read(600)], script }).outcomes()).toEqual(['failed@200'])
   })
 
-  test('a deadline that a script brings forward is over, and the next one is kept', () => {
-    const script: Intervention[] = [cut, { atMs: 650, do: 'timeout', node: 'n3', timer: 'deadline' }]
-    const run = playCluster({ ...parted, script })
+  test('firing the deadline timer early expires only the current operation', () => {
+    const script: Intervention[] = [partition, { atMs: 650, do: 'timeout', node: 'n3', timer: 'deadline' }]
+    const run = runQuorum({ ...base, script })
     expect(run.outcomes()).toEqual(['ok@44', 'failed@52', 'failed@204'])
   })
 
-  test('R and W may change while an operation is under way', () => {
-    const script: Intervention[] = [cut, { atMs: 650, do: 'set', knob: 'withoutQuorum', value: 'answer' }]
-    expect(playCluster({ ...parted, script }).outcomes()[1]).toBe('ok 1@204')
+  test('applies a change of `withoutQuorum` to an operation in progress', () => {
+    const script: Intervention[] = [partition, { atMs: 650, do: 'set', knob: 'withoutQuorum', value: 'answer' }]
+    expect(runQuorum({ ...base, script }).outcomes()[1]).toBe('ok 1@204')
   })
 })
 
 describe('hinted handoff (DeCandia et al. 2007, §4.6)', () => {
-  const hintsOf = ({ state: now }: NodeView) => (now.context as Node).disk?.hints
+  const hintsOf = ({ state }: NodeView) => (state.context as QuorumNode).disk?.hints
   const knobs = { handoffEveryMs: 100, withoutQuorum: 'answer' } as const
 
-  test('who missed a write is offered it until it has it', () => {
-    const run = playCluster({
+  test('resends a missed write until the replica acknowledges it', () => {
+    const run = runQuorum({
       knobs,
       workload: [write(100, 1), write(600, 2)],
       clients: 3,
-      script: [cut, heal],
+      script: [partition, heal],
     })
     expect(run.copies(1400)).toEqual(['2 · v2', '2 · v2', '1 · v1'])
     expect(hintsOf(run.node('n1', 1400))).toEqual({ n3: ['x'] })
@@ -117,37 +117,37 @@ describe('hinted handoff (DeCandia et al. 2007, §4.6)', () => {
     expect(run.notes('handedOff')).toHaveLength(1)
   })
 
-  test('the hint is on disk: the server may crash meanwhile', () => {
+  test('hints survive a coordinator crash', () => {
     const script: Intervention[] = [
-      cut,
+      partition,
       { atMs: 1000, do: 'crash', node: 'n1' },
       { atMs: 1100, do: 'restart', node: 'n1' },
       heal,
     ]
-    const run = playCluster({ knobs, workload: [write(100, 1), write(600, 2)], clients: 3, script })
+    const run = runQuorum({ knobs, workload: [write(100, 1), write(600, 2)], clients: 3, script })
     expect(run.copies()).toEqual(['2 · v2', '2 · v2', '2 · v2'])
   })
 
-  test('both sides have written: the higher version stays, and an acknowledged write is gone everywhere', () => {
-    const both = {
+  test('resolves conflicting writes by version, which loses an acknowledged write', () => {
+    const conflicting = {
       knobs,
       clients: 3,
       workload: [write(100, 1), write(600, 2), write(650, 3, { client: 'c3' })],
-      script: [cut, heal],
+      script: [partition, heal],
     }
-    const { measures, verdicts } = finish(cluster(protocol, both), protocol)
+    const { measures, verdicts } = finish(cluster(protocol, conflicting), protocol)
     expect(measures['ok']).toBe(3)
     expect(verdicts.find(({ check }) => check === 'replicas-converge')?.holds).toBe(true)
-    expect(playCluster(both).copies()).toEqual(['3 · v2', '3 · v2', '3 · v2'])
+    expect(runQuorum(conflicting).copies()).toEqual(['3 · v2', '3 · v2', '3 · v2'])
   })
 
-  test('without it they stay apart', () => {
-    const apart = { ...knobs, handoffEveryMs: 0 }
-    const run = playCluster({
-      knobs: apart,
+  test('replicas stay divergent if handoff is off', () => {
+    const noHandoff = { ...knobs, handoffEveryMs: 0 }
+    const run = runQuorum({
+      knobs: noHandoff,
       workload: [write(100, 1), write(600, 2)],
       clients: 3,
-      script: [cut, heal],
+      script: [partition, heal],
     })
     expect(run.copies()).toEqual(['2 · v2', '2 · v2', '1 · v1'])
   })
@@ -156,8 +156,8 @@ describe('hinted handoff (DeCandia et al. 2007, §4.6)', () => {
 describe('a full disk', () => {
   const full: Intervention = { atMs: 50, do: 'diskFull', node: 'n3', on: true }
 
-  test('stops the replica: it confirms nothing that it cannot keep', () => {
-    const run = playCluster({ workload: [write(100, 1)], script: [full] })
+  test('crashes the replica, and the write completes on the other two', () => {
+    const run = runQuorum({ workload: [write(100, 1)], script: [full] })
     expect([run.outcomes(), run.copies()]).toEqual([['ok@44'], ['1 · v1', '1 · v1', undefined]])
     expect(run.node('n3').state.up).toBe('down')
   })

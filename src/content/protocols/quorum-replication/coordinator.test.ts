@@ -3,16 +3,16 @@ import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { OpSpec } from '../../../core/engine/scenario.ts'
 import { finish } from '../../../runtime/verdicts.ts'
 import { cluster, read, write } from '../testing/cluster.ts'
-import type { Node } from './definitions.ts'
+import type { QuorumNode } from './definitions.ts'
 import { protocol } from './protocol.ts'
-import { playCluster } from './testing/cluster.ts'
+import { runQuorum } from './testing/test-run.ts'
 
-const cas = (atMs: number, value: readonly [number, number], more: Partial<OpSpec> = {}): OpSpec => ({
+const cas = (atMs: number, value: readonly [number, number], overrides: Partial<OpSpec> = {}): OpSpec => ({
   atMs,
   op: 'cas',
   key: 'x',
   value,
-  ...more,
+  ...overrides,
 })
 
 const knobs = { coordination: 'client' } as const
@@ -25,55 +25,55 @@ const holdPut = (from: string, to: string, forMs = 1000): Intervention => ({
   forMs,
 })
 
-describe('who asks the replicas (DeCandia et al. 2007, §6.4)', () => {
+describe('client and server coordination (DeCandia et al. 2007, §6.4)', () => {
   const workload = [write(100, 1), read(200)]
 
-  test('a client that asks them itself waits for its own messages only', () => {
-    const run = playCluster({ knobs: { ...knobs, versionsFrom: 'own-count' }, workload })
+  test('a coordinating client needs only one round trip to the replicas', () => {
+    const run = runQuorum({ knobs: { ...knobs, versionsFrom: 'own-count' }, workload })
     expect(run.outcomes()).toEqual(['ok@4', 'ok 1@4'])
   })
 
-  test('a server counts its own copy, and asks the others', () => {
-    const run = playCluster({ knobs: { versionsFrom: 'own-count' }, workload })
+  test('a coordinating server counts its own copy and contacts the other replicas', () => {
+    const run = runQuorum({ knobs: { versionsFrom: 'own-count' }, workload })
     expect(run.outcomes()).toEqual(['ok@24', 'ok 1@24'])
     expect(run.arrivals('n1').filter((arrival) => arrival.startsWith('got'))).toHaveLength(2)
   })
 
-  test('whoever is asked: no server is special', () => {
-    const asked = (to: string) => playCluster({ workload: [write(100, 1, { to }), read(200, { to })] }).outcomes()
-    expect([asked('n1'), asked('n2'), asked('n3')]).toEqual([
+  test('any server can coordinate', () => {
+    const outcomesVia = (to: string) => runQuorum({ workload: [write(100, 1, { to }), read(200, { to })] }).outcomes()
+    expect([outcomesVia('n1'), outcomesVia('n2'), outcomesVia('n3')]).toEqual([
       ['ok@44', 'ok 1@24'],
       ['ok@44', 'ok 1@24'],
       ['ok@44', 'ok 1@24'],
     ])
   })
 
-  test('nothing has been written: a read says so', () => {
-    expect(playCluster({ workload: [read(100)] }).outcomes()).toEqual(['ok null@24'])
+  test('reads null if nothing has been written', () => {
+    expect(runQuorum({ workload: [read(100)] }).outcomes()).toEqual(['ok null@24'])
   })
 })
 
 describe('versions (Lynch & Shvartsman 1997)', () => {
   const workload = [write(100, 1), write(200, 2), write(300, 3, { client: 'c2' }), read(400)]
 
-  test('a writer that asks first goes beyond what is there: a round trip more', () => {
-    const run = playCluster({ clients: 2, knobs, workload })
+  test('a writer that queries a quorum picks a higher version, with an extra round trip', () => {
+    const run = runQuorum({ clients: 2, knobs, workload })
     expect(run.outcomes()).toEqual(['ok@8', 'ok@8', 'ok@8', 'ok 3@4'])
     expect(run.copies()).toEqual(['3 · v3', '3 · v3', '3 · v3'])
   })
 
-  test('a second writer that counts for itself is taken for older: its write is OK and gone', () => {
-    const run = playCluster({ clients: 2, knobs: { ...knobs, versionsFrom: 'own-count' }, workload })
+  test("with `own-count`, a second writer's acknowledged write is lost", () => {
+    const run = runQuorum({ clients: 2, knobs: { ...knobs, versionsFrom: 'own-count' }, workload })
     expect(run.outcomes()).toEqual(['ok@4', 'ok@4', 'ok@4', 'ok 2@4'])
   })
 
-  test('of two that write at once one wins, the same on all replicas', () => {
-    const at = { clients: 2, knobs, workload: [write(100, 1), write(100, 2, { client: 'c2' })] }
-    expect(playCluster(at).copies()).toEqual(['2 · v1', '2 · v1', '2 · v1'])
+  test('all replicas pick the same winner of two concurrent writes', () => {
+    const concurrent = { clients: 2, knobs, workload: [write(100, 1), write(100, 2, { client: 'c2' })] }
+    expect(runQuorum(concurrent).copies()).toEqual(['2 · v1', '2 · v1', '2 · v1'])
   })
 
-  test('a coordinator that has crashed gives no version twice', () => {
-    const run = playCluster({
+  test('a restarted coordinator never reuses a version tag', () => {
+    const run = runQuorum({
       workload: [write(100, 1), write(200, 2), write(400, 3), read(500)],
       script: [
         { atMs: 150, do: 'hold', from: 'n1', to: 'n2', type: 'put', forMs: 1000 },
@@ -84,12 +84,12 @@ describe('versions (Lynch & Shvartsman 1997)', () => {
       knobs: { clientTimeoutMs: 100 },
     })
     expect(run.outcomes()).toEqual(['ok@44', 'unknown@100', 'ok@44', 'ok 3@24'])
-    const by = ['n1', 'n2'].map((id) => (run.node(id).state.context as Node).disk?.copies['x']?.version.by)
+    const by = ['n1', 'n2'].map((id) => (run.node(id).state.context as QuorumNode).disk?.copies['x']?.version.by)
     expect(by).toEqual(['n1#260000', 'n1#260000'])
   })
 })
 
-describe('a write that is on one of three, and a reader that sees it', () => {
+describe('reading a write that is on only one of three replicas', () => {
   const scenario = (repair: 'none' | 'after-answer' | 'before-answer') => ({
     clients: 2,
     knobs: { ...knobs, versionsFrom: 'own-count', repair } as const,
@@ -101,13 +101,13 @@ describe('a write that is on one of three, and a reader that sees it', () => {
     script: [holdPut('c1', 'n2'), holdPut('c1', 'n3')],
   })
 
-  test('without repair only its answer is new', () => {
-    const run = playCluster(scenario('none'))
+  test('without repair, returns the new value and leaves the other replicas stale', () => {
+    const run = runQuorum(scenario('none'))
     expect([run.outcomes()[2], run.copies(600)]).toEqual(['ok 2@4', ['2 · v2', '1 · v1', '1 · v1']])
   })
 
-  test('read repair (DeCandia et al. 2007, §5): the answer first, then those who are behind', () => {
-    const run = playCluster(scenario('after-answer'))
+  test('read repair (DeCandia et al. 2007, §5) responds first, then updates stale replicas', () => {
+    const run = runQuorum(scenario('after-answer'))
     expect([run.outcomes()[2], run.copies(303), run.copies(600)]).toEqual([
       'ok 2@4',
       ['2 · v2', '1 · v1', '1 · v1'],
@@ -115,33 +115,33 @@ describe('a write that is on one of three, and a reader that sees it', () => {
     ])
   })
 
-  test('write-back (Attiya, Bar-Noy & Dolev 1995): a majority first, then the answer', () => {
-    const run = playCluster(scenario('before-answer'))
+  test('write-back (Attiya, Bar-Noy & Dolev 1995) updates a majority before responding', () => {
+    const run = runQuorum(scenario('before-answer'))
     expect([run.outcomes()[2], run.copies(306)]).toEqual(['ok 2@8', ['2 · v2', '2 · v2', '1 · v1']])
   })
 
-  test('there is nothing to bring back where W replicas have shown it', () => {
-    const run = playCluster({ ...scenario('before-answer'), script: [] })
+  test('skips the write-back if W replicas returned the value', () => {
+    const run = runQuorum({ ...scenario('before-answer'), script: [] })
     expect([run.outcomes()[2], run.notes('writesBack')]).toEqual(['ok 2@4', []])
   })
 
-  test('with R = 1 the one answer is no proof of that', () => {
+  test('writes back with R = 1, because one reply does not prove a write quorum', () => {
     const { knobs: base, ...rest } = scenario('before-answer')
-    const run = playCluster({ ...rest, knobs: { ...base, readQuorum: 1, writeQuorum: 3 } })
+    const run = runQuorum({ ...rest, knobs: { ...base, readQuorum: 1, writeQuorum: 3 } })
     expect(run.notes('writesBack')).toHaveLength(1)
   })
 })
 
 describe('compare-and-set over quorums', () => {
-  test('alone it does what it says', () => {
-    const run = playCluster({
+  test('succeeds only for the expected value if there is no concurrency', () => {
+    const run = runQuorum({
       knobs,
       workload: [write(100, 1), cas(200, [1, 2]), cas(300, [1, 3]), read(400)],
     })
     expect(run.outcomes()).toEqual(['ok@8', 'ok true@8', 'ok false@4', 'ok 2@4'])
   })
 
-  test('of two at once both win: an atomic register is not enough (Herlihy 1991)', () => {
+  test('two concurrent calls both succeed, even on an atomic register (Herlihy 1991)', () => {
     const scenario = cluster(protocol, {
       clients: 2,
       knobs: { ...knobs, repair: 'before-answer' },
