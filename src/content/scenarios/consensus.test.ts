@@ -5,7 +5,7 @@ import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { runTestScenario } from '../../core/engine/testing/test-run.ts'
 import { protocol } from '../protocols/raft/protocol.ts'
-import type { Server } from '../protocols/raft/definitions.ts'
+import type { RaftServer } from '../protocols/raft/definitions.ts'
 import { finish } from '../../runtime/verdicts.ts'
 import { scenario as f1 } from './f1-raft-leader-election.ts'
 import { scenario as f2 } from './f2-raft-log-replication.ts'
@@ -23,7 +23,7 @@ const logsOf = (scenario: Scenario): Record<string, string> =>
     finished(scenario)
       .world.nodes.filter(({ client }) => !client)
       .map(({ state: now }) => {
-        const entries = chunkedSlice((now.context as Server).log)
+        const entries = chunkedSlice((now.context as RaftServer).log)
         return [now.id, entries.map(({ term, command }) => `${String(command?.value ?? '–')}·${term}`).join(' ')]
       }),
   )

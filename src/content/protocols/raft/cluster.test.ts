@@ -6,30 +6,31 @@ import { split } from '../testing/script.ts'
 import { raftTable, testCases } from '../../../testing/test-cases.ts'
 import { protocol } from './protocol.ts'
 import type { Config } from './definitions.ts'
-import { append, campaign, disk, raft, serversOf } from './testing/cluster.ts'
+import { appendOp, campaignAt, diskWithTerms, raftScenario, summarizeRaftServers } from './testing/scenarios.ts'
 
-/** The pinned scenarios of etcd and of the paper that need no snapshots and no change of members. */
+/** Cluster scenarios from the Raft paper and from the tests of etcd and HashiCorp Raft. */
 
-const serversAt = (scenario: Scenario, ms: number) => serversOf(runTestScenario(scenario, protocol).worldAt(ms))
+const serversAt = (scenario: Scenario, ms: number) =>
+  summarizeRaftServers(runTestScenario(scenario, protocol).worldAt(ms))
 const serversAfter = (scenario: Scenario) => serversAt(scenario, scenario.endMs)
-const outcomesOf = (scenario: Scenario) =>
+const getOutcomes = (scenario: Scenario) =>
   finish(scenario, protocol).world.operations.map(({ outcome, value }) => [outcome, value])
-const isHeld = (scenario: Scenario, check: string) =>
+const checkHolds = (scenario: Scenario, check: string) =>
   finish(scenario, protocol).verdicts.find((verdict) => verdict.check === check)?.holds
 
-const nodes = (...disks: (ReturnType<typeof disk> | undefined)[]): NodeSpec[] =>
-  disks.map((given, i) => ({ id: `n${i + 1}`, ...(given && { disk: given }) }))
+const nodesWithDisks = (...disks: (ReturnType<typeof diskWithTerms> | undefined)[]): NodeSpec[] =>
+  disks.map((disk, i) => ({ id: `n${i + 1}`, ...(disk && { disk }) }))
 
 describe('§5.2 elections', () => {
-  test('the first candidate leads, and the others follow it', () => {
-    const scenario = raft({ script: [campaign(10, 'n2')], endMs: 100 })
-    const seen = serversAfter(scenario)
-    expect([seen['n1']?.role, seen['n2']?.role, seen['n3']?.role]).toEqual(['follower', 'leader', 'follower'])
-    expect(seen['n2']).toMatchObject({ term: 1, terms: [1], commitIndex: 1 })
+  test('the first candidate becomes leader and the others follow', () => {
+    const scenario = raftScenario({ script: [campaignAt(10, 'n2')], endMs: 100 })
+    const summary = serversAfter(scenario)
+    expect([summary['n1']?.role, summary['n2']?.role, summary['n3']?.role]).toEqual(['follower', 'leader', 'follower'])
+    expect(summary['n2']).toMatchObject({ term: 1, terms: [1], commitIndex: 1 })
   })
 
-  test('left alone, some server leads within two longest timeouts', () => {
-    const scenario = raft({ nodes: 5, knobs: { electionTimeoutMs: [150, 300] }, endMs: 600 })
+  test('elects a leader within two maximum election timeouts', () => {
+    const scenario = raftScenario({ nodes: 5, knobs: { electionTimeoutMs: [150, 300] }, endMs: 600 })
     expect(Object.values(serversAfter(scenario)).filter(({ role }) => role === 'leader')).toHaveLength(1)
   })
 
@@ -54,14 +55,17 @@ describe('§5.2 elections', () => {
       const last = `n${servers.length}`
       const script: Scenario['script'] = [
         { atMs: 0, do: 'cut', from: 'n1', to: last },
-        campaign(10, 'n1'),
-        campaign(50, last),
+        campaignAt(10, 'n1'),
+        campaignAt(50, last),
         { atMs: 101, do: 'heal' },
-        campaign(102, last),
+        campaignAt(102, last),
       ]
       // Just before the leader's next heartbeat could bring the missing entry.
-      const seen = serversAt(raft({ nodes: servers.length, script, knobs: { preVote } }), preVote ? 145 : 125)
-      expect(Object.values(seen).map(({ role, term, terms }) => [role, term, terms.length])).toEqual(
+      const summary = serversAt(
+        raftScenario({ nodes: servers.length, script, knobs: { preVote } }),
+        preVote ? 145 : 125,
+      )
+      expect(Object.values(summary).map(({ role, term, terms }) => [role, term, terms.length])).toEqual(
         servers.map(({ state, term, lastIndex }) => [state, term, lastIndex]),
       )
     },
@@ -69,10 +73,10 @@ describe('§5.2 elections', () => {
 })
 
 describe('§5.4.1 the election restriction', () => {
-  test('whoever lacks entries that a majority has is not elected', () => {
-    const scenario = raft({
-      nodes: nodes(undefined, disk([1]), disk([1]), disk([1, 1]), undefined),
-      script: [campaign(10, 'n1')],
+  test('a candidate that lacks entries stored on a majority is not elected', () => {
+    const scenario = raftScenario({
+      nodes: nodesWithDisks(undefined, diskWithTerms([1]), diskWithTerms([1]), diskWithTerms([1, 1]), undefined),
+      script: [campaignAt(10, 'n1')],
       endMs: 100,
     })
     expect(serversAfter(scenario)['n1']).toMatchObject({ role: 'follower', term: 1 })
@@ -80,29 +84,29 @@ describe('§5.4.1 the election restriction', () => {
 
   // n3, n4 and n5 voted for n3 in term 2, so n1 loses that term. n1 wins term 3 without n3, and appends its no-op.
   testCases(
-    'a newer entry that no majority has is overwritten',
+    'a newer entry that is not on a majority is overwritten',
     [{ logs: [[1, 1], [1, 1], [1, 2, 2], [1], [1]], final: [1, 1, 3] }],
     () => {
       const { logs, final_log_terms: final } = raftTable('overwrite_newer_uncommitted')
       return [{ logs: Object.values<number[]>(logs), final }]
     },
     ({ logs, final }) => {
-      const scenario = raft({
-        nodes: nodes(...logs.map((log, i) => (i < 2 ? disk(log) : disk(log, 2, 'n3')))),
-        script: [campaign(10, 'n1'), campaign(100, 'n1')],
+      const scenario = raftScenario({
+        nodes: nodesWithDisks(...logs.map((log, i) => (i < 2 ? diskWithTerms(log) : diskWithTerms(log, 2, 'n3')))),
+        script: [campaignAt(10, 'n1'), campaignAt(100, 'n1')],
         endMs: 500,
       })
       expect(serversAt(scenario, 90)['n1']).toMatchObject({ role: 'follower', term: 2 })
-      const seen = Object.values(serversAfter(scenario))
-      expect(seen.map(({ terms }) => terms)).toEqual(Array(5).fill(final))
-      expect(seen.every(({ term }) => term === 3)).toBe(true)
+      const summary = Object.values(serversAfter(scenario))
+      expect(summary.map(({ terms }) => terms)).toEqual(Array(5).fill(final))
+      expect(summary.every(({ term }) => term === 3)).toBe(true)
     },
   )
 })
 
 describe('§5.3 a new leader repairs a follower’s log (Figure 7)', () => {
   // The leader steps back one entry per rejection, so there is one rejection for each of its entries after the common prefix.
-  const own = [
+  const cases = [
     { id: 'missing entries', follower: [2, 3], rejections: 3 },
     { id: 'empty log', follower: [], rejections: 5 },
     { id: 'extra entry of the same term', follower: [2, 3, 3, 6, 6, 6], rejections: 0 },
@@ -111,7 +115,7 @@ describe('§5.3 a new leader repairs a follower’s log (Figure 7)', () => {
     { id: 'longer log with conflicts', follower: [2, 4, 4, 4, 5, 5, 5], rejections: 4 },
   ].map((row) => ({ ...row, leader: [2, 3, 3, 6, 6], leaderTerm: 9 }))
 
-  function figure7(): typeof own {
+  function figure7(): typeof cases {
     const { leader, leaderTerm, followers } = raftTable('figure7_followers')
     return Object.entries({ a: 1, b: 6, c: 0, d: 0, e: 5, f: 7 }).map(([id, rejections]) => ({
       id,
@@ -123,43 +127,46 @@ describe('§5.3 a new leader repairs a follower’s log (Figure 7)', () => {
   }
 
   /** n1 becomes the leader, n2 is the follower, and n3 only votes. */
-  const scenarioOf = ({ leader, follower, leaderTerm }: (typeof own)[number], change: Partial<Scenario> = {}) =>
-    raft({
-      nodes: nodes(disk(leader, leaderTerm - 1), disk(follower, leaderTerm - 1), undefined),
-      script: [{ atMs: 5, do: 'cut', from: 'n1', to: 'n3', oneWay: true, type: 'appendEntries' }, campaign(10, 'n1')],
+  const createScenario = (
+    { leader, follower, leaderTerm }: (typeof cases)[number],
+    overrides: Partial<Scenario> = {},
+  ) =>
+    raftScenario({
+      nodes: nodesWithDisks(diskWithTerms(leader, leaderTerm - 1), diskWithTerms(follower, leaderTerm - 1), undefined),
+      script: [{ atMs: 5, do: 'cut', from: 'n1', to: 'n3', oneWay: true, type: 'appendEntries' }, campaignAt(10, 'n1')],
       endMs: 1000,
-      ...change,
+      ...overrides,
     })
 
-  testCases('the logs are equal after the expected number of rejections', own, figure7, (row) => {
-    const { world, measures } = finish(scenarioOf(row), protocol)
-    const { n1, n2 } = serversOf(world)
+  testCases('the logs are equal after the expected number of rejections', cases, figure7, (row) => {
+    const { world, measures } = finish(createScenario(row), protocol)
+    const { n1, n2 } = summarizeRaftServers(world)
     expect(n1).toMatchObject({ role: 'leader', term: row.leaderTerm })
     expect(n2?.terms).toEqual(n1?.terms)
     expect(measures['rejections']).toBe(row.rejections)
   })
 
-  const withExtraEntries = (rows: typeof own) => rows.filter(({ rejections }) => rejections === 0)
+  const withExtraEntries = (rows: typeof cases) => rows.filter(({ rejections }) => rejections === 0)
   testCases(
     'without a no-op, heartbeats alone do not truncate extra entries',
-    withExtraEntries(own),
+    withExtraEntries(cases),
     () => withExtraEntries(figure7()),
     (row) => {
-      const quiet = scenarioOf(row, { rulesOff: ['noop-on-election'] })
-      expect(serversAfter(quiet)['n2']?.terms).toEqual(row.follower)
-      const { n1, n2 } = serversAfter({ ...quiet, workload: [append(500, 'z')] })
+      const withoutNoOp = createScenario(row, { rulesOff: ['noop-on-election'] })
+      expect(serversAfter(withoutNoOp)['n2']?.terms).toEqual(row.follower)
+      const { n1, n2 } = serversAfter({ ...withoutNoOp, workload: [appendOp(500, 'z')] })
       expect(n2?.terms).toEqual(n1?.terms)
     },
   )
 })
 
-test('§5.4.2 what a new leader finds is committed only along with an entry of its own term', () => {
+test('§5.4.2 commits entries of earlier terms only with an entry of the current term', () => {
   const others = ['n1', 'n3', 'n4', 'n5']
-  const scenario = raft({
+  const scenario = raftScenario({
     nodes: 5,
     clients: 2,
     script: [
-      campaign(10, 'n1'),
+      campaignAt(10, 'n1'),
       ...['n3', 'n4', 'n5'].map((to) => ({ atMs: 100, do: 'cut' as const, from: 'n1', to })),
       { atMs: 400, do: 'heal' },
       ...others.map((to) => ({
@@ -170,10 +177,14 @@ test('§5.4.2 what a new leader finds is committed only along with an entry of i
         oneWay: true,
         type: 'appendEntries',
       })),
-      campaign(405, 'n2'),
+      campaignAt(405, 'n2'),
       { atMs: 600, do: 'heal' },
     ],
-    workload: [append(150, 'x'), append(155, 'y', { client: 'c2' }), append(610, 'z', { client: 'c2', to: 'n2' })],
+    workload: [
+      appendOp(150, 'x'),
+      appendOp(155, 'y', { client: 'c2' }),
+      appendOp(610, 'z', { client: 'c2', to: 'n2' }),
+    ],
     endMs: 1000,
     knobs: { clientTimeoutMs: 300 },
   })
@@ -186,12 +197,12 @@ test('§5.4.2 what a new leader finds is committed only along with an entry of i
   expect(serversAfter(scenario)['n2']).toMatchObject({ terms: [1, 1, 1, 2, 2], commitIndex: 5 })
 })
 
-test('§5.5 what was acknowledged is there after all servers crashed at once', () => {
+test('§5.5 acknowledged writes survive a crash of all servers', () => {
   const all = ['n1', 'n2', 'n3', 'n4', 'n5']
-  const scenario = raft({
+  const scenario = raftScenario({
     nodes: 5,
     knobs: { electionTimeoutMs: [150, 300], clientRetries: 5, clientTimeoutMs: 200 },
-    workload: [...Array.from({ length: 20 }, (_, i) => append(600 + i, i)), { atMs: 4000, op: 'read', key: 'list' }],
+    workload: [...Array.from({ length: 20 }, (_, i) => appendOp(600 + i, i)), { atMs: 4000, op: 'read', key: 'list' }],
     script: [
       ...all.map((node) => ({ atMs: 900, do: 'crash' as const, node })),
       ...all.map((node) => ({ atMs: 1100, do: 'restart' as const, node })),
@@ -206,25 +217,25 @@ test('§5.5 what was acknowledged is there after all servers crashed at once', (
   })
 })
 
-describe('§6 and thesis §6.2: whoever is cut off', () => {
+describe('§6 and thesis §6.2 partitioned servers', () => {
   const knobs = { electionTimeoutMs: [150, 300] }
 
-  test('a leader without a majority steps down within two election timeouts, with checkQuorum', () => {
-    const alone = (checkQuorum: boolean) =>
-      raft({
+  test('CheckQuorum: an isolated leader steps down within two election timeouts', () => {
+    const isolatedLeader = (checkQuorum: boolean) =>
+      raftScenario({
         nodes: 5,
         knobs: { ...knobs, checkQuorum },
-        script: [campaign(200, 'n1'), split(500, 'n1', 'n2 n3 n4 n5')],
+        script: [campaignAt(200, 'n1'), split(500, 'n1', 'n2 n3 n4 n5')],
         endMs: 1100,
       })
-    expect(serversAt(alone(true), 860)['n1']?.role).toBe('follower')
-    expect(serversAfter(alone(false))['n1']?.role).toBe('leader')
+    expect(serversAt(isolatedLeader(true), 860)['n1']?.role).toBe('follower')
+    expect(serversAfter(isolatedLeader(false))['n1']?.role).toBe('leader')
   })
 
-  test('who hears the leader ignores a candidate, and does not enter its term', () => {
-    const scenario = raft({
+  test('a server in contact with the leader ignores a candidate and keeps its term', () => {
+    const scenario = raftScenario({
       knobs: { checkQuorum: true },
-      script: [campaign(10, 'n1'), campaign(300, 'n2')],
+      script: [campaignAt(10, 'n1'), campaignAt(300, 'n2')],
       endMs: 315,
     })
     expect(serversAfter(scenario)).toMatchObject({
@@ -234,14 +245,14 @@ describe('§6 and thesis §6.2: whoever is cut off', () => {
     })
   })
 
-  test('a candidate that nobody listens to is freed: the leader hears of its term', () => {
-    const scenario = raft({
+  test('a stuck candidate rejoins once its higher term deposes the leader', () => {
+    const scenario = raftScenario({
       knobs: { ...knobs, checkQuorum: true },
       script: [
-        campaign(150, 'n1'),
+        campaignAt(150, 'n1'),
         split(200, 'n1', 'n2 n3'),
-        campaign(210, 'n3'),
-        campaign(240, 'n3'),
+        campaignAt(210, 'n3'),
+        campaignAt(240, 'n3'),
         { atMs: 260, do: 'heal' },
       ],
       endMs: 2000,
@@ -254,24 +265,24 @@ describe('§6 and thesis §6.2: whoever is cut off', () => {
     expect(Object.values(serversAfter(scenario)).filter(({ role }) => role === 'leader')).toHaveLength(1)
   })
 
-  test('pre-vote: a server with one bad link does not unseat the leader (Cloudflare 2020)', () => {
-    const bad = (preVote: boolean) =>
-      raft({
+  test('pre-vote: a server with one bad link does not depose the leader (Cloudflare 2020)', () => {
+    const oneBadLink = (preVote: boolean) =>
+      raftScenario({
         knobs: { ...knobs, preVote },
-        script: [campaign(10, 'n3'), { atMs: 300, do: 'cut', from: 'n1', to: 'n3' }],
+        script: [campaignAt(10, 'n3'), { atMs: 300, do: 'cut', from: 'n1', to: 'n3' }],
         endMs: 4000,
       })
-    expect(serversAfter(bad(true))['n3']).toMatchObject({ role: 'leader', term: 1 })
-    expect(serversAfter(bad(false))['n1']?.term).toBeGreaterThan(3)
+    expect(serversAfter(oneBadLink(true))['n3']).toMatchObject({ role: 'leader', term: 1 })
+    expect(serversAfter(oneBadLink(false))['n1']?.term).toBeGreaterThan(3)
   })
 })
 
-describe('thesis §6.4 a leader that has been replaced', () => {
-  const stale = (readMode: Config['readMode']) =>
-    raft({
+describe('thesis §6.4 reads from a stale leader', () => {
+  const staleLeader = (readMode: Config['readMode']) =>
+    raftScenario({
       clients: 2,
       knobs: { electionTimeoutMs: [150, 300], readMode },
-      script: [campaign(10, 'n1'), split(500, 'n1 c1', 'n2 n3 c2'), campaign(800, 'n2')],
+      script: [campaignAt(10, 'n1'), split(500, 'n1 c1', 'n2 n3 c2'), campaignAt(800, 'n2')],
       workload: [
         { atMs: 100, op: 'write', key: 'x', value: 1 },
         { atMs: 1200, op: 'write', key: 'x', value: 2, client: 'c2', to: 'n2' },
@@ -280,20 +291,23 @@ describe('thesis §6.4 a leader that has been replaced', () => {
       ],
     })
 
-  test('local: answers with what it knew, and the history is not linearizable', () => {
-    expect(outcomesOf(stale('local')).at(-1)).toEqual(['ok', 1])
-    expect(isHeld(stale('local'), 'linearizable')).toBe(false)
+  test('local: returns a stale value, which violates linearizability', () => {
+    expect(getOutcomes(staleLeader('local')).at(-1)).toEqual(['ok', 1])
+    expect(checkHolds(staleLeader('local'), 'linearizable')).toBe(false)
   })
 
-  test.each(['log', 'readIndex', 'lease'] as const)('%s: gives no answer', (readMode) => {
-    expect(outcomesOf(stale(readMode)).at(-1)).toEqual(['unknown', undefined])
-    expect(isHeld(stale(readMode), 'linearizable')).toBe(true)
-  })
+  test.each(['log', 'readIndex', 'lease'] as const)(
+    '%s: does not respond, which preserves linearizability',
+    (readMode) => {
+      expect(getOutcomes(staleLeader(readMode)).at(-1)).toEqual(['unknown', undefined])
+      expect(checkHolds(staleLeader(readMode), 'linearizable')).toBe(true)
+    },
+  )
 
   test('a new leader holds reads until it has committed an entry of its own term', () => {
     const others = ['n2', 'n3']
-    const scenario = raft({
-      nodes: nodes(disk([1, 1]), disk([1, 1]), disk([1, 1])),
+    const scenario = raftScenario({
+      nodes: nodesWithDisks(diskWithTerms([1, 1]), diskWithTerms([1, 1]), diskWithTerms([1, 1])),
       clients: 2,
       knobs: { readMode: 'readIndex' },
       script: [
@@ -305,10 +319,10 @@ describe('thesis §6.4 a leader that has been replaced', () => {
           oneWay: true,
           type: 'appendEntries',
         })),
-        campaign(20, 'n1'),
+        campaignAt(20, 'n1'),
         { atMs: 55, do: 'heal' },
       ],
-      workload: [{ atMs: 45, op: 'read', key: 'list' }, append(58, 'z', { client: 'c2' })],
+      workload: [{ atMs: 45, op: 'read', key: 'list' }, appendOp(58, 'z', { client: 'c2' })],
       endMs: 1000,
     })
     const notes = runTestScenario(scenario, protocol).events('note')
@@ -320,8 +334,8 @@ describe('thesis §6.4 a leader that has been replaced', () => {
   })
 })
 
-test('hashicorp: voters whose ballots take long do not harm what is agreed on', () => {
-  const slow = ['n1', 'n2'].flatMap((to) =>
+test('hashicorp: delayed RequestVote messages do not violate safety or lose requests', () => {
+  const slowLinks = ['n1', 'n2'].flatMap((to) =>
     ['n1', 'n2', 'n3', 'n4', 'n5']
       .filter((from) => from !== to)
       .map((from) => ({
@@ -334,33 +348,33 @@ test('hashicorp: voters whose ballots take long do not harm what is agreed on', 
         delayMs: 1500,
       })),
   )
-  const scenario = raft({
+  const scenario = raftScenario({
     nodes: 5,
     knobs: { electionTimeoutMs: [150, 300], clientRetries: 10, clientTimeoutMs: 300 },
-    script: [...slow, { atMs: 3000, do: 'crash', node: '@leader' }],
+    script: [...slowLinks, { atMs: 3000, do: 'crash', node: '@leader' }],
     workload: [{ every: 20, atMs: 1000, untilMs: 8000, op: 'append', key: 'list' }],
     endMs: 12_000,
   })
   const { verdicts, world, measures } = finish(scenario, protocol)
   expect(verdicts.filter(({ holds }) => holds === false)).toEqual([])
   expect(measures['ok']).toBe(350)
-  const live = Object.values(serversOf(world)).filter(({ terms }) => terms.length > 340)
+  const live = Object.values(summarizeRaftServers(world)).filter(({ terms }) => terms.length > 340)
   expect(live.length).toBeGreaterThanOrEqual(4)
 })
 
-test('a full disk: what a follower could not store it does not acknowledge, in a burst after a pause either', () => {
-  const scenario = raft({
+test('a follower with a full disk acknowledges nothing, even in a burst after a pause', () => {
+  const scenario = raftScenario({
     script: [
-      campaign(10, 'n1'),
+      campaignAt(10, 'n1'),
       { atMs: 100, do: 'cut', from: 'n1', to: 'n3' },
       { atMs: 105, do: 'pause', node: 'n2' },
       { atMs: 105, do: 'diskFull', node: 'n2', on: true },
       { atMs: 400, do: 'resume', node: 'n2' },
     ],
-    workload: [append(110, 'x')],
+    workload: [appendOp(110, 'x')],
     endMs: 1500,
   })
   expect(serversAfter(scenario)['n1']?.commitIndex).toBe(1)
   expect(finish(scenario, protocol).world.nodes[1]?.state.up).toBe('down')
-  expect(outcomesOf(scenario)).toEqual([['unknown', undefined]])
+  expect(getOutcomes(scenario)).toEqual([['unknown', undefined]])
 })

@@ -3,89 +3,84 @@ import type { BootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { Vote } from '../../../core/protocol-kit/quorum.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import { givenEntry, type GivenDisk } from './given-disk.ts'
-import { membersIn } from './log.ts'
-import type { Entry, Log } from './log.ts'
-import { emptyStore } from './store.ts'
-import type { Store } from './store.ts'
+import { toLogEntry, type InitialRaftDisk } from './initial-disk.ts'
+import { findLatestConfiguration } from './log.ts'
+import type { RaftEntry, RaftLog } from './log.ts'
+import { EMPTY_STORE } from './state-machine.ts'
+import type { KeyValueStore } from './state-machine.ts'
 
-/** The upper half of the paper's Figure 2, with its names, and what Ongaro's thesis adds. */
-
-// ---------------------------------------------------------------- state
+/** Raft's state and RPCs, named as in Figure 2 of the paper, with the extensions from Ongaro's thesis. */
 
 /** Persistent state on all servers: updated on stable storage before responding to RPCs. */
-interface Disk {
+interface PersistentState {
   readonly currentTerm: number
   readonly votedFor: NodeId | null
-  readonly log: Log
+  readonly log: RaftLog
 }
 
-/** Lists by position in `members` are empty while the server is in no state that needs them. */
-export interface Server extends Disk {
+/** The state of a Raft server. Per-member arrays are parallel to `members`, and empty in roles that do not use them. */
+export interface RaftServer extends PersistentState {
   readonly self: NodeId
-  /** The latest configuration in the log (thesis §4.1), or else `present`. */
+  /** The latest configuration in the log (thesis §4.1), or `initialMembers` if the log has none. */
   readonly members: readonly NodeId[]
-  /** The servers that there were when this one started: its members while its log names none. */
-  readonly present: readonly NodeId[]
-  /** The position of `self` in `members`. */
-  readonly place: number
-  /** What a crash leaves; less than the fields above only while a rule about durability is off. */
-  readonly disk: Disk
+  /** The servers that existed when this server started. */
+  readonly initialMembers: readonly NodeId[]
+  /** The index of `self` in `members`, or -1 if this server is not a member. */
+  readonly selfIndex: number
+  /** The state that survives a crash. Lags behind the in-memory copy only if a durability rule is off. */
+  readonly disk: PersistentState
 
   // Volatile state on all servers
-  /** Entries are applied as soon as they are known to be committed, so this is `lastApplied` too. */
+  /** Also serves as `lastApplied`, because entries are applied as soon as they are committed. */
   readonly commitIndex: number
-  /** The state machine. */
-  readonly store: Store
-  /** Who leads `currentTerm`, as far as this server knows. */
+  readonly stateMachine: KeyValueStore
+  /** The leader of `currentTerm`, if known. */
   readonly leader: NodeId | null
-  /** When a leader was heard last, on the server's own clock. After a restart: the restart, since it cannot know. */
-  readonly heardAt: Micros | null
-  /** On the server's own clock, for what is told of it. */
+  /** The local time of the last message from a leader. A restart conservatively counts as such a message. */
+  readonly lastHeardAt: Micros | null
+  /** The local time of the last boot. Like `steppedDownAt`, used only in notes. */
   readonly startedAt: Micros
-  readonly ledUntil: Micros
+  readonly steppedDownAt: Micros
 
-  // Volatile state on candidates, and on those who ask whether they could be one
-  readonly ballots: readonly Vote[]
+  // Volatile state on candidates and pre-candidates
+  readonly votes: readonly Vote[]
 
   // Volatile state on leaders, reinitialized after election
   /** For each server, the index of the next log entry to send to it. */
   readonly nextIndex: readonly number[]
   /** For each server, the index of the highest log entry known to be replicated on it. */
   readonly matchIndex: readonly number[]
-  /** When the latest message that a server has answered was sent, on the leader's clock. */
-  readonly answeredAt: readonly Micros[]
-  readonly reads: readonly PendingRead[]
-  /** Who shall be members, while an operator's change is not finished. */
-  readonly wanted: readonly NodeId[]
+  /** For each server, the send time (on the leader's clock) of the latest AppendEntries that it responded to. */
+  readonly ackedSendTimes: readonly Micros[]
+  readonly pendingReads: readonly PendingRead[]
+  /** The configuration that an operator requested. Empty unless a membership change is in progress. */
+  readonly targetMembers: readonly NodeId[]
 }
 
-/** A read that waits until its leader has proved that it still leads. */
+/** A read that waits until the leader has confirmed its leadership. */
 export interface PendingRead {
   readonly client: NodeId
   readonly id: string
   readonly key: string
-  /** On the leader's own clock. */
-  readonly askedAt: Micros
+  /** The arrival time on the leader's clock. */
+  readonly receivedAt: Micros
 }
 
-// ---------------------------------------------------------------- RPCs
-
-/** Each is two messages. Who sent one, the `candidateId` and the `leaderId`, is the envelope's `from`. */
+/** Each RPC is a request and a reply. The paper's `candidateId` and `leaderId` are the message's sender, `from`. */
 
 export interface RequestVote {
   readonly type: 'requestVote'
-  /** The term to be won; in a pre-vote the sender has not entered it yet. */
+  /** The candidate's term. In a pre-vote, the term that it would start. */
   readonly term: number
   readonly lastLogIndex: number
   readonly lastLogTerm: number
-  /** Only asks whether it could win (thesis §9.6). */
+  /** True for a pre-vote, which only asks whether the sender could win (thesis §9.6). */
   readonly preVote: boolean
 }
 
 interface RequestVoteReply {
   readonly type: 'requestVoteReply'
-  /** The voter's term; of a granted pre-vote, the term that was asked about. */
+  /** The voter's term, except in a granted pre-vote, which echoes the request's term. */
   readonly term: number
   readonly granted: boolean
   readonly preVote: boolean
@@ -96,9 +91,9 @@ export interface AppendEntries {
   readonly term: number
   readonly prevLogIndex: number
   readonly prevLogTerm: number
-  readonly entries: readonly Entry[]
+  readonly entries: readonly RaftEntry[]
   readonly leaderCommit: number
-  /** The leader's own clock when it sent this; the answer brings it back, so that the leader knows since when it is heard. */
+  /** The send time on the leader's clock. The reply echoes it, for CheckQuorum, ReadIndex and leases. */
   readonly sentAt: Micros
 }
 
@@ -106,19 +101,17 @@ interface AppendEntriesReply {
   readonly type: 'appendEntriesReply'
   readonly term: number
   readonly success: boolean
-  /** The last entry known to agree with the leader's; after a failure, the `prevLogIndex` that was refused. */
+  /** On success, the last index known to match the leader's log. On failure, the rejected `prevLogIndex`. */
   readonly index: number
   readonly sentAt: Micros
 }
 
-export type Rpc = RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply
-
-// ---------------------------------------------------------------- what can be set, and what is told
+export type RaftRpc = RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply
 
 const paper = (section: string) => `Ongaro & Ousterhout 2014, ${section}`
 
-export const raft = protocolSpec({
-  types: {} as { state: Server; messages: Rpc },
+export const raftSpec = protocolSpec({
+  types: {} as { state: RaftServer; messages: RaftRpc },
   timers: ['election', 'heartbeat'],
   settings: {
     electionTimeoutMs: {
@@ -269,7 +262,7 @@ export const raft = protocolSpec({
     committedAlone:
       '{node} waits for nobody, so it counts its own entry {index} as committed with {copies} of {size} copies.',
 
-    // Members
+    // Membership changes
     waitsToJoin:
       '{node} is a new machine and belongs to no cluster yet: it waits until a leader names it in the list of members.',
     unseatedFromOutside:
@@ -280,7 +273,7 @@ export const raft = protocolSpec({
     membersChanged:
       '{node} writes the new list of {size} members to its log as entry {index}, and uses it at once: {members}.',
 
-    // Clients
+    // Client requests
     redirected: '{node} does not lead, so it sends {client} to {leader}.',
     leaderUnknown: '{node} knows no leader, so it sends {client} away.',
     answeredAgain: '{client} repeats an operation that was applied before, so {node} gives the same answer again.',
@@ -296,49 +289,55 @@ export const raft = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof raft>
-export type Event = EventOf<typeof raft>
+export type Config = ConfigOf<typeof raftSpec>
+export type Event = EventOf<typeof raftSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<Server>
+export type Decision = DecisionOf<RaftServer>
 
-// ---------------------------------------------------------------- disks
+const EMPTY_DISK: PersistentState = { currentTerm: 0, votedFor: null, log: emptyChunkedList() }
 
-const newDisk: Disk = { currentTerm: 0, votedFor: null, log: emptyChunkedList() }
-
-function diskFrom(disk: Disk | GivenDisk): Disk {
+function toPersistentState(disk: PersistentState | InitialRaftDisk): PersistentState {
   if (!('term' in disk)) return disk
-  return { currentTerm: disk.term, votedFor: disk.vote ?? null, log: toChunkedList(disk.log.map(givenEntry)) }
+  return { currentTerm: disk.term, votedFor: disk.vote ?? null, log: toChunkedList(disk.log.map(toLogEntry)) }
 }
 
-export function boot({ self, members: present, disk: left }: Pick<BootInfo, 'self' | 'members' | 'disk'>): Server {
-  const disk = left === undefined ? newDisk : diskFrom(left as Disk | GivenDisk)
-  const members = membersIn(disk.log, 1) ?? present
+export function initRaftServer({
+  self,
+  members: initialMembers,
+  disk: stored,
+}: Pick<BootInfo, 'self' | 'members' | 'disk'>): RaftServer {
+  const disk = stored === undefined ? EMPTY_DISK : toPersistentState(stored as PersistentState | InitialRaftDisk)
+  const members = findLatestConfiguration(disk.log, 1) ?? initialMembers
   return {
     self,
     members,
-    present,
-    place: members.indexOf(self),
+    initialMembers,
+    selfIndex: members.indexOf(self),
     disk,
     currentTerm: disk.currentTerm,
     votedFor: disk.votedFor,
     log: disk.log,
     leader: null,
-    heardAt: null,
+    lastHeardAt: null,
     startedAt: 0,
-    ledUntil: 0,
+    steppedDownAt: 0,
     commitIndex: 0,
-    store: emptyStore,
-    ballots: [],
+    stateMachine: EMPTY_STORE,
+    votes: [],
     nextIndex: [],
     matchIndex: [],
-    answeredAt: [],
-    reads: [],
-    wanted: [],
+    ackedSendTimes: [],
+    pendingReads: [],
+    targetMembers: [],
   }
 }
 
-/** What must be on disk then, as far as the rules about durability are on. */
-export function persistent(server: Server, patch: Partial<Server>, { rules }: Config): Disk | undefined {
+/** Returns the state to persist after `patch` under the enabled durability rules, or `undefined` if unchanged. */
+export function getRaftPersistentState(
+  server: RaftServer,
+  patch: Partial<RaftServer>,
+  { rules }: Config,
+): PersistentState | undefined {
   const { disk } = server
   if (patch.log === undefined && patch.currentTerm === undefined && patch.votedFor === undefined) return undefined
   const isVoteDurable = rules['vote-is-durable']
@@ -346,6 +345,6 @@ export function persistent(server: Server, patch: Partial<Server>, { rules }: Co
   const vote = patch.votedFor === undefined ? server.votedFor : patch.votedFor
   const votedFor = isVoteDurable ? vote : disk.votedFor
   const log = rules['log-is-durable'] ? (patch.log ?? server.log) : disk.log
-  const isSame = currentTerm === disk.currentTerm && votedFor === disk.votedFor && log === disk.log
-  return isSame ? undefined : { currentTerm, votedFor, log }
+  const isUnchanged = currentTerm === disk.currentTerm && votedFor === disk.votedFor && log === disk.log
+  return isUnchanged ? undefined : { currentTerm, votedFor, log }
 }

@@ -3,36 +3,36 @@ import { survives } from '../testing/survives.ts'
 import type { Storms } from '../testing/survives.ts'
 import { protocol } from './protocol.ts'
 
-const storms: Storms = {
+const options: Storms = {
   protocol,
   checks: 'all',
-  weather: ({ pick: one }) => ({
+  weather: ({ pick }) => ({
     knobs: {
       electionTimeoutMs: [150, 300],
-      readMode: one('readMode', ['log', 'readIndex']),
+      readMode: pick('readMode', ['log', 'readIndex']),
       clientTimeoutMs: 300,
     },
   }),
 }
 
-const refusedThenDone = 'a write that had failed took effect when its copy found the same server leading'
+const duplicateAfterRejection = 'a duplicate of a rejected write took effect after the server became leader'
 
-survives('invariants and checks hold under whatever is tolerated', {
-  ...storms,
-  pinned: { 500069: refusedThenDone },
+survives('all invariants and checks hold under random tolerated faults', {
+  ...options,
+  pinned: { 500069: duplicateAfterRejection },
 })
 
-survives('reads under a lease are linearizable as long as clocks run at one rate', {
-  ...storms,
+survives('lease reads are linearizable without clock drift', {
+  ...options,
   weather: () => ({
     kinds: protocol.tolerates.filter((kind) => kind !== 'drift'),
     knobs: { electionTimeoutMs: [150, 300], readMode: 'lease', clientTimeoutMs: 300 },
   }),
-  pinned: { 500005: refusedThenDone },
+  pinned: { 500005: duplicateAfterRejection },
 })
 
-// `count-only-current-term` and `noop-on-election` need a script of their own: see `rules-off.test.ts`.
-breaks(storms, {
+// `count-only-current-term` and `noop-on-election` need scripted scenarios: see `rules-off.test.ts`.
+breaks(options, {
   'vote-once-per-term': { seed: 10, by: 'one-leader-per-term' },
   'vote-is-durable': { seed: 18, by: 'one-leader-per-term' },
   'log-is-durable': { seed: 1, by: 'leader-completeness' },

@@ -1,9 +1,4 @@
-import {
-  chunkedAt as itemAt,
-  emptyChunkedList,
-  chunkedPush,
-  chunkedReplace,
-} from '../../../core/engine/chunked-list.ts'
+import { chunkedAt, emptyChunkedList, chunkedPush, chunkedReplace } from '../../../core/engine/chunked-list.ts'
 import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type {
@@ -16,181 +11,186 @@ import type {
   Violation,
 } from '../../../core/engine/protocol.ts'
 import { electionSafetyInvariant } from '../../../core/protocol-kit/election-safety.ts'
-import { entryAt, firstDifference, isSameEntry, spoken, termAt } from './log.ts'
-import type { Entry } from './log.ts'
-import type { Server } from './definitions.ts'
+import { entryAt, findFirstDifference, isSameEntry, formatCommand, termAt } from './log.ts'
+import type { RaftEntry } from './log.ts'
+import type { RaftServer } from './definitions.ts'
 
-/** The five properties of Figure 3. Each step looks only at what the server that was touched has changed. */
+/** The five safety properties of Figure 3 in the Raft paper. Each step checks only what one server changed. */
 
-type Shown = NodeState<Server>
-type Verdict<H> = { readonly state: H; readonly violation?: Violation }
+type RaftNode = NodeState<RaftServer>
+type StepResult<H> = { readonly state: H; readonly violation?: Violation }
 
-const leads = ({ leaf }: Shown): boolean => leaf.path === 'leader'
+const isLeader = ({ leaf }: RaftNode): boolean => leaf.path === 'leader'
 
-const tookOffice = (before: Shown, after: Shown): boolean =>
-  leads(after) && (!leads(before) || before.context.currentTerm !== after.context.currentTerm)
+const becameLeader = (before: RaftNode, after: RaftNode): boolean =>
+  isLeader(after) && (!isLeader(before) || before.context.currentTerm !== after.context.currentTerm)
 
-const told = ({ term, command, members }: Entry): string =>
+const describeEntry = ({ term, command, members }: RaftEntry): string =>
   members
     ? `the members ${members.join(', ')} of term ${term}`
     : command === null
       ? `the no-op of term ${term}`
-      : `"${spoken(command)}" of term ${term}`
+      : `"${formatCommand(command)}" of term ${term}`
 
-const toldAt = (entry: Entry | undefined): string => (entry ? told(entry) : 'nothing')
+const describeEntryOrNone = (entry: RaftEntry | undefined): string => (entry ? describeEntry(entry) : 'nothing')
 
-// ------------------------------------------------------------- election safety
-
-const oneLeaderPerTerm = electionSafetyInvariant<Server>({
+const oneLeaderPerTerm = electionSafetyInvariant<RaftServer>({
   id: 'one-leader-per-term',
   title: 'Election safety: at most one leader in a term',
-  getClaimedTerm: (before, after) => (tookOffice(before, after) ? after.context.currentTerm : undefined),
+  getClaimedTerm: (before, after) => (becameLeader(before, after) ? after.context.currentTerm : undefined),
   verbPhrase: 'led term',
   isResolved: ({ entries }, before, after) =>
     entries?.[0] === `term ${before.context.currentTerm}` &&
-    leads(before) &&
-    (!leads(after) || tookOffice(before, after)),
+    isLeader(before) &&
+    (!isLeader(after) || becameLeader(before, after)),
 })
 
-// ------------------------------------------------------------- leader append-only
-
-const leaderAppendOnly: Invariant<null, Server> = {
+const leaderAppendOnly: Invariant<null, RaftServer> = {
   id: 'leader-append-only',
   title: 'A leader never overwrites or deletes entries of its log',
   start: () => null,
-  step(h, _event, before, after) {
+  step(state, _event, before, after) {
     const { log } = before.context
-    if (log === after.context.log || !leads(before) || !leads(after)) return { state: h }
-    const index = firstDifference(log, after.context.log)
-    if (index > log.length) return { state: h }
-    const [was, is] = [entryAt(log, index), entryAt(after.context.log, index)]
-    const why = `${after.id} led and yet changed its own entry ${index} from ${toldAt(was)} to ${toldAt(is)}.`
-    return { state: h, violation: { why, nodes: [after.id], entries: [`entry ${index}`] } }
+    if (log === after.context.log || !isLeader(before) || !isLeader(after)) return { state }
+    const index = findFirstDifference(log, after.context.log)
+    if (index > log.length) return { state }
+    const [oldEntry, newEntry] = [entryAt(log, index), entryAt(after.context.log, index)]
+    const why = `${after.id} led and yet changed its own entry ${index} from ${describeEntryOrNone(oldEntry)} to ${describeEntryOrNone(newEntry)}.`
+    return { state, violation: { why, nodes: [after.id], entries: [`entry ${index}`] } }
   },
 }
 
-// ------------------------------------------------------------- log matching
+// Log Matching
 
-/** The entry that it was about has been erased. */
-function isErased({ entries }: Violation, before: Shown, after: Shown): boolean {
+/** Returns true if this step removed or replaced the entry that the violation refers to. */
+function isEntryTruncated({ entries }: Violation, before: RaftNode, after: RaftNode): boolean {
   const [old, log] = [before.context.log, after.context.log]
   if (old === log) return false
-  for (let index = firstDifference(old, log); index <= old.length; index++)
+  for (let index = findFirstDifference(old, log); index <= old.length; index++)
     if (entries?.[0] === `entry ${index}`) return true
   return false
 }
 
-/** An entry as it was first seen, and what preceded it there. Equal indexes and terms must agree in both. */
-interface Sighting {
+/** The first entry seen with a given index and term, and the term of the entry before it. */
+interface SeenEntry {
   readonly node: NodeId
-  readonly entry: Entry
+  readonly entry: RaftEntry
   readonly prevTerm: number
 }
-/** For each index the entries seen there, one for each term. */
-type Sightings = ChunkedList<readonly Sighting[]>
+/** For each log index, the entries seen at that index, one per term. */
+type SeenEntries = ChunkedList<readonly SeenEntry[]>
 
 /**
- * Only the link from each entry to the one before is compared: by induction, two logs with an equal entry then agree in all that
- * precede it.
+ * Checks the entries from index `from` on. Comparing each entry and its predecessor's term is enough: by induction, two
+ * logs that share an entry then agree on all earlier entries.
  */
-function sighted(h: Sightings, { id, context: { log } }: Shown, from: number): Verdict<Sightings> {
-  let sightings = h
+function checkLogMatching(
+  state: SeenEntries,
+  { id, context: { log } }: RaftNode,
+  from: number,
+): StepResult<SeenEntries> {
+  let seenEntries = state
   let violation: Violation | undefined
   for (let index = from; index <= log.length; index++) {
     const entry = entryAt(log, index)
     if (!entry) break
     const prevTerm = termAt(log, index - 1)
-    const there = itemAt(sightings, index - 1) ?? []
-    const known = there.find((each) => each.entry.term === entry.term)
+    const atIndex = chunkedAt(seenEntries, index - 1) ?? []
+    const known = atIndex.find((other) => other.entry.term === entry.term)
     if (!known) {
-      const seen = [...there, { node: id, entry, prevTerm }]
-      sightings = index > sightings.length ? chunkedPush(sightings, seen) : chunkedReplace(sightings, index - 1, seen)
+      const seen = [...atIndex, { node: id, entry, prevTerm }]
+      seenEntries =
+        index > seenEntries.length ? chunkedPush(seenEntries, seen) : chunkedReplace(seenEntries, index - 1, seen)
     } else if (known.prevTerm !== prevTerm || !isSameEntry(known.entry, entry)) {
-      violation ??= mismatch(known, { node: id, entry, prevTerm }, index)
+      violation ??= describeMismatch(known, { node: id, entry, prevTerm }, index)
     }
   }
-  return violation ? { state: sightings, violation } : { state: sightings }
+  return violation ? { state: seenEntries, violation } : { state: seenEntries }
 }
 
-function mismatch(first: Sighting, second: Sighting, index: number): Violation {
-  const differ = isSameEntry(first.entry, second.entry)
+function describeMismatch(first: SeenEntry, second: SeenEntry, index: number): Violation {
+  const difference = isSameEntry(first.entry, second.entry)
     ? `but the entries before it were of terms ${first.prevTerm} and ${second.prevTerm}`
-    : `but one was ${told(first.entry)} and the other ${told(second.entry)}`
-  const who = first.node === second.node ? `${first.node} twice` : `${first.node} and ${second.node} both`
+    : `but one was ${describeEntry(first.entry)} and the other ${describeEntry(second.entry)}`
+  const subject = first.node === second.node ? `${first.node} twice` : `${first.node} and ${second.node} both`
   return {
-    why: `${who} held an entry ${index} of term ${second.entry.term}, ${differ}.`,
+    why: `${subject} held an entry ${index} of term ${second.entry.term}, ${difference}.`,
     nodes: [first.node, second.node],
     entries: [`entry ${index}`],
   }
 }
 
-const logMatching: Invariant<Sightings, Server> = {
+const logMatching: Invariant<SeenEntries, RaftServer> = {
   id: 'log-matching',
   title: 'Logs with an equal entry are equal up to it',
   start: () => emptyChunkedList(),
-  step(h, { type }, before, after) {
-    // A server starts with the log on its disk, which the scenario may have given to it.
-    if (type === 'start') return sighted(h, after, 1)
+  step(state, { type }, before, after) {
+    // Check the whole log at startup, because the scenario may have provided it.
+    if (type === 'start') return checkLogMatching(state, after, 1)
     const [old, log] = [before.context.log, after.context.log]
-    return old === log ? { state: h } : sighted(h, after, firstDifference(old, log))
+    return old === log ? { state } : checkLogMatching(state, after, findFirstDifference(old, log))
   },
-  isResolved: isErased,
+  isResolved: isEntryTruncated,
 }
 
-// ------------------------------------------------------------- leader completeness
+// Leader Completeness
 
-interface Committed {
-  /** Each entry as the first server committed it, with the term of that server. */
-  readonly entries: ChunkedList<{ readonly entry: Entry; readonly term: number }>
-  /** Whoever led the highest term, with the log that it was elected with. */
-  readonly latest: Shown | null
+interface CommitHistory {
+  /** Each committed entry, with the current term of the first server that committed it. */
+  readonly entries: ChunkedList<{ readonly entry: RaftEntry; readonly term: number }>
+  /** The leader of the highest term so far, as it was when elected. */
+  readonly latestLeader: RaftNode | null
 }
 
-const leaderCompleteness: Invariant<Committed, Server> = {
+const leaderCompleteness: Invariant<CommitHistory, RaftServer> = {
   id: 'leader-completeness',
   title: 'What is committed is in the log of every later leader',
-  start: () => ({ entries: emptyChunkedList(), latest: null }),
-  step(h, _event, before, after) {
-    const { state: elected, violation } = tookOffice(before, after) ? seated(h, after) : { state: h }
-    const next = after.context.commitIndex > before.context.commitIndex ? committed(elected, after) : { state: elected }
+  start: () => ({ entries: emptyChunkedList(), latestLeader: null }),
+  step(state, _event, before, after) {
+    const { state: elected, violation } = becameLeader(before, after) ? checkNewLeader(state, after) : { state }
+    const next =
+      after.context.commitIndex > before.context.commitIndex ? recordCommits(elected, after) : { state: elected }
     const first = violation ?? next.violation
     return first ? { state: next.state, violation: first } : { state: next.state }
   },
 }
 
-function seated(h: Committed, leader: Shown): Verdict<Committed> {
+function checkNewLeader(state: CommitHistory, leader: RaftNode): StepResult<CommitHistory> {
   const { currentTerm: term } = leader.context
-  const latest = h.latest && h.latest.context.currentTerm > term ? h.latest : leader
-  const violation = lacking(h.entries, 1, leader)
-  return violation ? { state: { ...h, latest }, violation } : { state: { ...h, latest } }
+  const latestLeader = state.latestLeader && state.latestLeader.context.currentTerm > term ? state.latestLeader : leader
+  const violation = findMissingEntry(state.entries, 1, leader)
+  return violation ? { state: { ...state, latestLeader }, violation } : { state: { ...state, latestLeader } }
 }
 
-function committed(h: Committed, { context: { log, commitIndex, currentTerm: term } }: Shown): Verdict<Committed> {
-  let { entries } = h
+function recordCommits(
+  state: CommitHistory,
+  { context: { log, commitIndex, currentTerm: term } }: RaftNode,
+): StepResult<CommitHistory> {
+  let { entries } = state
   for (let index = entries.length + 1; index <= commitIndex; index++) {
     const entry = entryAt(log, index)
     if (entry) entries = chunkedPush(entries, { entry, term })
   }
-  if (entries === h.entries) return { state: h }
-  const next = { ...h, entries }
-  const violation = h.latest && lacking(entries, h.entries.length + 1, h.latest)
+  if (entries === state.entries) return { state }
+  const next = { ...state, entries }
+  const violation = state.latestLeader && findMissingEntry(entries, state.entries.length + 1, state.latestLeader)
   return violation ? { state: next, violation } : { state: next }
 }
 
 /**
- * Reports the first entry from index `from` on that was committed before the leader's term and is not in its log. Every entry is compared,
- * because Log Matching may be violated too.
+ * Reports the first entry from index `from` on that was committed before the leader's term but is not in its log.
+ * Compares every entry, because Log Matching may be violated too.
  */
-function lacking(
-  entries: Committed['entries'],
+function findMissingEntry(
+  entries: CommitHistory['entries'],
   from: number,
-  { id, context: { log, currentTerm: term } }: Shown,
+  { id, context: { log, currentTerm: term } }: RaftNode,
 ): Violation | undefined {
   for (let index = from; index <= entries.length; index++) {
-    const [was, is] = [itemAt(entries, index - 1), entryAt(log, index)]
-    if (!was || was.term >= term || isSameEntry(was.entry, is)) continue
+    const [committed, actual] = [chunkedAt(entries, index - 1), entryAt(log, index)]
+    if (!committed || committed.term >= term || isSameEntry(committed.entry, actual)) continue
     return {
-      why: `Entry ${index} was committed as ${told(was.entry)}, but ${id} led the later term ${term} with ${toldAt(is)} there.`,
+      why: `Entry ${index} was committed as ${describeEntry(committed.entry)}, but ${id} led the later term ${term} with ${describeEntryOrNone(actual)} there.`,
       nodes: [id],
       entries: [`entry ${index}`],
     }
@@ -198,39 +198,37 @@ function lacking(
   return undefined
 }
 
-// ------------------------------------------------------------- state machine safety
+/** The first entry applied at each index, and the server that applied it. */
+type FirstApplied = ChunkedList<{ readonly node: NodeId; readonly entry: RaftEntry }>
 
-/** What was applied at each index first, and by whom. */
-type AppliedFirst = ChunkedList<{ readonly node: NodeId; readonly entry: Entry }>
-
-const stateMachineSafety: Invariant<AppliedFirst, Server> = {
+const stateMachineSafety: Invariant<FirstApplied, RaftServer> = {
   id: 'state-machine-safety',
   title: 'No two servers apply different entries at the same index',
   start: () => emptyChunkedList(),
-  step(h, _event, before, { id, context: { log, commitIndex } }) {
-    let applied = h
+  step(state, _event, before, { id, context: { log, commitIndex } }) {
+    let applied = state
     // A server whose applied entries are overwritten applies the new ones in the same step.
-    const changed = before.context.log === log ? Infinity : firstDifference(before.context.log, log)
+    const changed = before.context.log === log ? Infinity : findFirstDifference(before.context.log, log)
     for (let index = Math.min(before.context.commitIndex + 1, changed); index <= commitIndex; index++) {
       const entry = entryAt(log, index)
       if (!entry) break
-      const first = itemAt(applied, index - 1)
+      const first = chunkedAt(applied, index - 1)
       if (!first) applied = chunkedPush(applied, { node: id, entry })
       else if (!isSameEntry(first.entry, entry)) {
-        const why = `At index ${index}, ${first.node} applied ${told(first.entry)}, but ${id === first.node ? 'later it' : id} applied ${told(entry)}.`
+        const why = `At index ${index}, ${first.node} applied ${describeEntry(first.entry)}, but ${id === first.node ? 'later it' : id} applied ${describeEntry(entry)}.`
         return { state: applied, violation: { why, nodes: [first.node, id], entries: [`entry ${index}`] } }
       }
     }
     return { state: applied }
   },
-  isResolved: isErased,
+  isResolved: isEntryTruncated,
 }
 
 export const invariants = [oneLeaderPerTerm, leaderAppendOnly, logMatching, leaderCompleteness, stateMachineSafety]
 
-// ------------------------------------------------------------- elections
+// Metrics
 
-const termsSeen: Metric<number, Server> = {
+const termsSeen: Metric<number, RaftServer> = {
   id: 'termsSeen',
   title: 'Terms',
   unit: 'terms',
@@ -239,113 +237,114 @@ const termsSeen: Metric<number, Server> = {
   value: (highest) => highest,
 }
 
-/** Terms in which somebody stood for election and nobody won; the present one counts once a later one has begun. */
-interface Elections {
+/** Election counters. `splits` counts terms with a candidate but no leader, once a later term has begun. */
+interface ElectionStats {
   readonly term: number
   readonly won: boolean
   readonly splits: number
-  /** Terms that this election has taken so far, and that the last one took until somebody led. */
+  /** The number of terms that the election in progress has taken so far. */
   readonly rounds: number
-  readonly decidedAfter: number
+  readonly lastElectionRounds: number
 }
 
-function electionStep(h: Elections, _event: StepInfo, before: Shown, after: Shown): Elections {
-  const wins = leads(after) && !leads(before)
-  if (!wins && after.leaf.path !== 'candidate') return h
+function trackElections(state: ElectionStats, _event: StepInfo, before: RaftNode, after: RaftNode): ElectionStats {
+  const wins = isLeader(after) && !isLeader(before)
+  if (!wins && after.leaf.path !== 'candidate') return state
   const { currentTerm: term } = after.context
-  const stood = term > h.term ? nextTerm(h, term) : h
-  return wins ? { ...stood, won: stood.won || term === stood.term, rounds: 0, decidedAfter: stood.rounds } : stood
+  const stats = term > state.term ? nextTerm(state, term) : state
+  return wins ? { ...stats, won: stats.won || term === stats.term, rounds: 0, lastElectionRounds: stats.rounds } : stats
 }
 
-const nextTerm = (h: Elections, term: number): Elections => ({
-  ...h,
+const nextTerm = (state: ElectionStats, term: number): ElectionStats => ({
+  ...state,
   term,
   won: false,
-  splits: h.won || h.term === 0 ? h.splits : h.splits + 1,
-  rounds: h.rounds + 1,
+  splits: state.won || state.term === 0 ? state.splits : state.splits + 1,
+  rounds: state.rounds + 1,
 })
 
-const noElections: Elections = { term: 0, won: false, splits: 0, rounds: 0, decidedAfter: 0 }
+const NO_ELECTIONS: ElectionStats = { term: 0, won: false, splits: 0, rounds: 0, lastElectionRounds: 0 }
 
-const splitVotes: Metric<Elections, Server> = {
+const splitVotes: Metric<ElectionStats, RaftServer> = {
   id: 'splitVotes',
   unit: 'terms',
-  start: () => noElections,
-  step: electionStep,
+  start: () => NO_ELECTIONS,
+  step: trackElections,
   value: ({ splits }) => splits,
 }
 
-/** Of the election under way, or else of the last one. */
-const electionRounds: Metric<Elections, Server> = {
+/** The number of terms taken by the election in progress, or otherwise by the previous one. */
+const electionRounds: Metric<ElectionStats, RaftServer> = {
   id: 'electionRounds',
   title: 'Terms that an election took',
   unit: 'terms',
-  start: () => noElections,
-  step: electionStep,
-  value: ({ rounds, decidedAfter }) => (rounds > 0 ? rounds : decidedAfter),
+  start: () => NO_ELECTIONS,
+  step: trackElections,
+  value: ({ rounds, lastElectionRounds }) => (rounds > 0 ? rounds : lastElectionRounds),
   lowerBound: ({ rounds }) => (rounds > 0 ? rounds : null),
 }
 
-// ------------------------------------------------------------- replication
-
-/** Answers that made a leader go back by one entry (§5.3). */
-const rejections: Metric<number, Server> = {
+/** The number of AppendEntries rejections that made a leader decrement `nextIndex` (§5.3). */
+const rejections: Metric<number, RaftServer> = {
   id: 'rejections',
   title: 'Refusals that sent the leader back an entry',
   unit: 'answers',
   start: () => 0,
   step: (count, { type }, before, after) =>
-    type === 'appendEntriesReply' && leads(before) && leads(after) && wentBack(before.context, after.context)
+    type === 'appendEntriesReply' &&
+    isLeader(before) &&
+    isLeader(after) &&
+    decrementedNextIndex(before.context, after.context)
       ? count + 1
       : count,
   value: (count) => count,
 }
 
-const wentBack = (before: Server, after: Server): boolean =>
+const decrementedNextIndex = (before: RaftServer, after: RaftServer): boolean =>
   before.nextIndex !== after.nextIndex && after.nextIndex.some((next, member) => next < (before.nextIndex[member] ?? 0))
 
-/** What leaders appended that no client asked for: their no-ops, and lists of members. */
-const entriesWithoutClient: Metric<number, Server> = {
+/** The number of no-op and configuration entries that leaders appended. */
+const entriesWithoutClient: Metric<number, RaftServer> = {
   id: 'entriesWithoutClient',
   title: 'Entries that no client asked for',
   unit: 'entries',
   start: () => 0,
   step(count, _event, before, after) {
     const { log } = after.context
-    if (log === before.context.log || !leads(after)) return count
+    if (log === before.context.log || !isLeader(after)) return count
     return entryAt(log, log.length)?.command === null ? count + 1 : count
   },
   value: (count) => count,
 }
 
-/** From taking office until the entries that the new leader found uncommitted in its log are committed; of the last such leader. */
-interface OldEntries {
+/** Tracks how long the latest leader that inherited uncommitted entries took to commit them. */
+interface OldEntryTiming {
   readonly waiting: { readonly node: NodeId; readonly index: number; readonly since: Micros } | null
-  readonly took: Micros | null
+  readonly duration: Micros | null
 }
 
-function oldEntriesStep(h: OldEntries, { at }: StepInfo, before: Shown, after: Shown): OldEntries {
+function trackOldEntries(state: OldEntryTiming, { at }: StepInfo, before: RaftNode, after: RaftNode): OldEntryTiming {
   const { log, commitIndex } = before.context
-  if (leads(after) && !leads(before) && commitIndex < log.length) {
-    return settled({ ...h, waiting: { node: after.id, index: log.length, since: at } }, after, at)
+  if (isLeader(after) && !isLeader(before) && commitIndex < log.length) {
+    return finishIfCommitted({ ...state, waiting: { node: after.id, index: log.length, since: at } }, after, at)
   }
-  if (h.waiting?.node !== after.id) return h
-  return leads(after) ? settled(h, after, at) : { ...h, waiting: null }
+  if (state.waiting?.node !== after.id) return state
+  return isLeader(after) ? finishIfCommitted(state, after, at) : { ...state, waiting: null }
 }
 
-function settled(h: OldEntries, { context }: Shown, at: Micros): OldEntries {
-  if (!h.waiting || context.commitIndex < h.waiting.index) return h
-  return { waiting: null, took: at - h.waiting.since }
+function finishIfCommitted(state: OldEntryTiming, { context }: RaftNode, at: Micros): OldEntryTiming {
+  if (!state.waiting || context.commitIndex < state.waiting.index) return state
+  return { waiting: null, duration: at - state.waiting.since }
 }
 
-const oldEntryCommitMs: Metric<OldEntries, Server> = {
+const oldEntryCommitMs: Metric<OldEntryTiming, RaftServer> = {
   id: 'oldEntryCommitMs',
   title: 'Time until an old entry was committed',
   unit: 'ms',
-  start: () => ({ waiting: null, took: null }),
-  step: oldEntriesStep,
-  value: ({ took }) => (took === null ? null : microsToMs(took)),
+  start: () => ({ waiting: null, duration: null }),
+  step: trackOldEntries,
+  value: ({ duration }) => (duration === null ? null : microsToMs(duration)),
   lowerBound: ({ waiting }, at) => waiting && microsToMs(at - waiting.since),
 }
 
-export const measures = [termsSeen, splitVotes, electionRounds, rejections, entriesWithoutClient, oldEntryCommitMs]
+export const metrics = [termsSeen, splitVotes, electionRounds, rejections, entriesWithoutClient, oldEntryCommitMs]

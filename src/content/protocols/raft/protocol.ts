@@ -1,30 +1,28 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { warnIfEvenClusterSize } from '../../../core/protocol-kit/quorum.ts'
-import { invariants, measures } from './invariants.ts'
+import { invariants, metrics } from './invariants.ts'
 import * as elections from './rules/elections.ts'
 import * as leaders from './rules/leaders.ts'
-import * as members from './rules/members.ts'
+import * as members from './rules/membership.ts'
 import * as replication from './rules/replication.ts'
-import * as servers from './rules/servers.ts'
-import { boot, persistent, raft } from './definitions.ts'
-import { diskSchema, unelectedLeaderWarnings, type GivenDisk } from './given-disk.ts'
-import type { Server } from './definitions.ts'
-import { keepsCopies, label, marks, replica, replicaInPieces, view } from './view.ts'
+import * as servers from './rules/all-servers.ts'
+import { initRaftServer, getRaftPersistentState, raftSpec } from './definitions.ts'
+import { raftDiskSchema, getUnelectedLeaderWarnings, type InitialRaftDisk } from './initial-disk.ts'
+import type { RaftServer } from './definitions.ts'
+import { isReplica, label, visuals, replica, replicaChunks, view } from './view.ts'
 
-/**
- * Figure 4: "discovers server with higher term". Whichever RPC tells of it, a candidate or leader converts to follower (§5.1).
- */
+/** Transitions to follower on any RPC with a higher term (§5.1; "discovers server with higher term" in Figure 4). */
 const discoversHigherTerm = {
-  requestVote: { guard: 'mustStepDown', target: 'follower', actions: 'answerRequestVote' },
+  requestVote: { guard: 'mustStepDown', target: 'follower', actions: 'handleRequestVote' },
   requestVoteReply: { guard: 'mustStepDown', target: 'follower', actions: 'adoptTerm' },
-  appendEntries: { guard: 'mustStepDown', target: 'follower', actions: 'answerAppendEntries' },
+  appendEntries: { guard: 'mustStepDown', target: 'follower', actions: 'handleAppendEntries' },
   appendEntriesReply: { guard: 'mustStepDown', target: 'follower', actions: 'adoptTerm' },
 } as const
 
-/** Raft: Ongaro & Ousterhout, "In Search of an Understandable Consensus Algorithm", 2014; Ongaro's thesis of the same year. */
+/** Raft (Ongaro & Ousterhout, "In Search of an Understandable Consensus Algorithm", 2014, and Ongaro's 2014 thesis). */
 export const protocol = defineProtocol(
-  raft,
+  raftSpec,
   { ...servers, ...elections, ...replication, ...leaders, ...members },
   {
     id: 'raft',
@@ -52,7 +50,7 @@ export const protocol = defineProtocol(
         serverArgument: {
           in: 'value',
           label: 'Members',
-          candidates: ({ context }: NodeState<Server>) => context.members,
+          candidates: ({ context }: NodeState<RaftServer>) => context.members,
         },
       },
     ],
@@ -65,110 +63,110 @@ export const protocol = defineProtocol(
       { check: 'seen-writes-survive' },
       { check: 'enough-answered' },
     ],
-    metrics: measures,
-    /** §5.6: broadcastTime ≪ electionTimeout. */
-    configWarnings: ({ heartbeatMs, electionTimeoutMs: [shortest] }, count, disks = new Map()) => [
+    metrics,
+    /** Checks the timing requirement of §5.6, broadcastTime ≪ electionTimeout, along with cluster size and disks. */
+    configWarnings: ({ heartbeatMs, electionTimeoutMs: [minTimeoutMs] }, count, disks = new Map()) => [
       ...warnIfEvenClusterSize(count),
-      ...unelectedLeaderWarnings(disks as ReadonlyMap<string, GivenDisk | undefined>),
-      ...(heartbeatMs < shortest
+      ...getUnelectedLeaderWarnings(disks as ReadonlyMap<string, InitialRaftDisk | undefined>),
+      ...(heartbeatMs < minTimeoutMs
         ? []
         : [
-            `Heartbeats come every ${heartbeatMs} ms, and a follower may stop waiting after ${shortest} ms: it can replace a healthy leader.`,
+            `Heartbeats come every ${heartbeatMs} ms, and a follower may stop waiting after ${minTimeoutMs} ms: it can replace a healthy leader.`,
           ]),
     ],
     view,
     label,
-    visuals: marks,
+    visuals,
     replica,
-    replicaChunks: replicaInPieces,
-    isReplica: keepsCopies,
+    replicaChunks,
+    isReplica,
     clusterOf: ({ id, leaf }) => (leaf.path === 'leader' ? id : undefined),
-    start: boot,
-    diskSchema,
-    persistent,
-    /** Figure 4. */
+    start: initRaftServer,
+    diskSchema: raftDiskSchema,
+    persistent: getRaftPersistentState,
+    /** The server states of Figure 4, plus `preCandidate` for pre-vote. */
     chart: {
       initial: 'follower',
       states: {
         follower: {
           on: {
-            start: { actions: 'begin' },
+            start: { actions: 'startServer' },
             electionTimeout: [
-              { guard: 'isOutsider', actions: 'waitToJoin' },
-              { guard: 'preVoteIsOn', target: 'preCandidate' },
+              { guard: 'isNonMember', actions: 'waitToJoin' },
+              { guard: 'isPreVoteEnabled', target: 'preCandidate' },
               { target: 'candidate' },
             ],
-            requestVote: { actions: 'answerRequestVote' },
+            requestVote: { actions: 'handleRequestVote' },
             requestVoteReply: { actions: 'adoptTerm' },
-            appendEntries: { actions: 'answerAppendEntries' },
+            appendEntries: { actions: 'handleAppendEntries' },
             appendEntriesReply: { actions: 'adoptTerm' },
             request: { actions: 'redirectClient' },
-            op: { actions: 'refuseReconfigure' },
+            op: { actions: 'rejectReconfigure' },
           },
         },
         preCandidate: {
           entry: 'startPreVote',
           always: [
-            { guard: 'hasMajority', target: 'candidate', actions: 'tellElectable' },
-            { guard: 'isRefusedByMajority', target: 'follower', actions: 'standBack' },
+            { guard: 'hasMajority', target: 'candidate', actions: 'notePreVoteWon' },
+            { guard: 'hasLostElection', target: 'follower', actions: 'abandonPreVote' },
           ],
           on: {
             electionTimeout: { target: 'preCandidate', reenter: true },
-            requestVote: [discoversHigherTerm.requestVote, { actions: 'answerRequestVote' }],
+            requestVote: [discoversHigherTerm.requestVote, { actions: 'handleRequestVote' }],
             requestVoteReply: [
               discoversHigherTerm.requestVoteReply,
-              { guard: 'isAnswerToPreVote', actions: 'countVote' },
+              { guard: 'isCurrentPreVoteReply', actions: 'handleRequestVoteReply' },
             ],
             appendEntries: [
-              { guard: 'isFromLeader', target: 'follower', actions: 'answerAppendEntries' },
-              { actions: 'refuseEntries' },
+              { guard: 'isFromCurrentLeader', target: 'follower', actions: 'handleAppendEntries' },
+              { actions: 'rejectAppendEntries' },
             ],
             appendEntriesReply: discoversHigherTerm.appendEntriesReply,
             request: { actions: 'redirectClient' },
-            op: { actions: 'refuseReconfigure' },
+            op: { actions: 'rejectReconfigure' },
           },
         },
         candidate: {
           entry: 'startElection',
           always: [
             { guard: 'hasMajority', target: 'leader' },
-            { guard: 'isRefusedByMajority', target: 'follower', actions: 'concede' },
+            { guard: 'hasLostElection', target: 'follower', actions: 'abandonElection' },
           ],
           on: {
             electionTimeout: [
-              { guard: 'preVoteIsOn', target: 'preCandidate', actions: 'tellNoMajority' },
-              { target: 'candidate', reenter: true, actions: 'tellNoMajority' },
+              { guard: 'isPreVoteEnabled', target: 'preCandidate', actions: 'noteNoMajority' },
+              { target: 'candidate', reenter: true, actions: 'noteNoMajority' },
             ],
-            requestVote: [discoversHigherTerm.requestVote, { actions: 'answerRequestVote' }],
+            requestVote: [discoversHigherTerm.requestVote, { actions: 'handleRequestVote' }],
             requestVoteReply: [
               discoversHigherTerm.requestVoteReply,
-              { guard: 'isAnswerToElection', actions: 'countVote' },
+              { guard: 'isCurrentVoteReply', actions: 'handleRequestVoteReply' },
             ],
             appendEntries: [
-              { guard: 'isFromLeader', target: 'follower', actions: 'answerAppendEntries' },
-              { actions: 'refuseEntries' },
+              { guard: 'isFromCurrentLeader', target: 'follower', actions: 'handleAppendEntries' },
+              { actions: 'rejectAppendEntries' },
             ],
             appendEntriesReply: discoversHigherTerm.appendEntriesReply,
             request: { actions: 'redirectClient' },
-            op: { actions: 'refuseReconfigure' },
+            op: { actions: 'rejectReconfigure' },
           },
         },
         leader: {
           entry: 'becomeLeader',
-          exit: 'leaveOffice',
+          exit: 'stepDown',
           on: {
-            heartbeatTimeout: [{ guard: 'lostTouchWithMajority', target: 'follower' }, { actions: 'sendHeartbeats' }],
-            requestVote: [discoversHigherTerm.requestVote, { actions: 'answerRequestVote' }],
+            heartbeatTimeout: [{ guard: 'hasLostQuorum', target: 'follower' }, { actions: 'sendHeartbeats' }],
+            requestVote: [discoversHigherTerm.requestVote, { actions: 'handleRequestVote' }],
             requestVoteReply: discoversHigherTerm.requestVoteReply,
-            appendEntries: [discoversHigherTerm.appendEntries, { actions: 'refuseEntries' }],
+            appendEntries: [discoversHigherTerm.appendEntries, { actions: 'rejectAppendEntries' }],
             appendEntriesReply: [
               discoversHigherTerm.appendEntriesReply,
-              // Only with that rule off: it leads on, in the new term.
-              { guard: 'containsHigherTerm', actions: 'adoptTerm' },
-              { actions: 'heedReply' },
+              // Reached only with `step-down-on-higher-term` off: the server stays leader in the new term.
+              { guard: 'hasHigherTerm', actions: 'adoptTerm' },
+              { actions: 'handleAppendEntriesReply' },
             ],
-            request: { actions: 'takeRequest' },
-            op: { actions: 'reconfigure' },
+            request: { actions: 'handleClientRequest' },
+            op: { actions: 'handleReconfigure' },
           },
         },
       },

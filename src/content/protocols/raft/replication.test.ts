@@ -1,15 +1,24 @@
 import { describe, expect, test } from 'vitest'
 import { raftTable, testCases } from '../../../testing/test-cases.ts'
-import { read } from './store.ts'
-import { Server, configOf, logOf } from './testing/server.ts'
+import { readKey } from './state-machine.ts'
+import { RaftHarness, createRaftConfig, createNoOpLog } from './testing/harness.ts'
 
-/** A leader of `term` whose log and whose knowledge of the others' logs are as given. */
-function leaderWith(terms: readonly number[], term: number, matchIndex: readonly number[], off: string[] = []): Server {
-  const server = new Server({ size: matchIndex.length, term: term - 1, config: configOf({ off }) }).win()
+/** Creates a leader of `term` with the given log terms and `matchIndex`. */
+function leaderWith(
+  terms: readonly number[],
+  term: number,
+  matchIndex: readonly number[],
+  off: string[] = [],
+): RaftHarness {
+  const server = new RaftHarness({
+    size: matchIndex.length,
+    term: term - 1,
+    config: createRaftConfig({ off }),
+  }).winElection()
   const nextIndex = matchIndex.map((match) => match + 1)
   server.state = {
     ...server.state,
-    context: { ...server.context, log: logOf(terms), commitIndex: 0, matchIndex, nextIndex },
+    context: { ...server.context, log: createNoOpLog(terms), commitIndex: 0, matchIndex, nextIndex },
   }
   return server
 }
@@ -20,7 +29,7 @@ const etcdRows = (table: string) => raftTable(table).rows.map((row: object) => (
 
 // Figure 2, AppendEntries rule 2: the log must have an entry at prevIndex whose term is prevTerm.
 testCases(
-  '§5.3 a follower refuses entries that do not continue its log',
+  '§5.3 a follower rejects AppendEntries if the previous entry does not match',
   [
     { ...start, prevIndex: 0, prevTerm: 0, reject: false },
     { ...start, prevIndex: 2, prevTerm: 3, reject: false },
@@ -31,8 +40,8 @@ testCases(
   ],
   () => etcdRows('append_check'),
   ({ term, terms, prevTerm, prevIndex, reject }) => {
-    const server = new Server({ term, terms })
-    server.hear('n2', server.append(prevIndex, prevTerm, []))
+    const server = new RaftHarness({ term, terms })
+    server.receive('n2', server.appendEntries(prevIndex, prevTerm, []))
     expect(server.sent('appendEntriesReply')).toMatchObject([{ success: !reject, index: prevIndex }])
   },
 )
@@ -54,8 +63,8 @@ testCases(
       entries: row.entries.map(([, term]) => term),
     })),
   ({ term, terms, prevIndex, prevTerm, entries, result }) => {
-    const server = new Server({ term, terms })
-    expect(server.hear('n2', server.append(prevIndex, prevTerm, entries)).terms).toEqual(result)
+    const server = new RaftHarness({ term, terms })
+    expect(server.receive('n2', server.appendEntries(prevIndex, prevTerm, entries)).terms).toEqual(result)
   },
 )
 
@@ -73,8 +82,8 @@ testCases(
   ],
   () => raftTable('ack_commit').rows,
   ({ size, peerAcks, committed }) => {
-    const server = new Server({ size }).win().give({ type: 'heartbeatTimeout' })
-    for (let peer = 0; peer < peerAcks; peer++) server.hear(`n${peer + 2}`, server.stored(1))
+    const server = new RaftHarness({ size }).winElection().dispatch({ type: 'heartbeatTimeout' })
+    for (let peer = 0; peer < peerAcks; peer++) server.receive(`n${peer + 2}`, server.successReply(1))
     expect(server.context.commitIndex).toBe(committed ? 1 : 0)
   },
 )
@@ -88,9 +97,9 @@ testCases(
   ],
   () => etcdRows('commit_current_term_only'),
   ({ term, terms, ack, commit }) => {
-    const server = new Server({ size: 2, term, terms }).win()
+    const server = new RaftHarness({ size: 2, term, terms }).winElection()
     expect(server.terms).toEqual([...terms, term + 1])
-    expect(server.hear('n2', server.stored(ack)).context.commitIndex).toBe(commit)
+    expect(server.receive('n2', server.successReply(ack)).context.commitIndex).toBe(commit)
   },
 )
 
@@ -112,119 +121,123 @@ testCases(
     // The last follower's acknowledgement makes the leader recompute its commit index.
     const before = [...matchIndex.slice(0, -1), 0]
     server.state = { ...server.state, context: { ...server.context, matchIndex: before } }
-    server.hear(`n${matchIndex.length}`, server.stored(matchIndex.at(-1) ?? 0))
+    server.receive(`n${matchIndex.length}`, server.successReply(matchIndex.at(-1) ?? 0))
     expect(server.context.commitIndex).toBe(commit)
   },
 )
 
 describe('§5.3 a leader', () => {
-  test('goes back by one entry for each refusal, and heeds each refusal once', () => {
-    const server = new Server({ term: 3, terms: [1, 1, 2, 3] }).win()
-    const refusal = (index: number) => ({ ...server.stored(index), success: false }) as never
-    expect(server.hear('n2', refusal(4)).sent('appendEntries')).toMatchObject([{ prevLogIndex: 3, prevLogTerm: 2 }])
-    expect(server.hear('n2', refusal(4)).sent('appendEntries')).toEqual([])
-    expect(server.hear('n2', refusal(3)).sent('appendEntries')).toMatchObject([{ prevLogIndex: 2, prevLogTerm: 1 }])
+  test('decrements nextIndex once per rejection and ignores a duplicated rejection', () => {
+    const server = new RaftHarness({ term: 3, terms: [1, 1, 2, 3] }).winElection()
+    const rejection = (index: number) => ({ ...server.successReply(index), success: false }) as never
+    expect(server.receive('n2', rejection(4)).sent('appendEntries')).toMatchObject([
+      { prevLogIndex: 3, prevLogTerm: 2 },
+    ])
+    expect(server.receive('n2', rejection(4)).sent('appendEntries')).toEqual([])
+    expect(server.receive('n2', rejection(3)).sent('appendEntries')).toMatchObject([
+      { prevLogIndex: 2, prevLogTerm: 1 },
+    ])
   })
 
-  test('never goes back for an answer of an earlier term', () => {
-    const server = new Server({ term: 3, terms: [1, 1, 2, 3] }).win()
-    server.hear('n2', { ...server.stored(4, 3), success: false } as never)
+  test('ignores a rejection from an earlier term', () => {
+    const server = new RaftHarness({ term: 3, terms: [1, 1, 2, 3] }).winElection()
+    server.receive('n2', { ...server.successReply(4, 3), success: false } as never)
     expect(server.context.nextIndex).toEqual([5, 5, 5])
   })
 
-  test('counts only what was acknowledged in its present term', () => {
-    const server = new Server({ term: 1, terms: [1] }).win()
-    expect(server.hear('n2', server.stored(2, 1)).context.commitIndex).toBe(0)
-    expect(server.hear('n2', server.stored(2)).context.commitIndex).toBe(2)
+  test('ignores an acknowledgement from an earlier term', () => {
+    const server = new RaftHarness({ term: 1, terms: [1] }).winElection()
+    expect(server.receive('n2', server.successReply(2, 1)).context.commitIndex).toBe(0)
+    expect(server.receive('n2', server.successReply(2)).context.commitIndex).toBe(2)
   })
 
-  test('sends at most 64 entries at once, and the next ones with the answer', () => {
-    const server = new Server({ term: 1, terms: Array(150).fill(1) }).win()
+  test('sends at most 64 entries per message, and the next batch after the reply', () => {
+    const server = new RaftHarness({ term: 1, terms: Array(150).fill(1) }).winElection()
     server.state = { ...server.state, context: { ...server.context, nextIndex: [152, 1, 151] } }
-    server.give({ type: 'heartbeatTimeout' })
+    server.dispatch({ type: 'heartbeatTimeout' })
     expect(server.sent('appendEntries').map(({ entries }) => entries.length)).toEqual([64, 1])
-    expect(server.hear('n2', server.stored(64)).sent('appendEntries')).toMatchObject([{ prevLogIndex: 64 }])
-    expect(server.hear('n2', server.stored(128)).sent('appendEntries')).toMatchObject([{ prevLogIndex: 128 }])
-    expect(server.hear('n2', server.stored(151)).sent('appendEntries')).toEqual([])
+    expect(server.receive('n2', server.successReply(64)).sent('appendEntries')).toMatchObject([{ prevLogIndex: 64 }])
+    expect(server.receive('n2', server.successReply(128)).sent('appendEntries')).toMatchObject([{ prevLogIndex: 128 }])
+    expect(server.receive('n2', server.successReply(151)).sent('appendEntries')).toEqual([])
   })
 
-  test('sends followers that stand at the same place one message', () => {
-    const server = new Server({ size: 5 }).win()
-    const [first, ...others] = server.give({ type: 'heartbeatTimeout' }).sent('appendEntries')
+  test('shares one message among followers with the same nextIndex', () => {
+    const server = new RaftHarness({ size: 5 }).winElection()
+    const [first, ...others] = server.dispatch({ type: 'heartbeatTimeout' }).sent('appendEntries')
     expect(others.every((message) => message === first)).toBe(true)
   })
 })
 
 describe('§5.3 a follower', () => {
-  test('commits what the leader committed, but nothing that this message did not reach', () => {
-    const server = new Server({ term: 2, terms: [1, 1, 1] })
-    server.hear('n2', server.append(1, 1, [1], 9))
+  test('limits commitIndex to the index of the last new entry', () => {
+    const server = new RaftHarness({ term: 2, terms: [1, 1, 1] })
+    server.receive('n2', server.appendEntries(1, 1, [1], 9))
     expect(server.context.commitIndex).toBe(2)
   })
 
-  test('ignores what an older message no longer says', () => {
-    const server = new Server({ term: 2, terms: [1] })
-    server.hear('n2', server.append(1, 1, [2, 2, 2])).hear('n2', server.append(1, 1, [2]))
+  test('does not truncate its log on a reordered, older AppendEntries', () => {
+    const server = new RaftHarness({ term: 2, terms: [1] })
+    server.receive('n2', server.appendEntries(1, 1, [2, 2, 2])).receive('n2', server.appendEntries(1, 1, [2]))
     expect(server.terms).toEqual([1, 2, 2, 2])
     expect(server.sent('appendEntriesReply')).toMatchObject([{ success: true, index: 2 }])
   })
 
-  test('stores entries on disk before it acknowledges them', () => {
-    const server = new Server({ term: 1 }).hear('n2', new Server({ term: 1 }).append(0, 0, [1]))
+  test('persists entries before it acknowledges them', () => {
+    const server = new RaftHarness({ term: 1 }).receive('n2', new RaftHarness({ term: 1 }).appendEntries(0, 0, [1]))
     expect(server.effects.map(({ type }) => type)).toEqual(['persist', 'startTimer', 'send', 'note'])
     expect(server.context.disk.log).toBe(server.context.log)
   })
 
-  test('answers a heartbeat that says nothing new without writing or telling anything', () => {
-    const server = new Server({ term: 1 }).hear('n2', new Server({ term: 1 }).append(0, 0, []))
+  test('replies to an empty heartbeat without a disk write or a note', () => {
+    const server = new RaftHarness({ term: 1 }).receive('n2', new RaftHarness({ term: 1 }).appendEntries(0, 0, []))
     const { context } = server
-    server.hear('n2', server.append(0, 0, []))
+    server.receive('n2', server.appendEntries(0, 0, []))
     expect(server.effects.map(({ type }) => type)).toEqual(['startTimer', 'send'])
-    expect({ ...server.context, heardAt: 0 }).toEqual({ ...context, heardAt: 0 })
+    expect({ ...server.context, lastHeardAt: 0 }).toEqual({ ...context, lastHeardAt: 0 })
   })
 })
 
-describe('rules that are off', () => {
-  const off = (rule: string, more = {}) => ({ config: configOf({ off: [rule] }), ...more })
+describe('with a safety rule off', () => {
+  const withRuleOff = (rule: string, options = {}) => ({ config: createRaftConfig({ off: [rule] }), ...options })
 
-  test('vote-is-durable, log-is-durable: nothing of it is on disk', () => {
-    const voter = new Server(off('vote-is-durable'))
-    voter.hear('n2', { type: 'requestVote', term: 1, lastLogIndex: 0, lastLogTerm: 0, preVote: false })
+  test('vote-is-durable, log-is-durable: the vote and the log are not persisted', () => {
+    const voter = new RaftHarness(withRuleOff('vote-is-durable'))
+    voter.receive('n2', { type: 'requestVote', term: 1, lastLogIndex: 0, lastLogTerm: 0, preVote: false })
     expect([voter.context.votedFor, voter.context.disk]).toMatchObject(['n2', { currentTerm: 0, votedFor: null }])
-    const follower = new Server(off('log-is-durable', { term: 1 }))
-    follower.hear('n2', follower.append(0, 0, [1]))
+    const follower = new RaftHarness(withRuleOff('log-is-durable', { term: 1 }))
+    follower.receive('n2', follower.appendEntries(0, 0, [1]))
     expect([follower.context.log.length, follower.context.disk.log.length]).toEqual([1, 0])
   })
 
-  test('step-down-on-higher-term: a leader takes the newer number and leads on', () => {
-    const server = new Server(off('step-down-on-higher-term')).win()
-    server.hear('n3', { ...server.append(0, 0, []), term: 5 })
+  test('step-down-on-higher-term: a leader adopts the higher term and stays leader', () => {
+    const server = new RaftHarness(withRuleOff('step-down-on-higher-term')).winElection()
+    server.receive('n3', { ...server.appendEntries(0, 0, []), term: 5 })
     expect([server.role, server.context.currentTerm]).toEqual(['leader', 5])
   })
 
-  test('majority-to-commit: a leader commits what it has written itself', () => {
-    expect(new Server(off('majority-to-commit')).win().context.commitIndex).toBe(1)
+  test('majority-to-commit: a leader commits without acknowledgements', () => {
+    expect(new RaftHarness(withRuleOff('majority-to-commit')).winElection().context.commitIndex).toBe(1)
   })
 
-  test('majority-to-commit: what a newer leader erases leaves the state machine too', () => {
-    const server = new Server(off('majority-to-commit')).win()
-    server.ask('c1', 'a', 'write', 'x', 1, 1).ask('c1', 'b', 'write', 'x', 2, 2)
-    expect(read(server.context.store, 'x')).toBe(2)
-    server.hear('n2', { ...server.append(2, 1, [2]), term: 2 })
+  test('majority-to-commit: truncating applied entries rolls back the state machine', () => {
+    const server = new RaftHarness(withRuleOff('majority-to-commit')).winElection()
+    server.request('c1', 'a', 'write', 'x', 1, 1).request('c1', 'b', 'write', 'x', 2, 2)
+    expect(readKey(server.context.stateMachine, 'x')).toBe(2)
+    server.receive('n2', { ...server.appendEntries(2, 1, [2]), term: 2 })
     expect([server.terms, server.context.commitIndex]).toEqual([[1, 1, 2], 2])
-    expect(read(server.context.store, 'x')).toBe(1)
+    expect(readKey(server.context.stateMachine, 'x')).toBe(1)
   })
 
-  test('noop-on-election, count-only-current-term: copies of an older entry are enough', () => {
-    const config = configOf({ off: ['noop-on-election', 'count-only-current-term'] })
-    const server = new Server({ config, term: 1, terms: [1] }).win()
+  test('noop-on-election, count-only-current-term: commits an old entry by counting replicas', () => {
+    const config = createRaftConfig({ off: ['noop-on-election', 'count-only-current-term'] })
+    const server = new RaftHarness({ config, term: 1, terms: [1] }).winElection()
     expect(server.terms).toEqual([1])
-    expect(server.hear('n2', server.stored(1)).context.commitIndex).toBe(1)
+    expect(server.receive('n2', server.successReply(1)).context.commitIndex).toBe(1)
   })
 
-  test('consistency-check: entries are taken as they come', () => {
-    const server = new Server(off('consistency-check', { term: 2, terms: [1] }))
-    expect(server.hear('n2', server.append(4, 1, [2])).terms).toEqual([1, 2])
+  test('consistency-check: a follower appends entries despite a gap', () => {
+    const server = new RaftHarness(withRuleOff('consistency-check', { term: 2, terms: [1] }))
+    expect(server.receive('n2', server.appendEntries(4, 1, [2])).terms).toEqual([1, 2])
     expect(server.sent('appendEntriesReply')).toMatchObject([{ success: true, index: 5 }])
   })
 })

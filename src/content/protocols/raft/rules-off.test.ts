@@ -4,79 +4,79 @@ import { expectFound } from '../testing/breaks.ts'
 import { broken } from '../testing/cluster.ts'
 import { split } from '../testing/script.ts'
 import { protocol } from './protocol.ts'
-import { append, campaign, raft } from './testing/cluster.ts'
+import { appendOp, campaignAt, raftScenario } from './testing/scenarios.ts'
 
-/** Every safety rule is there for a reason: the same run with the rule off breaks what it keeps with the rule on. */
+/** Each test runs one scenario twice: it passes all checks with a safety rule on, and fails some with the rule off. */
 
-const without = (scenario: Scenario, ...rulesOff: string[]) => broken(scenario, protocol, ...rulesOff)
+const violationsWithout = (scenario: Scenario, ...rulesOff: string[]) => broken(scenario, protocol, ...rulesOff)
 
 test('`vote-once-per-term`: two candidates of one term both win', () => {
-  const scenario = raft({ script: [campaign(10, 'n1'), campaign(11, 'n2')] })
-  expect(without(scenario)).toEqual([])
-  expect(without(scenario, 'vote-once-per-term')).toContain('one-leader-per-term')
+  const scenario = raftScenario({ script: [campaignAt(10, 'n1'), campaignAt(11, 'n2')] })
+  expect(violationsWithout(scenario)).toEqual([])
+  expect(violationsWithout(scenario, 'vote-once-per-term')).toContain('one-leader-per-term')
 })
 
 test('`vote-is-durable`: a voter that restarts votes again in the same term', () => {
-  const scenario = raft({
+  const scenario = raftScenario({
     script: [
-      campaign(10, 'n1'),
-      campaign(15, 'n2'),
+      campaignAt(10, 'n1'),
+      campaignAt(15, 'n2'),
       { atMs: 21, do: 'crash', node: 'n3' },
       { atMs: 22, do: 'restart', node: 'n3' },
     ],
   })
-  expect(without(scenario)).toEqual([])
-  expect(without(scenario, 'vote-is-durable')).toContain('one-leader-per-term')
+  expect(violationsWithout(scenario)).toEqual([])
+  expect(violationsWithout(scenario, 'vote-is-durable')).toContain('one-leader-per-term')
 })
 
-test('`log-is-durable`: the majority that acknowledged comes back without the entry', () => {
-  const scenario = raft({
+test('`log-is-durable`: a majority loses an acknowledged entry in a crash', () => {
+  const scenario = raftScenario({
     script: [
-      campaign(10, 'n1'),
+      campaignAt(10, 'n1'),
       { atMs: 100, do: 'cut', from: 'n1', to: 'n3' },
       { atMs: 200, do: 'crash', node: 'n1' },
       { atMs: 200, do: 'crash', node: 'n2' },
       { atMs: 210, do: 'heal', all: true },
-      campaign(300, 'n3'),
-      campaign(400, 'n2'),
+      campaignAt(300, 'n3'),
+      campaignAt(400, 'n2'),
     ],
-    workload: [append(110, 'x')],
+    workload: [appendOp(110, 'x')],
   })
-  expect(without(scenario)).toEqual([])
-  expect(without(scenario, 'log-is-durable')).toEqual([
+  expect(violationsWithout(scenario)).toEqual([])
+  expect(violationsWithout(scenario, 'log-is-durable')).toEqual([
     'leader-completeness',
     'state-machine-safety',
     'acked-writes-survive',
   ])
 })
 
-test('`up-to-date-log-wins`: a server without the committed entry is elected', () => {
-  const scenario = raft({
+test('`up-to-date-log-wins`: a server that lacks a committed entry is elected', () => {
+  const scenario = raftScenario({
     script: [
-      campaign(10, 'n1'),
+      campaignAt(10, 'n1'),
       split(100, 'n1 n2 c1', 'n3'),
       split(200, 'n1', 'n2 n3 c1'),
-      campaign(210, 'n3'),
-      campaign(400, 'n2'),
+      campaignAt(210, 'n3'),
+      campaignAt(400, 'n2'),
       { atMs: 600, do: 'heal' },
     ],
-    workload: [append(110, 'x')],
+    workload: [appendOp(110, 'x')],
   })
-  expect(without(scenario)).toEqual([])
-  expect(without(scenario, 'up-to-date-log-wins')).toEqual([
+  expect(violationsWithout(scenario)).toEqual([])
+  expect(violationsWithout(scenario, 'up-to-date-log-wins')).toEqual([
     'leader-completeness',
     'state-machine-safety',
     'acked-writes-survive',
   ])
 })
 
-test('`majority-to-commit`: what a leader acknowledged alone is erased', () => {
-  const scenario = raft({
-    script: [campaign(10, 'n1'), split(100, 'n1 c1', 'n2 n3'), campaign(200, 'n2'), { atMs: 400, do: 'heal' }],
-    workload: [append(110, 'x')],
+test('`majority-to-commit`: a write acknowledged by an isolated leader is lost', () => {
+  const scenario = raftScenario({
+    script: [campaignAt(10, 'n1'), split(100, 'n1 c1', 'n2 n3'), campaignAt(200, 'n2'), { atMs: 400, do: 'heal' }],
+    workload: [appendOp(110, 'x')],
   })
-  expect(without(scenario)).toEqual([])
-  expect(without(scenario, 'majority-to-commit')).toEqual([
+  expect(violationsWithout(scenario)).toEqual([])
+  expect(violationsWithout(scenario, 'majority-to-commit')).toEqual([
     'leader-completeness',
     'state-machine-safety',
     'acked-writes-survive',
@@ -84,86 +84,93 @@ test('`majority-to-commit`: what a leader acknowledged alone is erased', () => {
 })
 
 /**
- * Figure 8 with the no-op on. n1 holds 70 entries of term 2 that nobody else has, more than one message takes: 64 of them are on a
- * majority before the no-op of its own term is. After 70 refusals n2 takes the first message at 1,440 ms.
+ * Figure 8 with the no-op enabled. Only n1 has 70 entries of term 2, which is more than one batch, so 64 of them reach
+ * a majority before n1's no-op does. n2 accepts the first batch at 1,440 ms, after 70 rejections.
  */
 test('`count-only-current-term`: entries of an older term are applied, then overwritten', () => {
-  const old = Array.from({ length: 70 }, (_, i) => ({ term: 2, key: `k${i}`, value: i }))
+  const oldEntries = Array.from({ length: 70 }, (_, i) => ({ term: 2, key: `k${i}`, value: i }))
   const first = { term: 1, key: 'w', value: 0 }
-  const scenario = raft({
+  const scenario = raftScenario({
     nodes: [
-      { id: 'n1', disk: { term: 3, log: [first, ...old] } },
+      { id: 'n1', disk: { term: 3, log: [first, ...oldEntries] } },
       { id: 'n2', disk: { term: 3, log: [first] } },
       { id: 'n3', disk: { term: 3, log: [first, { term: 3, key: 'y', value: 1 }] } },
     ],
     script: [
       split(5, 'n3', 'n1 n2 c1'),
-      campaign(10, 'n1'),
+      campaignAt(10, 'n1'),
       split(1455, 'n1', 'n2 n3 c1'),
-      campaign(1500, 'n3'),
-      campaign(1600, 'n3'),
+      campaignAt(1500, 'n3'),
+      campaignAt(1600, 'n3'),
     ],
   })
-  expect(without(scenario)).toEqual([])
-  expect(without(scenario, 'count-only-current-term')).toEqual(['leader-completeness', 'state-machine-safety'])
+  expect(violationsWithout(scenario)).toEqual([])
+  expect(violationsWithout(scenario, 'count-only-current-term')).toEqual([
+    'leader-completeness',
+    'state-machine-safety',
+  ])
   expectFound(scenario, protocol, { 'count-only-current-term': 'leader-completeness' })
 })
 
-test('`noop-on-election`: a new leader does not find out what was committed before it', () => {
-  const scenario = raft({
+test('`noop-on-election`: a new leader has a stale commit index and serves a stale read', () => {
+  const scenario = raftScenario({
     knobs: { readMode: 'local' },
-    script: [campaign(10, 'n1'), { atMs: 126, do: 'crash', node: 'n1' }, campaign(200, 'n2')],
+    script: [campaignAt(10, 'n1'), { atMs: 126, do: 'crash', node: 'n1' }, campaignAt(200, 'n2')],
     workload: [
       { atMs: 101, op: 'write', key: 'x', value: 1 },
       { atMs: 500, op: 'read', key: 'x', to: 'n2' },
     ],
   })
-  expect(without(scenario)).toEqual([])
-  expect(without(scenario, 'noop-on-election')).toEqual(['linearizable', 'sequential', 'read-your-writes'])
+  expect(violationsWithout(scenario)).toEqual([])
+  expect(violationsWithout(scenario, 'noop-on-election')).toEqual(['linearizable', 'sequential', 'read-your-writes'])
   expectFound(scenario, protocol, { 'noop-on-election': 'linearizable' })
 })
 
-test('`step-down-on-higher-term`: an old leader takes the new number and leads on', () => {
-  const scenario = raft({
-    script: [campaign(10, 'n1'), split(100, 'n1', 'n2 n3'), campaign(200, 'n2'), { atMs: 400, do: 'heal' }],
+test('`step-down-on-higher-term`: an old leader stays leader in the new term', () => {
+  const scenario = raftScenario({
+    script: [campaignAt(10, 'n1'), split(100, 'n1', 'n2 n3'), campaignAt(200, 'n2'), { atMs: 400, do: 'heal' }],
   })
-  expect(without(scenario)).toEqual([])
-  expect(without(scenario, 'step-down-on-higher-term')).toContain('one-leader-per-term')
+  expect(violationsWithout(scenario)).toEqual([])
+  expect(violationsWithout(scenario, 'step-down-on-higher-term')).toContain('one-leader-per-term')
 })
 
-test('`consistency-check`: who missed an entry puts later ones in its place', () => {
-  const scenario = raft({
-    script: [campaign(10, 'n1'), split(100, 'n1 n2 c1', 'n3'), { atMs: 200, do: 'heal' }, campaign(200, 'n2')],
-    workload: [append(101, 'x'), append(300, 'y', { to: 'n2' })],
+test('`consistency-check`: a follower stores later entries in place of a missed one', () => {
+  const scenario = raftScenario({
+    script: [campaignAt(10, 'n1'), split(100, 'n1 n2 c1', 'n3'), { atMs: 200, do: 'heal' }, campaignAt(200, 'n2')],
+    workload: [appendOp(101, 'x'), appendOp(300, 'y', { to: 'n2' })],
   })
-  expect(without(scenario)).toEqual([])
-  expect(without(scenario, 'consistency-check')).toEqual(['log-matching', 'state-machine-safety', 'replicas-converge'])
+  expect(violationsWithout(scenario)).toEqual([])
+  expect(violationsWithout(scenario, 'consistency-check')).toEqual([
+    'log-matching',
+    'state-machine-safety',
+    'replicas-converge',
+  ])
 })
 
-test('`apply-once`: a retry whose answer was lost takes effect twice', () => {
-  const scenario = raft({
+test('`apply-once`: a request retried after a lost response is applied twice', () => {
+  const scenario = raftScenario({
     knobs: { clientTimeoutMs: 100, clientRetries: 3 },
-    script: [campaign(10, 'n1'), { atMs: 100, do: 'drop', from: 'n1', to: 'c1', type: 'response' }],
-    workload: [append(101, 'x'), { atMs: 1000, op: 'read', key: 'list' }],
+    script: [campaignAt(10, 'n1'), { atMs: 100, do: 'drop', from: 'n1', to: 'c1', type: 'response' }],
+    workload: [appendOp(101, 'x'), { atMs: 1000, op: 'read', key: 'list' }],
   })
-  expect(without(scenario)).toEqual([])
-  expect(without(scenario, 'apply-once')).toEqual(['no-duplicate-effects', 'linearizable', 'sequential'])
+  expect(violationsWithout(scenario)).toEqual([])
+  expect(violationsWithout(scenario, 'apply-once')).toEqual(['no-duplicate-effects', 'linearizable', 'sequential'])
 })
 
-/** n1 and n2 miss the new list: two of their three are a majority, and so are the other three of five. */
-test('`one-at-a-time`: a majority of the old members and one of the new elect a leader each', () => {
+/** n1 and n2 miss the new configuration and form an old majority (2 of 3); n3 to n5 form a new one (3 of 5). */
+test('`one-at-a-time`: disjoint old and new majorities each elect a leader', () => {
   const disk = { term: 1, log: [{ term: 1, members: ['n1', 'n2', 'n3'] }] }
-  const scenario = raft({
+  const scenario = raftScenario({
     nodes: ['n1', 'n2', 'n3', 'n4', 'n5'].map((id) => ({ id, disk })),
     script: [
-      campaign(10, 'n3'),
+      campaignAt(10, 'n3'),
       split(100, 'n1 n2', 'n3 n4 n5'),
       { atMs: 110, do: 'op', node: 'n3', op: 'reconfigure', value: 'n1 n2 n3 n4 n5' },
-      campaign(200, 'n2'),
-      campaign(200, 'n4'),
+      campaignAt(200, 'n2'),
+      campaignAt(200, 'n4'),
     ],
   })
-  expect(without(scenario)).toEqual([])
-  expect(without(scenario, 'one-at-a-time')).toContain('one-leader-per-term')
+  expect(violationsWithout(scenario)).toEqual([])
+  expect(violationsWithout(scenario, 'one-at-a-time')).toContain('one-leader-per-term')
   expectFound(scenario, protocol, { 'one-at-a-time': 'one-leader-per-term' })
 })

@@ -3,178 +3,188 @@ import { createRow, type Visual, type Item } from '../../../core/engine/visuals.
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { unjoinedNodeView } from '../../../core/protocol-kit/unjoined-node.ts'
 import { countVotes, majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { entryAt, expectedAndNext, isUpToDate, spoken, spokenValue, termAt, type Command, type Entry } from './log.ts'
-import { isOutsider } from './rules/servers.ts'
-import { read } from './store.ts'
-import type { Rpc, Server } from './definitions.ts'
+import {
+  entryAt,
+  parseCasArgs,
+  isUpToDate,
+  formatCommand,
+  formatCommandValue,
+  termAt,
+  type RaftCommand,
+  type RaftEntry,
+} from './log.ts'
+import { isNonMember } from './rules/all-servers.ts'
+import { readKey } from './state-machine.ts'
+import type { RaftRpc, RaftServer } from './definitions.ts'
 
-// ------------------------------------------------------------- nodes
-
-export function view({ leaf, context }: NodeState<Server>): View {
+export function view({ leaf, context }: NodeState<RaftServer>): View {
   const { currentTerm: term } = context
   switch (leaf.path) {
     case 'leader':
       return { kind: 'leader', epoch: term, label: `LEADER T${term}` }
     case 'candidate':
-      return { kind: 'candidate', epoch: term, label: `candidate T${term}`, badge: votes(context) }
+      return { kind: 'candidate', epoch: term, label: `candidate T${term}`, badge: formatVoteCount(context) }
     case 'preCandidate':
-      return { kind: 'candidate', epoch: term, label: `pre-candidate T${term}`, badge: votes(context) }
+      return { kind: 'candidate', epoch: term, label: `pre-candidate T${term}`, badge: formatVoteCount(context) }
     default:
-      return isOutsider(context) ? unjoinedNodeView : { kind: 'follower', epoch: term, label: `follower T${term}` }
+      return isNonMember(context) ? unjoinedNodeView : { kind: 'follower', epoch: term, label: `follower T${term}` }
   }
 }
 
-/** `2/3`: two of the three votes that it takes. */
-const votes = ({ ballots, members }: Server): string => `${countVotes(ballots, true)}/${majorityOf(members.length)}`
+/** Formats the votes received over the votes needed, such as `2/3`. */
+const formatVoteCount = ({ votes, members }: RaftServer): string =>
+  `${countVotes(votes, true)}/${majorityOf(members.length)}`
 
-/** The log, and the state machine that the committed entries have come to. Only a leader answers reads from it. */
-export const marks = ({ context }: NodeState<Server>): readonly Visual[] => [
-  createRow('log', 'Log', viewEntries(context, thingsOf, thing).flat()),
-  createRow('store', 'Store', storeOf(context)),
+/** Returns the visuals of a server's log and of its state machine. */
+export const visuals = ({ context }: NodeState<RaftServer>): readonly Visual[] => [
+  createRow('log', 'Log', mapEntries(context, itemCache, toLogItem).flat()),
+  createRow('store', 'Store', getStoreItems(context)),
 ]
 
-const thingsOf: Known<Item> = new WeakMap()
+const itemCache: ChunkCache<Item> = new WeakMap()
 
-function thing({ term, command, members }: Entry, index: number, isCommitted: boolean): Item {
-  const what = members
+function toLogItem({ term, command, members }: RaftEntry, index: number, isCommitted: boolean): Item {
+  const summary = members
     ? `the members are ${members.join(', ')}, of term ${term}`
     : command
-      ? `${spoken(command)}, of term ${term}`
+      ? `${formatCommand(command)}, of term ${term}`
       : `the no-op of the leader of term ${term}`
   return {
     at: index,
-    text: members ? `${members.length} members` : command === null || command.op === 'read' ? '' : deed(command),
+    text: members ? `${members.length} members` : command === null || command.op === 'read' ? '' : formatWrite(command),
     version: `term ${term}`,
     shortVersion: `T${term}`,
     state: isCommitted ? 'sure' : 'open',
-    description: `Entry ${index}: ${what}; ${isCommitted ? 'committed' : 'stored, not known to be committed'}.`,
+    description: `Entry ${index}: ${summary}; ${isCommitted ? 'committed' : 'stored, not known to be committed'}.`,
     ...(command && { op: command.id }),
   }
 }
 
-/** What stands in the box: what is written, or of a read the key. */
-const shown = ({ op, key, value }: Command): string => (op === 'read' ? key : spokenValue(written({ op, value })))
+/** Formats the value that a command writes, or the key that it reads. */
+const formatArgument = ({ op, key, value }: RaftCommand): string =>
+  op === 'read' ? key : formatCommandValue(getWrittenValue({ op, value }))
 
-const written = ({ op, value }: Pick<Command, 'op' | 'value'>): Value =>
-  op === 'cas' ? expectedAndNext(value)[1] : value
+const getWrittenValue = ({ op, value }: Pick<RaftCommand, 'op' | 'value'>): Value =>
+  op === 'cas' ? parseCasArgs(value)[1] : value
 
-/** What an entry does, short: only a write makes its key what it says. */
-const deed = (command: Command): string =>
-  command.op === 'append' ? `append ${shown(command)}` : `${command.key} = ${shown(command)}`
+/** Formats a write as `x = 7` and an append as `append 7`. */
+const formatWrite = (command: RaftCommand): string =>
+  command.op === 'append' ? `append ${formatArgument(command)}` : `${command.key} = ${formatArgument(command)}`
 
-/** The entries of its log that change something, as far as is known yet: reads and no-ops leave no copy of anything. */
-export const replica = (node: NodeState<Server>): readonly ReplicaEntry[] => replicaInPieces(node).flat()
+/** Returns the log entries that change data. Omits reads, no-ops and entries known to have had no effect. */
+export const replica = (node: NodeState<RaftServer>): readonly ReplicaEntry[] => replicaChunks(node).flat()
 
-export function replicaInPieces({ context }: NodeState<Server>): readonly (readonly ReplicaEntry[])[] {
-  const idle = new Set(context.store.idle)
-  return viewEntries(context, copiesOf, (entry, index, isCommitted) =>
-    idle.has(index) ? null : copy(entry, isCommitted),
+export function replicaChunks({ context }: NodeState<RaftServer>): readonly (readonly ReplicaEntry[])[] {
+  const noEffect = new Set(context.stateMachine.noEffectIndexes)
+  return mapEntries(context, replicaCache, (entry, index, isCommitted) =>
+    noEffect.has(index) ? null : toReplicaEntry(entry, isCommitted),
   )
 }
 
-const copiesOf: Known<ReplicaEntry> = new WeakMap()
+const replicaCache: ChunkCache<ReplicaEntry> = new WeakMap()
 
-function copy({ command }: Entry, isCommitted: boolean): ReplicaEntry | null {
+function toReplicaEntry({ command }: RaftEntry, isCommitted: boolean): ReplicaEntry | null {
   if (command === null || command.op === 'read') return null
   const { id, op, key, value } = command
-  return { key, value: written({ op, value }), op: id, state: isCommitted ? 'committed' : 'stored' }
+  return { key, value: getWrittenValue({ op, value }), op: id, state: isCommitted ? 'committed' : 'stored' }
 }
 
-/** From the last applied entry back, until each key has met the one that gave it its value: a few steps in a long log. */
-function storeOf({ log, commitIndex, store }: Server): readonly Item[] {
-  const sought = new Set([...Object.keys(store.registers), ...Object.keys(store.lists)])
-  const idle = new Set(store.idle)
-  const things: Item[] = []
-  for (let index = commitIndex; index > 0 && sought.size > 0; index--) {
+/** Returns one item per key. Scans the applied entries backwards, and stops once each key's last write is found. */
+function getStoreItems({ log, commitIndex, stateMachine }: RaftServer): readonly Item[] {
+  const remainingKeys = new Set([...Object.keys(stateMachine.registers), ...Object.keys(stateMachine.lists)])
+  const noEffect = new Set(stateMachine.noEffectIndexes)
+  const items: Item[] = []
+  for (let index = commitIndex; index > 0 && remainingKeys.size > 0; index--) {
     const entry = entryAt(log, index)
-    if (!entry?.command || idle.has(index)) continue
+    if (!entry?.command || noEffect.has(index)) continue
     const { id, key, op } = entry.command
-    const isList = store.lists[key] !== undefined
-    if (!changes(op, isList) || !sought.delete(key)) continue
-    const text = spokenValue(read(store, key))
-    const what = isList ? `${key} ends with ${spokenValue(entry.command.value)}` : `${key} = ${text}`
-    const says = `${what}, by entry ${index}, of term ${entry.term}; committed.`
-    things.push({ at: key, text, state: 'sure', description: says, op: id })
+    const isList = stateMachine.lists[key] !== undefined
+    if (!setsValue(op, isList) || !remainingKeys.delete(key)) continue
+    const text = formatCommandValue(readKey(stateMachine, key))
+    const summary = isList ? `${key} ends with ${formatCommandValue(entry.command.value)}` : `${key} = ${text}`
+    const description = `${summary}, by entry ${index}, of term ${entry.term}; committed.`
+    items.push({ at: key, text, state: 'sure', description, op: id })
   }
-  return things
+  return items
 }
 
-/** A key that was appended to is read as its list. */
-const changes = (op: Command['op'], isList: boolean): boolean =>
+/** Returns true if `op` affects the value that a read returns. A key that has a list ignores its register. */
+const setsValue = (op: RaftCommand['op'], isList: boolean): boolean =>
   isList ? op === 'append' : op === 'write' || op === 'cas'
 
-/** By the newest log that there is: nobody tells a server that it was taken out. */
-export function keepsCopies({ id, context }: NodeState<Server>, _key?: string, servers: Servers = []): boolean {
+/** Returns true if the server is a member according to the most up-to-date log. Its own log may lack its removal. */
+export function isReplica({ id, context }: NodeState<RaftServer>, _key?: string, servers: Servers = []): boolean {
   const newest = servers.reduce(
-    (one, { context: other }) =>
-      isUpToDate(one.log, termAt(other.log, other.log.length), other.log.length) ? other : one,
+    (best, { context: other }) =>
+      isUpToDate(best.log, termAt(other.log, other.log.length), other.log.length) ? other : best,
     context,
   )
   return newest.members.includes(id)
 }
-type Servers = readonly NodeState<Server>[]
+type Servers = readonly NodeState<RaftServer>[]
 
-// ------------------------------------------------------------- messages
-
-export function label(sent: Rpc | ClientMessage): MessageLabel | undefined {
-  switch (sent.type) {
+export function label(message: RaftRpc | ClientMessage): MessageLabel | undefined {
+  switch (message.type) {
     case 'requestVote':
       return {
-        text: sent.preVote ? `could I win term ${sent.term}?` : `vote for me, term ${sent.term}`,
+        text: message.preVote ? `could I win term ${message.term}?` : `vote for me, term ${message.term}`,
         routine: false,
       }
     case 'requestVoteReply':
-      return { text: `${sent.granted ? 'yes' : 'no'}, term ${sent.term}`, routine: false }
+      return { text: `${message.granted ? 'yes' : 'no'}, term ${message.term}`, routine: false }
     case 'appendEntries':
-      return sent.entries.length === 0
-        ? { text: `heartbeat, term ${sent.term}`, routine: true }
+      return message.entries.length === 0
+        ? { text: `heartbeat, term ${message.term}`, routine: true }
         : {
-            text: `Append ${entries(sent.entries)}, term ${sent.term}`,
+            text: `Append ${formatEntries(message.entries)}, term ${message.term}`,
             routine: false,
-            carries: sent.entries.flatMap(({ command }) => command?.id ?? []),
+            carries: message.entries.flatMap(({ command }) => command?.id ?? []),
           }
     case 'appendEntriesReply':
-      return sent.success
-        ? { text: `stored up to ${sent.index}`, routine: true }
-        : { text: `refused ${sent.index}, term ${sent.term}`, routine: false }
+      return message.success
+        ? { text: `stored up to ${message.index}`, routine: true }
+        : { text: `refused ${message.index}, term ${message.term}`, routine: false }
     default:
       return undefined
   }
 }
 
-function entries(sent: readonly Entry[]): string {
-  const [first] = sent
-  if (sent.length > 1 || !first) return `${sent.length} entries`
+function formatEntries(entries: readonly RaftEntry[]): string {
+  const [first] = entries
+  if (entries.length > 1 || !first) return `${entries.length} entries`
   const { command, members } = first
   if (members) return `${members.length} members`
   if (!command) return 'no-op'
-  return command.op === 'read' ? `read ${command.key}` : deed(command)
+  return command.op === 'read' ? `read ${command.key}` : formatWrite(command)
 }
 
-/** What full pieces of a log have come to. */
-type Known<T> = WeakMap<readonly Entry[], readonly T[]>
+/** Cached results for the full chunks of a log. */
+type ChunkCache<T> = WeakMap<readonly RaftEntry[], readonly T[]>
 
 /**
- * What the entries of a log come to, in order and piece by piece; null leaves one out. A full piece that is committed and in which
- * every entry had its effect never changes again, so it is remembered: logs grow long, and are looked at after each event.
+ * Maps a log's entries chunk by chunk, dropping `null` results. Caches full chunks that are committed and have no
+ * ineffective entries, because they never change and this runs on long logs after every event.
  */
-function viewEntries<T>(
-  { log, commitIndex, store }: Server,
-  known: Known<T>,
-  make: (entry: Entry, index: number, isCommitted: boolean) => T | null,
+function mapEntries<T>(
+  { log, commitIndex, stateMachine }: RaftServer,
+  cache: ChunkCache<T>,
+  mapEntry: (entry: RaftEntry, index: number, isCommitted: boolean) => T | null,
 ): readonly (readonly T[])[] {
-  const parts: (readonly T[])[] = []
-  let before = 0
-  const made = (piece: readonly Entry[]): readonly T[] =>
-    piece.map((entry, i) => make(entry, before + i + 1, before + i + 1 <= commitIndex)).filter((item) => item !== null)
-  for (const piece of log.full) {
-    const until = before + piece.length
-    const isSettled = until <= commitIndex && !store.idle.some((index) => index > before && index <= until)
-    const part = (isSettled ? known.get(piece) : undefined) ?? made(piece)
-    if (isSettled) known.set(piece, part)
-    parts.push(part)
-    before = until
+  const chunks: (readonly T[])[] = []
+  let offset = 0
+  const mapChunk = (chunk: readonly RaftEntry[]): readonly T[] =>
+    chunk
+      .map((entry, i) => mapEntry(entry, offset + i + 1, offset + i + 1 <= commitIndex))
+      .filter((item) => item !== null)
+  for (const chunk of log.full) {
+    const end = offset + chunk.length
+    const isSettled =
+      end <= commitIndex && !stateMachine.noEffectIndexes.some((index) => index > offset && index <= end)
+    const mapped = (isSettled ? cache.get(chunk) : undefined) ?? mapChunk(chunk)
+    if (isSettled) cache.set(chunk, mapped)
+    chunks.push(mapped)
+    offset = end
   }
-  parts.push(made(log.tail))
-  return parts
+  chunks.push(mapChunk(log.tail))
+  return chunks
 }

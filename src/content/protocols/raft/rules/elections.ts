@@ -1,126 +1,132 @@
 import type { EngineEffect } from '../../../../core/engine/protocol.ts'
 import { countVotes, getVoteResult } from '../../../../core/protocol-kit/quorum.ts'
 import { isUpToDate, termAt } from '../log.ts'
-import { raft } from '../definitions.ts'
-import type { Decision, Event, On, RequestVote, Server } from '../definitions.ts'
-import { electionTimer, havingAdoptedTerm, hearsLeader, ignoresCandidates, silenceMs } from './servers.ts'
+import { raftSpec } from '../definitions.ts'
+import type { Decision, Event, On, RequestVote, RaftServer } from '../definitions.ts'
+import {
+  resetElectionTimer,
+  withTermUpdate,
+  hasRecentLeaderContact,
+  ignoresCandidates,
+  getSilenceMs,
+} from './all-servers.ts'
 
-/** Figure 2, RequestVote RPC and Rules for Servers: Candidates (§5.2). */
+/** The RequestVote RPC and the "Candidates" rules from Figure 2 of the Raft paper (§5.2). */
 
-const { note, send } = raft
+const { note, send } = raftSpec
 
-// ------------------------------------------------------------- RequestVote RPC: receiver implementation
+// RequestVote RPC: receiver implementation
 
-export const answerRequestVote = havingAdoptedTerm((server, event: On<'requestVote'>) => {
-  if (event.message.preVote) return answerPreVote(server, event)
-  if (ignoresCandidates(server, event)) return ignore(server, event)
+export const handleRequestVote = withTermUpdate((server, event: On<'requestVote'>) => {
+  if (event.message.preVote) return handlePreVote(server, event)
+  if (ignoresCandidates(server, event)) return ignoreCandidate(server, event)
   const { currentTerm, votedFor } = server
   const { from: candidateId, message, config } = event
 
   // 1. Reply false if term < currentTerm (§5.1).
-  const isOver = message.term < currentTerm
+  const isStaleTerm = message.term < currentTerm
   // 2. If votedFor is null or candidateId, and candidate's log is at least as up-to-date as receiver's log, grant vote (§5.2, §5.4).
   const hasVoted = config.rules['vote-once-per-term'] && votedFor !== null && votedFor !== candidateId
-  const granted = !isOver && !hasVoted && !isLogNewer(server, event)
+  const granted = !isStaleTerm && !hasVoted && !isCandidateLogBehind(server, event)
 
   const reply = send(candidateId, { type: 'requestVoteReply', term: currentTerm, granted, preVote: false })
   if (granted) {
-    const isSecond = votedFor !== null && votedFor !== candidateId
-    const isOlder = !isUpToDate(server.log, message.lastLogTerm, message.lastLogIndex)
-    const how = isSecond ? 'votedTwice' : isOlder ? 'votedForOlderLog' : 'voteGranted'
-    const why = note(how, { candidate: candidateId, term: currentTerm })
-    return { patch: { votedFor: candidateId }, effects: [electionTimer(config), reply, why] }
+    const isSecondVote = votedFor !== null && votedFor !== candidateId
+    const isOlderLog = !isUpToDate(server.log, message.lastLogTerm, message.lastLogIndex)
+    const noteId = isSecondVote ? 'votedTwice' : isOlderLog ? 'votedForOlderLog' : 'voteGranted'
+    const voteNote = note(noteId, { candidate: candidateId, term: currentTerm })
+    return { patch: { votedFor: candidateId }, effects: [resetElectionTimer(config), reply, voteNote] }
   }
-  const why = isOver ? tellOldTerm : hasVoted ? tellEarlierVote : tellOlderLog
-  return { effects: [reply, why(server, event)] }
+  const noteRejection = isStaleTerm ? noteStaleTerm : hasVoted ? noteAlreadyVoted : noteOlderLog
+  return { effects: [reply, noteRejection(server, event)] }
 })
 
-/** Thesis §9.6: whether it would vote so. Nobody enters a term, and no vote is given away. */
-function answerPreVote(server: Server, event: On<'requestVote'>): Decision {
+/** Replies whether the server would grant the vote, without changing its term or vote (thesis §9.6). */
+function handlePreVote(server: RaftServer, event: On<'requestVote'>): Decision {
   const { from, message } = event
-  const why = hearsLeader(server, event)
-    ? tellLeaderAlive
+  const noteRejection = hasRecentLeaderContact(server, event)
+    ? noteLeaderAlive
     : message.term <= server.currentTerm
-      ? tellOldTerm
-      : isLogNewer(server, event)
-        ? tellOlderLog
+      ? noteStaleTerm
+      : isCandidateLogBehind(server, event)
+        ? noteOlderLog
         : null
-  const term = why ? server.currentTerm : message.term
+  const term = noteRejection ? server.currentTerm : message.term
   return {
     effects: [
-      send(from, { type: 'requestVoteReply', term, granted: why === null, preVote: true }),
-      why ? why(server, event) : note('preVoteGranted', { candidate: from, term }),
+      send(from, { type: 'requestVoteReply', term, granted: noteRejection === null, preVote: true }),
+      noteRejection ? noteRejection(server, event) : note('preVoteGranted', { candidate: from, term }),
     ],
   }
 }
 
-const isLogNewer = ({ log }: Server, { message, config }: On<'requestVote'>): boolean =>
+const isCandidateLogBehind = ({ log }: RaftServer, { message, config }: On<'requestVote'>): boolean =>
   config.rules['up-to-date-log-wins'] && !isUpToDate(log, message.lastLogTerm, message.lastLogIndex)
 
-const ignore = (server: Server, event: On<'requestVote'>): Decision => ({
-  effects: [tellLoyalty(server, event, 'candidateIgnored')],
+const ignoreCandidate = (server: RaftServer, event: On<'requestVote'>): Decision => ({
+  effects: [noteLeaderContact(server, event, 'candidateIgnored')],
 })
 
-const tellLeaderAlive = (server: Server, event: On<'requestVote'>): EngineEffect =>
-  tellLoyalty(server, event, 'leaderAliveRefused')
+const noteLeaderAlive = (server: RaftServer, event: On<'requestVote'>): EngineEffect =>
+  noteLeaderContact(server, event, 'leaderAliveRefused')
 
-/** `heard`: for a server that has really heard a leader since it started. */
-function tellLoyalty(
-  server: Server,
+/** Explains a vote denied because a leader is active. Uses `noteId` if this follower has heard from one since boot. */
+function noteLeaderContact(
+  server: RaftServer,
   event: On<'requestVote'>,
-  heard: 'candidateIgnored' | 'leaderAliveRefused',
+  noteId: 'candidateIgnored' | 'leaderAliveRefused',
 ): EngineEffect {
-  const values = { candidate: event.from, silentMs: silenceMs(server, event) }
-  if (server.answeredAt.length > 0) return note('leaderNotUnseated', { ...values, term: server.currentTerm })
-  return note(server.heardAt === server.startedAt ? 'mayHaveHeardLeader' : heard, values)
+  const values = { candidate: event.from, silentMs: getSilenceMs(server, event) }
+  if (server.ackedSendTimes.length > 0) return note('leaderNotUnseated', { ...values, term: server.currentTerm })
+  return note(server.lastHeardAt === server.startedAt ? 'mayHaveHeardLeader' : noteId, values)
 }
 
-const tellOldTerm = ({ currentTerm: term }: Server, { from, message }: On<'requestVote'>): EngineEffect =>
+const noteStaleTerm = ({ currentTerm: term }: RaftServer, { from, message }: On<'requestVote'>): EngineEffect =>
   note('oldTermRefused', { candidate: from, asked: message.term, term })
 
-const tellEarlierVote = (
-  { self, votedFor, currentTerm: term }: Server,
+const noteAlreadyVoted = (
+  { self, votedFor, currentTerm: term }: RaftServer,
   { from: candidate }: On<'requestVote'>,
 ): EngineEffect =>
   votedFor === self
     ? note('rivalRefused', { candidate, term }, 'routine')
     : note('secondVoteRefused', { candidate, vote: votedFor ?? '', term })
 
-function tellOlderLog({ log }: Server, { from, message }: On<'requestVote'>): EngineEffect {
+function noteOlderLog({ log }: RaftServer, { from, message }: On<'requestVote'>): EngineEffect {
   const { lastLogIndex: theirIndex, lastLogTerm: theirTerm } = message
   const own = { index: log.length, lastTerm: termAt(log, log.length) }
   return note('olderLogRefused', { candidate: from, theirIndex, theirTerm, ...own })
 }
 
-// ------------------------------------------------------------- Candidates
+// Candidates
 
-/** Increment currentTerm, vote for self, reset election timer, send RequestVote RPCs to all other servers. */
-export function startElection(server: Server, event: Event): Decision {
+/** "Increment currentTerm, vote for self, reset election timer, send RequestVote RPCs to all other servers" (§5.2). */
+export function startElection(server: RaftServer, event: Event): Decision {
   const currentTerm = server.currentTerm + 1
   return {
-    patch: { currentTerm, votedFor: server.self, leader: null, ballots: ownBallotOnly(server) },
+    patch: { currentTerm, votedFor: server.self, leader: null, votes: voteForSelf(server) },
     effects: [
-      electionTimer(event.config),
-      tellReason(server, event, 'electionStarted', 'electionForced'),
+      resetElectionTimer(event.config),
+      noteElectionStart(server, event, 'electionStarted', 'electionForced'),
       ...requestVotes(server, false),
     ],
   }
 }
 
-/** Thesis §9.6: before it disturbs anybody with a new term, it asks whether it could win one. */
-export const startPreVote = (server: Server, event: Event): Decision => ({
-  patch: { ballots: ownBallotOnly(server) },
+/** Asks whether this server could win the next term, without incrementing its term (thesis §9.6). */
+export const startPreVote = (server: RaftServer, event: Event): Decision => ({
+  patch: { votes: voteForSelf(server) },
   effects: [
-    electionTimer(event.config),
-    tellReason(server, event, 'preVoteStarted', 'preVoteForced'),
+    resetElectionTimer(event.config),
+    noteElectionStart(server, event, 'preVoteStarted', 'preVoteForced'),
     ...requestVotes(server, true),
   ],
 })
 
-const ownBallotOnly = ({ members, place }: Server): Server['ballots'] =>
-  members.map((_, member) => (member === place ? true : null))
+const voteForSelf = ({ members, selfIndex }: RaftServer): RaftServer['votes'] =>
+  members.map((_, member) => (member === selfIndex ? true : null))
 
-function requestVotes({ self, members, currentTerm, log }: Server, preVote: boolean): EngineEffect[] {
+function requestVotes({ self, members, currentTerm, log }: RaftServer, preVote: boolean): EngineEffect[] {
   const message: RequestVote = {
     type: 'requestVote',
     term: currentTerm + 1,
@@ -131,61 +137,66 @@ function requestVotes({ self, members, currentTerm, log }: Server, preVote: bool
   return members.filter((member) => member !== self).map((member) => send(member, message))
 }
 
-/** A timer that runs out before the shortest timeout was set off by somebody. */
-function tellReason(
-  server: Server,
+/** Explains why an election starts. A timer that fires before the minimum timeout was forced by an intervention. */
+function noteElectionStart(
+  server: RaftServer,
   event: Event,
-  inTime: 'electionStarted' | 'preVoteStarted',
-  early: 'electionForced' | 'preVoteForced',
+  timeoutNote: 'electionStarted' | 'preVoteStarted',
+  forcedNote: 'electionForced' | 'preVoteForced',
 ): EngineEffect {
   const term = server.currentTerm + 1
-  const silentMs = silenceMs(server, event)
-  return silentMs < event.config.electionTimeoutMs[0] ? note(early, { term }) : note(inTime, { term, silentMs })
+  const silentMs = getSilenceMs(server, event)
+  return silentMs < event.config.electionTimeoutMs[0]
+    ? note(forcedNote, { term })
+    : note(timeoutNote, { term, silentMs })
 }
 
-export const isAnswerToElection = ({ currentTerm }: Server, { message }: On<'requestVoteReply'>): boolean =>
+export const isCurrentVoteReply = ({ currentTerm }: RaftServer, { message }: On<'requestVoteReply'>): boolean =>
   !message.preVote && message.term === currentTerm
 
-export const isAnswerToPreVote = ({ currentTerm }: Server, { message }: On<'requestVoteReply'>): boolean =>
+export const isCurrentPreVoteReply = ({ currentTerm }: RaftServer, { message }: On<'requestVoteReply'>): boolean =>
   message.preVote && (!message.granted || message.term === currentTerm + 1)
 
-/** Each member counts once, however often its answer arrives. */
-export const countVote = ({ ballots, members }: Server, { from, message }: On<'requestVoteReply'>): Decision => ({
+/** Records a member's vote. A duplicated reply counts only once. */
+export const handleRequestVoteReply = (
+  { votes, members }: RaftServer,
+  { from, message }: On<'requestVoteReply'>,
+): Decision => ({
   patch: {
-    ballots: ballots.map((ballot, member) => (members[member] === from ? message.granted : ballot)),
+    votes: votes.map((vote, member) => (members[member] === from ? message.granted : vote)),
   },
 })
 
-/** If votes received from majority of servers: become leader. */
-export const hasMajority = ({ ballots }: Server): boolean => ballots.length > 0 && getVoteResult(ballots) === 'won'
+/** "If votes received from majority of servers: become leader" (§5.2). */
+export const hasMajority = ({ votes }: RaftServer): boolean => votes.length > 0 && getVoteResult(votes) === 'won'
 
-export const isRefusedByMajority = ({ ballots }: Server): boolean => getVoteResult(ballots) === 'lost'
+export const hasLostElection = ({ votes }: RaftServer): boolean => getVoteResult(votes) === 'lost'
 
-const tally = ({ ballots, members, currentTerm }: Server) => ({
-  granted: countVotes(ballots, true),
-  refused: countVotes(ballots, false),
+const getVoteCounts = ({ votes, members, currentTerm }: RaftServer) => ({
+  granted: countVotes(votes, true),
+  refused: countVotes(votes, false),
   size: members.length,
   term: currentTerm,
 })
 
-export const preVoteIsOn = (_server: Server, { config }: Event): boolean => config.preVote
+export const isPreVoteEnabled = (_server: RaftServer, { config }: Event): boolean => config.preVote
 
-export function tellElectable(server: Server): Decision {
-  const { granted, size, term } = tally(server)
+export function notePreVoteWon(server: RaftServer): Decision {
+  const { granted, size, term } = getVoteCounts(server)
   return { effects: [note('preVoteWon', { granted, size, term: term + 1 })] }
 }
 
-export function tellNoMajority(server: Server): Decision {
-  const { granted, size, term } = tally(server)
+export function noteNoMajority(server: RaftServer): Decision {
+  const { granted, size, term } = getVoteCounts(server)
   return { effects: [note('noMajority', { granted, size, term })] }
 }
 
-export function standBack(server: Server): Decision {
-  const { refused, size, term } = tally(server)
-  return { patch: { ballots: [] }, effects: [note('preVoteLost', { refused, size, term: term + 1 })] }
+export function abandonPreVote(server: RaftServer): Decision {
+  const { refused, size, term } = getVoteCounts(server)
+  return { patch: { votes: [] }, effects: [note('preVoteLost', { refused, size, term: term + 1 })] }
 }
 
-export function concede(server: Server): Decision {
-  const { refused, size, term } = tally(server)
-  return { patch: { ballots: [] }, effects: [note('electionLost', { refused, size, term })] }
+export function abandonElection(server: RaftServer): Decision {
+  const { refused, size, term } = getVoteCounts(server)
+  return { patch: { votes: [] }, effects: [note('electionLost', { refused, size, term })] }
 }

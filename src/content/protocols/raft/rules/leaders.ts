@@ -2,93 +2,90 @@ import { chunkedPush } from '../../../../core/engine/chunked-list.ts'
 import type { EngineEffect, Micros } from '../../../../core/engine/protocol.ts'
 import type { RequestMessage } from '../../../../core/protocol-kit/client-messages.ts'
 import { countVotes } from '../../../../core/protocol-kit/quorum.ts'
-import { spoken } from '../log.ts'
-import type { Command } from '../log.ts'
-import { raft } from '../definitions.ts'
-import type { Config, Decision, Event, On, Server } from '../definitions.ts'
-import { advanceCommitIndex, isAlone, replicate, withOwn } from './committing.ts'
-import { goOnChanging } from './members.ts'
-import { respond, serveReads, takeRead } from './reads.ts'
-import { BATCH, broadcast, sendNext } from './replication.ts'
-import { electionTimer, silenceMs, wasTakenOut } from './servers.ts'
+import { formatCommand } from '../log.ts'
+import type { RaftCommand } from '../log.ts'
+import { raftSpec } from '../definitions.ts'
+import type { Config, Decision, Event, On, RaftServer } from '../definitions.ts'
+import { advanceCommitIndex, isSingleServer, replicateLog, withOwnMatchIndex } from './commit-index.ts'
+import { advanceMembershipChange } from './membership.ts'
+import { sendClientResponse, serveReads, handleRead } from './reads.ts'
+import { MAX_ENTRIES_PER_MESSAGE, broadcastAppendEntries, sendAppendEntries } from './replication.ts'
+import { resetElectionTimer, getSilenceMs, wasRemoved } from './all-servers.ts'
 
-/** Figure 2, Rules for Servers: Leaders. */
+/** The "Leaders" rules from Figure 2 of the Raft paper. */
 
-const { note, send, startTimer, stopTimer } = raft
+const { note, send, startTimer, stopTimer } = raftSpec
 
-// ------------------------------------------------------------- in and out of office
+// Becoming leader and stepping down
 
-/** A leader needs no answer of its own. */
-const ALWAYS: Micros = Number.MAX_SAFE_INTEGER
+/** The leader's own value in `ackedSendTimes`: it is always in contact with itself. */
+const ALWAYS_ACKED: Micros = Number.MAX_SAFE_INTEGER
 
-/**
- * Upon election: send initial AppendEntries RPCs to each server (§5.2). Nothing is known of the others' logs yet: each is thought to
- * end where this one does (§5.3).
- */
-export function becomeLeader(server: Server, { mono, config }: Event): Decision {
-  const { self, members, place, currentTerm: term, ballots } = server
+/** "Upon election: send initial AppendEntries RPCs to each server" (§5.2). Initializes `nextIndex` as in §5.3. */
+export function becomeLeader(server: RaftServer, { mono, config }: Event): Decision {
+  const { self, members, selfIndex, currentTerm: term, votes } = server
   const log = config.rules['noop-on-election'] ? chunkedPush(server.log, { term, command: null }) : server.log
-  const noneYet = members.map(() => 0)
-  const matchIndex = withOwn(server, noneYet, log.length)
-  const { commitIndex, store, effects } = advanceCommitIndex(server, log, matchIndex, config)
+  const zeros = members.map(() => 0)
+  const matchIndex = withOwnMatchIndex(server, zeros, log.length)
+  const { commitIndex, store: stateMachine, effects } = advanceCommitIndex(server, log, matchIndex, config)
   const patch = {
     log,
     leader: self,
     commitIndex,
-    store,
-    ballots: [],
+    stateMachine,
+    votes: [],
     nextIndex: members.map(() => server.log.length + 1),
     matchIndex,
-    answeredAt: members.map((_, member) => (member === place ? ALWAYS : mono)),
+    ackedSendTimes: members.map((_, member) => (member === selfIndex ? ALWAYS_ACKED : mono)),
   }
   return {
     patch,
     effects: [
       stopTimer('election'),
-      heartbeatTimer(config),
-      note('becameLeader', { granted: countVotes(ballots, true), size: members.length, term }),
-      ...replicate({ ...server, ...patch }, mono),
+      resetHeartbeatTimer(config),
+      note('becameLeader', { granted: countVotes(votes, true), size: members.length, term }),
+      ...replicateLog({ ...server, ...patch }, mono),
       ...effects,
     ],
   }
 }
 
-const heartbeatTimer = ({ heartbeatMs }: Config): EngineEffect => startTimer('heartbeat', heartbeatMs)
+const resetHeartbeatTimer = ({ heartbeatMs }: Config): EngineEffect => startTimer('heartbeat', heartbeatMs)
 
-/** Repeat during idle periods to prevent election timeouts (§5.2). */
-export function sendHeartbeats(server: Server, event: On<'heartbeatTimeout'>): Decision {
-  const effects = [heartbeatTimer(event.config), ...broadcast(server, event.mono)]
-  if (!isAlone(server)) return { effects }
-  const counted = countOwnCopy(server, event)
-  return { ...counted, effects: [...effects, ...(counted.effects ?? [])] }
+/** Sends AppendEntries to all followers "during idle periods to prevent election timeouts" (§5.2). */
+export function sendHeartbeats(server: RaftServer, event: On<'heartbeatTimeout'>): Decision {
+  const effects = [resetHeartbeatTimer(event.config), ...broadcastAppendEntries(server, event.mono)]
+  if (!isSingleServer(server)) return { effects }
+  const decision = acknowledgeOwnLog(server, event)
+  return { ...decision, effects: [...effects, ...(decision.effects ?? [])] }
 }
 
-/** Reads that waited had no effect, so they may be asked elsewhere. */
-export const leaveOffice = (server: Server, event: Event): Decision => ({
+/** Clears the leader state. Pending reads had no effect, so they are rejected and can be retried elsewhere. */
+export const stepDown = (server: RaftServer, event: Event): Decision => ({
   patch: {
-    ledUntil: event.mono,
+    steppedDownAt: event.mono,
     leader: null,
     nextIndex: [],
     matchIndex: [],
-    answeredAt: [],
-    reads: [],
-    wanted: [],
+    ackedSendTimes: [],
+    pendingReads: [],
+    targetMembers: [],
   },
   effects: [
     stopTimer('heartbeat'),
-    electionTimer(event.config),
-    ...tellWhyItLeaves(server, event),
-    ...server.reads.map(({ client, id }) => send(client, { type: 'redirect', id })),
+    resetElectionTimer(event.config),
+    ...noteStepDown(server, event),
+    ...server.pendingReads.map(({ client, id }) => send(client, { type: 'redirect', id })),
   ],
 })
 
-function tellWhyItLeaves(server: Server, event: Event): readonly EngineEffect[] {
+function noteStepDown(server: RaftServer, event: Event): readonly EngineEffect[] {
   const { currentTerm: term } = server
   switch (event.type) {
     case 'heartbeatTimeout':
-      return [note('lostTouch', { silentMs: silenceMs(server, event), term })]
+      return [note('lostTouch', { silentMs: getSilenceMs(server, event), term })]
     case 'requestVote':
-      return [tellCandidate(server, event)]
+      return [noteDeposedByCandidate(server, event)]
     case 'requestVoteReply':
     case 'appendEntries':
     case 'appendEntriesReply':
@@ -98,131 +95,131 @@ function tellWhyItLeaves(server: Server, event: Event): readonly EngineEffect[] 
   }
 }
 
-/** Thesis §4.2.3: whoever was taken out gets no heartbeats, so it stands for election again and again. */
-function tellCandidate(server: Server, { from, message: { term }, config }: On<'requestVote'>): EngineEffect {
-  const why = !config.preVote && wasTakenOut(server, from) ? 'unseatedFromOutside' : 'steppedDown'
-  return note(why, { from, old: server.currentTerm, term })
+/** Explains a step-down caused by RequestVote, possibly from a removed, disruptive server (thesis §4.2.3). */
+function noteDeposedByCandidate(
+  server: RaftServer,
+  { from, message: { term }, config }: On<'requestVote'>,
+): EngineEffect {
+  const noteId = !config.preVote && wasRemoved(server, from) ? 'unseatedFromOutside' : 'steppedDown'
+  return note(noteId, { from, old: server.currentTerm, term })
 }
 
-// ------------------------------------------------------------- commands
+// Client requests
 
-/** §8: only a leader takes requests. */
-export function redirectClient({ leader }: Server, { from, message: { id } }: On<'request'>): Decision {
+/** Rejects a request on a non-leader and points the client to the leader, if known (§8). */
+export function redirectClient({ leader }: RaftServer, { from, message: { id } }: On<'request'>): Decision {
   if (leader === null) {
     return { effects: [send(from, { type: 'redirect', id }), note('leaderUnknown', { client: from })] }
   }
-  const told = note('redirected', { client: from, leader }, 'routine')
-  return { effects: [send(from, { type: 'redirect', id, leader }), told] }
+  const redirectNote = note('redirected', { client: from, leader }, 'routine')
+  return { effects: [send(from, { type: 'redirect', id, leader }), redirectNote] }
 }
 
-export function takeRequest(server: Server, event: On<'request'>): Decision {
+export function handleClientRequest(server: RaftServer, event: On<'request'>): Decision {
   const { message, mono, config } = event
   if (message.op === 'read' && config.readMode !== 'log') {
-    const { reads, effects } = takeRead(server, event)
-    const waits = reads.length > server.reads.length
-    return { patch: { reads }, effects: waits ? [...effects, ...broadcast(server, mono)] : effects }
+    const { reads: pendingReads, effects } = handleRead(server, event)
+    const isQueued = pendingReads.length > server.pendingReads.length
+    return {
+      patch: { pendingReads },
+      effects: isQueued ? [...effects, ...broadcastAppendEntries(server, mono)] : effects,
+    }
   }
-  return answerAgain(server, event) ?? appendCommand(server, event)
+  return handleDuplicateRequest(server, event) ?? appendCommand(server, event)
 }
 
-/** Thesis §6.3: what was applied already gets its answer again; what is older was answered long ago. */
-function answerAgain({ store }: Server, { message, from, config }: On<'request'>): Decision | null {
-  const known = store.sessions[message.session]
-  if (!known || message.serial > known.serial || !config.rules['apply-once']) return null
-  if (message.serial < known.serial) return {}
-  return { effects: [respond(from, message.id, known), note('answeredAgain', { client: from })] }
+/** Resends the response to an applied request and ignores an older one (thesis §6.3). Returns `null` if it is new. */
+function handleDuplicateRequest(
+  { stateMachine }: RaftServer,
+  { message, from, config }: On<'request'>,
+): Decision | null {
+  const lastResponse = stateMachine.sessions[message.session]
+  if (!lastResponse || message.serial > lastResponse.serial || !config.rules['apply-once']) return null
+  if (message.serial < lastResponse.serial) return {}
+  return { effects: [sendClientResponse(from, message.id, lastResponse), note('answeredAgain', { client: from })] }
 }
 
-/** If command received from client: append entry to local log, respond after entry applied to state machine (§5.3). */
-function appendCommand(server: Server, { message, from, mono, config }: On<'request'>): Decision {
+/** "If command received from client: append entry to local log, respond after entry applied to state machine" (§5.3). */
+function appendCommand(server: RaftServer, { message, from, mono, config }: On<'request'>): Decision {
   const { currentTerm: term } = server
-  const command = commandOf(message, from)
+  const command = toCommand(message, from)
   const log = chunkedPush(server.log, { term, command })
   const index = log.length
-  const matchIndex = withOwn(server, server.matchIndex, index)
-  const { commitIndex, store, effects } = advanceCommitIndex(server, log, matchIndex, config)
+  const matchIndex = withOwnMatchIndex(server, server.matchIndex, index)
+  const { commitIndex, store: stateMachine, effects } = advanceCommitIndex(server, log, matchIndex, config)
   return {
-    patch: { log, matchIndex, commitIndex, store },
+    patch: { log, matchIndex, commitIndex, stateMachine },
     effects: [
-      ...replicate({ ...server, log, commitIndex }, mono),
-      note('appended', { client: from, what: spoken(command), index, term }, 'routine'),
+      ...replicateLog({ ...server, log, commitIndex }, mono),
+      note('appended', { client: from, what: formatCommand(command), index, term }, 'routine'),
       ...effects,
     ],
   }
 }
 
-const commandOf = ({ id, session, serial, op, key = '', value = null }: RequestMessage, client: string): Command => ({
-  id,
-  client,
-  session,
-  serial,
-  op,
-  key,
-  value,
-})
+const toCommand = (
+  { id, session, serial, op, key = '', value = null }: RequestMessage,
+  client: string,
+): RaftCommand => ({ id, client, session, serial, op, key, value })
 
-// ------------------------------------------------------------- answers of followers
+// AppendEntries replies
 
-/** Only answers given in the present term count (§5.4.2). */
-export function heedReply(server: Server, event: On<'appendEntriesReply'>): Decision {
+/** Updates a follower's progress, then any membership change and pending reads. Ignores replies of earlier terms. */
+export function handleAppendEntriesReply(server: RaftServer, event: On<'appendEntriesReply'>): Decision {
   const { from, message } = event
   const member = server.members.indexOf(from)
   if (message.term < server.currentTerm || member < 0) return {}
-  const answeredAt = raised(server.answeredAt, member, message.sentAt)
-  const progress = message.success ? goOn : goBack
-  const made = progress(server, answeredAt, member, event)
-  const decided = server.wanted.length === 0 ? made : goOnChanging(server, made, event)
-  if (server.reads.length === 0) return decided
-  const { patch, effects } = decided
+  const ackedSendTimes = raiseAt(server.ackedSendTimes, member, message.sentAt)
+  const handler = message.success ? handleSuccess : handleRejection
+  const progress = handler(server, ackedSendTimes, member, event)
+  const decision = server.targetMembers.length === 0 ? progress : advanceMembershipChange(server, progress, event)
+  if (server.pendingReads.length === 0) return decision
+  const { patch, effects } = decision
   const served = serveReads({ ...server, ...patch }, event)
-  return { patch: { ...patch, reads: served.reads }, effects: [...effects, ...served.effects] }
+  return { patch: { ...patch, pendingReads: served.reads }, effects: [...effects, ...served.effects] }
 }
 
-type Progress = (
-  server: Server,
-  answeredAt: Server['answeredAt'],
+type ReplyHandler = (
+  server: RaftServer,
+  ackedSendTimes: RaftServer['ackedSendTimes'],
   member: number,
   event: On<'appendEntriesReply'>,
 ) => Required<Decision>
 
-/** If successful: update nextIndex and matchIndex for follower (§5.3). It stores everything up to `index` as this log does. */
-const goOn: Progress = (server, answeredAt, member, event) => {
+/** "If successful: update nextIndex and matchIndex for follower" (§5.3). */
+const handleSuccess: ReplyHandler = (server, ackedSendTimes, member, event) => {
   const { index } = event.message
-  if (index <= (server.matchIndex[member] ?? 0)) return { patch: { answeredAt }, effects: [] }
+  if (index <= (server.matchIndex[member] ?? 0)) return { patch: { ackedSendTimes }, effects: [] }
   const { log } = server
-  const matchIndex = raised(server.matchIndex, member, index)
-  const nextIndex = raised(server.nextIndex, member, index + 1)
-  const { commitIndex, store, effects } = advanceCommitIndex(server, log, matchIndex, event.config)
-  const patch = { answeredAt, matchIndex, nextIndex, commitIndex, store }
-  // What did not fit into the last message was never sent; what did is on its way.
-  const isComplete = log.length < (server.nextIndex[member] ?? 1) + BATCH
-  if (isComplete) return { patch, effects }
-  return { patch, effects: [...effects, sendNext({ ...server, ...patch }, member, event.mono)] }
+  const matchIndex = raiseAt(server.matchIndex, member, index)
+  const nextIndex = raiseAt(server.nextIndex, member, index + 1)
+  const { commitIndex, store: stateMachine, effects } = advanceCommitIndex(server, log, matchIndex, event.config)
+  const patch = { ackedSendTimes, matchIndex, nextIndex, commitIndex, stateMachine }
+  // Send more only if the last batch could not hold all entries. Otherwise they are already in flight.
+  const isAllSent = log.length < (server.nextIndex[member] ?? 1) + MAX_ENTRIES_PER_MESSAGE
+  if (isAllSent) return { patch, effects }
+  return { patch, effects: [...effects, sendAppendEntries({ ...server, ...patch }, member, event.mono)] }
 }
 
-/**
- * If AppendEntries fails because of log inconsistency: decrement nextIndex and retry (§5.3). An answer to an older attempt says
- * nothing new.
- */
-const goBack: Progress = (server, answeredAt, member, event) => {
-  const refused = event.message.index
-  if (refused === 0 || refused + 1 !== server.nextIndex[member]) return { patch: { answeredAt }, effects: [] }
-  const nextIndex = server.nextIndex.with(member, refused)
+/** "If AppendEntries fails because of log inconsistency: decrement nextIndex and retry" (§5.3), unless stale. */
+const handleRejection: ReplyHandler = (server, ackedSendTimes, member, event) => {
+  const rejectedIndex = event.message.index
+  if (rejectedIndex === 0 || rejectedIndex + 1 !== server.nextIndex[member])
+    return { patch: { ackedSendTimes }, effects: [] }
+  const nextIndex = server.nextIndex.with(member, rejectedIndex)
   return {
-    patch: { answeredAt, nextIndex },
-    effects: [sendNext({ ...server, nextIndex }, member, event.mono)],
+    patch: { ackedSendTimes, nextIndex },
+    effects: [sendAppendEntries({ ...server, nextIndex }, member, event.mono)],
   }
 }
 
-const raised = (values: readonly number[], place: number, value: number): readonly number[] =>
-  value > (values[place] ?? 0) ? values.with(place, value) : values
+const raiseAt = (values: readonly number[], member: number, value: number): readonly number[] =>
+  value > (values[member] ?? 0) ? values.with(member, value) : values
 
-// ------------------------------------------------------------- alone
-
-/** It answers itself: what it wrote in an earlier step is on its disk. */
-function countOwnCopy(server: Server, event: On<'heartbeatTimeout'>): Decision {
+/** In a single-server cluster, acknowledges the entries that the leader persisted in earlier steps. */
+function acknowledgeOwnLog(server: RaftServer, event: On<'heartbeatTimeout'>): Decision {
   const { self: from, currentTerm: term, log } = server
   const type = 'appendEntriesReply'
   const message = { type, term, success: true, index: log.length, sentAt: event.mono } as const
-  return heedReply(server, { ...event, type, from, message })
+  return handleAppendEntriesReply(server, { ...event, type, from, message })
 }

@@ -1,70 +1,76 @@
 import type { EngineEffect, NodeId } from '../../../../core/engine/protocol.ts'
 import { termAt } from '../log.ts'
-import { read } from '../store.ts'
-import type { Answer } from '../store.ts'
-import { raft } from '../definitions.ts'
-import type { Event, On, PendingRead, Server } from '../definitions.ts'
-import { followedAt, hearsLeader, silenceMs } from './servers.ts'
+import { readKey } from '../state-machine.ts'
+import type { SessionResponse } from '../state-machine.ts'
+import { raftSpec } from '../definitions.ts'
+import type { Event, On, PendingRead, RaftServer } from '../definitions.ts'
+import { getQuorumContactTime, hasRecentLeaderContact, getSilenceMs } from './all-servers.ts'
 
-/** Reads that are no entries of the log (thesis §6.4). */
+/** Reads that bypass the log: ReadIndex, lease and local reads (thesis §6.4). */
 
-const { note, send } = raft
+const { note, send } = raftSpec
 
-interface Served {
-  /** Those that still wait. */
+interface ReadProgress {
+  /** The reads that are still pending. */
   readonly reads: readonly PendingRead[]
   readonly effects: readonly EngineEffect[]
 }
 
-/** If it has to wait, whoever calls this sends heartbeats, whose answers will show whether the leader still leads. */
-export function takeRead(server: Server, event: On<'request'>): Served {
+/** Serves a read or queues it. If it is queued, the caller must send heartbeats to confirm leadership. */
+export function handleRead(server: RaftServer, event: On<'request'>): ReadProgress {
   const { from: client, message, mono, config } = event
-  const asked: PendingRead = { client, id: message.id, key: message.key ?? '', askedAt: mono }
+  const read: PendingRead = { client, id: message.id, key: message.key ?? '', receivedAt: mono }
   if (config.readMode === 'local') {
-    return { reads: server.reads, effects: [answer(server, asked), tellIndex('readLocally', server, asked)] }
+    return {
+      reads: server.pendingReads,
+      effects: [respondToRead(server, read), noteReadIndex('readLocally', server, read)],
+    }
   }
-  const reads = [...server.reads, asked]
-  const served = serveReads({ ...server, reads }, event)
-  if (served.reads !== reads) return served
-  const why = hasCommittedInTerm(server)
+  const pendingReads = [...server.pendingReads, read]
+  const served = serveReads({ ...server, pendingReads }, event)
+  if (served.reads !== pendingReads) return served
+  const heldNote = hasCommittedInTerm(server)
     ? note('readHeld', { client }, 'routine')
     : note('readHeldForTerm', { client, term: server.currentTerm })
-  return { reads, effects: [why] }
+  return { reads: pendingReads, effects: [heldNote] }
 }
 
-/** Answers the reads that wait for nothing more. */
-export function serveReads(server: Server, event: Event): Served {
-  const { reads } = server
-  if (!hasCommittedInTerm(server)) return { reads, effects: [] }
-  const leased = event.config.readMode === 'lease' && hearsLeader(server, event)
-  const since = followedAt(server)
-  const mayAnswer = ({ askedAt }: PendingRead) => leased || askedAt <= since
-  const ready = reads.filter(mayAnswer)
-  if (ready.length === 0) return { reads, effects: [] }
-  const silentMs = silenceMs(server, event)
+/** Responds to the pending reads that a majority's acknowledgements or a valid lease cover. */
+export function serveReads(server: RaftServer, event: Event): ReadProgress {
+  const { pendingReads } = server
+  if (!hasCommittedInTerm(server)) return { reads: pendingReads, effects: [] }
+  const hasLease = event.config.readMode === 'lease' && hasRecentLeaderContact(server, event)
+  const confirmedAt = getQuorumContactTime(server)
+  const canServe = ({ receivedAt }: PendingRead) => hasLease || receivedAt <= confirmedAt
+  const ready = pendingReads.filter(canServe)
+  if (ready.length === 0) return { reads: pendingReads, effects: [] }
+  const silentMs = getSilenceMs(server, event)
   return {
-    reads: reads.filter((asked) => !mayAnswer(asked)),
-    effects: ready.flatMap((asked) => [
-      answer(server, asked),
-      asked.askedAt <= since
-        ? tellIndex('readConfirmed', server, asked)
-        : note('readUnderLease', { client: asked.client, silentMs }, 'routine'),
+    reads: pendingReads.filter((read) => !canServe(read)),
+    effects: ready.flatMap((read) => [
+      respondToRead(server, read),
+      read.receivedAt <= confirmedAt
+        ? noteReadIndex('readConfirmed', server, read)
+        : note('readUnderLease', { client: read.client, silentMs }, 'routine'),
     ]),
   }
 }
 
-/** Before that, a new leader does not know what is committed. */
-const hasCommittedInTerm = ({ log, commitIndex, currentTerm }: Server): boolean =>
+/** Returns true once an entry of the current term is committed. Until then a leader's commit index may be stale. */
+const hasCommittedInTerm = ({ log, commitIndex, currentTerm }: RaftServer): boolean =>
   termAt(log, commitIndex) === currentTerm
 
-const answer = ({ store }: Server, { client, id, key }: PendingRead): EngineEffect =>
-  respond(client, id, { outcome: 'ok', value: read(store, key) })
+const respondToRead = ({ stateMachine }: RaftServer, { client, id, key }: PendingRead): EngineEffect =>
+  sendClientResponse(client, id, { outcome: 'ok', value: readKey(stateMachine, key) })
 
-export const respond = (client: NodeId, id: string, { outcome, value }: Omit<Answer, 'serial'>): EngineEffect =>
-  send(client, { type: 'response', id, outcome, ...(value !== undefined && { value }) })
+export const sendClientResponse = (
+  client: NodeId,
+  id: string,
+  { outcome, value }: Omit<SessionResponse, 'serial'>,
+): EngineEffect => send(client, { type: 'response', id, outcome, ...(value !== undefined && { value }) })
 
-const tellIndex = (
+const noteReadIndex = (
   name: 'readConfirmed' | 'readLocally',
-  { commitIndex }: Server,
+  { commitIndex }: RaftServer,
   { client }: PendingRead,
 ): EngineEffect => note(name, { client, index: commitIndex }, name === 'readLocally' ? 'significant' : 'routine')

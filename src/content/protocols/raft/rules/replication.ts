@@ -1,79 +1,89 @@
 import { chunkedPush, chunkedSlice } from '../../../../core/engine/chunked-list.ts'
 import type { EngineEffect, Micros, NodeId } from '../../../../core/engine/protocol.ts'
-import { conflictOf, termAt, upTo } from '../log.ts'
-import type { Entry, Log } from '../log.ts'
-import { raft } from '../definitions.ts'
-import type { AppendEntries, Config, On, Server } from '../definitions.ts'
-import { applyUpTo, configured, electionTimer, havingAdoptedTerm, withoutErased } from './servers.ts'
+import { findConflict, termAt, truncateLog } from '../log.ts'
+import type { RaftEntry, RaftLog } from '../log.ts'
+import { raftSpec } from '../definitions.ts'
+import type { AppendEntries, Config, On, RaftServer } from '../definitions.ts'
+import {
+  applyUpTo,
+  updateConfiguration,
+  resetElectionTimer,
+  withTermUpdate,
+  rollBackStateMachine,
+} from './all-servers.ts'
 
-/** Figure 2, AppendEntries RPC (§5.3). */
+/** The AppendEntries RPC from Figure 2 of the Raft paper (§5.3). */
 
-const { note, send } = raft
+const { note, send } = raftSpec
 
-// ------------------------------------------------------------- receiver implementation
+// AppendEntries RPC: receiver implementation
 
-export const answerAppendEntries = havingAdoptedTerm((server, event: On<'appendEntries'>) => {
-  const { from: leader, message, mono: heardAt, config } = event
+export const handleAppendEntries = withTermUpdate((server, event: On<'appendEntries'>) => {
+  const { from: leader, message, mono: lastHeardAt, config } = event
   const { prevLogIndex, prevLogTerm, entries, leaderCommit } = message
   const { log } = server
 
   // 1. Reply false if term < currentTerm (§5.1).
-  if (message.term < server.currentTerm) return refuseEntries(server, event)
+  if (message.term < server.currentTerm) return rejectAppendEntries(server, event)
   // 2. Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm (§5.3).
-  if (!holdsPrevious(log, message, config)) {
-    const why = note('entriesRefused', { leader, index: prevLogIndex, term: prevLogTerm })
+  if (!matchesPrevEntry(log, message, config)) {
+    const rejectionNote = note('entriesRefused', { leader, index: prevLogIndex, term: prevLogTerm })
     const reply = replyTo(event, message.term, false, prevLogIndex)
-    return { patch: { leader, heardAt }, effects: [electionTimer(config), reply, why] }
+    return { patch: { leader, lastHeardAt }, effects: [resetElectionTimer(config), reply, rejectionNote] }
   }
-  const lastNew = prevLogIndex + entries.length
-  const conflict = conflictOf(log, prevLogIndex, entries)
-  // Most are heartbeats: they bring neither entries that are not in the log already, nor news of what is committed.
-  if (conflict === 0 && lastNew <= log.length && leaderCommit <= server.commitIndex) {
-    const reply = replyTo(event, message.term, true, lastNew)
-    return { patch: { leader, heardAt }, effects: [electionTimer(config), reply] }
+  const lastNewIndex = prevLogIndex + entries.length
+  const conflict = findConflict(log, prevLogIndex, entries)
+  // Fast path for most heartbeats: no new entries and no new commit index.
+  if (conflict === 0 && lastNewIndex <= log.length && leaderCommit <= server.commitIndex) {
+    const reply = replyTo(event, message.term, true, lastNewIndex)
+    return { patch: { leader, lastHeardAt }, effects: [resetElectionTimer(config), reply] }
   }
   // 3. If an existing entry conflicts with a new one (same index but different terms), delete the existing entry and all that
   // follow it (§5.3).
-  const kept = conflict === 0 ? log : upTo(log, conflict - 1)
+  const truncated = conflict === 0 ? log : truncateLog(log, conflict - 1)
   // 4. Append any new entries not already in the log.
-  const grown = entries.slice(Math.max(0, kept.length - prevLogIndex)).reduce(chunkedPush, kept)
+  const newLog = entries.slice(Math.max(0, truncated.length - prevLogIndex)).reduce(chunkedPush, truncated)
   // 5. If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry).
-  const { commitIndex, store, effects } = applyUpTo(
-    withoutErased(server, kept, config),
-    grown,
-    Math.min(leaderCommit, lastNew, grown.length),
+  const {
+    commitIndex,
+    store: stateMachine,
+    effects,
+  } = applyUpTo(
+    rollBackStateMachine(server, truncated, config),
+    newLog,
+    Math.min(leaderCommit, lastNewIndex, newLog.length),
     config,
   )
 
   return {
     patch: {
       leader,
-      heardAt,
-      log: grown,
+      lastHeardAt,
+      log: newLog,
       commitIndex,
-      store,
-      ...configured(server, grown, conflict === 0 ? kept.length + 1 : 1),
+      stateMachine,
+      ...updateConfiguration(server, newLog, conflict === 0 ? truncated.length + 1 : 1),
     },
     effects: [
-      electionTimer(config),
-      replyTo(event, message.term, true, lastNew),
-      ...(conflict > 0 ? [tellErased(server, event, conflict)] : []),
-      ...(grown === log ? [] : [tellStored(leader, kept.length + 1, grown.length)]),
+      resetElectionTimer(config),
+      replyTo(event, message.term, true, lastNewIndex),
+      ...(conflict > 0 ? [noteTruncated(server, event, conflict)] : []),
+      ...(newLog === log ? [] : [noteStored(leader, truncated.length + 1, newLog.length)]),
       ...effects,
     ],
   }
 })
 
-/** Candidates: if AppendEntries RPC received from new leader: convert to follower (§5.2). */
-export const isFromLeader = ({ currentTerm }: Server, { message }: On<'appendEntries'>): boolean =>
+/** For candidates: "If AppendEntries RPC received from new leader: convert to follower" (§5.2). */
+export const isFromCurrentLeader = ({ currentTerm }: RaftServer, { message }: On<'appendEntries'>): boolean =>
   message.term >= currentTerm
 
-/** Index 0 precedes every log. */
-const holdsPrevious = (log: Log, { prevLogIndex, prevLogTerm }: AppendEntries, { rules }: Config): boolean =>
+/** The AppendEntries consistency check. Index 0 matches every log. */
+const matchesPrevEntry = (log: RaftLog, { prevLogIndex, prevLogTerm }: AppendEntries, { rules }: Config): boolean =>
   !rules['consistency-check'] || (prevLogIndex <= log.length && prevLogTerm === termAt(log, prevLogIndex))
 
-/** Of an older term, or sent to a server that leads itself. */
-export const refuseEntries = havingAdoptedTerm(({ currentTerm: term }, event: On<'appendEntries'>) => {
+/** Rejects an AppendEntries RPC that has a stale term or that reaches a leader. */
+export const rejectAppendEntries = withTermUpdate(({ currentTerm: term }, event: On<'appendEntries'>) => {
   const { from, message } = event
   return {
     effects: [
@@ -92,13 +102,13 @@ const replyTo = (
   index: number,
 ): EngineEffect => send(from, { type: 'appendEntriesReply', term, success, index, sentAt })
 
-function tellStored(leader: NodeId, first: number, last: number): EngineEffect {
+function noteStored(leader: NodeId, first: number, last: number): EngineEffect {
   const what = first === last ? `entry ${first}` : `entries ${first} to ${last}`
   return note('stored', { leader, what }, 'routine')
 }
 
-function tellErased(
-  { log, commitIndex }: Server,
+function noteTruncated(
+  { log, commitIndex }: RaftServer,
   { from: leader, message }: On<'appendEntries'>,
   index: number,
 ): EngineEffect {
@@ -111,41 +121,41 @@ function tellErased(
   return note('conflictErased', values, wasCommitted ? 'surprising' : 'significant')
 }
 
-// ------------------------------------------------------------- invoked by leader
+// AppendEntries RPC: sender (leader) side
 
-/** Entries that one message carries at most; who lags further gets the next ones as soon as it has answered. */
-export const BATCH = 64
+/** The batch size of AppendEntries. A follower that is further behind gets the next batch when it replies. */
+export const MAX_ENTRIES_PER_MESSAGE = 64
 const MESSAGE_BYTES = 200
 const ENTRY_BYTES = 100
-const NONE: readonly Entry[] = []
+const NO_ENTRIES: readonly RaftEntry[] = []
 
-/** To everybody else, from where each of them stands. What is lost on the way goes out again with the next heartbeat. */
-export function broadcast(leader: Server, mono: Micros): EngineEffect[] {
-  const { members, place, nextIndex } = leader
+/** Sends each follower the entries from its `nextIndex` on. Lost entries are resent with the next heartbeat. */
+export function broadcastAppendEntries(leader: RaftServer, mono: Micros): EngineEffect[] {
+  const { members, selfIndex, nextIndex } = leader
   const effects: EngineEffect[] = []
   let message: AppendEntries | undefined
   members.forEach((member, i) => {
-    if (i === place) return
+    if (i === selfIndex) return
     const next = nextIndex[i] ?? 1
-    // Members that stand at the same place share one message.
-    if (message?.prevLogIndex !== next - 1) message = entriesFrom(leader, next, mono)
+    // Consecutive followers with the same `nextIndex` share one message object.
+    if (message?.prevLogIndex !== next - 1) message = buildAppendEntries(leader, next, mono)
     effects.push(sendEntries(member, message))
   })
   return effects
 }
 
-/** To one member, from where it stands. */
-export const sendNext = (leader: Server, member: number, mono: Micros): EngineEffect =>
-  sendEntries(leader.members[member] ?? '', entriesFrom(leader, leader.nextIndex[member] ?? 1, mono))
+/** Sends one follower the entries from its `nextIndex` on. */
+export const sendAppendEntries = (leader: RaftServer, member: number, mono: Micros): EngineEffect =>
+  sendEntries(leader.members[member] ?? '', buildAppendEntries(leader, leader.nextIndex[member] ?? 1, mono))
 
-/** If last log index ≥ nextIndex for a follower: send AppendEntries RPC with log entries starting at nextIndex (§5.3). */
-function entriesFrom({ currentTerm, log, commitIndex }: Server, next: number, mono: Micros): AppendEntries {
+/** "If last log index ≥ nextIndex for a follower: send AppendEntries RPC with log entries starting at nextIndex" (§5.3). */
+function buildAppendEntries({ currentTerm, log, commitIndex }: RaftServer, next: number, mono: Micros): AppendEntries {
   return {
     type: 'appendEntries',
     term: currentTerm,
     prevLogIndex: next - 1,
     prevLogTerm: termAt(log, next - 1),
-    entries: next > log.length ? NONE : chunkedSlice(log, next - 1, next - 1 + BATCH),
+    entries: next > log.length ? NO_ENTRIES : chunkedSlice(log, next - 1, next - 1 + MAX_ENTRIES_PER_MESSAGE),
     leaderCommit: commitIndex,
     sentAt: mono,
   }

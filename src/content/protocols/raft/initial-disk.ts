@@ -1,8 +1,8 @@
 import * as v from 'valibot'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import type { Entry } from './log.ts'
+import type { RaftEntry } from './log.ts'
 
-const termFrom = (min: number) => {
+const termSchema = (min: number) => {
   const expected = `a whole number from ${min}`
   return v.pipe(v.number(expected), v.safeInteger(expected), v.minValue(min, expected))
 }
@@ -11,7 +11,7 @@ const termFrom = (min: number) => {
 const entrySchema = (serverId: v.GenericSchema<string>) =>
   v.pipe(
     v.strictObject({
-      term: termFrom(1),
+      term: termSchema(1),
       key: v.optional(v.string()),
       value: v.optional(v.union([v.string(), v.number(), v.boolean(), v.null()])),
       members: v.optional(
@@ -26,13 +26,13 @@ const entrySchema = (serverId: v.GenericSchema<string>) =>
   )
 
 /**
- * The `disk` that a scenario may give to one server. Disks are not compared with each other here: logs that contradict each other
- * violate Log Matching at the start of the run.
+ * Schema of the initial `disk` that a scenario may give to a Raft server. Disks are not compared with each other here:
+ * contradictory logs violate Log Matching at the start of the run.
  */
-export const diskSchema = (serverId: v.GenericSchema<string>) =>
+export const raftDiskSchema = (serverId: v.GenericSchema<string>) =>
   v.pipe(
     v.strictObject({
-      term: termFrom(0),
+      term: termSchema(0),
       vote: v.optional(v.nullable(serverId)),
       log: v.pipe(
         v.array(entrySchema(serverId)),
@@ -48,10 +48,13 @@ export const diskSchema = (serverId: v.GenericSchema<string>) =>
     ),
   )
 
-export type GivenDisk = v.InferOutput<ReturnType<typeof diskSchema>>
+export type InitialRaftDisk = v.InferOutput<ReturnType<typeof raftDiskSchema>>
 
-/** Entries with the same term and index get the same id on every disk. */
-export const givenEntry = ({ term, key, value, members }: GivenDisk['log'][number], position: number): Entry => {
+/** Converts an initial disk's entry to a log entry. The same term and index give the same id on every disk. */
+export const toLogEntry = (
+  { term, key, value, members }: InitialRaftDisk['log'][number],
+  position: number,
+): RaftEntry => {
   if (members) return { term, command: null, members }
   const id = `disk-${term}-${position + 1}`
   const command = { id, client: null, session: id, serial: 1, op: 'write', value: value ?? null }
@@ -63,7 +66,7 @@ export const givenEntry = ({ term, key, value, members }: GivenDisk['log'][numbe
  * entry's term (§5.2). A server with no disk or in term 0 may have been wiped after it voted, so it counts as a voter.
  * This finds only some of the impossible states.
  */
-export function unelectedLeaderWarnings(disks: ReadonlyMap<string, GivenDisk | undefined>): readonly string[] {
+export function getUnelectedLeaderWarnings(disks: ReadonlyMap<string, InitialRaftDisk | undefined>): readonly string[] {
   const logs = [...disks.values()].map((disk) => disk?.log ?? [])
   // If the membership has changed, the configuration before the first configuration entry is unknown.
   const initial = logs.flat().some(({ members }) => members) ? undefined : [...disks.keys()]

@@ -4,25 +4,25 @@ import { finish } from '../../../runtime/verdicts.ts'
 import { cluster } from '../testing/cluster.ts'
 import { protocol } from './protocol.ts'
 
-const doubts = (servers: number, knobs = {}) =>
+const getWarnings = (servers: number, knobs = {}) =>
   protocol.configWarnings?.(createPlan(cluster(protocol, { knobs }), protocol).config, servers)
 
-test('an even number of servers is doubted, an odd one is not', () => {
-  expect([1, 2, 3, 4, 5].filter((servers) => doubts(servers)?.length === 0)).toEqual([1, 3, 5])
-  expect(doubts(4)).toEqual(['A majority of 4 servers is 3: with one server fewer, as many may fail.'])
+test('warns about an even number of servers only', () => {
+  expect([1, 2, 3, 4, 5].filter((servers) => getWarnings(servers)?.length === 0)).toEqual([1, 3, 5])
+  expect(getWarnings(4)).toEqual(['A majority of 4 servers is 3: with one server fewer, as many may fail.'])
 })
 
-test('a heartbeat that comes after the election timeout is doubted, and the leader is replaced', () => {
-  const terms = (heartbeatMs: number) =>
+test('warns about a heartbeat interval above the election timeout, which deposes leaders', () => {
+  const countTerms = (heartbeatMs: number) =>
     finish(cluster(protocol, { knobs: { heartbeatMs } }), protocol).measures['termsSeen']
-  expect(doubts(3, { heartbeatMs: 149 })).toEqual([])
-  expect(terms(100)).toBe(1)
-  expect(doubts(3, { heartbeatMs: 400 })).toHaveLength(1)
-  expect(terms(400)).toBeGreaterThan(1)
+  expect(getWarnings(3, { heartbeatMs: 149 })).toEqual([])
+  expect(countTerms(100)).toBe(1)
+  expect(getWarnings(3, { heartbeatMs: 400 })).toHaveLength(1)
+  expect(countTerms(400)).toBeGreaterThan(1)
 })
 
 const disk = (term: number, ...log: object[]) => ({ term, log })
-const all = { term: 1, members: ['n1', 'n2', 'n3'] }
+const fullConfig = { term: 1, members: ['n1', 'n2', 'n3'] }
 
 test.each([
   ['a majority is in an earlier term', 1, [disk(5, { term: 5 }), disk(1), disk(1)]],
@@ -31,10 +31,10 @@ test.each([
   ['a voter has no disk', 0, [disk(5, { term: 5 }), undefined, disk(1)]],
   ['a voter has an empty disk', 0, [disk(5, { term: 5 }), disk(0), disk(1)]],
   ['the leader was the only member', 0, [disk(5, { term: 1, members: ['n1'] }, { term: 5 }), disk(1), disk(1)]],
-  ['the earlier members are unknown', 0, [disk(5, { ...all, term: 5 }, { term: 5 }), disk(1), disk(1)]],
-  ['a majority of the members is behind', 1, [disk(5, all, { term: 5 }), disk(1), disk(1)]],
-])('initial disks where %s get %i warnings', (_name, count, given) => {
-  const nodes = given.map((each, i) => ({ id: `n${i + 1}`, ...(each && { disk: each }) }))
+  ['the earlier members are unknown', 0, [disk(5, { ...fullConfig, term: 5 }, { term: 5 }), disk(1), disk(1)]],
+  ['a majority of the members is behind', 1, [disk(5, fullConfig, { term: 5 }), disk(1), disk(1)]],
+])('initial disks where %s get %i warnings', (_name, count, initialDisks) => {
+  const nodes = initialDisks.map((initial, i) => ({ id: `n${i + 1}`, ...(initial && { disk: initial }) }))
   const plan = createPlan(cluster(protocol, { nodes, clients: 0 }), protocol)
   const disks = new Map(plan.nodes.map((node) => [node.id, node.disk]))
   expect(protocol.configWarnings?.(plan.config, 3, disks)).toHaveLength(count)

@@ -1,0 +1,92 @@
+import { chunkedPush } from '../../../../core/engine/chunked-list.ts'
+import type { NodeId } from '../../../../core/engine/protocol.ts'
+import { findLatestConfiguration, termAt } from '../log.ts'
+import { raftSpec } from '../definitions.ts'
+import type { Decision, Event, On, RaftServer } from '../definitions.ts'
+import { advanceCommitIndex, replicateLog, withOwnMatchIndex } from './commit-index.ts'
+
+/** Cluster membership changes (Ongaro's thesis, chapter 4). */
+
+const { note } = raftSpec
+
+/** Starts a membership change. The command's value lists all members, as an array or a space-separated string. */
+export function handleReconfigure(server: RaftServer, event: On<'op'>): Decision {
+  const targetMembers = parseServerIds(event.op.value)
+  if (!targetMembers.includes(server.self)) return { effects: [note('leaderMustStay')] }
+  const decision = {
+    patch: { targetMembers },
+    effects: [note('reconfigureAsked', { members: targetMembers.join(', ') })],
+  }
+  return advanceMembershipChange(server, decision, event)
+}
+
+export const rejectReconfigure = (): Decision => ({ effects: [note('reconfigureRefused')] })
+
+const parseServerIds = (value: unknown): readonly NodeId[] => {
+  const text = Array.isArray(value) ? value.join(' ') : typeof value === 'string' ? value : ''
+  return [...new Set(text.split(/[\s,]+/).filter((id) => id !== ''))]
+}
+
+/** Extends `decision` with the next step towards `targetMembers`, if one is needed and currently allowed. */
+export function advanceMembershipChange(
+  before: RaftServer,
+  decision: Required<Decision>,
+  event: Event,
+): Required<Decision> {
+  const server = { ...before, ...decision.patch }
+  const isOneAtATime = event.config.rules['one-at-a-time']
+  const members = isOneAtATime ? nextConfiguration(server) : server.targetMembers
+  if (isSameSet(members, server.members)) return { ...decision, patch: { ...decision.patch, targetMembers: [] } }
+  if (isOneAtATime && !canChangeConfiguration(server)) return decision
+  const { patch, effects } = appendConfiguration(server, members, event)
+  return { patch: { ...decision.patch, ...patch }, effects: [...decision.effects, ...effects] }
+}
+
+/** Returns the members with one server added, or else one removed, so that old and new majorities overlap (§4.1). */
+function nextConfiguration({ members, targetMembers }: RaftServer): readonly NodeId[] {
+  const added = targetMembers.find((id) => !members.includes(id))
+  if (added !== undefined) return [...members, added]
+  const removed = members.find((id) => !targetMembers.includes(id))
+  return members.filter((id) => id !== removed)
+}
+
+const isSameSet = (a: readonly NodeId[], b: readonly NodeId[]): boolean =>
+  a.length === b.length && a.every((id) => b.includes(id))
+
+/**
+ * Returns true once the previous change (§4.1) and an entry of the leader's own term are committed. Without the second
+ * condition, an earlier leader's uncommitted change could still take effect (Ongaro, "Bug in single-server membership
+ * changes", 2015).
+ */
+const canChangeConfiguration = ({ log, commitIndex, currentTerm }: RaftServer): boolean =>
+  termAt(log, commitIndex) === currentTerm && findLatestConfiguration(log, commitIndex + 1) === undefined
+
+/** Appends a configuration entry. It takes effect immediately, and also governs its own commitment. */
+function appendConfiguration(
+  server: RaftServer,
+  members: readonly NodeId[],
+  { mono, config }: Event,
+): Required<Decision> {
+  const { currentTerm: term } = server
+  const log = chunkedPush(server.log, { term, command: null, members })
+  const remap = (values: readonly number[], initial: number) =>
+    members.map((id) => values[server.members.indexOf(id)] ?? initial)
+  const updates = {
+    log,
+    members,
+    selfIndex: members.indexOf(server.self),
+    // Assume that a new server has an empty log.
+    nextIndex: remap(server.nextIndex, 1),
+    ackedSendTimes: remap(server.ackedSendTimes, mono),
+  }
+  const changed = { ...server, ...updates }
+  const matchIndex = withOwnMatchIndex(changed, remap(server.matchIndex, 0), log.length)
+  const { commitIndex, store: stateMachine, effects } = advanceCommitIndex(changed, log, matchIndex, config)
+  const patch = { ...updates, matchIndex, commitIndex, stateMachine }
+  const changedNote = note('membersChanged', {
+    index: log.length,
+    members: members.join(', '),
+    size: members.length,
+  })
+  return { patch, effects: [...replicateLog({ ...server, ...patch }, mono), changedNote, ...effects] }
+}
