@@ -3,71 +3,65 @@ import type { ResponseMessage } from '../../../core/protocol-kit/client-messages
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
-// ---------------------------------------------------------------- what is kept, and what servers say
-
-/** The id is its writer's, and the same whenever the writer tries again. */
-export interface Entry {
+/** A record in the file. `id` is chosen by the client and stays the same across retries. */
+export interface GfsRecord {
   readonly id: string
   readonly value: Value
 }
 
-/** A copy of the file, place by place. Null: nothing has come for that place. */
-export type File = readonly (Entry | null)[]
+/** One replica of the file, by offset. `null` is a gap where no record has arrived. */
+export type FileReplica = readonly (GfsRecord | null)[]
 
-/** The primary has chosen the place, for all copies. */
-export interface Put {
+/** The primary's request to write a record at the 1-based offset `place`, which is the same on all replicas. */
+export interface PutRecord {
   readonly type: 'put'
   readonly place: number
-  readonly entry: Entry
+  readonly entry: GfsRecord
 }
 
-interface Stored {
+interface StoredAck {
   readonly type: 'stored'
   readonly place: number
 }
 
-/** For whoever reads: one copy as it is. */
-export interface Contents extends ResponseMessage {
-  readonly file: File
+/** The response to a read, with the contents of one replica. */
+export interface ReadFileResponse extends ResponseMessage {
+  readonly file: FileReplica
 }
 
-export type AppendMessage = Put | Stored | Contents
+export type RecordAppendMessage = PutRecord | StoredAck | ReadFileResponse
 
-// ---------------------------------------------------------------- what a server knows
-
-/** A record that the primary has sent to the others. */
-interface Pending {
-  readonly place: number
+/** An append that the primary has forwarded to the secondaries. */
+interface PendingAppend {
+  readonly offset: number
   readonly id: string
   readonly client: NodeId
-  /** Who has not said that it has it. */
-  readonly missing: readonly NodeId[]
+  /** The secondaries that have not acknowledged the record yet. */
+  readonly awaiting: readonly NodeId[]
 }
 
-/** The first of the servers is the primary, and remains it. */
-export interface Server {
+/** A chunkserver's state. The first member is always the primary. */
+export interface Chunkserver {
   readonly self: NodeId
   readonly members: readonly NodeId[]
-  readonly disk: { readonly file: File }
-  readonly pending: readonly Pending[]
-  /** The last attempt of which the primary has told a writer that it is done. */
-  readonly done: Pending | null
+  readonly disk: { readonly file: FileReplica }
+  readonly pending: readonly PendingAppend[]
+  /** The last append that the primary acknowledged to a client. */
+  readonly lastAcked: PendingAppend | null
 }
 
-export const boot = ({ self, members, disk }: BootInfo<never>): Server => ({
+export const initChunkserver = ({ self, members, disk }: BootInfo<never>): Chunkserver => ({
   self,
   members,
-  disk: (disk as Server['disk'] | undefined) ?? { file: [] },
+  disk: (disk as Chunkserver['disk'] | undefined) ?? { file: [] },
   pending: [],
-  done: null,
+  lastAcked: null,
 })
-
-// ---------------------------------------------------------------- what can be set, and what is told
 
 const paper = 'Ghemawat, Gobioff & Leung 2003, The Google File System'
 
-export const recordAppend = protocolSpec({
-  types: {} as { state: Server; messages: AppendMessage },
+export const recordAppendSpec = protocolSpec({
+  types: {} as { state: Chunkserver; messages: RecordAppendMessage },
   timers: [],
   settings: {},
   safety: {
@@ -90,7 +84,7 @@ export const recordAppend = protocolSpec({
   },
 })
 
-type Event = EventOf<typeof recordAppend>
-export type Config = ConfigOf<typeof recordAppend>
+type Event = EventOf<typeof recordAppendSpec>
+export type Config = ConfigOf<typeof recordAppendSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<Server>
+export type Decision = DecisionOf<Chunkserver>

@@ -3,11 +3,11 @@ import { survives } from '../testing/survives.ts'
 import type { Storms } from '../testing/survives.ts'
 import { protocol } from './protocol.ts'
 
-/** Writers who try again, and a reader of any copy. */
-const storms: Storms = {
+/** Fault test options with one writer that retries, and one reader that reads from two replicas. */
+const options: Storms = {
   protocol,
-  weather: ({ pick: one }) => ({
-    nodes: one('nodes', [2, 3, 5]),
+  weather: ({ pick }) => ({
+    nodes: pick('nodes', [2, 3, 5]),
     knobs: { clientTimeoutMs: 200, clientRetries: 5 },
     workload: [
       { client: 'c1', op: 'append', value: 'a', poissonPerSecond: 20, untilMs: 2000 },
@@ -16,15 +16,15 @@ const storms: Storms = {
   }),
 }
 
-survives('whatever is lost or late, readers miss nothing and count nothing twice', {
-  ...storms,
+survives('readers see every acknowledged record exactly once despite lost or delayed messages', {
+  ...options,
   often: {
-    'times that one copy has a record': [1.5, ({ measure }) => measure('mostOften')],
-    'records counted': [5, ({ measure }) => measure('counted')],
+    'times that one copy has a record': [1.5, ({ measure: getMetric }) => getMetric('mostOften')],
+    'records counted': [5, ({ measure: getMetric }) => getMetric('counted')],
   },
 })
 
-breaks(storms, {
+breaks(options, {
   'all-copies-first': { seed: 1, by: 'acknowledged-everywhere' },
   'readers-check': { seed: 1, by: 'counted-once' },
 })

@@ -2,159 +2,182 @@ import type { Invariant, Metric, NodeId, NodeState, Violation, StepInfo, Value }
 import type { ResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { ClientContext } from '../../../core/protocol-kit/client.ts'
 import { serverOnlyMetric } from '../../../core/protocol-kit/define-protocol.ts'
-import type { Reading } from './reader.ts'
-import type { File, Put, Server, Contents } from './definitions.ts'
+import type { ReadSummary } from './reader-client.ts'
+import type { FileReplica, PutRecord, Chunkserver, ReadFileResponse } from './definitions.ts'
 
-/** A record of which a writer was told that it is stored. */
-interface Told {
+/** A record whose append was acknowledged to its client. */
+interface AckedRecord {
   readonly id: string
   readonly value: Value
   readonly writer: NodeId
 }
 
-/** What a reader made of a copy, and what it should have found there: the records that writers were sure of when it asked. */
-interface Count extends Reading {
-  readonly missed: readonly Told[]
+/** The summary of a read, plus the previously acknowledged records that it missed. */
+interface ReadCheck extends ReadSummary {
+  readonly missed: readonly AckedRecord[]
 }
 
-interface Hearsay {
-  readonly told: readonly Told[]
-  /** What was told by the time that each client asked. */
-  readonly due: Readonly<Record<NodeId, readonly Told[]>>
-  /** By whoever was the last to read. */
-  readonly last: Count | null
+interface ClientHistory {
+  readonly acked: readonly AckedRecord[]
+  /** The records that had been acknowledged when each client started its current operation. */
+  readonly ackedAtCall: Readonly<Record<NodeId, readonly AckedRecord[]>>
+  /** The latest read by any client. */
+  readonly lastRead: ReadCheck | null
 }
 
-const nothingHeard: Hearsay = { told: [], due: {}, last: null }
+const emptyHistory: ClientHistory = { acked: [], ackedAtCall: {}, lastRead: null }
 
 const isClient = (node: NodeState): node is NodeState<ClientContext> => node.role === 'client'
 
-function listen(h: Hearsay, { type, message }: StepInfo, before: NodeState, after: NodeState): Hearsay {
-  if (!isClient(before) || !isClient(after)) return h
-  if (type === 'op') return { ...h, due: { ...h.due, [after.id]: h.told } }
+function updateHistory(
+  history: ClientHistory,
+  { type, message }: StepInfo,
+  before: NodeState,
+  after: NodeState,
+): ClientHistory {
+  if (!isClient(before) || !isClient(after)) return history
+  if (type === 'op') return { ...history, ackedAtCall: { ...history.ackedAtCall, [after.id]: history.acked } }
   const op = before.context.pending?.op
-  if (type !== 'response' || (message as ResponseMessage).id !== op?.id) return h
-  if (op.op === 'read') return { ...h, last: countOf(after, message as Contents, h.due[after.id] ?? []) }
-  if ((message as ResponseMessage).outcome !== 'ok') return h
-  return { ...h, told: [...h.told, { id: op.id, value: op.value ?? null, writer: after.id }] }
+  if (type !== 'response' || (message as ResponseMessage).id !== op?.id) return history
+  if (op.op === 'read')
+    return { ...history, lastRead: checkRead(after, message as ReadFileResponse, history.ackedAtCall[after.id] ?? []) }
+  if ((message as ResponseMessage).outcome !== 'ok') return history
+  return { ...history, acked: [...history.acked, { id: op.id, value: op.value ?? null, writer: after.id }] }
 }
 
-function countOf({ context }: NodeState<ClientContext>, { file }: Contents, due: readonly Told[]): Count {
+function checkRead(
+  { context }: NodeState<ClientContext>,
+  { file }: ReadFileResponse,
+  expected: readonly AckedRecord[],
+): ReadCheck {
   const ids = new Set(file.map((entry) => entry?.id))
-  return { ...(context.memory as Reading), missed: due.filter(({ id }) => !ids.has(id)) }
+  return { ...(context.memory as ReadSummary), missed: expected.filter(({ id }) => !ids.has(id)) }
 }
 
-const isServer = (node: NodeState): node is NodeState<Server> => node.role !== 'client'
+const isServer = (node: NodeState): node is NodeState<Chunkserver> => node.role !== 'client'
 
-interface Copies {
-  readonly files: Readonly<Record<NodeId, File>>
-  readonly heard: Hearsay
+interface ReplicaState {
+  readonly files: Readonly<Record<NodeId, FileReplica>>
+  readonly history: ClientHistory
 }
 
-const has = (file: File | undefined, id: string): boolean => file?.some((entry) => entry?.id === id) ?? false
+const hasRecord = (file: FileReplica | undefined, id: string): boolean =>
+  file?.some((entry) => entry?.id === id) ?? false
 
-/** §2.7.1: what was appended with success is defined, in every copy. */
-const acknowledgedEverywhere: Invariant<Copies> = {
+/** GFS §2.7.1: a successfully appended record is defined, and present on every replica. */
+const acknowledgedEverywhere: Invariant<ReplicaState> = {
   id: 'acknowledged-everywhere',
   title: 'A record that was acknowledged is in every copy',
   reportsLatest: true,
   start: (nodes) => ({
     files: Object.fromEntries(nodes.filter(isServer).map(({ id, context }) => [id, context.disk.file])),
-    heard: nothingHeard,
+    history: emptyHistory,
   }),
-  step(before, event, last, now) {
-    const h = isServer(now) ? withFile(before, now) : withHeard(before, listen(before.heard, event, last, now))
-    const { told } = h.heard
-    if (told !== before.heard.told) return { state: h, ...withoutCopy(h, told.at(-1)) }
-    if (h.files === before.files) return { state: h }
-    // A message only adds to a copy: others may still lack what it brings.
+  step(previous, event, before, after) {
+    const state = isServer(after)
+      ? withFile(previous, after)
+      : withHistory(previous, updateHistory(previous.history, event, before, after))
+    const { acked } = state.history
+    if (acked !== previous.history.acked) return { state, ...checkReplicas(state, acked.at(-1)) }
+    if (state.files === previous.files) return { state }
+    // A message only adds to a replica, but other replicas may still lack the record that it carries.
     const { message } = event
-    const brought = (message as Partial<Put> | undefined)?.entry
-    const record = told.find(({ id }) => id === brought?.id)
-    if (message !== undefined) return { state: h, ...withoutCopy(h, record) }
-    const lost = told.find(({ id }) => has(before.files[now.id], id) && !has(h.files[now.id], id))
-    return { state: h, ...(lost && lackOf(lost, now.id, 'lost it')) }
+    const received = (message as Partial<PutRecord> | undefined)?.entry
+    const record = acked.find(({ id }) => id === received?.id)
+    if (message !== undefined) return { state, ...checkReplicas(state, record) }
+    const lost = acked.find(
+      ({ id }) => hasRecord(previous.files[after.id], id) && !hasRecord(state.files[after.id], id),
+    )
+    return { state, ...(lost && missingRecord(lost, after.id, 'lost it')) }
   },
-  isResolved: ({ nodes: [node = ''], entries: [id = ''] = [] }, _before, _after, { files }) => has(files[node], id),
+  isResolved: ({ nodes: [node = ''], entries: [id = ''] = [] }, _before, _after, { files }) =>
+    hasRecord(files[node], id),
 }
 
-const withHeard = (h: Copies, heard: Hearsay): Copies => (heard === h.heard ? h : { ...h, heard })
+const withHistory = (state: ReplicaState, history: ClientHistory): ReplicaState =>
+  history === state.history ? state : { ...state, history }
 
-const withFile = (h: Copies, { id, context: { disk } }: NodeState<Server>): Copies =>
-  disk.file === h.files[id] ? h : { ...h, files: { ...h.files, [id]: disk.file } }
+const withFile = (state: ReplicaState, { id, context: { disk } }: NodeState<Chunkserver>): ReplicaState =>
+  disk.file === state.files[id] ? state : { ...state, files: { ...state.files, [id]: disk.file } }
 
-type Found = { readonly violation?: Violation }
+type CheckOutcome = { readonly violation?: Violation }
 
-function withoutCopy({ files }: Copies, told: Told | undefined): Found {
-  if (told === undefined) return {}
-  const node = Object.keys(files).find((each) => !has(files[each], told.id))
-  return node === undefined ? {} : lackOf(told, node, 'did not have it')
+function checkReplicas({ files }: ReplicaState, record: AckedRecord | undefined): CheckOutcome {
+  if (record === undefined) return {}
+  const node = Object.keys(files).find((id) => !hasRecord(files[id], record.id))
+  return node === undefined ? {} : missingRecord(record, node, 'did not have it')
 }
 
-const lackOf = ({ id, value, writer }: Told, node: NodeId, how: string): Found => ({
+const missingRecord = ({ id, value, writer }: AckedRecord, node: NodeId, reason: string): CheckOutcome => ({
   violation: {
-    why: `${writer} was told that ${String(value)} is stored, and ${node} ${how}.`,
+    why: `${writer} was told that ${String(value)} is stored, and ${node} ${reason}.`,
     nodes: [node],
     entries: [id],
   },
 })
 
-/** More names than these are not read, but counted. */
-const NAMED = 3
+/** The most missing records to list by value. Beyond this, only their number is reported. */
+const MAX_LISTED = 3
 
-function countText({ counted, wrong, missed }: Count): string {
-  const names = missed.length > NAMED ? missed.length : missed.map(({ value }) => String(value)).join(', ')
+function describeRead({ recordCount, invalidCount, missed }: ReadCheck): string {
+  const names = missed.length > MAX_LISTED ? missed.length : missed.map(({ value }) => String(value)).join(', ')
   return [
-    `counted ${counted} record${counted === 1 ? '' : 's'}.`,
-    ...(wrong > 0 ? [`Gaps and repetitions among them: ${wrong}.`] : []),
+    `counted ${recordCount} record${recordCount === 1 ? '' : 's'}.`,
+    ...(invalidCount > 0 ? [`Gaps and repetitions among them: ${invalidCount}.`] : []),
     ...(missed.length > 0 ? [`Missing: ${names}.`] : []),
   ].join(' ')
 }
 
-const mistakesIn = ({ wrong, missed }: Count): number => wrong + missed.length
+const countErrors = ({ invalidCount, missed }: ReadCheck): number => invalidCount + missed.length
 
-const countedOnce: Invariant<Hearsay> = {
+const countedOnce: Invariant<ClientHistory> = {
   id: 'counted-once',
   title: 'A reader counts every record once',
   of: 'read',
-  start: () => nothingHeard,
-  step(before, event, last, now) {
-    const h = listen(before, event, last, now)
-    if (h.last === null || h.last === before.last || mistakesIn(h.last) === 0) return { state: h }
-    return { state: h, violation: { why: `${now.id} ${countText(h.last)}`, nodes: [now.id] } }
+  start: () => emptyHistory,
+  step(previous, event, before, after) {
+    const state = updateHistory(previous, event, before, after)
+    if (state.lastRead === null || state.lastRead === previous.lastRead || countErrors(state.lastRead) === 0)
+      return { state }
+    return { state, violation: { why: `${after.id} ${describeRead(state.lastRead)}`, nodes: [after.id] } }
   },
 }
 
 export const invariants = [acknowledgedEverywhere, countedOnce]
 
-const ofLastCount = (id: string, title: string, unit: string, number: (count: Count) => number): Metric<Hearsay> => ({
+const lastReadMetric = (
+  id: string,
+  title: string,
+  unit: string,
+  measure: (count: ReadCheck) => number,
+): Metric<ClientHistory> => ({
   id,
   title,
   unit,
   of: 'read',
-  start: () => nothingHeard,
-  step: listen,
-  value: ({ last }) => last && number(last),
+  start: () => emptyHistory,
+  step: updateHistory,
+  value: ({ lastRead }) => lastRead && measure(lastRead),
 })
 
-/** How often the record that stands most often in one copy stands there. */
-const mostOften: Metric<number, Server> = {
+/** The highest number of occurrences of one record in one replica. */
+const maxOccurrences: Metric<number, Chunkserver> = {
   id: 'mostOften',
   title: 'Times that one record is there, at most',
   unit: 'times',
   start: () => 0,
-  step(h, _event, before, { context }) {
+  step(max, _event, before, { context }) {
     const { file } = context.disk
     const last = file.at(-1)
-    if (file === before.context.disk.file || !last) return h
-    return Math.max(h, file.filter((entry) => entry?.id === last.id).length)
+    if (file === before.context.disk.file || !last) return max
+    return Math.max(max, file.filter((entry) => entry?.id === last.id).length)
   },
-  value: (h) => h,
+  value: (max) => max,
 }
 
-export const measures = [
-  ofLastCount('counted', 'Records counted', 'records', ({ counted }) => counted),
-  ofLastCount('countedWrong', 'Mistakes in the latest count', 'mistakes', mistakesIn),
-  ofLastCount('idsRemembered', 'Ids that the reader remembers', 'ids', ({ known }) => known.length),
-  serverOnlyMetric(mostOften),
+export const metrics = [
+  lastReadMetric('counted', 'Records counted', 'records', ({ recordCount }) => recordCount),
+  lastReadMetric('countedWrong', 'Mistakes in the latest count', 'mistakes', countErrors),
+  lastReadMetric('idsRemembered', 'Ids that the reader remembers', 'ids', ({ seenIds }) => seenIds.length),
+  serverOnlyMetric(maxOccurrences),
 ]

@@ -1,15 +1,16 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { invariants, measures } from './invariants.ts'
-import { reader } from './reader.ts'
+import { invariants, metrics } from './invariants.ts'
+import { recordReader } from './reader-client.ts'
 import * as rules from './rules.ts'
-import { boot, recordAppend } from './definitions.ts'
-import { label, marks, view, viewOfClient } from './view.ts'
+import { initChunkserver, recordAppendSpec } from './definitions.ts'
+import { label, visuals, view, readerView } from './view.ts'
 
 /**
- * Ghemawat, Gobioff & Leung, "The Google File System", 2003: record append, at least once. There the primary tells a writer of copies that
- * fail, and a master may appoint another one; here a writer misses its answer, and the primary remains.
+ * At-least-once record append (Ghemawat, Gobioff & Leung 2003, "The Google File System"). In GFS the primary reports
+ * replica failures to the client, and the master can replace the primary. Here the client times out, and the primary is
+ * fixed.
  */
-export const protocol = defineProtocol(recordAppend, rules, {
+export const protocol = defineProtocol(recordAppendSpec, rules, {
   id: 'record-append',
   version: 1,
   title: 'Record append (GFS)',
@@ -18,22 +19,26 @@ export const protocol = defineProtocol(recordAppend, rules, {
     { op: 'append', label: 'Append a record', by: 'client', takes: ['value'], template: 'append {value}' },
     { op: 'read', label: 'Read the file', by: 'client', takes: [], changes: false, template: 'read the file' },
   ],
-  client: reader,
-  clientView: viewOfClient,
+  client: recordReader,
+  clientView: readerView,
   invariants,
-  metrics: measures,
+  metrics,
   view,
   label,
-  visuals: marks,
+  visuals,
   replicates: false,
-  start: boot,
+  start: initChunkserver,
   whenDiskIsFull: 'refuse',
   chart: {
     initial: 'serving',
     on: {
-      put: { actions: 'put' },
-      stored: { actions: 'hearStored' },
-      request: [{ guard: 'isRead', actions: 'read' }, { guard: 'isPrimary', actions: 'append' }, { actions: 'sendOn' }],
+      put: { actions: 'handlePut' },
+      stored: { actions: 'handleStoredAck' },
+      request: [
+        { guard: 'isRead', actions: 'handleRead' },
+        { guard: 'isPrimary', actions: 'handleAppend' },
+        { actions: 'redirectToPrimary' },
+      ],
     },
     states: { serving: {} },
   },

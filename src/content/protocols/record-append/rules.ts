@@ -1,91 +1,94 @@
 import type { Value } from '../../../core/engine/protocol.ts'
-import { recordAppend } from './definitions.ts'
-import type { Decision, Entry, File, On, Server } from './definitions.ts'
+import { recordAppendSpec } from './definitions.ts'
+import type { Decision, GfsRecord, FileReplica, On, Chunkserver } from './definitions.ts'
 
-const { note, send } = recordAppend
+const { note, send } = recordAppendSpec
 
-export const isPrimary = ({ self, members }: Server): boolean => members[0] === self
-export const isRead = (_server: Server, { message }: On<'request'>): boolean => message.op === 'read'
+export const isPrimary = ({ self, members }: Chunkserver): boolean => members[0] === self
+export const isRead = (_server: Chunkserver, { message }: On<'request'>): boolean => message.op === 'read'
 
-const textOf = (value: Value): string => String(value)
-
-// ---------------------------------------------------------------- §3.3 the primary
+const formatRecord = (value: Value): string => String(value)
 
 /**
- * Every attempt gets a place of its own: the primary does not know a record again. What an earlier one has left in some of the copies
- * stays there.
+ * Appends a record at the next offset and forwards it to the secondaries (§3.3). The primary does not deduplicate:
+ * every retry gets a new offset, and earlier attempts stay in the replicas that they reached.
  */
-export function append(server: Server, { from, message, config }: On<'request'>): Decision {
+export function handleAppend(server: Chunkserver, { from, message, config }: On<'request'>): Decision {
   const { self, members, disk } = server
   const { id, value = null } = message
-  const entry: Entry = { id, value }
-  const place = disk.file.length + 1
-  const others = members.filter((member) => member !== self)
-  const record = { place, id, client: from, missing: others }
-  const begun = { ...server, disk: { file: [...disk.file, entry] } }
-  const { patch, effects = [] } = config.rules['all-copies-first'] ? goOn(begun, record) : finish(begun, record)
+  const entry: GfsRecord = { id, value }
+  const offset = disk.file.length + 1
+  const secondaries = members.filter((member) => member !== self)
+  const record = { offset, id, client: from, awaiting: secondaries }
+  const updated = { ...server, disk: { file: [...disk.file, entry] } }
+  const { patch, effects = [] } = config.rules['all-copies-first']
+    ? finishOrWait(updated, record)
+    : acknowledge(updated, record)
   return {
-    patch: { disk: begun.disk, ...patch },
+    patch: { disk: updated.disk, ...patch },
     effects: [
-      note('places', { client: from, value: textOf(value), place }),
-      ...others.map((other) => send(other, { type: 'put', place, entry })),
+      note('places', { client: from, value: formatRecord(value), place: offset }),
+      ...secondaries.map((other) => send(other, { type: 'put', place: offset, entry })),
       ...effects,
     ],
   }
 }
 
-export function hearStored(server: Server, { from, message: { place } }: On<'stored'>): Decision {
-  const record = server.pending.find((each) => each.place === place)
+export function handleStoredAck(server: Chunkserver, { from, message: { place } }: On<'stored'>): Decision {
+  const record = server.pending.find((pending) => pending.offset === place)
   if (record === undefined) return {}
-  return goOn(server, { ...record, missing: record.missing.filter((other) => other !== from) })
+  return finishOrWait(server, { ...record, awaiting: record.awaiting.filter((other) => other !== from) })
 }
 
-type Pending = Server['pending'][number]
+type PendingAppend = Chunkserver['pending'][number]
 
-const goOn = (server: Server, record: Pending): Decision =>
-  record.missing.length === 0
-    ? finish(server, record)
+const finishOrWait = (server: Chunkserver, record: PendingAppend): Decision =>
+  record.awaiting.length === 0
+    ? acknowledge(server, record)
     : {
         patch: {
-          pending: [...server.pending.filter(({ place }) => place !== record.place), record],
+          pending: [...server.pending.filter(({ offset }) => offset !== record.offset), record],
         },
       }
 
-/** Other attempts at the same record no longer matter. */
-function finish(server: Server, record: Pending): Decision {
-  const { place, id, client } = record
-  const value = server.disk.file[place - 1]?.value ?? null
+/** Acknowledges an append to its client, and drops other pending attempts for the same record. */
+function acknowledge(server: Chunkserver, record: PendingAppend): Decision {
+  const { offset, id, client } = record
+  const value = server.disk.file[offset - 1]?.value ?? null
   return {
-    patch: { pending: server.pending.filter((each) => each.id !== id), done: record },
+    patch: { pending: server.pending.filter((pending) => pending.id !== id), lastAcked: record },
     effects: [
-      note(record.missing.length === 0 ? 'done' : 'doesNotWait', { value: textOf(value), place, client }),
+      note(record.awaiting.length === 0 ? 'done' : 'doesNotWait', {
+        value: formatRecord(value),
+        place: offset,
+        client,
+      }),
       send(client, { type: 'response', id, outcome: 'ok' }),
     ],
   }
 }
 
-// ---------------------------------------------------------------- §3.3 the other copies
-
-export const sendOn = ({ members, self }: Server, { from, message: { id } }: On<'request'>): Decision => ({
+export const redirectToPrimary = (
+  { members, self }: Chunkserver,
+  { from, message: { id } }: On<'request'>,
+): Decision => ({
   effects: [send(from, { type: 'redirect', id, leader: members[0] ?? self })],
 })
 
-/** It writes at the place that it is told, whatever it has before it. */
-export function put({ disk }: Server, { from, message: { place, entry } }: On<'put'>): Decision {
+/** Writes a record at the offset chosen by the primary, leaving gaps for earlier records that have not arrived. */
+export function handlePut({ disk }: Chunkserver, { from, message: { place, entry } }: On<'put'>): Decision {
   const { file } = disk
-  const stored = send(from, { type: 'stored', place })
-  if (file[place - 1]) return { effects: [stored] }
+  const ack = send(from, { type: 'stored', place })
+  if (file[place - 1]) return { effects: [ack] }
   const gaps = Array.from({ length: place - 1 - file.length }, (_, i) => file.length + i + 1)
-  const longer: File = [...file, ...gaps.map(() => null)]
+  const padded: FileReplica = [...file, ...gaps.map(() => null)]
   return {
-    patch: { disk: { file: [...longer.slice(0, place - 1), entry, ...longer.slice(place)] } },
-    effects: [...gaps.map((gap) => note('leavesGap', { place: gap })), stored],
+    patch: { disk: { file: [...padded.slice(0, place - 1), entry, ...padded.slice(place)] } },
+    effects: [...gaps.map((gap) => note('leavesGap', { place: gap })), ack],
   }
 }
 
-// ---------------------------------------------------------------- readers ask any copy
-
-export function read({ disk: { file } }: Server, { from, message: { id } }: On<'request'>): Decision {
-  const value = file.map((entry) => (entry === null ? '–' : textOf(entry.value))).join(' ')
+export function handleRead({ disk: { file } }: Chunkserver, { from, message: { id } }: On<'request'>): Decision {
+  const value = file.map((entry) => (entry === null ? '–' : formatRecord(entry.value))).join(' ')
   return { effects: [send(from, { type: 'response', id, outcome: 'ok', value, file })] }
 }

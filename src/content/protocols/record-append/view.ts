@@ -3,14 +3,14 @@ import { createRow, type Visual, type Item } from '../../../core/engine/visuals.
 import { defaultClientView } from '../../../core/protocol-kit/client.ts'
 import type { ClientContext } from '../../../core/protocol-kit/client.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
-import type { Reading } from './reader.ts'
+import type { ReadSummary } from './reader-client.ts'
 import { isPrimary } from './rules.ts'
-import type { AppendMessage, Server } from './definitions.ts'
+import type { RecordAppendMessage, Chunkserver } from './definitions.ts'
 
-export const view = ({ context }: NodeState<Server>): View =>
+export const view = ({ context }: NodeState<Chunkserver>): View =>
   isPrimary(context) ? { kind: 'leader', label: 'PRIMARY' } : { kind: 'follower', label: 'copy' }
 
-export const marks = ({ context: { disk } }: NodeState<Server>): readonly Visual[] => [
+export const visuals = ({ context: { disk } }: NodeState<Chunkserver>): readonly Visual[] => [
   createRow(
     'log',
     'File',
@@ -23,21 +23,21 @@ export const marks = ({ context: { disk } }: NodeState<Server>): readonly Visual
   ),
 ]
 
-export function viewOfClient(node: NodeState): View {
-  const reading = (node.context as ClientContext).memory as Reading | null
-  if (reading === null) return defaultClientView(node)
-  return { ...defaultClientView(node), badge: `counts ${reading.counted}`, isBadgeError: reading.wrong > 0 }
+export function readerView(node: NodeState): View {
+  const summary = (node.context as ClientContext).memory as ReadSummary | null
+  if (summary === null) return defaultClientView(node)
+  return { ...defaultClientView(node), badge: `counts ${summary.recordCount}`, isBadgeError: summary.invalidCount > 0 }
 }
 
-export function label(sent: AppendMessage | ClientMessage): MessageLabel | undefined {
-  switch (sent.type) {
+export function label(message: RecordAppendMessage | ClientMessage): MessageLabel | undefined {
+  switch (message.type) {
     case 'put':
-      return { text: `${sent.place}: ${String(sent.entry.value)}`, routine: false, carries: [sent.entry.id] }
+      return { text: `${message.place}: ${String(message.entry.value)}`, routine: false, carries: [message.entry.id] }
     case 'stored':
-      return { text: `${sent.place}: stored`, routine: false }
+      return { text: `${message.place}: stored`, routine: false }
     case 'request':
-      if (sent.op !== 'append') return undefined
-      return { text: `append ${String(sent.value)}`, routine: false, carries: [sent.id] }
+      if (message.op !== 'append') return undefined
+      return { text: `append ${String(message.value)}`, routine: false, carries: [message.id] }
     default:
       return undefined
   }

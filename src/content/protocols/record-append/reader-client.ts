@@ -1,0 +1,23 @@
+import type { ClientExtension } from '../../../core/protocol-kit/client.ts'
+import type { Config, ReadFileResponse } from './definitions.ts'
+
+/** A client's summary of the replica that it last read. */
+export interface ReadSummary {
+  readonly recordCount: number
+  /** The number of gaps and duplicates included in `recordCount`. */
+  readonly invalidCount: number
+  /** The record ids that the client had to remember to detect duplicates. */
+  readonly seenIds: readonly string[]
+}
+
+/** The client's read logic (GFS §2.7.2): skips gaps, which checksums reveal, and duplicates, by record id. */
+export const recordReader: ClientExtension<ReadSummary | null, ReadFileResponse, Config> = {
+  memory: null,
+  onResponse(memory, { op }, { file }, { config }) {
+    if (op !== 'read') return memory
+    const ids = new Set(file.flatMap((entry) => entry?.id ?? []))
+    return config.rules['readers-check']
+      ? { recordCount: ids.size, invalidCount: 0, seenIds: [...ids] }
+      : { recordCount: file.length, invalidCount: file.length - ids.size, seenIds: [] }
+  },
+}
