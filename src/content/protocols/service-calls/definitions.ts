@@ -7,16 +7,14 @@ import { shortListSchema, listSchema } from '../../../core/engine/schema.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
-// ---------------------------------------------------------------- what services say
-
-/** One service asks another. A repetition, to whomever, bears the same `id`. */
+/** A call from one service to another. A retry keeps the same `id`, even if it goes to another server. */
 interface Call {
   readonly type: 'call'
   readonly id: string
   readonly op: string
   readonly key: string
   readonly value: Value
-  /** How much work it is, drawn where it came in: in [0, 1), the same whoever does it. */
+  /** A random number in [0, 1) that determines the amount of work. Drawn at the entry point, so all servers agree. */
   readonly size: number
 }
 
@@ -26,13 +24,13 @@ interface Answer {
   readonly value: Value
 }
 
-/** Nothing was done, since the line is full. */
+/** The rejection of a call because the queue is full. Nothing was done. */
 interface Refuse {
   readonly type: 'refuse'
   readonly id: string
 }
 
-/** All that there is of a customer, who is to be served by another from now on. */
+/** The migration of a customer's data to the server that takes the customer over. */
 interface Move {
   readonly type: 'move'
   readonly customer: string
@@ -45,27 +43,25 @@ interface MovedIn {
 
 export type ServiceMessage = Call | Answer | Refuse | Move | MovedIn
 
-// ---------------------------------------------------------------- what a service is
-
-/** As a scenario describes it, on its `disk`. */
-export interface Part {
-  /** What it must know before it can answer. Each question goes to one of these, which are equals. */
+/** A service's configuration, which a scenario gives as the node's `disk`. */
+export interface ServiceSpec {
+  /** The dependencies to call for each request. Each is a list of equivalent servers, of which one is called. */
   readonly asks: readonly (readonly NodeId[])[]
-  /** Its own work on a request, before it asks. */
+  /** The local processing time per request, spent before calling the dependencies. */
   readonly workMs: number
-  /** Requests differ: exponentially, with `workMs` as their mean. */
+  /** Whether the processing time is exponentially distributed, with mean `workMs`. */
   readonly varies: boolean
-  /** It asks all that it asks so many times, one round after the other. */
+  /** The number of sequential rounds in which all dependencies are called. */
   readonly rounds: number
-  /** Who writes down what was paid, for all that take payments. */
+  /** The shared server that records payments. */
   readonly ledger: NodeId | null
-  /** Who takes over half of its customers once they are too many. */
+  /** The server that takes over half of the customers once there are too many. */
   readonly splitsTo: NodeId | null
-  /** Who tells it whom to ask. */
+  /** The directory server that resolves which server to call. */
   readonly directory: NodeId | null
 }
 
-/** A few questions, each to one of any number of equals; but not all of them to all. */
+/** A short list of dependencies, each with any number of servers, with a limit on the total. */
 const asksSchema = (nodeId: v.GenericSchema<string>) =>
   v.pipe(
     shortListSchema(v.pipe(listSchema(nodeId), v.minLength(1))),
@@ -91,9 +87,9 @@ export function diskSchema(serverId: v.GenericSchema<string>, { self }: Pick<Boo
     ),
   )
 }
-type GivenDisk = v.InferOutput<ReturnType<typeof diskSchema>>
+type InitialDisk = v.InferOutput<ReturnType<typeof diskSchema>>
 
-const partFrom = ({ asks, workMs, varies, rounds, ledger, splitsTo, directory }: GivenDisk): Part => ({
+const toServiceSpec = ({ asks, workMs, varies, rounds, ledger, splitsTo, directory }: InitialDisk): ServiceSpec => ({
   asks: directory === undefined ? (asks ?? []) : [[directory]],
   workMs: workMs ?? 1,
   varies: varies ?? false,
@@ -103,158 +99,158 @@ const partFrom = ({ asks, workMs, varies, rounds, ledger, splitsTo, directory }:
   directory: directory ?? null,
 })
 
-/** Where a scenario says nothing: a shop, those who take payments for it, and a ledger. */
-function usualPart(self: NodeId, members: readonly NodeId[]): Part {
+/** Returns the default topology: the first server is a shop, the last a ledger, and the rest take payments. */
+function getDefaultSpec(self: NodeId, members: readonly NodeId[]): ServiceSpec {
   const others = members.slice(1)
   const ledger = others.length > 1 ? others.at(-1) : undefined
-  const cashiers = others.filter((id) => id !== ledger)
-  if (self === members[0]) return partFrom({ asks: cashiers.length > 0 ? [cashiers] : [] })
-  return partFrom({ ledger: self === ledger ? undefined : ledger })
+  const paymentServers = others.filter((id) => id !== ledger)
+  if (self === members[0]) return toServiceSpec({ asks: paymentServers.length > 0 ? [paymentServers] : [] })
+  return toServiceSpec({ ledger: self === ledger ? undefined : ledger })
 }
 
-// ---------------------------------------------------------------- what it remembers
-
-/** Somebody waits for an answer: a client, another service, or the crowd that this node stands for. */
-export interface Request {
+/** An incoming request from a client, another service, or the load generated at this node (`crowd`). */
+export interface ServiceRequest {
   readonly id: string
   readonly from: NodeId
-  readonly by: 'client' | 'service' | 'crowd'
+  readonly origin: 'client' | 'service' | 'crowd'
   readonly op: string
   readonly key: string
   readonly value: Value
   readonly size: number
-  readonly since: Micros
+  readonly receivedAt: Micros
 }
 
-/** Something that a service must know for one request. */
-export interface Question {
+/** A call to one dependency, made on behalf of a request. */
+export interface DownstreamCall {
   readonly id: string
-  readonly equals: readonly NodeId[]
+  readonly candidates: readonly NodeId[]
   readonly size: number
-  /** null: it waits for one of them to be free, or has been answered. */
-  readonly asked: NodeId | null
-  /** By then the one that was asked has answered, or is given up. */
-  readonly until: Micros
-  readonly silent: readonly NodeId[]
-  readonly refused: readonly NodeId[]
-  readonly answer?: Value
+  /** The server being called. `null` while the call waits for a free server, and after the response. */
+  readonly callee: NodeId | null
+  /** The time at which the current attempt times out. */
+  readonly deadline: Micros
+  readonly timedOut: readonly NodeId[]
+  readonly rejectedBy: readonly NodeId[]
+  readonly response?: Value
 }
 
-/** Its own work is done; it waits for others. */
-export interface Open {
-  readonly request: Request
+/** A request whose local work is done and that waits for its downstream calls. */
+export interface OpenServiceRequest {
+  readonly request: ServiceRequest
   readonly round: number
-  readonly questions: readonly Question[]
+  readonly calls: readonly DownstreamCall[]
 }
 
-export interface Payment {
+export interface LedgerPayment {
   readonly id: string
   readonly account: string
   readonly amount: number
 }
 
 interface Disk {
-  readonly part: Part
-  readonly payments: ChunkedList<Payment>
-  /** The customers that it passes on to whom it splits to. */
+  readonly spec: ServiceSpec
+  readonly payments: ChunkedList<LedgerPayment>
+  /** The customers whose requests are forwarded to `splitsTo`. */
   readonly moved: readonly string[]
-  /** What it was given to keep, by name. */
-  readonly kept: Readonly<Record<string, Value>>
+  /** The key-value store for `put` and `look`. */
+  readonly store: Readonly<Record<string, Value>>
 }
 
-/** What became of a request from outside, as the first service sees it. */
-export interface Ended {
-  readonly took: Micros
-  readonly how: 'answered' | 'refused' | 'given up'
-  /** Somebody looked, and there was nothing. */
+/** The result of an external request, as seen by the service that received it. */
+export interface ServiceRequestResult {
+  readonly latency: Micros
+  readonly outcome: 'answered' | 'refused' | 'given up'
+  /** Set if a `look` found no value. */
   readonly isEmpty?: true
 }
 
-/** What somebody is told who looks where nothing is kept. */
-export const NOTHING = 'empty'
+/** The response to a `look` for a key that has no value. */
+export const MISSING_KEY_VALUE = 'empty'
 
-interface Heard {
+interface CachedResponse {
   readonly value: Value
   readonly at: Micros
 }
 
-/** Whom to ask for something, and until when that is believed. */
-export interface Address {
+/** A cached directory lookup: the server to call for a key, until its TTL ends. */
+export interface CachedAddress {
   readonly key: string
   readonly node: NodeId
-  readonly until: Micros
+  readonly expiresAt: Micros
 }
 
-export interface Service {
+export interface ServiceState {
   readonly self: NodeId
   readonly disk: Disk
-  readonly atWork: Request | null
-  readonly line: readonly Request[]
-  readonly open: readonly Open[]
+  readonly current: ServiceRequest | null
+  readonly queue: readonly ServiceRequest[]
+  readonly open: readonly OpenServiceRequest[]
   /**
-   * In the order in which they came. Where each is always served by the same, the how-many-eth decides by which of the equals; where there
-   * is a second box, how many they are.
+   * The known customers, in order of arrival. The index selects the server for sticky balancing, and the count triggers
+   * a split.
    */
   readonly customers: readonly string[]
-  /** Who is being moved to the second box. */
+  /** The customer that is being migrated to `splitsTo`. */
   readonly moving: string | null
-  /** How many questions it has asked. */
-  readonly turns: number
-  /** Those that did not answer when they were asked last. */
-  readonly doubted: readonly NodeId[]
-  /** The last answer to each question, by who was asked and for what. */
-  readonly heard: Readonly<Record<string, Heard>>
-  readonly addresses: readonly Address[]
-  /** The requests from outside that ended last, all in one step. */
-  readonly ended: readonly Ended[]
+  /** The number of calls sent, used for round-robin balancing. */
+  readonly callCount: number
+  /** The servers whose last call timed out. */
+  readonly suspected: readonly NodeId[]
+  /** The last response of each dependency, by its servers and the request's key. */
+  readonly responseCache: Readonly<Record<string, CachedResponse>>
+  readonly addresses: readonly CachedAddress[]
+  /** The results of the external requests that finished most recently, all in the same step. */
+  readonly results: readonly ServiceRequestResult[]
 }
 
-export function boot({ self, members, disk: left }: Pick<BootInfo, 'self' | 'members' | 'disk'>): Service {
-  const given = left as Disk | GivenDisk | undefined
+export function initServiceState({
+  self,
+  members,
+  disk: stored,
+}: Pick<BootInfo, 'self' | 'members' | 'disk'>): ServiceState {
+  const initial = stored as Disk | InitialDisk | undefined
   const disk: Disk =
-    given && 'part' in given
-      ? given
+    initial && 'spec' in initial
+      ? initial
       : {
-          part: given ? partFrom(given) : usualPart(self, members),
+          spec: initial ? toServiceSpec(initial) : getDefaultSpec(self, members),
           payments: emptyChunkedList(),
           moved: [],
-          kept: given?.keeps ?? {},
+          store: initial?.keeps ?? {},
         }
   return {
     self,
     disk,
-    atWork: null,
-    line: [],
+    current: null,
+    queue: [],
     open: [],
     customers: [],
     moving: null,
-    turns: 0,
-    doubted: [],
-    heard: {},
+    callCount: 0,
+    suspected: [],
+    responseCache: {},
     addresses: [],
-    ended: [],
+    results: [],
   }
 }
 
-/** Those who have not moved. */
-export const ownCustomers = ({ customers, disk }: Service): readonly string[] =>
-  customers.filter((each) => !disk.moved.includes(each))
+/** Returns the customers that have not been migrated. */
+export const getOwnCustomers = ({ customers, disk }: ServiceState): readonly string[] =>
+  customers.filter((customer) => !disk.moved.includes(customer))
 
-/** A question that nobody has been asked yet: all who could be are busy. */
-export const isUnasked = ({ asked, answer }: Question): boolean => asked === null && answer === undefined
+/** Returns true if a call has not been sent yet, for example because all its candidates are busy. */
+export const isUnsentCall = ({ callee, response }: DownstreamCall): boolean => callee === null && response === undefined
 
-/** Who waits for a turn: before this server, or here for one of several. */
-export const inLine = ({ line, open }: Service): readonly Request[] => [
-  ...open.filter(({ questions }) => questions.some(isUnasked)).map(({ request }) => request),
-  ...line,
+/** Returns the requests that wait for a free downstream server, then those that wait for this one. */
+export const getQueuedRequests = ({ queue, open }: ServiceState): readonly ServiceRequest[] => [
+  ...open.filter(({ calls }) => calls.some(isUnsentCall)).map(({ request }) => request),
+  ...queue,
 ]
-
-// ---------------------------------------------------------------- what can be set, and what is told
 
 const duration = { kind: 'number', min: 1, max: 600_000, unit: 'ms' } as const
 
-export const services = protocolSpec({
-  types: {} as { state: Service; messages: ServiceMessage },
+export const servicesSpec = protocolSpec({
+  types: {} as { state: ServiceState; messages: ServiceMessage },
   timers: ['work', 'answer', 'move', 'forget'],
   settings: {
     balance: {
@@ -363,7 +359,7 @@ export const services = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof services>
-export type Event = EventOf<typeof services>
+export type Config = ConfigOf<typeof servicesSpec>
+export type Event = EventOf<typeof servicesSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<Service>
+export type Decision = DecisionOf<ServiceState>

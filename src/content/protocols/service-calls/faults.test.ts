@@ -3,12 +3,12 @@ import { survives } from '../testing/survives.ts'
 import type { Storms } from '../testing/survives.ts'
 import { protocol } from './protocol.ts'
 
-/** A shop, those who take payments for it, and a ledger. Services give up and ask again long before clients do. */
-const storms: Storms = {
+/** A shop, payment servers and a ledger. Services time out and retry long before clients do. */
+const options: Storms = {
   protocol,
-  weather: ({ pick: one }) => ({
-    nodes: one('nodes', [3, 4, 5]),
-    // Few enough to be answered, or given up, by the end.
+  weather: ({ pick }) => ({
+    nodes: pick('nodes', [3, 4, 5]),
+    // Few enough requests that all complete or time out before the run ends.
     workload: ['c1', 'c2'].flatMap((client) => [
       { client, op: 'pay', key: client, value: 5, every: 200, untilMs: 2000 },
       { client, op: 'ask', key: 'a page', every: 500, untilMs: 2000 },
@@ -18,13 +18,13 @@ const storms: Storms = {
   }),
 }
 
-survives('nobody pays twice, and what was paid is written down', {
-  ...storms,
+survives('no payment is duplicated, and no acknowledged payment is lost', {
+  ...options,
   checks: ['acked-writes-survive'],
-  often: { 'operations answered': [12, ({ measure }) => measure('ok')] },
+  often: { 'operations answered': [12, ({ measure: getMetric }) => getMetric('ok')] },
 })
 
-breaks(storms, {
+breaks(options, {
   'know-repeats': { seed: 1, by: 'paid-once' },
   'one-ledger': { seed: 2, by: 'paid-once' },
 })

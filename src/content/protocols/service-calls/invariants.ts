@@ -1,35 +1,34 @@
 import { chunkedAt } from '../../../core/engine/chunked-list.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Invariant, Metric, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { inLine } from './definitions.ts'
-import type { Ended, Payment, Service } from './definitions.ts'
+import { getQueuedRequests } from './definitions.ts'
+import type { ServiceRequestResult, LedgerPayment, ServiceState } from './definitions.ts'
 
-/** The payment that this step has written down. */
-function paidIn(before: NodeState<Service>, after: NodeState<Service>): Payment | undefined {
+function getNewPayment(before: NodeState<ServiceState>, after: NodeState<ServiceState>): LedgerPayment | undefined {
   const { payments } = after.context.disk
   return payments.length > before.context.disk.payments.length ? chunkedAt(payments, payments.length - 1) : undefined
 }
 
-/** Where each payment was made first. */
-type Made = Readonly<Record<string, NodeId>>
+/** The server that first recorded each payment, by payment id. */
+type PaymentServers = Readonly<Record<string, NodeId>>
 
-const paidOnce: Invariant<Made, Service> = {
+const paidOnce: Invariant<PaymentServers, ServiceState> = {
   id: 'paid-once',
   title: 'A payment is made once',
   of: 'pay',
   start: () => ({}),
-  step(h, _event, before, after) {
-    const paid = paidIn(before, after)
-    if (!paid) return { state: h }
-    const first = h[paid.id]
-    if (first === undefined) return { state: { ...h, [paid.id]: after.id } }
+  step(state, _event, before, after) {
+    const payment = getNewPayment(before, after)
+    if (!payment) return { state }
+    const first = state[payment.id]
+    if (first === undefined) return { state: { ...state, [payment.id]: after.id } }
     const where = first === after.id ? `${first} twice` : `${first}, and by ${after.id}`
     return {
-      state: h,
+      state,
       violation: {
-        why: `One payment of ${paid.amount} from ${paid.account} was taken by ${where}.`,
+        why: `One payment of ${payment.amount} from ${payment.account} was taken by ${where}.`,
         nodes: first === after.id ? [first] : [first, after.id],
-        ops: [paid.id],
+        ops: [payment.id],
       },
     }
   },
@@ -37,99 +36,103 @@ const paidOnce: Invariant<Made, Service> = {
 
 export const invariants = [paidOnce]
 
-const paidTwice: Metric<{ readonly made: Made; readonly again: number }, Service> = {
+const paidTwice: Metric<{ readonly servers: PaymentServers; readonly duplicates: number }, ServiceState> = {
   id: 'paidTwice',
   title: 'Payments made twice',
   unit: 'payments',
-  start: () => ({ made: {}, again: 0 }),
-  step(h, _event, before, after) {
-    const paid = paidIn(before, after)
-    if (!paid) return h
-    return paid.id in h.made ? { ...h, again: h.again + 1 } : { ...h, made: { ...h.made, [paid.id]: after.id } }
+  start: () => ({ servers: {}, duplicates: 0 }),
+  step(state, _event, before, after) {
+    const payment = getNewPayment(before, after)
+    if (!payment) return state
+    return payment.id in state.servers
+      ? { ...state, duplicates: state.duplicates + 1 }
+      : { ...state, servers: { ...state.servers, [payment.id]: after.id } }
   },
-  value: ({ again }) => again,
+  value: ({ duplicates }) => duplicates,
 }
 
-// ---------------------------------------------------------------- requests from outside
-
-interface Sums {
+interface RequestTotals {
   readonly answered: number
   readonly refused: number
-  readonly all: number
-  readonly took: number
+  readonly total: number
+  readonly totalLatency: number
   readonly empty: number
 }
 
-const endedIn = (before: NodeState<Service>, after: NodeState<Service>): readonly Ended[] =>
-  after.context.ended === before.context.ended ? [] : after.context.ended
+const getNewResults = (
+  before: NodeState<ServiceState>,
+  after: NodeState<ServiceState>,
+): readonly ServiceRequestResult[] => (after.context.results === before.context.results ? [] : after.context.results)
 
-const ofRequests = (
+const createRequestMetric = (
   id: string,
   title: string,
   unit: string,
-  value: (sums: Sums) => number | null,
-): Metric<Sums, Service> => ({
+  value: (totals: RequestTotals) => number | null,
+): Metric<RequestTotals, ServiceState> => ({
   id,
   title,
   unit,
-  start: () => ({ answered: 0, refused: 0, all: 0, took: 0, empty: 0 }),
-  step: (h, _event, before, after) =>
-    endedIn(before, after).reduce(
-      (sums, { how, took, isEmpty }) => ({
-        answered: sums.answered + (how === 'answered' ? 1 : 0),
-        refused: sums.refused + (how === 'refused' ? 1 : 0),
-        all: sums.all + 1,
-        took: sums.took + (how === 'answered' ? took : 0),
-        empty: sums.empty + (isEmpty ? 1 : 0),
+  start: () => ({ answered: 0, refused: 0, total: 0, totalLatency: 0, empty: 0 }),
+  step: (state, _event, before, after) =>
+    getNewResults(before, after).reduce(
+      (totals, { outcome, latency, isEmpty }) => ({
+        answered: totals.answered + (outcome === 'answered' ? 1 : 0),
+        refused: totals.refused + (outcome === 'refused' ? 1 : 0),
+        total: totals.total + 1,
+        totalLatency: totals.totalLatency + (outcome === 'answered' ? latency : 0),
+        empty: totals.empty + (isEmpty ? 1 : 0),
       }),
-      h,
+      state,
     ),
   value,
 })
 
-// ---------------------------------------------------------------- lines
-
-interface Lines {
-  /** Those who ask nobody, and have nothing to do. */
+interface QueueStats {
+  /** The idle servers among those that have no dependencies. */
   readonly idle: readonly NodeId[]
-  readonly came: number
+  readonly arrivals: number
   readonly besideIdle: number
 }
 
-const isIdle = ({ up, context }: NodeState<Service>): boolean =>
-  up === 'up' && context.disk.part.asks.length === 0 && context.atWork === null
+const isIdle = ({ up, context }: NodeState<ServiceState>): boolean =>
+  up === 'up' && context.disk.spec.asks.length === 0 && context.current === null
 
-/** Requests that wait here for their turn. */
-const waitingIn = ({ context }: NodeState<Service>): number => inLine(context).length
+const getQueueLength = ({ context }: NodeState<ServiceState>): number => getQueuedRequests(context).length
 
-const COMING = ['request', 'call', 'op']
+const REQUEST_EVENTS = ['request', 'call', 'op']
 
-/** How many had to wait though a server was idle that could have done it. */
-const besideIdlePct: Metric<Lines, Service> = {
+/** The percentage of requests that had to queue while another server was idle. */
+const besideIdlePct: Metric<QueueStats, ServiceState> = {
   id: 'besideIdlePct',
   title: 'Requests that waited beside an idle server, %',
   unit: '%',
-  start: (nodes) => ({ idle: nodes.filter(isIdle).map(({ id }) => id), came: 0, besideIdle: 0 }),
-  step(h, { type }, before, after) {
-    const was = h.idle.includes(after.id)
-    const is = isIdle(after)
-    const idle = was === is ? h.idle : is ? [...h.idle, after.id] : h.idle.filter((id) => id !== after.id)
-    const came = after.context.disk.part.asks.length === 0 && COMING.includes(type) ? 1 : 0
-    const lined = idle.length > 0 && waitingIn(after) > waitingIn(before) ? 1 : 0
-    if (idle === h.idle && came + lined === 0) return h
-    return { idle, came: h.came + came, besideIdle: h.besideIdle + lined }
+  start: (nodes) => ({ idle: nodes.filter(isIdle).map(({ id }) => id), arrivals: 0, besideIdle: 0 }),
+  step(state, { type }, before, after) {
+    const wasIdle = state.idle.includes(after.id)
+    const isNowIdle = isIdle(after)
+    const idle =
+      wasIdle === isNowIdle
+        ? state.idle
+        : isNowIdle
+          ? [...state.idle, after.id]
+          : state.idle.filter((id) => id !== after.id)
+    const arrived = after.context.disk.spec.asks.length === 0 && REQUEST_EVENTS.includes(type) ? 1 : 0
+    const queued = idle.length > 0 && getQueueLength(after) > getQueueLength(before) ? 1 : 0
+    if (idle === state.idle && arrived + queued === 0) return state
+    return { idle, arrivals: state.arrivals + arrived, besideIdle: state.besideIdle + queued }
   },
-  value: ({ came, besideIdle }) => (came === 0 ? null : (100 * besideIdle) / came),
+  value: ({ arrivals, besideIdle }) => (arrivals === 0 ? null : (100 * besideIdle) / arrivals),
 }
 
-export const measures = [
+export const metrics = [
   paidTwice,
-  ofRequests('answeredAfterMs', 'Mean time to an answer', 'ms', ({ answered, took }) =>
-    answered === 0 ? null : microsToMs(took / answered),
+  createRequestMetric('answeredAfterMs', 'Mean time to an answer', 'ms', ({ answered, totalLatency }) =>
+    answered === 0 ? null : microsToMs(totalLatency / answered),
   ),
-  ofRequests('refusedPct', 'Requests refused, %', '%', ({ all, refused }) =>
-    all === 0 ? null : (100 * refused) / all,
+  createRequestMetric('refusedPct', 'Requests refused, %', '%', ({ total, refused }) =>
+    total === 0 ? null : (100 * refused) / total,
   ),
   besideIdlePct,
-  { ...ofRequests('foundEmpty', 'Looks that found nothing', 'looks', ({ empty }) => empty), of: 'look' },
+  { ...createRequestMetric('foundEmpty', 'Looks that found nothing', 'looks', ({ empty }) => empty), of: 'look' },
 ]

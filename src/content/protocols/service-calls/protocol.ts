@@ -1,23 +1,23 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { invariants, measures } from './invariants.ts'
-import * as asking from './rules/asking.ts'
-import * as finding from './rules/finding.ts'
-import * as moving from './rules/moving.ts'
-import * as working from './rules/working.ts'
-import { boot, diskSchema, services } from './definitions.ts'
-import { label, marks, replica, view } from './view.ts'
+import { invariants, metrics } from './invariants.ts'
+import * as calls from './rules/calls.ts'
+import * as addressCache from './rules/address-cache.ts'
+import * as migration from './rules/migration.ts'
+import * as processing from './rules/processing.ts'
+import { initServiceState, diskSchema, servicesSpec } from './definitions.ts'
+import { label, visuals, replica, view } from './view.ts'
 
-const coming = [
-  // Its answer will do.
-  { guard: 'isInHand' },
-  { guard: 'hasMoved', actions: 'passOn' },
-  { guard: 'isFull', actions: 'refuse' },
+const admission = [
+  // Ignore the retry: the response to the original request answers it.
+  { guard: 'isAlreadyInProgress' },
+  { guard: 'isCustomerMigrated', actions: 'forwardMigrated' },
+  { guard: 'isQueueFull', actions: 'refuse' },
 ] as const
 
-const rules = { ...working, ...asking, ...moving, forget: finding.forget }
+const rules = { ...processing, ...calls, ...migration, forget: addressCache.forget }
 
-/** Services that ask each other: each works on one request after the other, and answers when those that it asks have answered. */
-export const protocol = defineProtocol(services, rules, {
+/** Services that call each other. Each processes one request at a time and responds once its dependencies have. */
+export const protocol = defineProtocol(servicesSpec, rules, {
   id: 'services',
   version: 1,
   title: 'Services that call each other',
@@ -65,41 +65,41 @@ export const protocol = defineProtocol(services, rules, {
     { op: 'job', label: 'One more request', by: 'operator', takes: ['key'], template: 'show {key}' },
   ],
   invariants,
-  metrics: measures,
+  metrics,
   view,
   label,
-  visuals: marks,
+  visuals,
   replica,
   replicates: false,
-  start: boot,
+  start: initServiceState,
   diskSchema,
   whenDiskIsFull: 'refuse',
   chart: {
     initial: 'free',
     on: {
-      answer: { actions: 'hearAnswer' },
-      refuse: { actions: 'hearRefusal' },
-      answerTimeout: { actions: 'missAnswers' },
-      move: { actions: 'moveIn' },
-      movedIn: { actions: 'letGo' },
-      moveTimeout: { actions: 'sendOver' },
+      answer: { actions: 'handleCallResponse' },
+      refuse: { actions: 'handleCallRejection' },
+      answerTimeout: { actions: 'handleCallTimeout' },
+      move: { actions: 'receiveCustomerData' },
+      movedIn: { actions: 'finishMigration' },
+      moveTimeout: { actions: 'sendCustomerData' },
       forgetTimeout: { actions: 'forget' },
     },
     states: {
       free: {
         on: {
-          request: [...coming, { target: 'busy', actions: 'take' }],
-          call: [...coming, { target: 'busy', actions: 'take' }],
-          op: [...coming, { target: 'busy', actions: 'take' }],
+          request: [...admission, { target: 'busy', actions: 'acceptRequest' }],
+          call: [...admission, { target: 'busy', actions: 'acceptRequest' }],
+          op: [...admission, { target: 'busy', actions: 'acceptRequest' }],
         },
       },
       busy: {
         on: {
-          request: [...coming, { actions: 'lineUp' }],
-          call: [...coming, { actions: 'lineUp' }],
-          op: [...coming, { actions: 'lineUp' }],
+          request: [...admission, { actions: 'enqueueRequest' }],
+          call: [...admission, { actions: 'enqueueRequest' }],
+          op: [...admission, { actions: 'enqueueRequest' }],
           workTimeout: [
-            { guard: 'isSomebodyInLine', actions: ['finishWork', 'takeNext'] },
+            { guard: 'hasQueuedRequests', actions: ['finishWork', 'startNextRequest'] },
             { target: 'free', actions: 'finishWork' },
           ],
         },

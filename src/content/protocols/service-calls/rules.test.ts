@@ -4,8 +4,8 @@ import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { cluster } from '../testing/cluster.ts'
 import { protocol } from './protocol.ts'
 
-/** Ana asks a shop; 10 ms between services, 2 ms to her. */
-const playShop = (nodes: Readonly<Record<string, NodeSpec['disk']>>, change: Partial<Scenario>) =>
+/** Runs a scenario in which Ana calls a shop. Links take 10 ms between services and 2 ms to Ana. */
+const runShop = (nodes: Readonly<Record<string, NodeSpec['disk']>>, overrides: Partial<Scenario>) =>
   runTestScenario(
     cluster(
       protocol,
@@ -13,119 +13,119 @@ const playShop = (nodes: Readonly<Record<string, NodeSpec['disk']>>, change: Par
         nodes: Object.entries(nodes).map(([id, disk]) => ({ id, disk })),
         clients: [{ id: 'ana', disk: ['shop'] }],
       },
-      change,
+      overrides,
     ),
     protocol,
   )
 
-const ask = (atMs: number, more: Partial<OpSpec> = {}): OpSpec => ({ atMs, op: 'ask', key: 'page', ...more })
+const ask = (atMs: number, overrides: Partial<OpSpec> = {}): OpSpec => ({ atMs, op: 'ask', key: 'page', ...overrides })
 const pay = (atMs: number): OpSpec => ({ atMs, op: 'pay', key: 'ana', value: 5 })
-const crowd = (atMs: number, count: number): readonly OpSpec[] =>
+const jobs = (atMs: number, count: number): readonly OpSpec[] =>
   Array.from({ length: count }, () => ({ atMs, node: 'shop', op: 'job', key: 'job' }))
 const worker: NodeSpec['disk'] = { workMs: 100 }
 
 describe('a service', () => {
-  test('does its own work, asks all that it needs at once, and answers when the last has answered', () => {
-    const run = playShop(
+  test('works locally, calls its dependencies in parallel, and responds after the last', () => {
+    const run = runShop(
       { shop: { asks: [['a'], ['b']], workMs: 3 }, a: { workMs: 5 }, b: { workMs: 50 } },
       { workload: [ask(100)] },
     )
     expect(run.outcomes()).toEqual(['ok@77'])
   })
 
-  test('takes the next request while it waits for others', () => {
-    const run = playShop({ shop: { asks: [['a']] }, a: { workMs: 50 } }, { workload: crowd(100, 3) })
-    const arrivals = run.arrivals('a').map((each) => Number(each.split('@')[1]))
+  test('starts the next request while it waits for downstream calls', () => {
+    const run = runShop({ shop: { asks: [['a']] }, a: { workMs: 50 } }, { workload: jobs(100, 3) })
+    const arrivals = run.arrivals('a').map((arrival) => Number(arrival.split('@')[1]))
     expect(arrivals).toEqual([111, 112, 113])
     expect(run.items('a', 'line', 115)).toEqual(['job, open', 'job', 'job'])
   })
 
-  test('refuses when its line is full, and whoever asked passes that on', () => {
-    const run = playShop(
+  test('rejects a call when its queue is full, and the caller rejects in turn', () => {
+    const run = runShop(
       { shop: { asks: [['a']] }, a: worker },
       {
         knobs: { queueMax: 2, callRetries: 0, callTimeoutMs: 5000 },
-        workload: [100, 102, 104, 106].flatMap((atMs) => crowd(atMs, 1)),
+        workload: [100, 102, 104, 106].flatMap((atMs) => jobs(atMs, 1)),
       },
     )
     expect(run.notes('lineFull', 'refusedToo')).toEqual(['lineFull a@117', 'refusedToo shop@127'])
   })
 })
 
-describe('of several equals', () => {
+describe('load balancing', () => {
   const two = { shop: { asks: [['a', 'b']] }, a: worker, b: worker }
-  const served = (balance: string, queue: string, count: number) => {
-    const run = playShop(two, { knobs: { balance, queue, callTimeoutMs: 5000 }, workload: crowd(100, count) })
+  const countCalls = (balance: string, queue: string, count: number) => {
+    const run = runShop(two, { knobs: { balance, queue, callTimeoutMs: 5000 }, workload: jobs(100, count) })
     return ['a', 'b'].map((id) => run.arrivals(id).length)
   }
 
-  test('the first is asked, the same for each customer, or whoever has least to do', () => {
-    expect(served('first', 'server', 4)).toEqual([4, 0])
-    expect(served('sticky', 'server', 4)).toEqual([4, 0])
-    expect(served('least', 'server', 4)).toEqual([2, 2])
+  test('picks the first, the sticky or the least loaded server', () => {
+    expect(countCalls('first', 'server', 4)).toEqual([4, 0])
+    expect(countCalls('sticky', 'server', 4)).toEqual([4, 0])
+    expect(countCalls('least', 'server', 4)).toEqual([2, 2])
   })
 
-  test('in one line each waits for the first who is free', () => {
-    const run = playShop(two, {
+  test('with a queue at the caller, each call goes to the first free server', () => {
+    const run = runShop(two, {
       knobs: { balance: 'least', queue: 'caller', callTimeoutMs: 5000 },
-      workload: crowd(100, 3),
+      workload: jobs(100, 3),
     })
     expect(run.arrivals('a')).toEqual(['call@111', 'call@231'])
     expect(run.arrivals('b')).toEqual(['call@112'])
     expect(run.items('shop', 'line', 115)).toEqual(['job'])
   })
 
-  test('another is asked when one is silent, and the silent one not again until it is heard', () => {
-    const run = playShop(two, {
+  test('fails over on a timeout and avoids the suspected server afterwards', () => {
+    const run = runShop(two, {
       script: [{ atMs: 50, do: 'crash', node: 'a' }],
       workload: [ask(100), ask(1000)],
     })
     expect(run.outcomes()).toEqual(['ok@425', 'ok@125'])
   })
 
-  test('who answers late is asked first again, whether the other had answered by then or not', () => {
-    const askedAgain = (forMs: number) => {
+  test('trusts a server again after its late response, before or after the retry ends', () => {
+    const callsAfterDelay = (forMs: number) => {
       const script = [{ atMs: 50, do: 'hold' as const, from: 'a', to: 'shop', nth: 1, forMs }]
-      const run = playShop(two, { script, workload: [ask(100), ask(1000)] })
+      const run = runShop(two, { script, workload: [ask(100), ask(1000)] })
       return ['a', 'b'].map((id) => run.arrivals(id).length)
     }
-    expect(askedAgain(250)).toEqual([2, 1])
-    expect(askedAgain(500)).toEqual([2, 1])
+    expect(callsAfterDelay(250)).toEqual([2, 1])
+    expect(callsAfterDelay(500)).toEqual([2, 1])
   })
 
-  test('as many are asked again as is set, and then it is given up', () => {
+  test('gives up after the configured number of retries', () => {
     const three = { shop: { asks: [['a', 'b', 'c']] }, a: worker, b: worker, c: worker }
     const script = ['a', 'b', 'c'].map((node) => ({ atMs: 50, do: 'crash' as const, node }))
-    const toldWith = (callRetries: number) =>
-      playShop(three, { knobs: { callRetries }, script, workload: [ask(100)] }).notes('silent', 'givenUp')
-    expect(toldWith(0)).toEqual(['givenUp shop@403'])
-    expect(toldWith(1)).toEqual(['silent shop@403', 'givenUp shop@703'])
+    const notesWithRetries = (callRetries: number) =>
+      runShop(three, { knobs: { callRetries }, script, workload: [ask(100)] }).notes('silent', 'givenUp')
+    expect(notesWithRetries(0)).toEqual(['givenUp shop@403'])
+    expect(notesWithRetries(1)).toEqual(['silent shop@403', 'givenUp shop@703'])
   })
 })
 
 describe('a payment', () => {
-  const lost: Scenario['script'] = [{ atMs: 100, do: 'drop', from: 'till', to: 'shop', nth: 1 }]
-  const paid = (ledger: string | undefined, rulesOff: readonly string[] = []) => {
+  const responseLost: Scenario['script'] = [{ atMs: 100, do: 'drop', from: 'till', to: 'shop', nth: 1 }]
+  const countPayments = (ledger: string | undefined, rulesOff: readonly string[] = []) => {
     const till = { ...(ledger !== undefined && { ledger }) }
-    const run = playShop(
+    const run = runShop(
       { shop: { asks: [['till', 'spare']] }, till, spare: till, book: {} },
-      { workload: [pay(100)], script: lost, rulesOff: [...rulesOff] },
+      { workload: [pay(100)], script: responseLost, rulesOff: [...rulesOff] },
     )
     return ['till', 'spare', 'book'].map((id) => run.items(id, 'payments').length)
   }
 
-  test('whose answer is lost is made again by another, unless both ask one ledger', () => {
-    expect(paid(undefined)).toEqual([1, 1, 0])
-    expect(paid('book')).toEqual([0, 0, 1])
+  test('whose response is lost is duplicated, unless both servers share a ledger', () => {
+    expect(countPayments(undefined)).toEqual([1, 1, 0])
+    expect(countPayments('book')).toEqual([0, 0, 1])
   })
 
-  test('is not called refused while the one that was silent may have taken it', () => {
-    const run = playShop(
+  test('is not rejected if a server that timed out may have applied it', () => {
+    const run = runShop(
       { shop: { asks: [['till', 'spare']] }, till: {}, spare: { workMs: 60_000 } },
       {
         knobs: { queueMax: 1 },
-        workload: [pay(100), ...crowd(90, 2).map((job) => ({ ...job, node: 'spare' }))],
-        script: lost,
+        workload: [pay(100), ...jobs(90, 2).map((job) => ({ ...job, node: 'spare' }))],
+        script: responseLost,
       },
     )
     expect(run.notes('refusedToo')).toEqual(['refusedToo shop@423'])
@@ -133,22 +133,22 @@ describe('a payment', () => {
     expect(run.outcomes()).toEqual(['unknown@1000'])
   })
 
-  test('is written down twice even there, if it is not known by its id', () => {
-    expect(paid('book', ['know-repeats'])).toEqual([0, 0, 2])
+  test('is duplicated even in a shared ledger without deduplication by id', () => {
+    expect(countPayments('book', ['know-repeats'])).toEqual([0, 0, 2])
   })
 })
 
-test('a job of several rounds waits for the slowest in each', () => {
-  const run = playShop(
+test('a request with several rounds waits for the slowest call in each', () => {
+  const run = runShop(
     { shop: { asks: [['a'], ['b']], rounds: 3, workMs: 0 }, a: { workMs: 5 }, b: { workMs: 7 } },
     { workload: [ask(100)] },
   )
   expect(run.outcomes()).toEqual([`ok@${2 + 3 * 27 + 2}`])
 })
 
-describe('an old answer', () => {
-  const lasting = (answersForMs: number) =>
-    playShop(
+describe('a cached response', () => {
+  const outcomesWithMaxAge = (answersForMs: number) =>
+    runShop(
       { shop: { asks: [['a']] }, a: {} },
       {
         knobs: { answersForMs, callRetries: 0, callTimeoutMs: 50 },
@@ -157,15 +157,20 @@ describe('an old answer', () => {
       },
     ).outcomes()
 
-  test('will do while it is young enough, counted from when it was given', () => {
-    expect(lasting(0).map((each) => each.split('@')[0])).toEqual(['ok', 'unknown', 'unknown', 'unknown'])
-    expect(lasting(2000).map((each) => each.split('@')[0])).toEqual(['ok', 'ok', 'ok', 'unknown'])
+  test('is used as a fallback until it is older than answersForMs', () => {
+    expect(outcomesWithMaxAge(0).map((outcome) => outcome.split('@')[0])).toEqual([
+      'ok',
+      'unknown',
+      'unknown',
+      'unknown',
+    ])
+    expect(outcomesWithMaxAge(2000).map((outcome) => outcome.split('@')[0])).toEqual(['ok', 'ok', 'ok', 'unknown'])
   })
 })
 
-describe('an address', () => {
-  const shopping = (ttlMs: number, script: Scenario['script'] = [], moved = 'b') => {
-    const run = playShop(
+describe('a directory address', () => {
+  const countCallsWithTtl = (ttlMs: number, script: Scenario['script'] = [], newAddress = 'b') => {
+    const run = runShop(
       { shop: { directory: 'names' }, names: { keeps: { page: 'a' } }, a: {}, b: {} },
       {
         knobs: { ttlMs, callRetries: 0 },
@@ -174,36 +179,36 @@ describe('an address', () => {
         workload: [
           ask(100),
           ask(1000),
-          { atMs: 1500, op: 'put', key: 'page', value: moved, to: 'names' },
+          { atMs: 1500, op: 'put', key: 'page', value: newAddress, to: 'names' },
           ask(2000, { to: 'shop' }),
         ],
       },
     )
-    return ['names', 'a', 'b'].map((id) => run.arrivals(id).filter((each) => each.startsWith('call')).length)
+    return ['names', 'a', 'b'].map((id) => run.arrivals(id).filter((arrival) => arrival.startsWith('call')).length)
   }
 
-  test('is asked for each time, or believed for as long as is set, also when it is wrong by then', () => {
-    expect(shopping(0)).toEqual([3, 2, 1])
-    expect(shopping(1000)).toEqual([2, 2, 1])
-    expect(shopping(5000)).toEqual([1, 3, 0])
+  test('is cached for its TTL, even after it has become stale', () => {
+    expect(countCallsWithTtl(0)).toEqual([3, 2, 1])
+    expect(countCallsWithTtl(1000)).toEqual([2, 2, 1])
+    expect(countCallsWithTtl(5000)).toEqual([1, 3, 0])
   })
 
-  test('is a server’s id, however it is spelt', () => {
-    expect(shopping(0, [], 'B')).toEqual(shopping(0))
+  test('is a case-insensitive server id', () => {
+    expect(countCallsWithTtl(0, [], 'B')).toEqual(countCallsWithTtl(0))
   })
 
-  test('is forgotten in a crash', () => {
-    const again: Scenario['script'] = [
+  test('is lost from the cache in a crash', () => {
+    const restart: Scenario['script'] = [
       { atMs: 1700, do: 'crash', node: 'shop' },
       { atMs: 1800, do: 'restart', node: 'shop' },
     ]
-    expect(shopping(5000, again)).toEqual([2, 2, 1])
+    expect(countCallsWithTtl(5000, restart)).toEqual([2, 2, 1])
   })
 })
 
-test('what is kept is found where it was put, and nowhere else', () => {
-  const looks = (disk: NodeSpec['disk']) => {
-    const run = playShop(
+test('a stored value is visible only on the server that stores it', () => {
+  const lookResults = (disk: NodeSpec['disk']) => {
+    const run = runShop(
       { shop: { asks: [['a', 'b']] }, a: disk, b: disk, store: {} },
       {
         knobs: { balance: 'turns' },
@@ -217,48 +222,48 @@ test('what is kept is found where it was put, and nowhere else', () => {
       .events('deliver')
       .flatMap(({ node, message }) => (node === 'ana' && 'value' in message ? [message.value] : []))
   }
-  expect(looks({})).toEqual(['empty', 'tea', 'empty'])
-  expect(looks({ asks: [['store']] })).toEqual(['tea', 'tea', 'tea'])
+  expect(lookResults({})).toEqual(['empty', 'tea', 'empty'])
+  expect(lookResults({ asks: [['store']] })).toEqual(['tea', 'tea', 'tea'])
 })
 
-describe('a box with a second one', () => {
-  /** Each customer of four asks once a second. */
-  const customers = (until: number, at = 0): readonly OpSpec[] =>
+describe('a server that splits', () => {
+  /** Four customers that each send one request per second. */
+  const customers = (untilMs: number, at = 0): readonly OpSpec[] =>
     ['a', 'b', 'c', 'd'].map((key, i) => ({
       atMs: at + 10 * i,
       every: 1000,
-      untilMs: until,
+      untilMs,
       node: 'shop',
       op: 'job',
       key,
     }))
-  const split = (change: Partial<Scenario> = {}) =>
-    playShop(
+  const split = (overrides: Partial<Scenario> = {}) =>
+    runShop(
       { shop: { workMs: 10, splitsTo: 'other' }, other: { workMs: 10 } },
-      { knobs: { splitAt: 4, moveMs: 200 }, workload: customers(4000), endMs: 5000, ...change },
+      { knobs: { splitAt: 4, moveMs: 200 }, workload: customers(4000), endMs: 5000, ...overrides },
     )
 
-  test('moves half of its customers, one after the other, and passes them on from then on', () => {
+  test('migrates half of its customers one at a time, then forwards their requests', () => {
     const run = split()
     expect(run.notes('splits')).toEqual(['splits shop@30'])
     expect(run.notes('hasMoved')).toEqual(['hasMoved shop@250', 'hasMoved shop@470'])
     expect(run.items('shop', 'customers')).toEqual(['c', 'd'])
     expect(run.items('other', 'customers')).toEqual(['a', 'b'])
-    expect(run.arrivals('other').filter((each) => each.startsWith('call')).length).toBe(6)
+    expect(run.arrivals('other').filter((arrival) => arrival.startsWith('call')).length).toBe(6)
   })
 
-  test('keeps those of whom it does not hear that they have arrived', () => {
+  test('keeps the customers whose migration is not confirmed', () => {
     const run = split({ script: [{ atMs: 5, do: 'crash', node: 'other' }] })
     expect(run.items('shop', 'customers')).toEqual(['a', 'b', 'c', 'd'])
     expect(run.notes('hasMoved')).toEqual([])
   })
 
-  test('works more slowly while somebody moves out', () => {
-    const answeredAt = (splitAt: number) =>
+  test('works more slowly during a migration', () => {
+    const outcomesWithSplitAt = (splitAt: number) =>
       split({
         knobs: { splitAt, moveMs: 200 },
         workload: [...customers(900), ask(150, { key: 'c' })],
       }).outcomes()
-    expect([answeredAt(100), answeredAt(4)]).toEqual([['ok@14'], ['ok@16.5']])
+    expect([outcomesWithSplitAt(100), outcomesWithSplitAt(4)]).toEqual([['ok@14'], ['ok@16.5']])
   })
 })

@@ -2,33 +2,34 @@ import { chunkedSlice } from '../../../core/engine/chunked-list.ts'
 import type { ReplicaEntry, MessageLabel, NodeState, Value, View } from '../../../core/engine/protocol.ts'
 import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
 import type { ClientMessage, RequestMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { inLine, ownCustomers } from './definitions.ts'
-import type { Request, Service, ServiceMessage } from './definitions.ts'
+import { getQueuedRequests, getOwnCustomers } from './definitions.ts'
+import type { ServiceRequest, ServiceState, ServiceMessage } from './definitions.ts'
 
-// ---------------------------------------------------------------- nodes
-
-export function view({ context: { atWork, line, open } }: NodeState<Service>): View {
-  const does = atWork ? 'at work' : open.length > 0 ? 'waits' : 'idle'
-  const waiting = line.length + open.length
-  return { kind: 'other', label: does, ...(waiting > 1 && { badge: `${waiting} wait` }) }
+export function view({ context: { current, queue, open } }: NodeState<ServiceState>): View {
+  const status = current ? 'at work' : open.length > 0 ? 'waits' : 'idle'
+  const waiting = queue.length + open.length
+  return { kind: 'other', label: status, ...(waiting > 1 && { badge: `${waiting} wait` }) }
 }
 
-/** Who waits in line, the one at work first; what was paid; how much is left of its work and its patience. */
-export function marks({ context }: NodeState<Service>): readonly Visual[] {
-  const { addresses, atWork, disk, open } = context
-  const customers = ownCustomers(context)
-  const isBox = disk.part.splitsTo !== null || (disk.part.asks.length === 0 && customers.length > 0)
-  const remembered = [...Object.entries(disk.kept), ...addresses.map(({ key, node }): [string, Value] => [key, node])]
-  const asked = open.flatMap(({ questions }) => questions.filter((each) => each.asked !== null))
+/** Shows the queue (current request first), customers, stored values, payments and timer countdowns. */
+export function visuals({ context }: NodeState<ServiceState>): readonly Visual[] {
+  const { addresses, current, disk, open } = context
+  const customers = getOwnCustomers(context)
+  const hasCustomers = disk.spec.splitsTo !== null || (disk.spec.asks.length === 0 && customers.length > 0)
+  const entries = [...Object.entries(disk.store), ...addresses.map(({ key, node }): [string, Value] => [key, node])]
+  const inFlight = open.flatMap(({ calls }) => calls.filter((call) => call.callee !== null))
   return [
     {
       is: 'place',
       key: 'line',
       as: 'queue',
       name: 'In line',
-      items: [...(atWork ? [{ ...thingOf(atWork), state: 'open' as const }] : []), ...inLine(context).map(thingOf)],
+      items: [
+        ...(current ? [{ ...toRequestItem(current), state: 'open' as const }] : []),
+        ...getQueuedRequests(context).map(toRequestItem),
+      ],
     },
-    ...(isBox
+    ...(hasCustomers
       ? [
           {
             is: 'place',
@@ -39,14 +40,14 @@ export function marks({ context }: NodeState<Service>): readonly Visual[] {
           } as const,
         ]
       : []),
-    ...(remembered.length > 0
+    ...(entries.length > 0
       ? [
           {
             is: 'place',
             key: 'kept',
             as: 'box',
             name: 'Kept',
-            items: remembered.map(([key, value]): Item => ({ text: `${key}: ${String(value)}` })),
+            items: entries.map(([key, value]): Item => ({ text: `${key}: ${String(value)}` })),
           } as const,
         ]
       : []),
@@ -63,21 +64,21 @@ export function marks({ context }: NodeState<Service>): readonly Visual[] {
     { is: 'dial', key: 'work', timer: 'work', text: 'work' },
     { is: 'dial', key: 'move', timer: 'move', text: 'moves' },
     { is: 'dial', key: 'forget', timer: 'forget', text: 'forgets' },
-    // Of many it would only tell who is due first.
-    ...(asked.length === 1 ? [{ is: 'dial', key: 'answer', timer: 'answer', text: 'waits' } as const] : []),
+    // With several calls in flight, the countdown would show only the earliest deadline.
+    ...(inFlight.length === 1 ? [{ is: 'dial', key: 'answer', timer: 'answer', text: 'waits' } as const] : []),
   ]
 }
 
-const thingOf = ({ id, op, key, from }: Request): Item => ({
+const toRequestItem = ({ id, op, key, from }: ServiceRequest): Item => ({
   text: key,
   description: `${from} asks: ${op} ${key}`.trimEnd(),
   op: id,
 })
 
-const asked = ({ op, key = '', value }: Pick<RequestMessage, 'op' | 'key' | 'value'>): string =>
+const formatRequest = ({ op, key = '', value }: Pick<RequestMessage, 'op' | 'key' | 'value'>): string =>
   op === 'pay' && typeof value === 'number' ? `pay ${value}` : key || op
 
-export const replica = ({ context }: NodeState<Service>): readonly ReplicaEntry[] =>
+export const replica = ({ context }: NodeState<ServiceState>): readonly ReplicaEntry[] =>
   chunkedSlice(context.disk.payments).map(({ id, account, amount }, i) => ({
     key: `${account}[${i + 1}]`,
     value: amount,
@@ -85,21 +86,21 @@ export const replica = ({ context }: NodeState<Service>): readonly ReplicaEntry[
     state: 'committed',
   }))
 
-// ---------------------------------------------------------------- messages
-
-export function label(sent: ServiceMessage | ClientMessage): MessageLabel | undefined {
-  switch (sent.type) {
+export function label(message: ServiceMessage | ClientMessage): MessageLabel | undefined {
+  switch (message.type) {
     case 'request':
     case 'call':
-      return { text: asked(sent), routine: false }
+      return { text: formatRequest(message), routine: false }
     case 'answer':
-      // An address is what was asked for; an amount is known to whoever paid it.
-      return typeof sent.value === 'string' ? { text: sent.value, routine: false } : { text: 'done', routine: true }
+      // Show a string value, such as an address. An amount would only repeat the request.
+      return typeof message.value === 'string'
+        ? { text: message.value, routine: false }
+        : { text: 'done', routine: true }
     case 'redirect':
     case 'refuse':
       return { text: 'line is full', routine: false }
     case 'move':
-      return { text: sent.customer, routine: false }
+      return { text: message.customer, routine: false }
     case 'movedIn':
       return { text: 'is here', routine: true }
     default:

@@ -1,40 +1,36 @@
 import type { EngineEffect, Value } from '../../../../core/engine/protocol.ts'
-import { NOTHING, services } from '../definitions.ts'
-import type { Decision, Ended, Event, On, Request, Service } from '../definitions.ts'
+import { MISSING_KEY_VALUE, servicesSpec } from '../definitions.ts'
+import type { Decision, ServiceRequestResult, Event, On, ServiceRequest, ServiceState } from '../definitions.ts'
 
-const { send } = services
+const { send } = servicesSpec
 
-/** What others want of a service, and what they are told. */
+export type RequestEvent = On<'request' | 'call' | 'op'>
 
-export type Coming = On<'request' | 'call' | 'op'>
-
-export function requestOf({ self }: Service, event: Coming): Request {
-  const { mono: since, random } = event
+export function toServiceRequest({ self }: ServiceState, event: RequestEvent): ServiceRequest {
+  const { mono: receivedAt, random } = event
   switch (event.type) {
     case 'request': {
       const { id, op, key = '', value = null } = event.message
-      return { id, from: event.from, by: 'client', op, key, value, size: random(), since }
+      return { id, from: event.from, origin: 'client', op, key, value, size: random(), receivedAt }
     }
     case 'call': {
       const { id, op, key, value, size } = event.message
-      return { id, from: event.from, by: 'service', op, key, value, size, since }
+      return { id, from: event.from, origin: 'service', op, key, value, size, receivedAt }
     }
     case 'op': {
       const { id, op, key = '', value = null } = event.op
-      return { id, from: self, by: 'crowd', op, key, value, size: random(), since }
+      return { id, from: self, origin: 'crowd', op, key, value, size: random(), receivedAt }
     }
   }
 }
 
-// ---------------------------------------------------------------- answers to whoever waits
-
-export const sayYes = (request: Request, value: Value, event: Event): Required<Decision> => ({
-  patch: endOf(request, 'answered', event, request.op === 'look' && value === NOTHING),
-  effects: answerTo(request, value),
+export const respondOk = (request: ServiceRequest, value: Value, event: Event): Required<Decision> => ({
+  patch: recordResult(request, 'answered', event, request.op === 'look' && value === MISSING_KEY_VALUE),
+  effects: sendResponse(request, value),
 })
 
-function answerTo({ id, from, by }: Request, value: Value): readonly EngineEffect[] {
-  switch (by) {
+function sendResponse({ id, from, origin }: ServiceRequest, value: Value): readonly EngineEffect[] {
+  switch (origin) {
     case 'client':
       return [send(from, { type: 'response', id, outcome: 'ok', ...(value !== null && { value }) })]
     case 'service':
@@ -44,14 +40,14 @@ function answerTo({ id, from, by }: Request, value: Value): readonly EngineEffec
   }
 }
 
-/** Nothing was done. */
-export const sayNo = (request: Request, event: Event, why: EngineEffect): Required<Decision> => ({
-  patch: endOf(request, 'refused', event),
-  effects: [...refusalTo(request), why],
+/** Rejects a request, which tells the caller that nothing was done. */
+export const rejectRequest = (request: ServiceRequest, event: Event, reason: EngineEffect): Required<Decision> => ({
+  patch: recordResult(request, 'refused', event),
+  effects: [...sendRejection(request), reason],
 })
 
-function refusalTo({ id, from, by }: Request): readonly EngineEffect[] {
-  switch (by) {
+function sendRejection({ id, from, origin }: ServiceRequest): readonly EngineEffect[] {
+  switch (origin) {
     case 'client':
       return [send(from, { type: 'redirect', id })]
     case 'service':
@@ -61,16 +57,16 @@ function refusalTo({ id, from, by }: Request): readonly EngineEffect[] {
   }
 }
 
-/** It falls silent itself: neither yes nor no would be true. */
-export const sayNothing = (request: Request, event: Event, why: EngineEffect): Required<Decision> => ({
-  patch: endOf(request, 'given up', event),
-  effects: [why],
+/** Ends a request without a response, because its outcome is unknown. */
+export const dropRequest = (request: ServiceRequest, event: Event, reason: EngineEffect): Required<Decision> => ({
+  patch: recordResult(request, 'given up', event),
+  effects: [reason],
 })
 
-const endOf = (
-  { by, since }: Request,
-  how: Ended['how'],
+const recordResult = (
+  { origin, receivedAt }: ServiceRequest,
+  outcome: ServiceRequestResult['outcome'],
   { mono }: Event,
   isEmpty = false,
-): Pick<Service, 'ended'> | object =>
-  by === 'service' ? {} : { ended: [{ took: mono - since, how, ...(isEmpty && { isEmpty }) }] }
+): Pick<ServiceState, 'results'> | object =>
+  origin === 'service' ? {} : { results: [{ latency: mono - receivedAt, outcome, ...(isEmpty && { isEmpty }) }] }

@@ -5,7 +5,7 @@ import { protocol } from './protocol.ts'
 
 const workers = Array.from({ length: 256 }, (_, i) => `w${i}`)
 
-/** As many requests at once as there are servers, and none is done before the last has come. */
+/** Returns the percentage that queue when n requests reach n servers before any request finishes. */
 function waitedPct(choices: number): number {
   const scenario = cluster(protocol, {
     nodes: [
@@ -20,8 +20,8 @@ function waitedPct(choices: number): number {
   return finish(scenario, protocol).measures['besideIdlePct'] ?? NaN
 }
 
-test('Mitzenmacher: of 256 requests to 256 servers, 1 / e meet a busy one by chance, and 1 − tanh 1 with two choices', () => {
-  // Three standard deviations are about 6 points.
+test('Mitzenmacher: 1/e of requests queue with one choice, 1 − tanh 1 with two', () => {
+  // Three standard deviations are about 6 percentage points.
   expect(Math.abs(waitedPct(1) - 100 / Math.E)).toBeLessThan(6)
   expect(Math.abs(waitedPct(2) - 100 * (1 - Math.tanh(1)))).toBeLessThan(6)
 })

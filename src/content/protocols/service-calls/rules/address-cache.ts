@@ -1,0 +1,38 @@
+import { msToMicros } from '../../../../core/engine/protocol.ts'
+import type { Micros, Value } from '../../../../core/engine/protocol.ts'
+import { servicesSpec } from '../definitions.ts'
+import type { CachedAddress, Decision, Event, On, OpenServiceRequest, ServiceState } from '../definitions.ts'
+
+const { startTimerUntil } = servicesSpec
+
+/** A service with a directory looks up which server to call, and caches the address for `ttlMs`. */
+
+export function cacheAddress(
+  { disk, addresses }: ServiceState,
+  { request: { key }, round }: OpenServiceRequest,
+  node: Value,
+  { mono, config }: Event,
+): Required<Decision> {
+  const isAddress = disk.spec.directory !== null && round === 0
+  if (!isAddress || config.ttlMs === 0 || typeof node !== 'string') return { patch: {}, effects: [] }
+  const expiresAt = mono + msToMicros(config.ttlMs)
+  return setAddresses([...addresses.filter((address) => address.key !== key), { key, node, expiresAt }], mono)
+}
+
+const setAddresses = (addresses: readonly CachedAddress[], mono: Micros): Required<Decision> => ({
+  patch: { addresses },
+  effects: addresses.length === 0 ? [] : [startTimerUntil('forget', getEarliestExpiry(addresses), mono)],
+})
+
+const getEarliestExpiry = (addresses: readonly CachedAddress[]): Micros =>
+  Math.min(...addresses.map(({ expiresAt }) => expiresAt))
+
+/** Evicts the addresses whose TTL has ended. The directory never invalidates a cached address. */
+export function forget({ addresses }: ServiceState, { mono }: On<'forgetTimeout'>): Decision {
+  // If the timer fired early, evict the address that expires first.
+  const cutoff = Math.max(mono, getEarliestExpiry(addresses))
+  return setAddresses(
+    addresses.filter(({ expiresAt }) => expiresAt > cutoff),
+    mono,
+  )
+}
