@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import { protocol } from '../protocols/sharding/protocol.ts'
-import { countOf } from '../protocols/sharding/rows.ts'
-import type { Server } from '../protocols/sharding/definitions.ts'
+import { countShardRows } from '../protocols/sharding/rows.ts'
+import type { ShardServer } from '../protocols/sharding/definitions.ts'
 import { finish } from '../../runtime/verdicts.ts'
 import { scenario as k3 } from './k3-consistent-hashing.ts'
 
@@ -14,7 +14,7 @@ describe('K3', () => {
 
   const counts = (variant?: string, change?: Partial<typeof k3>) =>
     ended(variant, change).world.nodes.flatMap(({ state: now, client }) =>
-      client ? [] : [countOf((now.context as Server).disk.rows)],
+      client ? [] : [countShardRows((now.context as ShardServer).disk.rows)],
     )
 
   test('by remainder all shards trade with all; on the ring the old ones only give', () => {

@@ -4,100 +4,95 @@ import { memoizeWeak } from '../../../lib/memoize.ts'
 import type { RequestMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import { firstMap, ownerOf } from './placement/map.ts'
-import type { ShardMap } from './placement/map.ts'
-import { placements } from './placement/scheme.ts'
-import { byOwner, rowsAtStart } from './rows.ts'
-import type { Rows } from './rows.ts'
+import { createShardMap, getShardForKey } from './placement/shard-map.ts'
+import type { ShardMap } from './placement/shard-map.ts'
+import { shardPlacements } from './placement/scheme.ts'
+import { groupRowsByOwner, createInitialRows } from './rows.ts'
+import type { ShardRows } from './rows.ts'
 
-// ---------------------------------------------------------------- what servers say
-
-/** The keeper of the map tells a shard of a change. With the map before it: one that just joins never had it. */
+/** The controller's announcement of a new map. Includes the previous map, which a joining shard has never seen. */
 interface MapChange {
   readonly type: 'map'
   readonly map: ShardMap
   readonly previous: ShardMap
 }
 
-/** All that a shard had of what now belongs to another. */
-interface Move {
+interface MoveKeys {
   readonly type: 'move'
   readonly epoch: number
-  readonly rows: Rows
+  readonly rows: ShardRows
 }
 
-/** What came is on disk: it need not be kept any longer where it came from. */
-interface Moved {
+/** Acknowledges that the moved rows are on disk, so the old owner may delete them. */
+interface MoveKeysAck {
   readonly type: 'moved'
   readonly epoch: number
 }
 
-/** A shard has given all that it had to give, and has got all that it was to get. */
-interface Settled {
+/** Reports that a shard has sent and received all the rows of a map change. */
+interface MigrationDone {
   readonly type: 'settled'
   readonly epoch: number
 }
 
-export type ShardingMessage = MapChange | Move | Moved | Settled
+export type ShardingMessage = MapChange | MoveKeys | MoveKeysAck | MigrationDone
 
-// ---------------------------------------------------------------- what a server knows
+/** The first server is the shard controller, which owns the map. The others are shards, or spares that can join. */
 
-/** The first of the servers keeps the map, the others are shards: those in the map hold keys, the others wait to join. */
-
-export interface Disk {
+export interface ShardDisk {
   readonly map: ShardMap
-  /** The map before this one; null for the first. */
+  /** The previous map, or `null` in the first epoch. */
   readonly previous: ShardMap | null
-  /** A shard’s: what it holds, what it keeps for others until they have it, and from whom it has yet to get its part. */
-  readonly rows: Rows
-  readonly outgoing: Readonly<Record<NodeId, Rows>>
+  /** The rows that this shard serves. */
+  readonly rows: ShardRows
+  /** The rows sent to each new owner, kept until it acknowledges them. */
+  readonly outgoing: Readonly<Record<NodeId, ShardRows>>
+  /** The shards whose rows have not arrived yet. */
   readonly awaited: readonly NodeId[]
-  /** The keeper’s: the shards that have not carried out the last change. */
+  /** Controller only: the shards that have not finished the current migration. */
   readonly unsettled: readonly NodeId[]
 }
 
-/** A request for a key that has not arrived. */
-export interface Waiting {
+/** A request for a key that has not migrated here yet. */
+export interface BlockedRequest {
   readonly from: NodeId
   readonly message: RequestMessage
 }
 
-export interface Server {
+export interface ShardServer {
   readonly self: NodeId
   readonly members: readonly NodeId[]
-  readonly disk: Disk
-  readonly waiting: readonly Waiting[]
+  readonly disk: ShardDisk
+  readonly blockedRequests: readonly BlockedRequest[]
 }
 
-export function boot({ self, members, disk: left, run, config }: BootInfo<Config>): Server {
-  const disk = (left as Disk | undefined) ?? diskAtStart(self, firstMaps(run, members)(config), config)
-  return { self, members, disk, waiting: [] }
+export function initShardServer({ self, members, disk: stored, run, config }: BootInfo<Config>): ShardServer {
+  const disk = (stored as ShardDisk | undefined) ?? createInitialDisk(self, getInitialMap(run, members)(config), config)
+  return { self, members, disk, blockedRequests: [] }
 }
 
-/** All servers begin with the same map, which is laid out once. */
-const firstMaps = memoizeWeak(({ seed }: BootInfo['run'], members: readonly NodeId[]) =>
+/** Memoized, so that the initial map is built once for all servers. */
+const getInitialMap = memoizeWeak(({ seed }: BootInfo['run'], members: readonly NodeId[]) =>
   memoizeWeak((config: Config) =>
-    firstMap(members.slice(1, 1 + config.shards), { ...config, ...(config.drawsTokens && { seed }) }),
+    createShardMap(members.slice(1, 1 + config.shards), { ...config, ...(config.drawsTokens && { seed }) }),
   ),
 )
 
-function diskAtStart(self: NodeId, map: ShardMap, config: Config): Disk {
-  const rows = byOwner(rowsAtStart(config.keys), (key) => ownerOf(map, key))[self] ?? {}
+function createInitialDisk(self: NodeId, map: ShardMap, config: Config): ShardDisk {
+  const rows = groupRowsByOwner(createInitialRows(config.keys), (key) => getShardForKey(map, key))[self] ?? {}
   return { map, previous: null, rows, outgoing: {}, awaited: [], unsettled: [] }
 }
 
-// ---------------------------------------------------------------- what can be set, and what is told
-
 const lab = 'Morris, Kaashoek & Zeldovich, MIT 6.5840, Lab 5: Sharded Key/Value Service'
 
-export const sharding = protocolSpec({
-  types: {} as { state: Server; messages: ShardingMessage },
+export const shardingSpec = protocolSpec({
+  types: {} as { state: ShardServer; messages: ShardingMessage },
   timers: ['resend'],
   settings: {
     placement: {
       kind: 'choice',
       default: 'ring',
-      choices: placements,
+      choices: shardPlacements,
       label: 'Keys are placed by',
       costs: 'Modulo needs no map and moves most keys when the number of shards changes; the others need a map.',
     },
@@ -161,7 +156,6 @@ export const sharding = protocolSpec({
     },
   },
   sentences: {
-    // The keeper of the map
     joins: '{shard} joins, so {node} makes a map for {shards} shards ({placement}) and tells them all.',
     leaves:
       '{shard} is to leave, so {node} makes a map for the {shards} shards that stay ({placement}) and tells all {was}.',
@@ -170,7 +164,6 @@ export const sharding = protocolSpec({
       '{node} does not carry out {op} of {shard}: a change is under way, or the map would not change, or no shard would be left.',
     settled: 'All have what is theirs, so {node} closes the change: map {epoch} is carried out on {shards} shards.',
 
-    // A shard
     adopts:
       'Map {epoch} has come: of {had} keys {node} keeps {kept}, and the other {leaving} now belong to other shards.',
     awaitsPart: 'Map {epoch} has come to {node}, which has no keys yet: its part is to come from the others.',
@@ -178,13 +171,12 @@ export const sharding = protocolSpec({
     trades: '{count} keys move from {from} to {node}, which has {has} now, though both were shards before.',
     waitsForKey: '{key} is to come to {node} from {owner} and is not here yet, so {client} waits.',
 
-    // A client
     clientFollows: 'The key is not on {server}, so {node} asks {leader}.',
     clientTurnedAway: '{server} cannot say where the key is, so the {op} of {node} was not done: it failed.',
   },
 })
 
-export type Config = ConfigOf<typeof sharding>
-type Event = EventOf<typeof sharding>
+export type Config = ConfigOf<typeof shardingSpec>
+type Event = EventOf<typeof shardingSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<Server>
+export type Decision = DecisionOf<ShardServer>

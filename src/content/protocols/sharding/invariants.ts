@@ -1,210 +1,228 @@
 import type { Invariant, Metric, NodeId, Violation } from '../../../core/engine/protocol.ts'
 import type { RequestMessage } from '../../../core/protocol-kit/client-messages.ts'
-import type { ShardMap } from './placement/map.ts'
-import { partsOfRing } from './placement/ring.ts'
-import { countOf, type Row } from './rows.ts'
-import type { Disk, Server } from './definitions.ts'
+import type { ShardMap } from './placement/shard-map.ts'
+import { getRingFractions } from './placement/consistent-hashing.ts'
+import { countShardRows, type ShardRow } from './rows.ts'
+import type { ShardDisk, ShardServer } from './definitions.ts'
 
-/** Of each key, the servers that have it. */
-type Places = Readonly<Record<string, readonly NodeId[]>>
-type KeysOf = (disk: Disk) => readonly string[]
+type KeyLocations = Readonly<Record<string, readonly NodeId[]>>
+type KeySelector = (disk: ShardDisk) => readonly string[]
 
-/** What a shard answers for. */
-const served: KeysOf = ({ rows }) => Object.keys(rows)
+const getServedKeys: KeySelector = ({ rows }) => Object.keys(rows)
 
-/** And what it keeps for others until they have it. */
-const held: KeysOf = ({ rows, outgoing }) => [
-  ...new Set([rows, ...Object.values(outgoing)].flatMap((part) => Object.keys(part))),
+/** Returns the served keys plus those kept until their new owner acknowledges them. */
+const getStoredKeys: KeySelector = ({ rows, outgoing }) => [
+  ...new Set([rows, ...Object.values(outgoing)].flatMap((group) => Object.keys(group))),
 ]
 
-/** Follows where the keys are, and judges those that came to or left the server that was touched. */
-const followed = (
+/** Builds an invariant that tracks where each key is, and checks the keys that a step added or removed. */
+const keyLocationInvariant = (
   id: string,
   title: string,
-  keysOf: KeysOf,
-  violationOf: (key: string, places: readonly NodeId[]) => Violation | undefined,
-): Invariant<Places, Server> => ({
+  getKeys: KeySelector,
+  findViolation: (key: string, holders: readonly NodeId[]) => Violation | undefined,
+): Invariant<KeyLocations, ShardServer> => ({
   id,
   title,
   start(nodes) {
-    const places: Record<string, NodeId[]> = {}
-    for (const { id: node, context } of nodes) for (const key of keysOf(context.disk)) (places[key] ??= []).push(node)
-    return places
+    const locations: Record<string, NodeId[]> = {}
+    for (const { id: node, context } of nodes)
+      for (const key of getKeys(context.disk)) (locations[key] ??= []).push(node)
+    return locations
   },
-  step(h, _event, { context: { disk: was } }, { id: node, context: { disk: is } }) {
-    if (was.rows === is.rows && was.outgoing === is.outgoing) return { state: h }
-    const has = new Set(keysOf(is))
-    const had = keysOf(was)
-    const changed = [...had.filter((key) => !has.has(key)), ...[...has].filter((key) => !isAt(h, key, node))]
-    if (changed.length === 0) return { state: h }
+  step(state, _event, { context: { disk: oldDisk } }, { id: node, context: { disk: newDisk } }) {
+    if (oldDisk.rows === newDisk.rows && oldDisk.outgoing === newDisk.outgoing) return { state }
+    const newKeys = new Set(getKeys(newDisk))
+    const oldKeys = getKeys(oldDisk)
+    const changed = [
+      ...oldKeys.filter((key) => !newKeys.has(key)),
+      ...[...newKeys].filter((key) => !isStoredOn(state, key, node)),
+    ]
+    if (changed.length === 0) return { state }
     const moved = Object.fromEntries(
       changed.map((key) => {
-        const others = (h[key] ?? []).filter((other) => other !== node)
-        return [key, has.has(key) ? [...others, node] : others] as const
+        const others = (state[key] ?? []).filter((other) => other !== node)
+        return [key, newKeys.has(key) ? [...others, node] : others] as const
       }),
     )
-    const [violation] = changed.flatMap((key) => violationOf(key, moved[key] ?? []) ?? [])
-    return { state: { ...h, ...moved }, ...(violation && { violation }) }
+    const [violation] = changed.flatMap((key) => findViolation(key, moved[key] ?? []) ?? [])
+    return { state: { ...state, ...moved }, ...(violation && { violation }) }
   },
-  isResolved: ({ entries: [key = ''] = [] }, _before, _after, h) => violationOf(key, h[key] ?? []) === undefined,
+  isResolved: ({ entries: [key = ''] = [] }, _before, _after, state) =>
+    findViolation(key, state[key] ?? []) === undefined,
 })
 
-const isAt = (places: Places, key: string, node: NodeId): boolean => places[key]?.includes(node) ?? false
+const isStoredOn = (locations: KeyLocations, key: string, node: NodeId): boolean =>
+  locations[key]?.includes(node) ?? false
 
-const oneHome = followed('one-home', 'Each key is at home on one shard', served, (key, places) =>
-  places.length > 1
-    ? { why: `${places.join(' and ')} each had a ${key} of their own.`, nodes: places, entries: [key] }
-    : undefined,
+const singleOwner = keyLocationInvariant(
+  'one-home',
+  'Each key is at home on one shard',
+  getServedKeys,
+  (key, holders) =>
+    holders.length > 1
+      ? { why: `${holders.join(' and ')} each had a ${key} of their own.`, nodes: holders, entries: [key] }
+      : undefined,
 )
 
-const noKeyLost = followed('no-key-lost', 'Each key is on a disk, even while it moves', held, (key, places) =>
-  places.length === 0 ? { why: `Key ${key} was on no disk any more.`, nodes: [], entries: [key] } : undefined,
+const noKeyLost = keyLocationInvariant(
+  'no-key-lost',
+  'Each key is on a disk, even while it moves',
+  getStoredKeys,
+  (key, holders) =>
+    holders.length === 0 ? { why: `Key ${key} was on no disk any more.`, nodes: [], entries: [key] } : undefined,
 )
 
 /**
- * Remembers the step at which a shard accepted each write. The row on the new shard is not always the newer one: the shard may have
- * accepted it without owning the key, or restored it after losing its disk.
+ * Records the step at which a shard accepted each write. The row on the new shard is not always the newer one: the
+ * shard may have accepted it without owning the key, or restored it after losing its disk.
  */
-const newestStays: Invariant<Readonly<Record<string, number>>, Server> = {
+const noStaleOverwrite: Invariant<Readonly<Record<string, number>>, ShardServer> = {
   id: 'newest-stays',
   title: 'What arrives replaces nothing newer',
   start: () => ({}),
-  step(h, { type, step, message, from = '' }, before, after) {
+  step(state, { type, step, message, from = '' }, before, after) {
     const { rows } = after.context.disk
     if (type === 'request') {
-      const isAccepted = rows !== before.context.disk.rows || after.context.waiting !== before.context.waiting
-      return { state: isAccepted ? { ...h, [(message as RequestMessage).id]: step } : h }
+      const isAccepted =
+        rows !== before.context.disk.rows || after.context.blockedRequests !== before.context.blockedRequests
+      return { state: isAccepted ? { ...state, [(message as RequestMessage).id]: step } : state }
     }
-    if (type !== 'move') return { state: h }
-    const stepOf = (row: Row | undefined): number => h[row?.op ?? ''] ?? -1
+    if (type !== 'move') return { state }
+    const stepOf = (row: ShardRow | undefined): number => state[row?.op ?? ''] ?? -1
     const replaced = Object.entries(before.context.disk.rows).find(([key, row]) => stepOf(row) > stepOf(rows[key]))
-    if (!replaced) return { state: h }
+    if (!replaced) return { state }
     const [key, { value }] = replaced
     const why = `${key} = ${String(value)} was written on ${after.id}, and what ${from} had of ${key} has replaced it.`
-    return { state: h, violation: { why, nodes: [after.id], entries: [key] } }
+    return { state, violation: { why, nodes: [after.id], entries: [key] } }
   },
 }
 
-export const invariants = [oneHome, noKeyLost, newestStays]
+export const invariants = [singleOwner, noKeyLost, noStaleOverwrite]
 
-// ---------------------------------------------------------------- measures
-
-interface Keys {
+interface MigrationStats {
   readonly epoch: number
   readonly shards: readonly NodeId[]
   readonly entries: number
   readonly counts: Readonly<Record<NodeId, number>>
-  /** Of the last change of the map: how many keys there were, how many have moved, and how many of these to a shard that was one before. */
+  /** The number of keys at the last map change. Of the `moved` keys, `movedToExisting` went to an existing shard. */
   readonly total: number
   readonly moved: number
-  readonly betweenOld: number
+  readonly movedToExisting: number
 }
 
-const NONE: Keys = { epoch: 0, shards: [], entries: 0, counts: {}, total: 0, moved: 0, betweenOld: 0 }
+const EMPTY_STATS: MigrationStats = {
+  epoch: 0,
+  shards: [],
+  entries: 0,
+  counts: {},
+  total: 0,
+  moved: 0,
+  movedToExisting: 0,
+}
 
-const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0)
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, value) => total + value, 0)
 
-/** Where the keys are, and how many have changed places. */
-const measured = (
+const migrationMetric = (
   id: string,
   title: string,
   unit: string,
-  value: (h: Keys) => number | null,
-): Metric<Keys, Server> => ({
+  value: (state: MigrationStats) => number | null,
+): Metric<MigrationStats, ShardServer> => ({
   id,
   title,
   unit,
   start(nodes) {
-    const counts = Object.fromEntries(nodes.map(({ id: node, context }) => [node, countOf(context.disk.rows)]))
+    const counts = Object.fromEntries(nodes.map(({ id: node, context }) => [node, countShardRows(context.disk.rows)]))
     const [first] = nodes
-    return first ? { ...NONE, ...partsOf(first.context.disk.map), counts } : NONE
+    return first ? { ...EMPTY_STATS, ...summarizeMap(first.context.disk.map), counts } : EMPTY_STATS
   },
-  step(h, event, before, after) {
-    if (before.context.disk === after.context.disk) return h
+  step(state, event, before, after) {
+    if (before.context.disk === after.context.disk) return state
     const { map, previous, rows } = after.context.disk
-    const had = h.counts[after.id] ?? 0
-    const has = rows === before.context.disk.rows ? had : countOf(rows)
-    if (map.epoch <= h.epoch && has === had) return h
-    const came = event.type === 'move' ? Math.max(0, has - had) : 0
-    const next = map.epoch > h.epoch ? begun(h, map) : h
+    const oldCount = state.counts[after.id] ?? 0
+    const newCount = rows === before.context.disk.rows ? oldCount : countShardRows(rows)
+    if (map.epoch <= state.epoch && newCount === oldCount) return state
+    const received = event.type === 'move' ? Math.max(0, newCount - oldCount) : 0
+    const next = map.epoch > state.epoch ? resetStats(state, map) : state
     return {
       ...next,
-      counts: { ...h.counts, [after.id]: has },
-      moved: next.moved + came,
-      betweenOld: next.betweenOld + (previous?.shards.includes(after.id) ? came : 0),
+      counts: { ...state.counts, [after.id]: newCount },
+      moved: next.moved + received,
+      movedToExisting: next.movedToExisting + (previous?.shards.includes(after.id) ? received : 0),
     }
   },
   value,
 })
 
-const partsOf = ({ epoch, shards, entries }: ShardMap) => ({ epoch, shards, entries: entries.length })
+const summarizeMap = ({ epoch, shards, entries }: ShardMap) => ({ epoch, shards, entries: entries.length })
 
-const begun = ({ counts }: Keys, map: ShardMap): Keys => ({
-  ...NONE,
-  ...partsOf(map),
+const resetStats = ({ counts }: MigrationStats, map: ShardMap): MigrationStats => ({
+  ...EMPTY_STATS,
+  ...summarizeMap(map),
   counts,
   total: sum(Object.values(counts)),
 })
 
-/** Null before the map has changed. */
-const shareOf = (part: number, total: number): number | null =>
-  total === 0 ? null : Math.round((1000 * part) / total) / 10
+/** Returns a percentage with one decimal, or `null` if `total` is 0, as it is before the first map change. */
+const toPercent = (count: number, total: number): number | null =>
+  total === 0 ? null : Math.round((1000 * count) / total) / 10
 
-interface Reach {
-  /** Those that there were at the start. */
+interface Reachability {
+  /** The keys that existed at the start. */
   readonly keys: readonly string[]
-  readonly nodes: Readonly<Record<NodeId, { readonly disk: Disk; readonly isUp: boolean }>>
+  readonly nodes: Readonly<Record<NodeId, { readonly disk: ShardDisk; readonly isUp: boolean }>>
 }
 
-/** Keys that no running shard answers for. */
-const outOfReach: Metric<Reach, Server> = {
+/** Counts the keys that no running shard serves. */
+const unavailableKeys: Metric<Reachability, ShardServer> = {
   id: 'keysOutOfReach',
   unit: 'keys',
   start: (nodes) => ({
-    keys: nodes.flatMap(({ context }) => held(context.disk)),
+    keys: nodes.flatMap(({ context }) => getStoredKeys(context.disk)),
     nodes: Object.fromEntries(nodes.map(({ id, context }) => [id, { disk: context.disk, isUp: true }])),
   }),
-  step(h, _event, _before, { id, up, context: { disk } }) {
+  step(state, _event, _before, { id, up, context: { disk } }) {
     const isUp = up === 'up'
-    const known = h.nodes[id]
+    const known = state.nodes[id]
     const isSame = known?.disk.rows === disk.rows && known.disk.outgoing === disk.outgoing
-    if (isSame && known.isUp === isUp) return h
-    return { ...h, nodes: { ...h.nodes, [id]: { disk, isUp } } }
+    if (isSame && known.isUp === isUp) return state
+    return { ...state, nodes: { ...state.nodes, [id]: { disk, isUp } } }
   },
   value({ keys, nodes }) {
     const all = Object.values(nodes)
-    const reached = new Set(all.flatMap(({ disk, isUp }) => (isUp ? served(disk) : [])))
-    const known = new Set([...keys, ...all.flatMap(({ disk }) => held(disk))])
-    return [...known].filter((key) => !reached.has(key)).length
+    const served = new Set(all.flatMap(({ disk, isUp }) => (isUp ? getServedKeys(disk) : [])))
+    const known = new Set([...keys, ...all.flatMap(({ disk }) => getStoredKeys(disk))])
+    return [...known].filter((key) => !served.has(key)).length
   },
 }
 
-/** Chord 2001, §6.2: the load of a shard where keys are many. Of the newest map, if that is a ring; by nearest rank. */
-const partOfRing = (id: string, title: string, percentile: number): Metric<ShardMap | null, Server> => ({
+/** Builds a metric: a percentile of the shards' ring fractions, relative to the mean (Chord 2001, §6.2). */
+const ringLoadMetric = (id: string, title: string, percentile: number): Metric<ShardMap | null, ShardServer> => ({
   id,
   title,
   unit: '×',
   start: ([first]) => first?.context.disk.map ?? null,
-  step: (h, _event, _before, { context: { disk } }) => (disk.map.epoch > (h?.epoch ?? 0) ? disk.map : h),
+  step: (state, _event, _before, { context: { disk } }) => (disk.map.epoch > (state?.epoch ?? 0) ? disk.map : state),
   value(map) {
-    const parts = map?.placement === 'ring' ? partsOfRing(map.entries) : []
-    const part = parts[Math.ceil((percentile * parts.length) / 100) - 1]
-    return part === undefined ? null : Math.round(1000 * part * parts.length) / 1000
+    const fractions = map?.placement === 'ring' ? getRingFractions(map.entries) : []
+    const fraction = fractions[Math.ceil((percentile * fractions.length) / 100) - 1]
+    return fraction === undefined ? null : Math.round(1000 * fraction * fractions.length) / 1000
   },
 })
 
-export const measures = [
-  measured('movedShare', 'Keys moved, %', '%', ({ moved, total }) => shareOf(moved, total)),
-  measured('betweenOldShare', 'Keys moved between old shards, %', '%', ({ betweenOld, total }) =>
-    shareOf(betweenOld, total),
+export const metrics = [
+  migrationMetric('movedShare', 'Keys moved, %', '%', ({ moved, total }) => toPercent(moved, total)),
+  migrationMetric('betweenOldShare', 'Keys moved between old shards, %', '%', ({ movedToExisting, total }) =>
+    toPercent(movedToExisting, total),
   ),
-  measured('mapEntries', 'Entries in the map of shards', 'entries', ({ entries }) => entries),
-  measured('maxOverMean', 'Keys on the fullest shard, by the mean', '×', ({ shards, counts }) => {
-    const parts = shards.map((shard) => counts[shard] ?? 0)
-    const total = sum(parts)
-    return total === 0 ? null : Math.round((100 * Math.max(...parts) * parts.length) / total) / 100
+  migrationMetric('mapEntries', 'Entries in the map of shards', 'entries', ({ entries }) => entries),
+  migrationMetric('maxOverMean', 'Keys on the fullest shard, by the mean', '×', ({ shards, counts }) => {
+    const loads = shards.map((shard) => counts[shard] ?? 0)
+    const total = sum(loads)
+    return total === 0 ? null : Math.round((100 * Math.max(...loads) * loads.length) / total) / 100
   }),
-  outOfReach,
-  partOfRing('ringPartP1', 'A shard’s part of the ring, by the mean: 1st percentile', 1),
-  partOfRing('ringPartP99', 'A shard’s part of the ring, by the mean: 99th percentile', 99),
+  unavailableKeys,
+  ringLoadMetric('ringPartP1', 'A shard’s part of the ring, by the mean: 1st percentile', 1),
+  ringLoadMetric('ringPartP99', 'A shard’s part of the ring, by the mean: 99th percentile', 99),
 ]

@@ -1,21 +1,21 @@
 import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { invariants, measures } from './invariants.ts'
+import { invariants, metrics } from './invariants.ts'
 import * as rules from './rules.ts'
-import { boot, sharding } from './definitions.ts'
-import type { Server } from './definitions.ts'
-import { label, marks, replica, view } from './view.ts'
+import { initShardServer, shardingSpec } from './definitions.ts'
+import type { ShardServer } from './definitions.ts'
+import { label, visuals, replica, view } from './view.ts'
 
-const shardsNow = ({ context }: NodeState<Server>): readonly NodeId[] => context.disk.map.shards
-const outsiders = (keeper: NodeState<Server>): readonly NodeId[] =>
-  keeper.context.members.filter((id) => !shardsNow(keeper).includes(id))
+const getCurrentShards = ({ context }: NodeState<ShardServer>): readonly NodeId[] => context.disk.map.shards
+const getNonShardServers = (controller: NodeState<ShardServer>): readonly NodeId[] =>
+  controller.context.members.filter((id) => !getCurrentShards(controller).includes(id))
 
 /**
- * Keys spread over shards: by the remainder of a hash, on a ring (Karger et al., STOC 1997), in ranges or by a directory. The first
- * server keeps the map and changes it when a shard joins or leaves; the shards then move what lies elsewhere by the new map. Each key
- * is on one shard: nothing is replicated here.
+ * Spreads keys over shards by hash modulo, consistent hashing (Karger et al., STOC 1997), ranges or a directory. The
+ * first server is the controller: it changes the shard map when a shard joins or leaves, and the shards then migrate
+ * their keys. There is no replication.
  */
-export const protocol = defineProtocol(sharding, rules, {
+export const protocol = defineProtocol(shardingSpec, rules, {
   id: 'sharding',
   version: 2,
   title: 'Sharding',
@@ -30,7 +30,7 @@ export const protocol = defineProtocol(sharding, rules, {
       takes: ['key'],
       template: 'let {key} join',
       leaderOnly: true,
-      serverArgument: { in: 'key', label: 'Server', except: 'asked', candidates: outsiders },
+      serverArgument: { in: 'key', label: 'Server', except: 'asked', candidates: getNonShardServers },
     },
     {
       op: 'leave',
@@ -39,7 +39,7 @@ export const protocol = defineProtocol(sharding, rules, {
       takes: ['key'],
       template: 'let {key} leave',
       leaderOnly: true,
-      serverArgument: { in: 'key', label: 'Server', except: 'asked', candidates: shardsNow },
+      serverArgument: { in: 'key', label: 'Server', except: 'asked', candidates: getCurrentShards },
     },
     {
       op: 'remap',
@@ -51,70 +51,73 @@ export const protocol = defineProtocol(sharding, rules, {
     },
   ],
   invariants,
-  metrics: measures,
+  metrics,
   view,
   label,
-  visuals: marks,
+  visuals,
   replica,
   replicates: false,
-  start: boot,
+  start: initShardServer,
   chart: {
     initial: 'booting',
     states: {
       booting: {
         on: {
           start: [
-            { guard: 'isKeeperChanging', target: 'keeper.changing', actions: 'tellAgain' },
-            { guard: 'isKeeper', target: 'keeper', actions: 'begin' },
-            { guard: 'isUnsettled', target: 'shard.moving', actions: 'handOverAgain' },
-            { target: 'shard', actions: 'begin' },
+            { guard: 'isMapChangePending', target: 'keeper.changing', actions: 'resendShardMap' },
+            { guard: 'isShardController', target: 'keeper', actions: 'persistInitialDisk' },
+            { guard: 'isMigrating', target: 'shard.moving', actions: 'resendRows' },
+            { target: 'shard', actions: 'persistInitialDisk' },
           ],
         },
       },
       keeper: {
         initial: 'idle',
-        on: { request: { actions: 'direct' } },
+        on: { request: { actions: 'redirectToOwner' } },
         states: {
           idle: {
             on: {
-              op: [{ guard: 'canChange', target: 'changing', actions: 'change' }, { actions: 'refuse' }],
+              op: [
+                { guard: 'canChangeShardMap', target: 'changing', actions: 'changeShardMap' },
+                { actions: 'rejectMapChange' },
+              ],
             },
           },
           changing: {
             on: {
-              op: { actions: 'refuse' },
+              op: { actions: 'rejectMapChange' },
               settled: [
-                { guard: 'isLast', target: 'idle', actions: 'finish' },
-                { guard: 'isOfThis', actions: 'count' },
+                { guard: 'isLastMigrationDone', target: 'idle', actions: 'finishMapChange' },
+                { guard: 'isExpectedMigrationDone', actions: 'recordMigrationDone' },
               ],
-              resendTimeout: { actions: 'tellAgain' },
+              resendTimeout: { actions: 'resendShardMap' },
             },
           },
         },
       },
       shard: {
         initial: 'settled',
-        on: { request: { actions: 'serve' } },
+        on: { request: { actions: 'serveShardRequest' } },
         states: {
           settled: {
             on: {
               map: [
-                { guard: 'isNews', target: 'moving', actions: 'adopt' },
-                { guard: 'isCurrent', actions: 'settleAgain' },
+                { guard: 'isNewerShardMap', target: 'moving', actions: 'adoptShardMap' },
+                { guard: 'isCurrentShardMap', actions: 'resendMigrationDone' },
               ],
-              move: { guard: 'isKnown', actions: 'confirmAgain' },
+              move: { guard: 'isDuplicateMove', actions: 'resendMoveAck' },
             },
           },
           moving: {
             on: {
               move: [
-                { guard: 'isAwaited', actions: 'take' },
-                { guard: 'isKnown', actions: 'confirmAgain' },
+                { guard: 'isAwaitedMove', actions: 'installRows' },
+                { guard: 'isDuplicateMove', actions: 'resendMoveAck' },
               ],
-              moved: { guard: 'isOurs', actions: 'letGo' },
-              resendTimeout: { actions: 'handOverAgain' },
+              moved: { guard: 'isExpectedMoveAck', actions: 'deleteMovedRows' },
+              resendTimeout: { actions: 'resendRows' },
             },
-            always: { guard: 'isSettled', target: 'settled', actions: 'settle' },
+            always: { guard: 'isMigrationDone', target: 'settled', actions: 'finishMigration' },
           },
         },
       },

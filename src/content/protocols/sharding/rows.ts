@@ -1,38 +1,42 @@
 import type { NodeId, Value } from '../../../core/engine/protocol.ts'
 import type { RequestMessage } from '../../../core/protocol-kit/client-messages.ts'
 
-/** What a shard holds of one key. It moves as a whole. */
-export interface Row {
+/** A shard's record for one key. It migrates as a unit. */
+export interface ShardRow {
   readonly value: Value
-  /** The operation that wrote it. */
+  /** The id of the operation that wrote the value. */
   readonly op?: string
-  /** Of each client’s session that wrote it, the last serial: a request that comes twice is done once, wherever the key is by then. */
+  /** The last applied serial of each client session. Migrates with the key, so any shard can detect duplicates. */
   readonly seen: Readonly<Record<string, number>>
 }
 
-/** By their keys. */
-export type Rows = Readonly<Record<string, Row>>
+export type ShardRows = Readonly<Record<string, ShardRow>>
 
-const NEVER_WRITTEN: Row = { value: null, seen: {} }
+const NEVER_WRITTEN: ShardRow = { value: null, seen: {} }
 
-/** `k1`, `k2`, … as they are at the start. */
-export const rowsAtStart = (count: number): Rows =>
+/** Returns the rows `k1`, `k2`, …, all with the value `null`. */
+export const createInitialRows = (count: number): ShardRows =>
   Object.fromEntries(Array.from({ length: count }, (_, i) => [`k${i + 1}`, NEVER_WRITTEN]))
 
-export const countOf = (rows: Rows): number => Object.keys(rows).length
+export const countShardRows = (rows: ShardRows): number => Object.keys(rows).length
 
-/** What each shard gets of the rows. */
-export function byOwner(rows: Rows, ownerOf: (key: string) => NodeId | undefined): Readonly<Record<NodeId, Rows>> {
-  const parts: Record<NodeId, Record<string, Row>> = {}
+export function groupRowsByOwner(
+  rows: ShardRows,
+  getOwner: (key: string) => NodeId | undefined,
+): Readonly<Record<NodeId, ShardRows>> {
+  const groups: Record<NodeId, Record<string, ShardRow>> = {}
   for (const [key, row] of Object.entries(rows)) {
-    const owner = ownerOf(key)
-    if (owner !== undefined) (parts[owner] ??= {})[key] = row
+    const owner = getOwner(key)
+    if (owner !== undefined) (groups[owner] ??= {})[key] = row
   }
-  return parts
+  return groups
 }
 
-/** The rows after a write, the same if it has been done before. */
-export function written(rows: Rows, { id, session, serial, key = '', value = null }: RequestMessage): Rows {
+/** Applies a write request. Returns `rows` unchanged if the request is a duplicate. */
+export function applyRowWrite(
+  rows: ShardRows,
+  { id, session, serial, key = '', value = null }: RequestMessage,
+): ShardRows {
   const { seen } = rows[key] ?? NEVER_WRITTEN
   if (serial <= (seen[session] ?? -1)) return rows
   return { ...rows, [key]: { value, op: id, seen: { ...seen, [session]: serial } } }

@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { finish } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
-import { order, playShards, shards } from './testing/shards.ts'
-import { marks } from './view.ts'
+import { mapChangeAt, runShardingScenario, shardingScenario } from './testing/harness.ts'
+import { visuals } from './view.ts'
 
 const ranges = { placement: 'ranges', keys: 12 } as const
-const asks = (atMs: number, op: 'read' | 'write', key: string, to: string, value?: number) => ({
+const request = (atMs: number, op: 'read' | 'write', key: string, to: string, value?: number) => ({
   atMs,
   client: 'c1',
   op,
@@ -15,10 +15,10 @@ const asks = (atMs: number, op: 'read' | 'write', key: string, to: string, value
   ...(value !== undefined && { value }),
 })
 
-describe('a shard joins', () => {
-  test('the keeper tells all, those who have what is the new one’s hand it over, and let go when it has it', () => {
-    const run = playShards({ knobs: ranges, script: [order(101, 'join', 'n5')] })
-    expect(run.counts(100)).toEqual([4, 4, 4, 0])
+describe('when a shard joins', () => {
+  test('old owners hand over its keys and delete them after the acknowledgement', () => {
+    const run = runShardingScenario({ knobs: ranges, script: [mapChangeAt(101, 'join', 'n5')] })
+    expect(run.keyCounts(100)).toEqual([4, 4, 4, 0])
     expect(run.notes('joins', 'adopts', 'awaitsPart', 'takes', 'settled')).toEqual([
       'joins n1@101',
       'adopts n2@111',
@@ -30,14 +30,14 @@ describe('a shard joins', () => {
     ])
     expect(Object.keys(run.server('n2', 130).disk.outgoing['n5'] ?? {})).toEqual(['k1', 'k2'])
     expect(run.server('n2').disk.outgoing).toEqual({})
-    expect(run.counts()).toEqual([2, 4, 4, 2])
+    expect(run.keyCounts()).toEqual([2, 4, 4, 2])
   })
 
-  test('a key that a client has named is shown like the others', () => {
-    const run = playShards({ knobs: ranges, workload: [asks(1, 'write', 'lamps', 'n2', 7)] })
+  test('a key created by a client is shown with the initial keys', () => {
+    const run = runShardingScenario({ knobs: ranges, workload: [request(1, 'write', 'lamps', 'n2', 7)] })
     const shown = ['n2', 'n3', 'n4'].flatMap((id) =>
-      marks({ context: run.server(id) } as Parameters<typeof marks>[0]).flatMap((mark) =>
-        mark.is === 'place' && mark.key === 'keys' ? mark.items.map(({ text }) => text) : [],
+      visuals({ context: run.server(id) } as Parameters<typeof visuals>[0]).flatMap((visual) =>
+        visual.is === 'place' && visual.key === 'keys' ? visual.items.map(({ text }) => text) : [],
       ),
     )
     expect(shown.toSorted()).toEqual([
@@ -57,137 +57,144 @@ describe('a shard joins', () => {
     ])
   })
 
-  test('a value goes with its key, and is found wherever one asks', () => {
-    const run = playShards({
+  test('a value migrates with its key, and other servers redirect to the new owner', () => {
+    const run = runShardingScenario({
       knobs: ranges,
-      workload: [asks(1, 'write', 'k1', 'n2', 7), asks(300, 'read', 'k1', 'n2'), asks(400, 'read', 'k1', 'n1')],
-      script: [order(101, 'join', 'n5')],
+      workload: [
+        request(1, 'write', 'k1', 'n2', 7),
+        request(300, 'read', 'k1', 'n2'),
+        request(400, 'read', 'k1', 'n1'),
+      ],
+      script: [mapChangeAt(101, 'join', 'n5')],
     })
     expect(run.responses()).toEqual(['ok', 7, 7])
     expect(run.notes('clientFollows')).toEqual(['clientFollows c1@304', 'clientFollows c1@404'])
   })
 
-  test('who asks the new one before the key is there waits for it', () => {
-    const run = playShards({
+  test('a request to the new owner waits until the key has arrived', () => {
+    const run = runShardingScenario({
       knobs: { ...ranges, resendMs: 500 },
-      workload: [asks(1, 'write', 'k1', 'n2', 7), asks(130, 'read', 'k1', 'n5')],
-      script: [order(101, 'join', 'n5'), { atMs: 105, do: 'drop', from: 'n2', to: 'n5', type: 'move', nth: 1 }],
+      workload: [request(1, 'write', 'k1', 'n2', 7), request(130, 'read', 'k1', 'n5')],
+      script: [mapChangeAt(101, 'join', 'n5'), { atMs: 105, do: 'drop', from: 'n2', to: 'n5', type: 'move', nth: 1 }],
     })
     expect(run.notes('waitsForKey', 'takes')).toEqual(['waitsForKey n5@132', 'takes n5@621'])
     expect(run.responses()).toEqual(['ok', 7])
   })
 
-  test('a crash on either side loses nothing: what is on disk is sent again', () => {
+  test('the migration resumes after a crash of the controller, sender or receiver', () => {
     for (const node of ['n1', 'n2', 'n5']) {
       for (const atMs of [105, 115, 125, 135]) {
-        const dead: readonly Intervention[] = [
+        const crashAndRestart: readonly Intervention[] = [
           { atMs, do: 'crash', node },
           { atMs: 1000, do: 'restart', node },
         ]
-        const run = playShards({ knobs: ranges, script: [order(101, 'join', 'n5'), ...dead] })
-        expect([node, atMs, run.counts(), run.server('n1').disk.unsettled]).toEqual([node, atMs, [2, 4, 4, 2], []])
+        const run = runShardingScenario({ knobs: ranges, script: [mapChangeAt(101, 'join', 'n5'), ...crashAndRestart] })
+        expect([node, atMs, run.keyCounts(), run.server('n1').disk.unsettled]).toEqual([node, atMs, [2, 4, 4, 2], []])
       }
     }
   })
 })
 
-test('keys that go from one old shard to another are told of as such', () => {
-  const run = playShards({ knobs: { placement: 'modulo', keys: 100 }, script: [order(101, 'join', 'n5')] })
+test('moves between old shards are narrated separately', () => {
+  const run = runShardingScenario({
+    knobs: { placement: 'modulo', keys: 100 },
+    script: [mapChangeAt(101, 'join', 'n5')],
+  })
   expect([run.notes('trades').length, run.notes('takes').length]).toEqual([6, 3])
 })
 
-test('a shard leaves: its keys go to those who stay, and it has none', () => {
-  const run = playShards({
+test('a leaving shard hands all its keys to the remaining shards', () => {
+  const run = runShardingScenario({
     knobs: { placement: 'directory', keys: 200 },
-    script: [order(101, 'leave', 'n3')],
+    script: [mapChangeAt(101, 'leave', 'n3')],
   })
-  const [n2 = 0, n3, n4 = 0] = run.counts()
+  const [n2 = 0, n3, n4 = 0] = run.keyCounts()
   expect([n3, n2 + n4]).toEqual([0, 200])
 })
 
-test('one change at a time, only of what can change; the last shard stays', () => {
-  const run = playShards({
+test('rejects concurrent changes, invalid changes and removal of the last shard', () => {
+  const run = runShardingScenario({
     knobs: { ...ranges, shards: 2 },
     script: [
-      order(101, 'join', 'n4'),
-      order(111, 'join', 'n5'),
-      order(501, 'join', 'n4'),
-      order(503, 'join', 'n1'),
-      order(505, 'leave', 'n5'),
-      order(601, 'leave', 'n4'),
-      order(701, 'leave', 'n3'),
-      order(801, 'leave', 'n2'),
+      mapChangeAt(101, 'join', 'n4'),
+      mapChangeAt(111, 'join', 'n5'),
+      mapChangeAt(501, 'join', 'n4'),
+      mapChangeAt(503, 'join', 'n1'),
+      mapChangeAt(505, 'leave', 'n5'),
+      mapChangeAt(601, 'leave', 'n4'),
+      mapChangeAt(701, 'leave', 'n3'),
+      mapChangeAt(801, 'leave', 'n2'),
     ],
   })
   expect(run.notes('refuses')).toEqual([111, 501, 503, 505, 801].map((atMs) => `refuses n1@${atMs}`))
-  expect(run.counts()).toEqual([12, 0, 0, 0])
+  expect(run.keyCounts()).toEqual([12, 0, 0, 0])
 })
 
-test('another placement takes effect when the keys are laid out anew', () => {
-  const run = playShards({
+test('a new placement takes effect only on `remap`', () => {
+  const run = runShardingScenario({
     knobs: { placement: 'modulo', keys: 100 },
-    script: [{ atMs: 51, do: 'set', knob: 'placement', value: 'ring' }, order(101, 'remap')],
+    script: [{ atMs: 51, do: 'set', knob: 'placement', value: 'ring' }, mapChangeAt(101, 'remap')],
   })
   expect(['n2', 'n5'].map((id) => run.server(id, 100).disk.map.placement)).toEqual(['modulo', 'modulo'])
-  const [shown] = run.server('n2').disk.map.entries
-  expect([run.server('n2').disk.map.placement, shown]).toEqual(['ring', expect.anything()])
+  const [firstEntry] = run.server('n2').disk.map.entries
+  expect([run.server('n2').disk.map.placement, firstEntry]).toEqual(['ring', expect.anything()])
 })
 
-test('a full disk: who could not store it stops, and does its part when it is back', () => {
-  const run = playShards({
+test('a shard that crashes on a full disk finishes the migration after a restart', () => {
+  const run = runShardingScenario({
     knobs: ranges,
     script: [
-      order(101, 'join', 'n5'),
+      mapChangeAt(101, 'join', 'n5'),
       { atMs: 103, do: 'diskFull', node: 'n5', on: true },
       { atMs: 501, do: 'diskFull', node: 'n5', on: false },
       { atMs: 505, do: 'restart', node: 'n5' },
     ],
   })
   expect(run.notes('outOfDisk')).toEqual(['outOfDisk n5@111'])
-  expect(run.counts()).toEqual([2, 4, 4, 2])
+  expect(run.keyCounts()).toEqual([2, 4, 4, 2])
 })
 
-describe('the measures', () => {
-  const measures = (script: readonly Intervention[], knobs = {}) =>
-    finish(shards({ knobs: { ...ranges, ...knobs }, script: [...script] }), protocol).measures
+describe('metrics', () => {
+  const getMetrics = (script: readonly Intervention[], knobs = {}) =>
+    finish(shardingScenario({ knobs: { ...ranges, ...knobs }, script: [...script] }), protocol).measures
 
-  test('what moved in the last change, of all keys, and between shards that were there before', () => {
-    expect(measures([])).toMatchObject({ movedShare: null, mapEntries: 3, maxOverMean: 1 })
-    expect(measures([order(101, 'join', 'n5')])).toMatchObject({
+  test('report the percentage of keys moved in the last change, and between old shards', () => {
+    expect(getMetrics([])).toMatchObject({ movedShare: null, mapEntries: 3, maxOverMean: 1 })
+    expect(getMetrics([mapChangeAt(101, 'join', 'n5')])).toMatchObject({
       movedShare: 16.7,
       betweenOldShare: 0,
       mapEntries: 4,
       maxOverMean: 1.33,
     })
-    expect(measures([order(101, 'leave', 'n3')])).toMatchObject({ movedShare: 33.3, betweenOldShare: 33.3 })
+    expect(getMetrics([mapChangeAt(101, 'leave', 'n3')])).toMatchObject({ movedShare: 33.3, betweenOldShare: 33.3 })
   })
 
-  test('a part that comes twice counts once', () => {
-    const twice = order(101, 'join', 'n5')
+  test('count resent rows once', () => {
+    const join = mapChangeAt(101, 'join', 'n5')
     const lost: Intervention = { atMs: 113, do: 'drop', from: 'n5', to: 'n2', type: 'moved', nth: 1 }
-    expect(measures([twice, lost])).toMatchObject({ movedShare: 16.7 })
+    expect(getMetrics([join, lost])).toMatchObject({ movedShare: 16.7 })
   })
 })
 
-describe('each rule is there for a reason', () => {
-  const broken = (rulesOff: string[], change: Parameters<typeof shards>[0]) =>
-    finish(shards({ knobs: ranges, ...change, rulesOff }), protocol).verdicts.flatMap(({ holds, why }) =>
+describe('safety rules', () => {
+  const getViolations = (rulesOff: string[], overrides: Parameters<typeof shardingScenario>[0]) =>
+    finish(shardingScenario({ knobs: ranges, ...overrides, rulesOff }), protocol).verdicts.flatMap(({ holds, why }) =>
       holds === false ? [why] : [],
     )
-  const join = order(101, 'join', 'n5')
+  const join = mapChangeAt(101, 'join', 'n5')
   const lostMove: Intervention = { atMs: 105, do: 'drop', from: 'n2', to: 'n5', type: 'move', nth: 1 }
 
   test.each([
     [
       'owner-answers',
-      { script: [join], workload: [asks(301, 'write', 'k1', 'n2', 8)] },
+      { script: [join], workload: [request(301, 'write', 'k1', 'n2', 8)] },
       ['n5 and n2 each had a k1 of their own.'],
     ],
     [
       'data-first',
       {
         script: [join, lostMove],
-        workload: [asks(1, 'write', 'k1', 'n2', 7), asks(131, 'write', 'k1', 'n5', 8)],
+        workload: [request(1, 'write', 'k1', 'n2', 7), request(131, 'write', 'k1', 'n5', 8)],
       },
       [
         'k1 = 8 was written on n5, and what n2 had of k1 has replaced it.',
@@ -195,24 +202,27 @@ describe('each rule is there for a reason', () => {
       ],
     ],
     ['keep-until-moved', { script: [join, lostMove] }, ['Key k1 was on no disk any more.']],
-  ])('`%s`', (rule, change, why) => {
-    expect(broken([], change)).toEqual([])
-    expect(broken([rule], change)).toEqual(why)
+  ])('disabling `%s` causes a violation', (rule, overrides, why) => {
+    expect(getViolations([], overrides)).toEqual([])
+    expect(getViolations([rule], overrides)).toEqual(why)
   })
 })
 
-describe('tokens that are drawn', () => {
+describe('random tokens', () => {
   const largest = (seed: number, drawsTokens: boolean) =>
-    finish(shards({ seed, knobs: { tokens: 1, drawsTokens } }), protocol).measures['ringPartP99']
+    finish(shardingScenario({ seed, knobs: { tokens: 1, drawsTokens } }), protocol).measures['ringPartP99']
 
-  test('give each seed a ring of its own; the largest of three parts is from one to three times the mean', () => {
-    const [named = [], drawn = []] = [false, true].map((draws) => [1, 2, 3].map((seed) => largest(seed, draws) ?? 0))
-    expect([new Set(named).size, new Set(drawn).size]).toEqual([1, 3])
-    expect(drawn.filter((part) => part <= 1 || part >= 3)).toEqual([])
+  test('give each seed its own ring, with a maximum load of 1 to 3 times the mean', () => {
+    const [fixed = [], drawn = []] = [false, true].map((draws) => [1, 2, 3].map((seed) => largest(seed, draws) ?? 0))
+    expect([new Set(fixed).size, new Set(drawn).size]).toEqual([1, 3])
+    expect(drawn.filter((load) => load <= 1 || load >= 3)).toEqual([])
   })
 
-  test('stay where they are when a shard joins', () => {
-    const joined = shards({ knobs: { drawsTokens: true, keys: 200 }, script: [order(101, 'join', 'n5')] })
+  test('stay in place when a shard joins', () => {
+    const joined = shardingScenario({
+      knobs: { drawsTokens: true, keys: 200 },
+      script: [mapChangeAt(101, 'join', 'n5')],
+    })
     const { movedShare, betweenOldShare } = finish(joined, protocol).measures
     expect(movedShare).toBeGreaterThan(0)
     expect(betweenOldShare).toBe(0)

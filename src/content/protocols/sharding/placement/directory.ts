@@ -1,43 +1,43 @@
 import type { NodeId } from '../../../../core/engine/protocol.ts'
-import { hashOf } from './scheme.ts'
-import type { Scheme } from './scheme.ts'
+import { hashUint32 } from './scheme.ts'
+import type { PlacementScheme } from './scheme.ts'
 
-/** A table says of each slot whose it is (Redis Cluster has 16,384): the fewest slots that even things out change hands. */
-const SLOTS = 64
+/** The number of hash slots in the directory (Redis Cluster has 16,384). Rebalancing moves as few as possible. */
+const SLOT_COUNT = 64
 
-export const directory: Scheme = {
-  pointOf: (key) => hashOf(key) % SLOTS,
+export const directoryScheme: PlacementScheme = {
+  getPoint: (key) => hashUint32(key) % SLOT_COUNT,
   entries(shards, _, before) {
-    const owners = Array.from({ length: SLOTS }, (_slot, slot) => before[slot]?.shard ?? '')
-    const slots = toTheNew(dealtOut(owners, shards), shards)
+    const owners = Array.from({ length: SLOT_COUNT }, (_slot, slot) => before[slot]?.shard ?? '')
+    const slots = fillNewShards(assignOrphanedSlots(owners, shards), shards)
     return slots.map((shard, until) => ({ until, shard }))
   },
 }
 
-const slotsOf = (owners: readonly NodeId[], shard: NodeId): number => owners.filter((owner) => owner === shard).length
+const countSlots = (owners: readonly NodeId[], shard: NodeId): number =>
+  owners.filter((owner) => owner === shard).length
 
-/** What is nobody’s any more goes to whoever has the fewest. */
-function dealtOut(owners: readonly NodeId[], shards: readonly NodeId[]): readonly NodeId[] {
-  const dealt = [...owners]
+/** Assigns each slot without an owner to the shard with the fewest slots. */
+function assignOrphanedSlots(owners: readonly NodeId[], shards: readonly NodeId[]): readonly NodeId[] {
+  const assigned = [...owners]
   for (const [slot, owner] of owners.entries()) {
-    if (!shards.includes(owner)) dealt[slot] = extreme(dealt, shards, -1)
+    if (!shards.includes(owner)) assigned[slot] = findByLoad(assigned, shards, -1)
   }
-  return dealt
+  return assigned
 }
 
-/** Who has none takes its fair part from whoever has the most. */
-function toTheNew(owners: readonly NodeId[], shards: readonly NodeId[]): readonly NodeId[] {
-  const dealt = [...owners]
-  const fair = Math.floor(SLOTS / Math.max(1, shards.length))
-  for (const shard of shards.filter((each) => !owners.includes(each))) {
-    while (slotsOf(dealt, shard) < fair) dealt[dealt.indexOf(extreme(dealt, shards, 1))] = shard
+function fillNewShards(owners: readonly NodeId[], shards: readonly NodeId[]): readonly NodeId[] {
+  const assigned = [...owners]
+  const fairShare = Math.floor(SLOT_COUNT / Math.max(1, shards.length))
+  for (const shard of shards.filter((id) => !owners.includes(id))) {
+    while (countSlots(assigned, shard) < fairShare) assigned[assigned.indexOf(findByLoad(assigned, shards, 1))] = shard
   }
-  return dealt
+  return assigned
 }
 
-/** The first of those with the most slots, or with the fewest. */
-const extreme = (owners: readonly NodeId[], shards: readonly NodeId[], sign: 1 | -1): NodeId =>
+/** Returns the first shard with the most slots (`sign` is 1) or the fewest (`sign` is -1). */
+const findByLoad = (owners: readonly NodeId[], shards: readonly NodeId[], sign: 1 | -1): NodeId =>
   shards.reduce(
-    (best, shard) => (sign * (slotsOf(owners, shard) - slotsOf(owners, best)) > 0 ? shard : best),
+    (best, shard) => (sign * (countSlots(owners, shard) - countSlots(owners, best)) > 0 ? shard : best),
     shards[0] ?? '',
   )

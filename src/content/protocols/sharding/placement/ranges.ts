@@ -1,36 +1,36 @@
 import type { NodeId } from '../../../../core/engine/protocol.ts'
-import type { Entry, Scheme } from './scheme.ts'
+import type { ShardMapEntry, PlacementScheme } from './scheme.ts'
 
 /**
- * A shard has neighbouring keys, as in Bigtable (Chang et al., OSDI 2006, §5): the widest range is split for a new shard, and that of
- * one that leaves goes to its neighbour.
+ * Range partitioning, as in Bigtable (Chang et al., OSDI 2006, §5). A new shard takes half of the widest range, and the
+ * range of a departing shard goes to its neighbor.
  */
-export const ranges: Scheme = {
-  pointOf: numberIn,
+export const rangeScheme: PlacementScheme = {
+  getPoint: parseKeyNumber,
   entries(shards, { keys }, before) {
-    if (before.length === 0) return evenly(shards, keys)
+    if (before.length === 0) return splitEvenly(shards, keys)
     const staying = before.filter(({ shard }) => shards.includes(shard))
     const known = staying.map(({ shard }) => shard)
     const joining = shards.filter((shard) => !known.includes(shard))
-    return joining.reduce((entries, shard) => halved(entries, shard, keys), toTheEnd(staying))
+    return joining.reduce((entries, shard) => splitWidestRange(entries, shard, keys), extendLastRange(staying))
   },
 }
 
-/** `k17` is the seventeenth; what has no number is before all that have. */
-function numberIn(key: string): number {
+/** Returns the number at the end of a key (17 for `k17`), or 0 if there is none. */
+function parseKeyNumber(key: string): number {
   return Number(/\d{1,9}$/.exec(key)?.[0] ?? 0)
 }
 
-const END = Number.MAX_SAFE_INTEGER
+const MAX_POINT = Number.MAX_SAFE_INTEGER
 
-const toTheEnd = (entries: readonly Entry[]): readonly Entry[] =>
-  entries.map((entry, i) => (i === entries.length - 1 ? { ...entry, until: END } : entry))
+const extendLastRange = (entries: readonly ShardMapEntry[]): readonly ShardMapEntry[] =>
+  entries.map((entry, i) => (i === entries.length - 1 ? { ...entry, until: MAX_POINT } : entry))
 
-const evenly = (shards: readonly NodeId[], keys: number): readonly Entry[] =>
-  toTheEnd(shards.map((shard, i) => ({ shard, until: Math.round((keys * (i + 1)) / shards.length) })))
+const splitEvenly = (shards: readonly NodeId[], keys: number): readonly ShardMapEntry[] =>
+  extendLastRange(shards.map((shard, i) => ({ shard, until: Math.round((keys * (i + 1)) / shards.length) })))
 
-/** The lower half of the widest range is the new shard’s. */
-function halved(entries: readonly Entry[], shard: NodeId, keys: number): readonly Entry[] {
+/** Gives `shard` the lower half of the widest range. */
+function splitWidestRange(entries: readonly ShardMapEntry[], shard: NodeId, keys: number): readonly ShardMapEntry[] {
   const bounds = entries.map(({ until }, i) => {
     const from = entries[i - 1]?.until ?? 0
     const to = Math.max(from, Math.min(until, keys))

@@ -1,33 +1,30 @@
 import type { NodeId } from '../../../../core/engine/protocol.ts'
 import { hashId } from '../../../../core/engine/random.ts'
 
-export const placements = ['modulo', 'ring', 'ranges', 'directory'] as const
-export type Placement = (typeof placements)[number]
+export const shardPlacements = ['modulo', 'ring', 'ranges', 'directory'] as const
+export type ShardPlacement = (typeof shardPlacements)[number]
 
-/** Gives a shard the points after the entry before it up to its own; past the last entry it goes on at the first. */
-export interface Entry {
+/** A range of points owned by `shard`: after the previous entry, up to and including `until`. The ranges wrap around. */
+export interface ShardMapEntry {
   readonly until: number
   readonly shard: NodeId
 }
 
-/** What a map is laid out by. */
-export interface Layout {
-  readonly placement: Placement
-  /** Of each shard on the ring. */
+export interface ShardMapConfig {
+  readonly placement: ShardPlacement
+  /** The number of tokens (virtual nodes) per shard on the ring. */
   readonly tokens: number
-  /** So many there are at the start. */
+  /** The initial number of keys. */
   readonly keys: number
-  /** Tokens are drawn by this seed. Left out: they follow from the shards’ names alone. */
+  /** The seed for random tokens. If omitted, tokens are derived from the shard names alone. */
   readonly seed?: number
 }
 
-/** One way to say where keys lie. */
-export interface Scheme {
-  /** Where among the entries to look for a key. */
-  pointOf(key: string): number
-  /** For these shards; `before` are those of the last map, none at the start. */
-  entries(shards: readonly NodeId[], layout: Layout, before: readonly Entry[]): readonly Entry[]
+/** A strategy for assigning keys to shards: modulo, consistent hashing, ranges or a directory. */
+export interface PlacementScheme {
+  getPoint(key: string): number
+  /** Builds the entries for `shards`. `before` holds the previous map's entries, and is empty for the first map. */
+  entries(shards: readonly NodeId[], config: ShardMapConfig, before: readonly ShardMapEntry[]): readonly ShardMapEntry[]
 }
 
-/** 0 … 2³² − 1. */
-export const hashOf = (text: string): number => hashId(text) >>> 0
+export const hashUint32 = (text: string): number => hashId(text) >>> 0

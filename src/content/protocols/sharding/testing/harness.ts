@@ -1,0 +1,37 @@
+import type { Intervention } from '../../../../core/engine/interventions.ts'
+import type { Scenario } from '../../../../core/engine/scenario.ts'
+import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
+import { cluster } from '../../testing/cluster.ts'
+import { protocol } from '../protocol.ts'
+import { countShardRows } from '../rows.ts'
+import type { ShardServer } from '../definitions.ts'
+
+/** Builds a scenario in which n1 is the controller, n2 to n4 are shards with 12 keys in total, and n5 is a spare. */
+export const shardingScenario = (overrides: Partial<Scenario> = {}): Scenario =>
+  cluster(protocol, { nodes: 5 }, overrides)
+
+export const mapChangeAt = (atMs: number, op: 'join' | 'leave' | 'remap', key?: string): Intervention => ({
+  atMs,
+  do: 'op',
+  node: 'n1',
+  op,
+  ...(key !== undefined && { key }),
+})
+
+export const runShardingScenario = (overrides?: Partial<Scenario>): ShardingTestRun =>
+  new ShardingTestRun(runTestScenario(shardingScenario(overrides), protocol).timeline)
+
+class ShardingTestRun extends TestRun {
+  server(id: string, ms?: number): ShardServer {
+    return this.node(id, ms).state.context as ShardServer
+  }
+
+  /** Returns the number of keys on n2 to n5. */
+  keyCounts(ms?: number): readonly number[] {
+    return ['n2', 'n3', 'n4', 'n5'].map((id) => countShardRows(this.server(id, ms).disk.rows))
+  }
+
+  override responses(): readonly unknown[] {
+    return this.operations().map(({ outcome, value }) => value ?? outcome)
+  }
+}
