@@ -2,97 +2,91 @@ import type { BootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
-// ---------------------------------------------------------------- what members say
-
-/** How a member stands, in one of its lives: it begins a new one to prove that it lives (the paper's incarnation number). */
-export interface Standing {
+/** A member's status (`is`) and incarnation number (`life`). A member increments the latter to refute a suspicion. */
+export interface MemberStatus {
   readonly is: 'alive' | 'suspect' | 'dead'
   readonly life: number
 }
 
-export interface News extends Standing {
+export interface MembershipUpdate extends MemberStatus {
   readonly about: NodeId
 }
 
-/** News travel on the probes, and cost no message of their own (§4.1). */
-interface WithNews {
-  readonly news: readonly News[]
-  /** The sender was not there from the beginning: whoever does not know it counts it in. */
+/** Membership updates are piggybacked on probe messages and need no messages of their own (§4.1). */
+interface Piggyback {
+  readonly news: readonly MembershipUpdate[]
+  /** Set if the sender is not an initial member. A recipient that does not know it adds it to the group. */
   readonly joined?: true
 }
 
-/** Do you live? `asker`: on whose behalf; null: on the sender's own. */
-interface Ping extends WithNews {
+/** A direct probe. `asker` is the member that requested it with a `pingReq`, or `null` for the sender's own probe. */
+interface Ping extends Piggyback {
   readonly type: 'ping'
   readonly asker: NodeId | null
-  /** The sender has joined, and has not yet been told who else is there. */
+  /** Set if the sender has joined and has not received the membership list yet. */
   readonly wantsList?: true
 }
 
-interface PingReq extends WithNews {
+interface PingReq extends Piggyback {
   readonly type: 'pingReq'
   readonly target: NodeId
 }
 
-/** `of` lives. */
-interface Ack extends WithNews {
+/** The response to a ping, which confirms that member `of` is alive. */
+interface Ack extends Piggyback {
   readonly type: 'ack'
   readonly of: NodeId
   readonly asker: NodeId | null
-  /** All that the sender counts. */
-  readonly list?: readonly News[]
+  /** The sender's membership list, in response to `wantsList`. */
+  readonly list?: readonly MembershipUpdate[]
 }
 
 export type SwimMessage = Ping | PingReq | Ack
 
-// ---------------------------------------------------------------- what a member knows
-
-export interface Known extends Standing {
-  /** On this member's own clock. */
+export interface MemberEntry extends MemberStatus {
+  /** The time of the last status change, on the local clock. */
   readonly since: Micros
 }
 
-/** How often a piece of news has been passed on. */
-export interface Rumour extends News {
-  readonly told: number
+/** A buffered membership update, with the number of times that it has been piggybacked. */
+export interface GossipEntry extends MembershipUpdate {
+  readonly sendCount: number
 }
 
-export interface Member {
+export interface SwimMember {
   readonly self: NodeId
   readonly members: readonly NodeId[]
-  readonly life: number
-  readonly known: Readonly<Record<NodeId, Known>>
-  /** Who is still to be probed in this round, in this order (§4.3). */
-  readonly round: readonly NodeId[]
+  readonly incarnation: number
+  readonly membership: Readonly<Record<NodeId, MemberEntry>>
+  /** The members still to be probed in this round-robin pass, in order (§4.3). */
+  readonly probeOrder: readonly NodeId[]
   readonly target: NodeId | null
-  readonly rumours: readonly Rumour[]
-  /** It has joined, and has been told who else is there. */
+  readonly gossip: readonly GossipEntry[]
+  /** Set once a joining member has received the membership list. */
   readonly hasList?: true
 }
 
-export const boot = ({ self, members }: BootInfo<never>): Member => ({
+export const initSwimMember = ({ self, members }: BootInfo<never>): SwimMember => ({
   self,
   members,
-  life: 0,
-  known: Object.fromEntries(
+  incarnation: 0,
+  membership: Object.fromEntries(
     members.flatMap((id) => (id === self ? [] : [[id, { is: 'alive', life: 0, since: 0 } as const]])),
   ),
-  round: [],
+  probeOrder: [],
   target: null,
-  rumours: [],
+  gossip: [],
 })
 
-/** Those that it does not take for dead, itself left out. */
-export const livingOf = ({ known }: Member): readonly NodeId[] =>
-  Object.entries(known).flatMap(([id, { is }]) => (is === 'dead' ? [] : [id]))
-
-// ---------------------------------------------------------------- what can be set, and what is told
+/** Returns the other members that are alive or only suspected. */
+export const getLivePeers = ({ membership }: SwimMember): readonly NodeId[] =>
+  Object.entries(membership).flatMap(([id, { is }]) => (is === 'dead' ? [] : [id]))
 
 const duration = { kind: 'number', min: 1, max: 60_000, unit: 'ms' } as const
-const paper = (section: string) => `Das, Gupta & Motivala 2002, SWIM, ${section}`
+const citeSwim = (section: string) => `Das, Gupta & Motivala 2002, SWIM, ${section}`
 
-export const swim = protocolSpec({
-  types: {} as { state: Member; messages: SwimMessage },
+export const swimSpec = protocolSpec({
+  types: {} as { state: SwimMember; messages: SwimMessage },
   timers: ['period', 'ack', 'suspicion'],
   settings: {
     periodMs: {
@@ -146,7 +140,7 @@ export const swim = protocolSpec({
     'suspect-first': {
       title: 'A member that does not answer is suspected first, and may object',
       why: 'After a few lost messages, everybody can take a healthy member for dead.',
-      source: paper('§4.2'),
+      source: citeSwim('§4.2'),
     },
   },
   sentences: {
@@ -164,6 +158,6 @@ export const swim = protocolSpec({
   },
 })
 
-export type Event = EventOf<typeof swim>
+export type Event = EventOf<typeof swimSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<Member>
+export type Decision = DecisionOf<SwimMember>

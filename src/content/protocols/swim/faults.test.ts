@@ -3,28 +3,28 @@ import { breaks } from '../testing/breaks.ts'
 import { survives } from '../testing/survives.ts'
 import type { Storms } from '../testing/survives.ts'
 import { protocol } from './protocol.ts'
-import { livingOf } from './definitions.ts'
-import type { Member } from './definitions.ts'
+import { getLivePeers } from './definitions.ts'
+import type { SwimMember } from './definitions.ts'
 
-const storms: Storms = {
+const options: Storms = {
   protocol,
-  weather: ({ pick: one }) => ({
-    nodes: one('nodes', [3, 5, 7]),
-    knobs: { periodMs: 100, ackMs: 30, suspicionMs: one('suspicionMs', [200, 500]), deathIsFinal: false },
+  weather: ({ pick }) => ({
+    nodes: pick('nodes', [3, 5, 7]),
+    knobs: { periodMs: 100, ackMs: 30, suspicionMs: pick('suspicionMs', [200, 500]), deathIsFinal: false },
     network: { delayMs: [1, 10] },
     endMs: 9000,
   }),
 }
 
-survives('once the faults are over each member counts all, whoever had been taken for dead', {
-  ...storms,
+survives('every membership list is complete again after the faults end', {
+  ...options,
   and({ world }) {
-    const members = world.nodes.filter(({ client }) => !client).map(({ state: now }) => now.context as Member)
-    expect(members.map((member) => [member.self, livingOf(member).length + 1])).toEqual(
+    const members = world.nodes.filter(({ client }) => !client).map(({ state }) => state.context as SwimMember)
+    expect(members.map((member) => [member.self, getLivePeers(member).length + 1])).toEqual(
       members.map(({ self }) => [self, members.length]),
     )
   },
-  often: { 'members taken for dead': [1, ({ measure }) => measure('buriedAlive')] },
+  often: { 'members taken for dead': [1, ({ measure: getMetric }) => getMetric('buriedAlive')] },
 })
 
-breaks(storms, { 'suspect-first': { seed: 1, by: 'heard-before-buried' } })
+breaks(options, { 'suspect-first': { seed: 1, by: 'heard-before-buried' } })

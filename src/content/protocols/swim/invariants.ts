@@ -1,50 +1,49 @@
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Invariant, Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { crashDetectionTimeMetric, falseSuspicionMetric } from '../../../core/protocol-kit/metrics.ts'
-import { livingOf } from './definitions.ts'
-import type { Member } from './definitions.ts'
+import { getLivePeers } from './definitions.ts'
+import type { SwimMember } from './definitions.ts'
 
-/** Whom this step has made a member take for dead. */
-function buriedIn(before: NodeState<Member>, after: NodeState<Member>): readonly NodeId[] {
-  if (before.context.known === after.context.known) return []
-  const { known } = before.context
-  return Object.entries(after.context.known).flatMap(([id, { is }]) =>
-    is === 'dead' && known[id] !== undefined && known[id].is !== 'dead' ? [id] : [],
+function getNewlyDead(before: NodeState<SwimMember>, after: NodeState<SwimMember>): readonly NodeId[] {
+  if (before.context.membership === after.context.membership) return []
+  const { membership } = before.context
+  return Object.entries(after.context.membership).flatMap(([id, { is }]) =>
+    is === 'dead' && membership[id] !== undefined && membership[id].is !== 'dead' ? [id] : [],
   )
 }
 
-/** Remembers who is down: of them it is true, though they had no time. */
-const heardFirst: Invariant<readonly NodeId[], Member> = {
+/** Tracks the crashed nodes, so that a violation does not highlight a member that really is dead. */
+const suspectedBeforeDead: Invariant<readonly NodeId[], SwimMember> = {
   id: 'heard-before-buried',
   title: 'Nobody is declared dead without time to object',
   start: () => [],
-  step(was, { type }, before, after) {
-    const others = was.filter((id) => id !== after.id)
-    const h = before.up === after.up ? was : after.up === 'down' ? [...others, after.id] : others
-    // What others have declared is only passed on.
-    if (!type.endsWith('Timeout')) return { state: h }
-    const unheard = buriedIn(before, after).find((id) => before.context.known[id]?.is !== 'suspect')
-    if (unheard === undefined) return { state: h }
-    const why = `${after.id} declared ${unheard} dead at once, and ${unheard} could not object.`
-    return { state: h, violation: { why, nodes: [after.id, ...(h.includes(unheard) ? [] : [unheard])] } }
+  step(down, { type }, before, after) {
+    const others = down.filter((id) => id !== after.id)
+    const state = before.up === after.up ? down : after.up === 'down' ? [...others, after.id] : others
+    // Check only a member's own declarations. Deaths learned from gossip are merely forwarded.
+    if (!type.endsWith('Timeout')) return { state }
+    const unsuspected = getNewlyDead(before, after).find((id) => before.context.membership[id]?.is !== 'suspect')
+    if (unsuspected === undefined) return { state }
+    const why = `${after.id} declared ${unsuspected} dead at once, and ${unsuspected} could not object.`
+    return { state, violation: { why, nodes: [after.id, ...(state.includes(unsuspected) ? [] : [unsuspected])] } }
   },
-  isResolved: ({ nodes: [who, whom = ''] }, _before, after) =>
-    after.id === who ? after.context.known[whom]?.is !== 'dead' : after.up === 'down',
+  isResolved: ({ nodes: [accuser, accused = ''] }, _before, after) =>
+    after.id === accuser ? after.context.membership[accused]?.is !== 'dead' : after.up === 'down',
 }
 
-export const invariants = [heardFirst]
+export const invariants = [suspectedBeforeDead]
 
-// ---------------------------------------------------------------- §5 what the paper measures
+// The metrics of the paper's evaluation (§5)
 
-/** §5.1. By members' periods, so one that is down or has not joined yet does not count. */
-const load: Metric<{ readonly messages: number; readonly periods: number }, Member> = {
+/** The message load (§5.1). Divides by the periods that members ran, so crashed or unjoined members do not count. */
+const load: Metric<{ readonly messages: number; readonly periods: number }, SwimMember> = {
   id: 'messagesPerPeriod',
   title: 'Messages that a member gets in a period',
   unit: 'messages',
   start: () => ({ messages: 0, periods: 0 }),
-  step(h, { type }) {
-    if (type === 'periodTimeout') return { ...h, periods: h.periods + 1 }
-    return type === 'ping' || type === 'pingReq' || type === 'ack' ? { ...h, messages: h.messages + 1 } : h
+  step(state, { type }) {
+    if (type === 'periodTimeout') return { ...state, periods: state.periods + 1 }
+    return type === 'ping' || type === 'pingReq' || type === 'ack' ? { ...state, messages: state.messages + 1 } : state
   },
   value: ({ messages, periods }) => (periods === 0 ? null : messages / periods),
 }
@@ -55,72 +54,72 @@ interface Crash {
   readonly detectedAfter: Micros | null
 }
 
-/** Whose probe this step has ended without an answer. */
-const missedIn = (type: string, { context }: NodeState<Member>): NodeId | null =>
+/** Returns the probe target if this step ends a protocol period without an ack from it. */
+const getUnackedTarget = (type: string, { context }: NodeState<SwimMember>): NodeId | null =>
   type === 'periodTimeout' ? context.target : null
 
-/** §5.2, of the last crash: until the first member ends a period without an answer from it. */
-const firstDetection: Metric<Crash | null, Member> = {
+/** The time from the latest crash until some member's probe of the crashed node fails (§5.2). */
+const firstDetection: Metric<Crash | null, SwimMember> = {
   id: 'crashDetectedMs',
   title: 'Time until the first member noticed the crash',
   unit: 'ms',
   start: () => null,
-  step(h, { at, node, type }, before) {
+  step(state, { at, node, type }, before) {
     if (type === 'crash') return { node, at, detectedAfter: null }
-    if (h?.detectedAfter !== null) return h
-    // It came back before anybody had noticed.
-    if (type === 'restart' && node === h.node) return null
-    return missedIn(type, before) === h.node ? { ...h, detectedAfter: at - h.at } : h
+    if (state?.detectedAfter !== null) return state
+    // The node restarted before any member detected the crash.
+    if (type === 'restart' && node === state.node) return null
+    return getUnackedTarget(type, before) === state.node ? { ...state, detectedAfter: at - state.at } : state
   },
-  value: (h) => (h === null || h.detectedAfter === null ? null : microsToMs(h.detectedAfter)),
-  lowerBound: (h, at) => (h?.detectedAfter === null ? microsToMs(at - h.at) : null),
+  value: (state) => (state === null || state.detectedAfter === null ? null : microsToMs(state.detectedAfter)),
+  lowerBound: (state, at) => (state?.detectedAfter === null ? microsToMs(at - state.at) : null),
 }
 
 interface Probes {
   readonly down: readonly NodeId[]
-  readonly ended: number
+  readonly total: number
   readonly missed: number
 }
 
-/** §3.1: a false positive of the failure detector, before suspicion has its say. */
-const falsePositives: Metric<Probes, Member> = {
+/** The false positive rate of the failure detector, before the suspicion mechanism applies (§3.1). */
+const falsePositives: Metric<Probes, SwimMember> = {
   id: 'probesMissedPct',
   title: 'Probes of living members that got no answer, %',
   unit: '%',
-  start: () => ({ down: [], ended: 0, missed: 0 }),
-  step(h, { type }, before, after) {
+  start: () => ({ down: [], total: 0, missed: 0 }),
+  step(state, { type }, before, after) {
     if (before.up !== after.up) {
-      const others = h.down.filter((id) => id !== after.id)
-      return { ...h, down: after.up === 'down' ? [...others, after.id] : others }
+      const others = state.down.filter((id) => id !== after.id)
+      return { ...state, down: after.up === 'down' ? [...others, after.id] : others }
     }
     const { target } = before.context
-    if (target === null || h.down.includes(target)) return h
-    if (missedIn(type, before) !== null) return { ...h, ended: h.ended + 1, missed: h.missed + 1 }
-    return after.context.target === null ? { ...h, ended: h.ended + 1 } : h
+    if (target === null || state.down.includes(target)) return state
+    if (getUnackedTarget(type, before) !== null) return { ...state, total: state.total + 1, missed: state.missed + 1 }
+    return after.context.target === null ? { ...state, total: state.total + 1 } : state
   },
-  value: ({ ended, missed }) => (ended === 0 ? null : (100 * missed) / ended),
+  value: ({ total, missed }) => (total === 0 ? null : (100 * missed) / total),
 }
 
-/** §5.3: the size of the group, as its running members see it. */
-const groupSize: Metric<Readonly<Record<NodeId, number>>, Member> = {
+/** The mean group size as seen by the running members (§5.3). */
+const groupSize: Metric<Readonly<Record<NodeId, number>>, SwimMember> = {
   id: 'groupSize',
   title: 'Members that a member counts, on average',
   unit: 'members',
   start: (nodes) => Object.fromEntries(nodes.map(({ id }) => [id, nodes.length])),
-  step(h, _event, before, after) {
-    if (before.up === after.up && before.context.known === after.context.known) return h
-    const { [after.id]: _, ...others } = h
-    return after.up === 'down' ? others : { ...others, [after.id]: livingOf(after.context).length + 1 }
+  step(state, _event, before, after) {
+    if (before.up === after.up && before.context.membership === after.context.membership) return state
+    const { [after.id]: _, ...others } = state
+    return after.up === 'down' ? others : { ...others, [after.id]: getLivePeers(after.context).length + 1 }
   },
-  value(h) {
-    const counts = Object.values(h)
-    return counts.length === 0 ? null : counts.reduce((sum, each) => sum + each, 0) / counts.length
+  value(state) {
+    const counts = Object.values(state)
+    return counts.length === 0 ? null : counts.reduce((sum, count) => sum + count, 0) / counts.length
   },
 }
 
-export const measures = [
-  falseSuspicionMetric('buriedAlive', 'Times that a living node was taken for dead', 'times', buriedIn),
-  crashDetectionTimeMetric('crashKnownMs', 'Time until all knew of the crash', buriedIn),
+export const metrics = [
+  falseSuspicionMetric('buriedAlive', 'Times that a living node was taken for dead', 'times', getNewlyDead),
+  crashDetectionTimeMetric('crashKnownMs', 'Time until all knew of the crash', getNewlyDead),
   firstDetection,
   load,
   falsePositives,

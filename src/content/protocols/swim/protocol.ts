@@ -1,14 +1,14 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { invariants, measures } from './invariants.ts'
+import { invariants, metrics } from './invariants.ts'
 import * as rules from './rules.ts'
-import { boot, swim } from './definitions.ts'
-import { label, marks, view } from './view.ts'
+import { initSwimMember, swimSpec } from './definitions.ts'
+import { label, visuals, view } from './view.ts'
 
-const probing = { actions: ['missTarget', 'probeNext'], target: 'pinging' } as const
-const onAck = [{ guard: 'isOfTarget', target: 'idle', actions: 'hearAck' }, { actions: 'hearAck' }] as const
+const onUnackedPeriod = { actions: ['suspectTarget', 'probeNextMember'], target: 'pinging' } as const
+const onAck = [{ guard: 'isAckForTarget', target: 'idle', actions: 'handleAck' }, { actions: 'handleAck' }] as const
 
 /** Das, Gupta & Motivala, "SWIM: Scalable Weakly-consistent Infection-style Process Group Membership Protocol", 2002. */
-export const protocol = defineProtocol(swim, rules, {
+export const protocol = defineProtocol(swimSpec, rules, {
   id: 'swim',
   version: 1,
   title: 'Membership by gossip (SWIM)',
@@ -24,33 +24,33 @@ export const protocol = defineProtocol(swim, rules, {
     },
   ],
   invariants,
-  metrics: measures,
+  metrics,
   view,
   label,
-  visuals: marks,
+  visuals,
   replicates: false,
-  start: boot,
+  start: initSwimMember,
   chart: {
     initial: 'booting',
     on: {
-      ping: { actions: 'answer' },
-      pingReq: { actions: 'tryTarget' },
-      ack: { actions: 'hearAck' },
-      suspicionTimeout: { actions: 'giveUp' },
-      request: { actions: 'serve' },
+      ping: { actions: 'handlePing' },
+      pingReq: { actions: 'handlePingReq' },
+      ack: { actions: 'handleAck' },
+      suspicionTimeout: { actions: 'confirmDead' },
+      request: { actions: 'reportGroupSize' },
     },
     states: {
-      booting: { on: { start: { target: 'idle', actions: 'begin' } } },
-      idle: { on: { periodTimeout: { target: 'pinging', actions: 'probeNext' } } },
+      booting: { on: { start: { target: 'idle', actions: 'startProbing' } } },
+      idle: { on: { periodTimeout: { target: 'pinging', actions: 'probeNextMember' } } },
       pinging: {
         on: {
-          periodTimeout: probing,
-          ackTimeout: { target: 'asking', actions: 'askOthers' },
+          periodTimeout: onUnackedPeriod,
+          ackTimeout: { target: 'asking', actions: 'sendPingReqs' },
           ack: onAck,
         },
       },
-      /** Others try. */
-      asking: { on: { periodTimeout: probing, ack: onAck } },
+      /** Waiting for an ack from an indirect probe. */
+      asking: { on: { periodTimeout: onUnackedPeriod, ack: onAck } },
     },
   },
 })

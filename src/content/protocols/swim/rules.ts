@@ -1,250 +1,274 @@
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, NodeId } from '../../../core/engine/protocol.ts'
 import { drawUniform } from '../../../core/engine/random.ts'
-import { livingOf, swim } from './definitions.ts'
-import type { Decision, Event, Known, Member, News, On, Rumour, Standing, SwimMessage } from './definitions.ts'
+import { getLivePeers, swimSpec } from './definitions.ts'
+import type {
+  Decision,
+  Event,
+  MemberEntry,
+  SwimMember,
+  MembershipUpdate,
+  On,
+  GossipEntry,
+  MemberStatus,
+  SwimMessage,
+} from './definitions.ts'
 
-const { note, send, startTimer, startTimerUntil, stopTimer } = swim
+const { note, send, startTimer, startTimerUntil, stopTimer } = swimSpec
 
-/** What a member has come to in the course of one event, and what it does. */
-interface Turn {
-  readonly member: Member
+/** The member's state and the effects accumulated while one event is handled. */
+interface Step {
+  readonly member: SwimMember
   readonly effects: readonly EngineEffect[]
 }
 
-const decided = ({ member, effects }: Turn): Decision => ({ patch: member, effects })
-const does = ({ member, effects }: Turn, ...more: readonly EngineEffect[]): Turn => ({
+const toDecision = ({ member, effects }: Step): Decision => ({ patch: member, effects })
+const addEffects = ({ member, effects }: Step, ...added: readonly EngineEffect[]): Step => ({
   member,
-  effects: [...effects, ...more],
+  effects: [...effects, ...added],
 })
-const begun = (member: Member): Turn => ({ member, effects: [] })
+const startStep = (member: SwimMember): Step => ({ member, effects: [] })
 
-// ---------------------------------------------------------------- §3.1 the failure detector
+// §3.1 Failure detector
 
-/** Unless they keep in step they begin at different moments, so that not all probe at once. */
-export const begin = (_member: Member, { config, random }: On<'start'>): Decision => ({
+/** Starts at a random phase, so that members do not all probe at once, unless `inStep` is set. */
+export const startProbing = (_member: SwimMember, { config, random }: On<'start'>): Decision => ({
   effects: [startTimer('period', config.periodMs * (config.inStep ? 1 : drawUniform(random(), 'phase')))],
 })
 
 /**
- * One member a period, each once in a round, in an order of its own (§4.3): so nobody is forgotten. Unless a death is final, one of the
- * dead is tried in each round too: two that took each other for dead would never talk again.
+ * Probes the next member in a shuffled round-robin order (§4.3), so that every member is probed once per round. Unless
+ * deaths are final, each round also includes one dead member. Otherwise two members that declared each other dead would
+ * never communicate again.
  */
-export function probeNext(member: Member, event: On<'periodTimeout'>): Decision {
+export function probeNextMember(member: SwimMember, event: On<'periodTimeout'>): Decision {
   const { config, random } = event
-  const dead = config.deathIsFinal ? [] : Object.keys(member.known).filter((id) => isDead(member, id))
-  const all = [...livingOf(member), ...shuffled(dead, random()).slice(0, 1)]
-  const round = member.round.length > 0 ? member.round : shuffled(all, random())
+  const dead = config.deathIsFinal ? [] : Object.keys(member.membership).filter((id) => isDead(member, id))
+  const candidates = [...getLivePeers(member), ...shuffle(dead, random()).slice(0, 1)]
+  const round = member.probeOrder.length > 0 ? member.probeOrder : shuffle(candidates, random())
   const [target = null, ...rest] = round
-  const next = { ...member, round: rest, target }
+  const next = { ...member, probeOrder: rest, target }
   const period = startTimer('period', config.periodMs)
   if (target === null) return { patch: next, effects: [period] }
   const wantsList = config.listOnJoin && hasJoined(member) && !member.hasList
   const ping = { type: 'ping', asker: null } as const
-  const turn = tell(begun(next), target, (news) => ({ ...ping, news, ...(wantsList && { wantsList }) }))
-  return decided(does(turn, startTimer('ack', config.ackMs), period))
+  const step = sendWithGossip(startStep(next), target, (news) => ({ ...ping, news, ...(wantsList && { wantsList }) }))
+  return toDecision(addEffects(step, startTimer('ack', config.ackMs), period))
 }
 
-const shuffled = (ids: readonly NodeId[], random: number): readonly NodeId[] =>
+const shuffle = (ids: readonly NodeId[], random: number): readonly NodeId[] =>
   ids.toSorted((a, b) => drawUniform(random, a) - drawUniform(random, b))
 
-const isDead = ({ known }: Member, id: NodeId): boolean => known[id]?.is === 'dead'
+const isDead = ({ membership }: SwimMember, id: NodeId): boolean => membership[id]?.is === 'dead'
 
-/** The way between the two may be bad: others try, over ways of their own. */
-export function askOthers(member: Member, { config, random }: On<'ackTimeout'>): Decision {
+/** Asks random members to probe the target, in case only the direct path is faulty. */
+export function sendPingReqs(member: SwimMember, { config, random }: On<'ackTimeout'>): Decision {
   const { target } = member
-  const helpers = shuffled(livingOf(member), random())
+  const helpers = shuffle(getLivePeers(member), random())
     .filter((id) => id !== target)
     .slice(0, config.helpers)
   if (target === null || isDead(member, target) || helpers.length === 0) return {}
-  const asked = helpers.reduce(
-    (turn, helper) => tell(turn, helper, (news) => ({ type: 'pingReq', target, news })),
-    begun(member),
+  const requested = helpers.reduce(
+    (step, helper) => sendWithGossip(step, helper, (news) => ({ type: 'pingReq', target, news })),
+    startStep(member),
   )
-  return decided(does(asked, note('asksOthers', { peer: target, helpers: helpers.join(' and ') })))
+  return toDecision(addEffects(requested, note('asksOthers', { peer: target, helpers: helpers.join(' and ') })))
 }
 
-export function tryTarget(member: Member, event: On<'pingReq'>): Decision {
+export function handlePingReq(member: SwimMember, event: On<'pingReq'>): Decision {
   const { from, message } = event
-  const turn = learn(member, event)
-  return decided(tell(turn, message.target, (news) => ({ type: 'ping', asker: from, news })))
+  const step = mergePiggyback(member, event)
+  return toDecision(sendWithGossip(step, message.target, (news) => ({ type: 'ping', asker: from, news })))
 }
 
-export function answer(member: Member, event: On<'ping'>): Decision {
+export function handlePing(member: SwimMember, event: On<'ping'>): Decision {
   const { from, message } = event
-  const turn = learn(member, event)
+  const step = mergePiggyback(member, event)
   const { asker } = message
-  const list = message.wantsList && { list: listOf(turn.member) }
-  return decided(tell(turn, from, (news) => ({ type: 'ack', of: member.self, asker, news, ...list })))
+  const list = message.wantsList && { list: getMembershipList(step.member) }
+  return toDecision(sendWithGossip(step, from, (news) => ({ type: 'ack', of: member.self, asker, news, ...list })))
 }
 
-export const isOfTarget = ({ self, target }: Member, { message }: On<'ack'>): boolean =>
+export const isAckForTarget = ({ self, target }: SwimMember, { message }: On<'ack'>): boolean =>
   message.of === target && (message.asker === null || message.asker === self)
 
-/** It may be the answer to one that asked through this member. */
-export function hearAck(member: Member, event: On<'ack'>): Decision {
+/** Handles an ack, and relays it if it answers another member's `pingReq`. */
+export function handleAck(member: SwimMember, event: On<'ack'>): Decision {
   const { of, asker } = event.message
-  const isAnswer = isOfTarget(member, event)
-  const heard = takeList(learn(member, event), event)
-  const turn = isAnswer ? does({ ...heard, member: { ...heard.member, target: null } }, stopTimer('ack')) : heard
-  if (asker === null || asker === member.self) return decided(turn)
-  return decided(tell(turn, asker, (news) => ({ type: 'ack', of, asker, news })))
+  const isTargetAck = isAckForTarget(member, event)
+  const merged = mergeList(mergePiggyback(member, event), event)
+  const step = isTargetAck
+    ? addEffects({ ...merged, member: { ...merged.member, target: null } }, stopTimer('ack'))
+    : merged
+  if (asker === null || asker === member.self) return toDecision(step)
+  return toDecision(sendWithGossip(step, asker, (news) => ({ type: 'ack', of, asker, news })))
 }
 
-// ---------------------------------------------------------------- §3.2 joining
+// §3.2 Joining
 
-const hasJoined = ({ self, members }: Member): boolean => !members.includes(self)
+const hasJoined = ({ self, members }: SwimMember): boolean => !members.includes(self)
 
-/** Whoever joins is counted in by the first that it speaks to, and all are told. */
-function greet(member: Member, { from, message, mono }: On<'ping' | 'pingReq' | 'ack'>): Turn {
-  if (!message.joined || member.known[from]) return begun(member)
-  const greeted = believe(member, { about: from, is: 'alive', life: 0 }, mono)
-  return does(begun(greeted), note('joins', { peer: from }))
+/** Adds a joining member on first contact and gossips the join. */
+function admitSender(member: SwimMember, { from, message, mono }: On<'ping' | 'pingReq' | 'ack'>): Step {
+  if (!message.joined || member.membership[from]) return startStep(member)
+  const admitted = applyUpdate(member, { about: from, is: 'alive', life: 0 }, mono)
+  return addEffects(startStep(admitted), note('joins', { peer: from }))
 }
 
-/** Without its suspicions: whoever joins will come to its own. */
-const listOf = ({ known }: Member): readonly News[] =>
-  Object.entries(known).flatMap(([about, { is, life }]) => (is === 'dead' ? [] : [{ about, is: 'alive', life }]))
+/** Returns the non-dead members, all marked alive. The joining member forms its own suspicions. */
+const getMembershipList = ({ membership }: SwimMember): readonly MembershipUpdate[] =>
+  Object.entries(membership).flatMap(([about, { is, life }]) => (is === 'dead' ? [] : [{ about, is: 'alive', life }]))
 
-/** That is no news to the others, so it is not passed on. */
-function takeList(turn: Turn, { from, message: { list }, mono }: On<'ack'>): Turn {
-  if (!list) return turn
-  const { self, known } = turn.member
-  const more = list.filter(({ about }) => about !== self && !known[about])
-  const entries = more.map(({ about, is, life }) => [about, { is, life, since: mono }] as const)
-  const member: Member = {
-    ...turn.member,
-    known: { ...known, ...Object.fromEntries(entries) },
+/** Adds the unknown members from a received list, without gossiping them: the rest of the group knows them. */
+function mergeList(step: Step, { from, message: { list }, mono }: On<'ack'>): Step {
+  if (!list) return step
+  const { self, membership } = step.member
+  const unknown = list.filter(({ about }) => about !== self && !membership[about])
+  const entries = unknown.map(({ about, is, life }) => [about, { is, life, since: mono }] as const)
+  const member: SwimMember = {
+    ...step.member,
+    membership: { ...membership, ...Object.fromEntries(entries) },
     hasList: true,
   }
-  return does({ ...turn, member }, ...(more.length > 0 ? [note('getsList', { from, count: more.length })] : []))
+  return addEffects(
+    { ...step, member },
+    ...(unknown.length > 0 ? [note('getsList', { from, count: unknown.length })] : []),
+  )
 }
 
-// ---------------------------------------------------------------- §4.2 suspicion
+// §4.2 Suspicion
 
-/** The period is over, and neither the target nor a helper has answered. */
-export function missTarget(member: Member, event: On<'periodTimeout'>): Decision {
-  const { target, known } = member
+/** Suspects the target if the period ended without an ack, or declares it dead if `suspect-first` is off. */
+export function suspectTarget(member: SwimMember, event: On<'periodTimeout'>): Decision {
+  const { target, membership } = member
   const { mono, config } = event
-  const standing = target === null ? undefined : known[target]
-  if (target === null || standing?.is !== 'alive') return {}
+  const entry = target === null ? undefined : membership[target]
+  if (target === null || entry?.is !== 'alive') return {}
   const is = config.rules['suspect-first'] ? 'suspect' : 'dead'
-  const after = believe(member, { about: target, is, life: standing.life }, mono)
+  const after = applyUpdate(member, { about: target, is, life: entry.life }, mono)
   return {
     patch: after,
-    effects: [note(is === 'suspect' ? 'suspects' : 'buries', { peer: target }), ...awaitObjections(after, event)],
+    effects: [note(is === 'suspect' ? 'suspects' : 'buries', { peer: target }), ...resetSuspicionTimer(after, event)],
   }
 }
 
-export function giveUp(member: Member, event: On<'suspicionTimeout'>): Decision {
+export function confirmDead(member: SwimMember, event: On<'suspicionTimeout'>): Decision {
   const { mono, config } = event
-  const suspects = suspectsOf(member)
+  const suspects = getSuspects(member)
   const overdue = suspects.filter(([, { since }]) => since + msToMicros(config.suspicionMs) <= mono)
-  // Set off before its time, it means the one that is due first.
+  // If the timer fired early, confirm the oldest suspicion.
   const dead = overdue.length > 0 ? overdue : suspects.slice(0, 1)
-  const after = dead.reduce((now, [about, { life }]) => believe(now, { about, is: 'dead', life }, mono), member)
+  const after = dead.reduce((next, [about, { life }]) => applyUpdate(next, { about, is: 'dead', life }, mono), member)
   return {
     patch: after,
     effects: [
       ...dead.map(([peer, { since }]) => note('gaveUp', { peer, waitedMs: Math.round((mono - since) / 1000) })),
-      ...awaitObjections(after, event),
+      ...resetSuspicionTimer(after, event),
     ],
   }
 }
 
-const suspectsOf = ({ known }: Member): readonly (readonly [NodeId, Known])[] =>
-  Object.entries(known)
+const getSuspects = ({ membership }: SwimMember): readonly (readonly [NodeId, MemberEntry])[] =>
+  Object.entries(membership)
     .filter(([, { is }]) => is === 'suspect')
     .toSorted(([, a], [, b]) => a.since - b.since)
 
-function awaitObjections(member: Member, { mono, config }: Event): readonly EngineEffect[] {
-  const [first] = suspectsOf(member)
+function resetSuspicionTimer(member: SwimMember, { mono, config }: Event): readonly EngineEffect[] {
+  const [first] = getSuspects(member)
   if (!first) return [stopTimer('suspicion')]
   return [startTimerUntil('suspicion', first[1].since + msToMicros(config.suspicionMs), mono)]
 }
 
-// ---------------------------------------------------------------- §4.1 news
+// §4.1 Dissemination
 
-const GRAVITY = { alive: 0, suspect: 1, dead: 2 } as const
+const PRECEDENCE = { alive: 0, suspect: 1, dead: 2 } as const
 
-/** A later life counts more, and in the same one the graver word; a death that is final counts more than any life (§4.2). */
-function isNews(said: Standing, known: Standing, deathIsFinal: boolean): boolean {
-  if (deathIsFinal && (said.is === 'dead' || known.is === 'dead')) return known.is !== 'dead'
-  return said.life > known.life || (said.life === known.life && GRAVITY[said.is] > GRAVITY[known.is])
+/** Applies §4.2: the higher incarnation wins, then dead over suspect over alive. A final death always wins. */
+function overrides(update: MemberStatus, current: MemberStatus, deathIsFinal: boolean): boolean {
+  if (deathIsFinal && (update.is === 'dead' || current.is === 'dead')) return current.is !== 'dead'
+  return update.life > current.life || (update.life === current.life && PRECEDENCE[update.is] > PRECEDENCE[current.is])
 }
 
-/** From now on it passes that on. */
-function believe(member: Member, { about, is, life }: News, since: number): Member {
-  const others = member.rumours.filter((rumour) => rumour.about !== about)
-  const known = about === member.self ? member.known : { ...member.known, [about]: { is, life, since } }
-  return { ...member, known, rumours: [{ about, is, life, told: 0 }, ...others] }
+/** Records an update and queues it for gossip. */
+function applyUpdate(member: SwimMember, { about, is, life }: MembershipUpdate, since: number): SwimMember {
+  const others = member.gossip.filter((entry) => entry.about !== about)
+  const membership = about === member.self ? member.membership : { ...member.membership, [about]: { is, life, since } }
+  return { ...member, membership, gossip: [{ about, is, life, sendCount: 0 }, ...others] }
 }
 
-/** Takes in what a message has brought, unless its sender is out for good. */
-function learn(member: Member, event: On<'ping' | 'pingReq' | 'ack'>): Turn {
-  if (event.config.deathIsFinal && isDead(member, event.from)) return begun(member)
-  const turn = event.message.news.reduce((now, news) => hear(now, news, event), greet(member, event))
-  return turn.member === member ? turn : does(turn, ...awaitObjections(turn.member, event))
+/** Applies a message's piggybacked updates, unless the sender is dead and deaths are final. */
+function mergePiggyback(member: SwimMember, event: On<'ping' | 'pingReq' | 'ack'>): Step {
+  if (event.config.deathIsFinal && isDead(member, event.from)) return startStep(member)
+  const step = event.message.news.reduce((next, news) => receiveUpdate(next, news, event), admitSender(member, event))
+  return step.member === member ? step : addEffects(step, ...resetSuspicionTimer(step.member, event))
 }
 
-function hear(turn: Turn, news: News, { from, mono, config }: On<'ping' | 'pingReq' | 'ack'>): Turn {
-  const { member } = turn
-  const { about: peer, is, life } = news
+function receiveUpdate(
+  step: Step,
+  update: MembershipUpdate,
+  { from, mono, config }: On<'ping' | 'pingReq' | 'ack'>,
+): Step {
+  const { member } = step
+  const { about: peer, is, life } = update
   if (peer === member.self) {
-    if (is === 'alive' || (is === 'dead' && config.deathIsFinal)) return turn
-    // They speak of an earlier life: not all have heard of this one.
-    if (life < member.life) {
-      return { ...turn, member: believe(member, { about: peer, is: 'alive', life: member.life }, mono) }
+    if (is === 'alive' || (is === 'dead' && config.deathIsFinal)) return step
+    // The update is about an old incarnation, so gossip the current one again.
+    if (life < member.incarnation) {
+      return { ...step, member: applyUpdate(member, { about: peer, is: 'alive', life: member.incarnation }, mono) }
     }
-    const objection = { about: peer, is: 'alive', life: life + 1 } as const
-    const reborn = believe({ ...member, life: objection.life }, objection, mono)
-    return does({ ...turn, member: reborn }, note('objects', { what: is === 'dead' ? 'taken for dead' : 'suspected' }))
+    const refutation = { about: peer, is: 'alive', life: life + 1 } as const
+    const refuted = applyUpdate({ ...member, incarnation: refutation.life }, refutation, mono)
+    return addEffects(
+      { ...step, member: refuted },
+      note('objects', { what: is === 'dead' ? 'taken for dead' : 'suspected' }),
+    )
   }
-  const known = member.known[peer]
-  const isOfJoin = !known && is === 'alive' && life === 0
-  if (known ? !isNews(news, known, config.deathIsFinal) : !isOfJoin) return turn
-  const told = does({ ...turn, member: believe(member, news, mono) })
+  const known = member.membership[peer]
+  const isJoin = !known && is === 'alive' && life === 0
+  if (known ? !overrides(update, known, config.deathIsFinal) : !isJoin) return step
+  const updated = addEffects({ ...step, member: applyUpdate(member, update, mono) })
   switch (is) {
     case 'suspect':
-      return does(told, note('heardSuspicion', { from, peer }))
+      return addEffects(updated, note('heardSuspicion', { from, peer }))
     case 'dead':
-      return does(told, note('heardDeath', { from, peer }))
+      return addEffects(updated, note('heardDeath', { from, peer }))
     case 'alive':
-      if (!known) return does(told, note('heardOfNew', { from, peer }))
-      return known.is === 'alive' ? told : does(told, note('heardLife', { from, peer }))
+      if (!known) return addEffects(updated, note('heardOfNew', { from, peer }))
+      return known.is === 'alive' ? updated : addEffects(updated, note('heardLife', { from, peer }))
   }
 }
 
-/** So much fits on a probe. */
-const ON_ONE_MESSAGE = 5
+const MAX_PIGGYBACK = 5
 
-/** Often enough that all will have heard it (§4.1): λ log n, with λ = 3. */
-const timesToTell = ({ members }: Member): number => 3 * (32 - Math.clz32(members.length))
+/** Returns how many times an update is piggybacked: λ log n, with λ = 3 (§4.1). */
+const getMaxSendCount = ({ members }: SwimMember): number => 3 * (32 - Math.clz32(members.length))
 
-/** Sends a message with the news that were told least, and to one that is taken for dead that very thing, so that it can object. */
-function tell({ member, effects }: Turn, to: NodeId, messageWith: (news: readonly News[]) => SwimMessage): Turn {
-  const chosen = member.rumours.toSorted((a, b) => a.told - b.told).slice(0, ON_ONE_MESSAGE)
-  const known = member.known[to]
-  const accusation: readonly News[] =
+/** Sends a message with the least-sent updates. A suspected or dead recipient also gets its own status to refute. */
+function sendWithGossip(
+  { member, effects }: Step,
+  to: NodeId,
+  buildMessage: (news: readonly MembershipUpdate[]) => SwimMessage,
+): Step {
+  const chosen = member.gossip.toSorted((a, b) => a.sendCount - b.sendCount).slice(0, MAX_PIGGYBACK)
+  const known = member.membership[to]
+  const accusation: readonly MembershipUpdate[] =
     known && known.is !== 'alive' && !chosen.some(({ about }) => about === to)
       ? [{ about: to, is: known.is, life: known.life }]
       : []
-  const news = [...chosen.map(({ about, is, life }): News => ({ about, is, life })), ...accusation]
-  const rumours = member.rumours.flatMap((rumour): readonly Rumour[] => {
-    if (!chosen.includes(rumour)) return [rumour]
-    const told = rumour.told + 1
-    return told < timesToTell(member) ? [{ ...rumour, told }] : []
+  const news = [...chosen.map(({ about, is, life }): MembershipUpdate => ({ about, is, life })), ...accusation]
+  const gossip = member.gossip.flatMap((entry): readonly GossipEntry[] => {
+    if (!chosen.includes(entry)) return [entry]
+    const sendCount = entry.sendCount + 1
+    return sendCount < getMaxSendCount(member) ? [{ ...entry, sendCount }] : []
   })
-  const message = messageWith(news)
+  const message = buildMessage(news)
   return {
-    member: { ...member, rumours },
+    member: { ...member, gossip },
     effects: [...effects, send(to, hasJoined(member) ? { ...message, joined: true } : message)],
   }
 }
 
-// ---------------------------------------------------------------- clients
-
-/** Whoever asks a member who is there hears how many it counts, itself too. */
-export const serve = (member: Member, { from, message: { id } }: On<'request'>): Decision => ({
-  effects: [send(from, { type: 'response', id, outcome: 'ok', value: livingOf(member).length + 1 })],
+/** Responds with the number of live members, including this one. */
+export const reportGroupSize = (member: SwimMember, { from, message: { id } }: On<'request'>): Decision => ({
+  effects: [send(from, { type: 'response', id, outcome: 'ok', value: getLivePeers(member).length + 1 })],
 })

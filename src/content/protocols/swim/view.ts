@@ -1,44 +1,48 @@
 import type { MessageLabel, NodeState, View } from '../../../core/engine/protocol.ts'
 import { createRow, type Visual } from '../../../core/engine/visuals.ts'
 import type { ClientMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { livingOf } from './definitions.ts'
-import type { Member, News, SwimMessage } from './definitions.ts'
+import { getLivePeers } from './definitions.ts'
+import type { SwimMember, MembershipUpdate, SwimMessage } from './definitions.ts'
 
-export const view = ({ context }: NodeState<Member>): View => ({
+export const view = ({ context }: NodeState<SwimMember>): View => ({
   kind: 'other',
-  label: `counts ${livingOf(context).length + 1}`,
+  label: `counts ${getLivePeers(context).length + 1}`,
 })
 
-/** Of whom it thinks that they may be dead, or are. */
-export const marks = ({ context: { known } }: NodeState<Member>): readonly Visual[] => [
+/** Shows the members that a node suspects or has declared dead. */
+export const visuals = ({ context: { membership } }: NodeState<SwimMember>): readonly Visual[] => [
   createRow(
     'dead',
     'Takes for dead',
-    Object.entries(known).flatMap(([id, { is }]) => {
+    Object.entries(membership).flatMap(([id, { is }]) => {
       if (is === 'alive') return []
       const isSuspect = is === 'suspect'
-      const says = isSuspect ? `${id} may be dead.` : `${id} is dead, as far as is known here.`
-      return [{ at: id, text: id, state: isSuspect ? 'doubt' : 'out', description: says }]
+      const description = isSuspect ? `${id} may be dead.` : `${id} is dead, as far as is known here.`
+      return [{ at: id, text: id, state: isSuspect ? 'doubt' : 'out', description }]
     }),
   ),
 ]
 
-export function label(sent: SwimMessage | ClientMessage): MessageLabel | undefined {
-  switch (sent.type) {
+export function label(message: SwimMessage | ClientMessage): MessageLabel | undefined {
+  switch (message.type) {
     case 'ping':
-      return withNews('ping', sent.news)
+      return labelWithUpdate('ping', message.news)
     case 'ack':
-      return withNews(sent.asker === null ? 'ack' : `${sent.of} answers`, sent.news)
+      return labelWithUpdate(message.asker === null ? 'ack' : `${message.of} answers`, message.news)
     case 'pingReq':
-      return withNews(`try ${sent.target}`, sent.news, false)
+      return labelWithUpdate(`try ${message.target}`, message.news, false)
     default:
       return undefined
   }
 }
 
-const WORDS = { alive: 'lives', suspect: 'dead?', dead: 'dead' } as const
+const STATUS_LABELS = { alive: 'lives', suspect: 'dead?', dead: 'dead' } as const
 
-/** The first of them will do. */
-function withNews(what: string, [first]: readonly News[], isRoutine = first === undefined): MessageLabel {
-  return { text: first ? `${what}: ${first.about} ${WORDS[first.is]}` : what, routine: isRoutine }
+/** Shows only the first piggybacked update. */
+function labelWithUpdate(
+  text: string,
+  [first]: readonly MembershipUpdate[],
+  isRoutine = first === undefined,
+): MessageLabel {
+  return { text: first ? `${text}: ${first.about} ${STATUS_LABELS[first.is]}` : text, routine: isRoutine }
 }
