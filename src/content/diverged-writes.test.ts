@@ -7,9 +7,9 @@ import { finish } from '../runtime/verdicts.ts'
 import { verdictsOf } from '../view-model/narration/compare/verdict.ts'
 import { ledgerOf } from '../view-model/narration/ledger.ts'
 import { loadProtocol } from './protocol-registry.ts'
-import { cluster, write } from './protocols/testing/cluster.ts'
-import { storm } from './protocols/testing/random-faults.ts'
-import { cut, split } from './protocols/testing/script.ts'
+import { clusterScenario, writeOp } from './protocols/testing/scenario-builders.ts'
+import { createRandomScenario } from './protocols/testing/random-faults.ts'
+import { cutLinkAt, partitionAt } from './protocols/testing/interventions.ts'
 import { loadScenario } from './scenario-registry.ts'
 
 const CHECK = 'acked-writes-survive'
@@ -20,11 +20,11 @@ async function survival(scenario: Scenario) {
 }
 
 const primaryBackup = await loadProtocol('primary-backup')
-const partition = split(1050, 'n1 n2 n3 c1', 'n4 n5 c2')
+const partition = partitionAt(1050, 'n1 n2 n3 c1', 'n4 n5 c2')
 
 /** Both sides of the partition have a primary, and each acknowledges the writes of one client. */
 const splitBrain = (script: readonly Intervention[], endMs = 7000): Scenario =>
-  cluster(primaryBackup, {
+  clusterScenario(primaryBackup, {
     nodes: 5,
     clients: 2,
     seed: 2,
@@ -64,7 +64,7 @@ describe('acknowledged writes on diverged replicas', () => {
   test('the verdict is open if the recovery is too long to simulate', async () => {
     // Frequent heartbeats use up the steps before the write can cross the slow links.
     const { holds, why } = await survival(
-      cluster(primaryBackup, {
+      clusterScenario(primaryBackup, {
         nodes: 25,
         knobs: { ack: 'async', failover: 'manual', heartbeatMs: 1 },
         network: { delayMs: [300, 300] },
@@ -87,7 +87,7 @@ describe('acknowledged writes on diverged replicas', () => {
 
   test('the verdict is open if the links are cut in one direction', async () => {
     const heal = { atMs: 5500, do: 'heal' } as const
-    const cuts = ['n1', 'n2', 'n3'].flatMap((to) => minority.map((from) => cut(5500, from, to, true)))
+    const cuts = ['n1', 'n2', 'n3'].flatMap((to) => minority.map((from) => cutLinkAt(5500, from, to, true)))
     expect(await survival(splitBrain([partition, heal, ...cuts]))).toMatchObject({
       holds: null,
       isAtRisk: true,
@@ -120,11 +120,11 @@ describe('acknowledged writes on diverged replicas', () => {
   })
 
   test('last write wins, with a clock that is ahead on the other side', async () => {
-    const scenario = cluster(await loadProtocol('register'), {
+    const scenario = clusterScenario(await loadProtocol('register'), {
       nodes: 4,
       clients: 2,
-      workload: [write(200, 1, { client: 'c1', to: 'n1' }), write(900, 2, { client: 'c2', to: 'n3' })],
-      script: [{ atMs: 0, do: 'skew', node: 'n1', offsetMs: 5000 }, split(100, 'n1 n2 c1', 'n3 n4 c2')],
+      workload: [writeOp(200, 1, { client: 'c1', to: 'n1' }), writeOp(900, 2, { client: 'c2', to: 'n3' })],
+      script: [{ atMs: 0, do: 'skew', node: 'n1', offsetMs: 5000 }, partitionAt(100, 'n1 n2 c1', 'n3 n4 c2')],
     })
     expect(await survival(scenario)).toMatchObject({ holds: null, evidence: { operations: ['c2@900'] } })
   })
@@ -137,11 +137,11 @@ describe('acknowledged writes on diverged replicas', () => {
     ['gossip timer', 'crdt', { knobs: { gossipMs: 5000 } }],
     ['link', 'register', { network: { links: slowLinks }, pace: 10 }],
   ])('the recovery waits for a slow %s', async (_name, id, settings) => {
-    const scenario = cluster(await loadProtocol(id), {
+    const scenario = clusterScenario(await loadProtocol(id), {
       nodes: 4,
       clients: 2,
-      workload: [write(200, 1, { client: 'c1', to: 'n1' }), write(900, 2, { client: 'c2', to: 'n3' })],
-      script: [{ atMs: 0, do: 'skew', node: 'n1', offsetMs: 5000 }, split(100, 'n1 n2 c1', 'n3 n4 c2')],
+      workload: [writeOp(200, 1, { client: 'c1', to: 'n1' }), writeOp(900, 2, { client: 'c2', to: 'n3' })],
+      script: [{ atMs: 0, do: 'skew', node: 'n1', offsetMs: 5000 }, partitionAt(100, 'n1 n2 c1', 'n3 n4 c2')],
       endMs: 6000,
       ...settings,
     })
@@ -153,13 +153,13 @@ describe('acknowledged writes on diverged replicas', () => {
     ['after-answer', 1, undefined],
     ['none', 2, undefined],
   ])('quorums with read repair %s, after %i writes on the other side', async (repair, count, atRisk) => {
-    const earlier = [200, 500].slice(0, count).map((atMs) => write(atMs, atMs, { client: 'c1', to: 'n1' }))
-    const scenario = cluster(await loadProtocol('quorum'), {
+    const earlier = [200, 500].slice(0, count).map((atMs) => writeOp(atMs, atMs, { client: 'c1', to: 'n1' }))
+    const scenario = clusterScenario(await loadProtocol('quorum'), {
       nodes: 4,
       clients: 2,
       knobs: { readQuorum: 2, writeQuorum: 2, repair },
-      workload: [...earlier, write(1500, 9, { client: 'c2', to: 'n3' })],
-      script: [split(100, 'n1 n2 c1', 'n3 n4 c2')],
+      workload: [...earlier, writeOp(1500, 9, { client: 'c2', to: 'n3' })],
+      script: [partitionAt(100, 'n1 n2 c1', 'n3 n4 c2')],
       endMs: 4000,
     })
     const { holds, evidence } = await survival(scenario)
@@ -177,8 +177,8 @@ test.each<readonly [string, Scenario['knobs']]>([
   const protocol = await loadProtocol(id)
   for (let seed = 1; seed <= Number(process.env['SEEDS'] ?? 3); seed++) {
     const sides = seed % 2 === 0 ? ['n1 n2 c1', 'n3 n4 n5 c2'] : ['n1 n2 n3 c1', 'n4 n5 c2']
-    const scenario = storm(protocol, seed, () => ({ nodes: 5, knobs, faults: 0, network: {} }))
-    const { isAtRisk, why } = await survival({ ...scenario, script: [split(600, ...sides)] })
+    const scenario = createRandomScenario(protocol, seed, () => ({ nodes: 5, knobs, faults: 0, network: {} }))
+    const { isAtRisk, why } = await survival({ ...scenario, script: [partitionAt(600, ...sides)] })
     expect(isAtRisk, `seed ${seed}: ${why}`).toBeUndefined()
   }
 })
@@ -187,8 +187,8 @@ test.each([
   [['wipe', 'wipe', 'wipe'], 'n1, n2 and n3 were wiped'],
   [['crash', 'remove', 'wipe'], 'n1 crashed, n2 was removed and n3 was wiped'],
 ] as const)('a loss by %j names each fault', async (faults, text) => {
-  const scenario = cluster(primaryBackup, {
-    workload: [write(600, 1)],
+  const scenario = clusterScenario(primaryBackup, {
+    workload: [writeOp(600, 1)],
     script: [
       { atMs: 0, do: 'noFsync', node: 'n1', on: true },
       ...faults.map((fault, i) => ({ atMs: 1500, do: fault, node: `n${i + 1}` })),
@@ -198,8 +198,8 @@ test.each([
 })
 
 test('a loss by the removal of a role names the removal', async () => {
-  const scenario = cluster(primaryBackup, {
-    workload: [write(600, 1)],
+  const scenario = clusterScenario(primaryBackup, {
+    workload: [writeOp(600, 1)],
     script: [
       { atMs: 1500, do: 'wipe', node: 'n2' },
       { atMs: 1500, do: 'wipe', node: 'n3' },

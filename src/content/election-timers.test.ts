@@ -3,7 +3,7 @@ import { createPlan } from '../core/engine/plan.ts'
 import type { Scenario } from '../core/engine/scenario.ts'
 import { Simulation } from '../core/engine/simulation.ts'
 import { loadProtocol } from './protocol-registry.ts'
-import { storm } from './protocols/testing/random-faults.ts'
+import { createRandomScenario } from './protocols/testing/random-faults.ts'
 
 const promotions = [300, 700, 1100, 1500].map(
   (atMs, i) => ({ atMs, do: 'op', node: `n${((i + 1) % 3) + 1}`, op: 'promote' }) as const,
@@ -17,7 +17,7 @@ test.each<readonly [string, string, Partial<Scenario>]>([
   const protocol = await loadProtocol(id)
   for (let seed = 1; seed <= 8; seed++) {
     const plan = createPlan(
-      storm(protocol, seed, () => ({ nodes: 3, ...change })),
+      createRandomScenario(protocol, seed, () => ({ nodes: 3, ...change })),
       protocol,
     )
     const simulation = new Simulation(plan)

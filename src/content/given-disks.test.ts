@@ -3,7 +3,7 @@ import { ScenarioError } from '../core/engine/errors.ts'
 import { createPlan } from '../core/engine/plan.ts'
 import { finish } from '../runtime/verdicts.ts'
 import { loadProtocol, protocolIds } from './protocol-registry.ts'
-import { cluster } from './protocols/testing/cluster.ts'
+import { clusterScenario } from './protocols/testing/scenario-builders.ts'
 
 /** Three servers, of which the first ones have these disks. */
 const nodesWith = (...disks: readonly unknown[]) =>
@@ -18,7 +18,7 @@ test.each(protocolIds)('%s rejects a disk that it cannot use', async (id) => {
   const protocol = await loadProtocol(id)
   for (const disk of [7, 'n1', { nonsense: true }, ['nobody']]) {
     for (const change of [{ nodes: nodesWith(disk) }, { clients: [{ id: 'c1', disk }] }])
-      expect(() => createPlan(cluster(protocol, change), protocol)).toThrow(ScenarioError)
+      expect(() => createPlan(clusterScenario(protocol, change), protocol)).toThrow(ScenarioError)
   }
 })
 
@@ -42,13 +42,13 @@ test.each<readonly [string, readonly unknown[], RegExp]>([
   ['services', [{ directory: 'n2', asks: [['n3']] }], /beside "directory"/],
 ])('%s rejects %j', async (id, disks, error) => {
   const protocol = await loadProtocol(id)
-  expect(() => createPlan(cluster(protocol, { nodes: nodesWith(...disks) }), protocol)).toThrow(error)
+  expect(() => createPlan(clusterScenario(protocol, { nodes: nodesWith(...disks) }), protocol)).toThrow(error)
 })
 
 describe('Log Matching is checked on the given logs', () => {
   async function logMatching(...disks: readonly unknown[]) {
     const raft = await loadProtocol('raft')
-    const { verdicts } = finish(cluster(raft, { nodes: nodesWith(...disks), endMs: 1 }), raft)
+    const { verdicts } = finish(clusterScenario(raft, { nodes: nodesWith(...disks), endMs: 1 }), raft)
     return verdicts.find(({ check }) => check === 'log-matching')
   }
 
@@ -75,6 +75,6 @@ test('the order of the members does not distinguish two Raft configurations', as
   const raft = await loadProtocol('raft')
   const diskWith = (...members: readonly string[]) => ({ term: 1, log: [{ term: 1, members }] })
   const nodes = nodesWith(diskWith('n1', 'n2', 'n3'), diskWith('n3', 'n2', 'n1'))
-  const { verdicts } = finish(cluster(raft, { nodes, endMs: 1000 }), raft)
+  const { verdicts } = finish(clusterScenario(raft, { nodes, endMs: 1000 }), raft)
   expect(verdicts.filter(({ holds }) => holds === false)).toEqual([])
 })

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { getProtocolFolder, loadProtocol, protocolIds } from './protocol-registry.ts'
-import { calm } from './protocols/testing/fault-free.ts'
-import type { GivenUp } from './protocols/testing/waived-checks.ts'
-import { survives } from './protocols/testing/survives.ts'
+import { createFaultFreeOverrides } from './protocols/testing/fault-free-scenarios.ts'
+import type { GetWaivedChecks } from './protocols/testing/waived-checks.ts'
+import { testFaultTolerance } from './protocols/testing/fault-tolerance-suite.ts'
 
 /** A tool that judges never calls a healthy run broken: whoever looks at a protocol that works is to see that it does. */
 
@@ -12,9 +12,9 @@ const protocols = await Promise.all(
     const folder = getProtocolFolder(id)
     const hasSettingsThatGiveUp = existsSync(`src/content/protocols/${folder}/testing/waived-checks.ts`)
     const { givenUp } = hasSettingsThatGiveUp
-      ? ((await import(`./protocols/${folder}/testing/waived-checks.ts`)) as { readonly givenUp: GivenUp })
+      ? ((await import(`./protocols/${folder}/testing/waived-checks.ts`)) as { readonly givenUp: GetWaivedChecks })
       : {}
-    return [id, { protocol: await loadProtocol(id), ...(givenUp && { givenUp }) }] as const
+    return [id, { protocol: await loadProtocol(id), ...(givenUp && { getWaivedChecks: givenUp }) }] as const
   }),
 )
 
@@ -30,20 +30,20 @@ const pinnedWithFaults: typeof pinned = {
 }
 
 describe.each(protocols)('%s', (id, own) => {
-  survives('where nothing fails, nothing is called broken', {
+  testFaultTolerance('where nothing fails, nothing is called broken', {
     ...own,
     checks: 'all',
-    pinned: pinned[id] ?? {},
-    share: 0.2,
-    weather: (dice) => calm(own.protocol, dice),
-    often: { 'engine events': [50, ({ events }) => events] },
+    regressionSeeds: pinned[id] ?? {},
+    seedFraction: 0.2,
+    overrides: (dice) => createFaultFreeOverrides(own.protocol, dice),
+    minAverages: { 'engine events': [50, ({ events }) => events] },
   })
 
   // Each protocol has storms of its own beside these.
-  survives('its invariants hold under every mix of the faults that it tolerates', {
+  testFaultTolerance('its invariants hold under every mix of the faults that it tolerates', {
     ...own,
-    pinned: pinnedWithFaults[id] ?? {},
-    share: 0.3,
+    regressionSeeds: pinnedWithFaults[id] ?? {},
+    seedFraction: 0.3,
   })
 })
 
@@ -60,18 +60,18 @@ test('some protocols can be asked for further checks', () => expect(offering.len
 describe.each(offering)('%s', (id, own) => {
   const { protocol } = own
   const also = (protocol.optionalChecks ?? []).map(({ check }) => check)
-  survives('where nothing fails, none of its further checks is called broken', {
+  testFaultTolerance('where nothing fails, none of its further checks is called broken', {
     ...own,
-    pinned: pinnedFurther[id] ?? {},
+    regressionSeeds: pinnedFurther[id] ?? {},
     checks: also,
-    mayBeOpen: true,
-    share: 0.1,
-    weather(dice) {
-      const { workload = [], ...usual } = calm(protocol, dice)
+    allowUndecided: true,
+    seedFraction: 0.1,
+    overrides(dice) {
+      const { workload = [], ...usual } = createFaultFreeOverrides(protocol, dice)
       // The same requests once more, when the servers have had their time.
       const later = workload.map((request) => ({ ...request, atMs: 3000 + (request.atMs ?? 0) }))
       return { ...usual, workload: [...workload, ...later], endMs: 6000, checks: { also, patienceMs: 1500 } }
     },
-    often: { 'engine events': [50, ({ events }) => events] },
+    minAverages: { 'engine events': [50, ({ events }) => events] },
   })
 })

@@ -3,16 +3,18 @@ import type { Intervention } from '../core/engine/interventions.ts'
 import type { Scenario } from '../core/engine/scenario.ts'
 import { finish } from '../runtime/verdicts.ts'
 import { loadProtocol, protocolIds } from './protocol-registry.ts'
-import { cluster, read, write } from './protocols/testing/cluster.ts'
-import { storm } from './protocols/testing/random-faults.ts'
-import { judged } from './protocols/testing/run-checks.ts'
-import { cut, fire, split } from './protocols/testing/script.ts'
+import { clusterScenario, readOp, writeOp } from './protocols/testing/scenario-builders.ts'
+import { createRandomScenario } from './protocols/testing/random-faults.ts'
+import { runWithChecks } from './protocols/testing/run-checks.ts'
+import { cutLinkAt, fireTimerAt, partitionAt } from './protocols/testing/interventions.ts'
 
 /** Invariants and their explanations must stay true when a rule is off or a fault breaks the assumptions of the protocol. */
 
 async function verdictOf(id: string, check: string, change: Partial<Scenario>) {
   const protocol = await loadProtocol(id)
-  const { holds, why } = finish(cluster(protocol, change), protocol).verdicts.find((each) => each.check === check)!
+  const { holds, why } = finish(clusterScenario(protocol, change), protocol).verdicts.find(
+    (each) => each.check === check,
+  )!
   return holds === true ? 'holds' : `${holds === null ? 'open' : 'violated'}: ${why}`
 }
 
@@ -47,7 +49,7 @@ describe('Paxos: a proposer reuses its number', () => {
         on(135, 'crash', 'n1'),
         on(200, 'restart', 'n1'),
         ...script,
-        cut(295, 'n1', 'n3'),
+        cutLinkAt(295, 'n1', 'n3'),
       ],
     })
 
@@ -65,8 +67,8 @@ describe('Paxos: a proposer reuses its number', () => {
 test('Raft: a tampered command violates Log Matching', async () => {
   const command = { id: 'c1@500', client: 'c1', session: 'c1', serial: 1, op: 'write', key: 'x', value: 9 }
   const patch = { entries: [{ term: 1, command }] }
-  const script = [fire(10, 'n1', 'election'), { ...tamper('n1', 'n2', 'appendEntries', patch), atMs: 502 }]
-  expect(await verdictOf('raft', 'log-matching', { script, workload: [write(500, 1)], endMs: 700 })).toMatch(
+  const script = [fireTimerAt(10, 'n1', 'election'), { ...tamper('n1', 'n2', 'appendEntries', patch), atMs: 502 }]
+  expect(await verdictOf('raft', 'log-matching', { script, workload: [writeOp(500, 1)], endMs: 700 })).toMatch(
     /^violated: n1 and n2 .* one was "write x = 1" of term 1 and the other "write x = 9"/,
   )
 })
@@ -83,27 +85,31 @@ test('Byzantine generals: a commander that lost its disk is not called a liar', 
 
 describe('chain replication', () => {
   test('a wiped server has no update, not another one', async () => {
-    const change = { workload: [write(100, 1, { to: 'n2' })], script: [on(300, 'wipe', 'n2')] }
+    const change = { workload: [writeOp(100, 1, { to: 'n2' })], script: [on(300, 'wipe', 'n2')] }
     expect(await verdictOf('chain-replication', 'update-propagation', change)).toMatch(/in the chain, had none\.$/)
   })
 
   test('a value that was changed to a string is another update', async () => {
     const updates = [{ index: 1, id: 'c1@100', key: 'x', value: '1', client: 'c1' }]
     const change = {
-      workload: [write(100, 1, { to: 'n2' })],
+      workload: [writeOp(100, 1, { to: 'n2' })],
       script: [tamper('n2', 'n3', 'append', { updates })],
     }
     expect(await verdictOf('chain-replication', 'update-propagation', change)).toMatch(/had another one\.$/)
   })
 
   test('a tail that answered a query before it was wiped is checked again', async () => {
-    const workload = [write(100, 1, { to: 'n2' }), read(800, { to: 'n3' }), read(1050, { to: 'n3' })]
+    const workload = [writeOp(100, 1, { to: 'n2' }), readOp(800, { to: 'n3' }), readOp(1050, { to: 'n3' })]
     const change = { rulesOff: ['tail-has-lease'], workload, script: [on(1000, 'wipe', 'n3')] }
     expect(await verdictOf('chain-replication', 'queries-see-acknowledged', change)).toMatch(/^violated/)
   })
 
   test('a query misses an acknowledged update whose index was reused', async () => {
-    const workload = [write(100, 1, { to: 'n2' }), write(1000, 2, { key: 'y', to: 'n2' }), read(2000, { to: 'n3' })]
+    const workload = [
+      writeOp(100, 1, { to: 'n2' }),
+      writeOp(1000, 2, { key: 'y', to: 'n2' }),
+      readOp(2000, { to: 'n3' }),
+    ]
     const script = [on(300, 'wipe', 'n2'), on(300, 'wipe', 'n3')]
     expect(await verdictOf('chain-replication', 'queries-see-acknowledged', { workload, script })).toBe(
       'violated: n3 answered a query without the update x = 1, which had been acknowledged.',
@@ -130,7 +136,7 @@ describe('CRDTs', () => {
   })
 
   test('two adds with the same dot are not the same change', async () => {
-    const script = [split(900, 'n1 c1', 'n2 n3'), on(1000, 'wipe', 'n1')]
+    const script = [partitionAt(900, 'n1 c1', 'n2 n3'), on(1000, 'wipe', 'n1')]
     const change = { rulesOff: ['fresh-entry'], workload: [add(100, 'a'), add(1500, 'b')], script }
     expect(await verdictOf('crdt', 'same-effects-same-state', change)).toBe('holds')
   })
@@ -150,7 +156,7 @@ test('streams: a gap is found after the sender has reused a sequence number', as
 })
 
 test('Lamport clocks: timestamps go back after a server has lost its disk', async () => {
-  const workload = [write(100, 1), write(200, 2), write(500, 3)]
+  const workload = [writeOp(100, 1), writeOp(200, 2), writeOp(500, 3)]
   const change = {
     nodes: 1,
     knobs: { order: 'lamport', after: 'nothing' },
@@ -164,7 +170,7 @@ test('sharding: a newer row that arrives may replace an older one', async () => 
   const keys = Array.from({ length: 12 }, (_, i) => `k${i + 1}`)
   // The old owner is not known here, so every key is written first on the joining shard and then on all others.
   const workload = ['n5', 'n2', 'n3', 'n4'].flatMap((to, i) =>
-    keys.map((key, k) => write(100 + 200 * i + 10 * k, i, { key, to })),
+    keys.map((key, k) => writeOp(100 + 200 * i + 10 * k, i, { key, to })),
   )
   const script = [{ atMs: 1500, do: 'op', node: 'n1', op: 'join', key: 'n5' } as const]
   const change = { nodes: 5, rulesOff: ['owner-answers'], workload, script }
@@ -200,11 +206,11 @@ test.each(protocolIds)(
   async (id) => {
     const protocol = await loadProtocol(id)
     for (let seed = 1; seed <= Number(process.env['SEEDS'] ?? 3); seed++) {
-      const scenario = storm(protocol, seed, (dice) => ({
+      const scenario = createRandomScenario(protocol, seed, (dice) => ({
         kinds: [...protocol.tolerates, 'wipe', 'noFsync'],
         rulesOff: protocol.rules.flatMap((rule) => dice.pick(rule.id, [[rule.id], [], []])),
       }))
-      for (const { why } of judged(scenario, protocol, []).verdicts) {
+      for (const { why } of runWithChecks(scenario, protocol, []).verdicts) {
         expect(why, `seed ${seed}`).not.toMatch(/\b(n\d+)(?: and|,) \1\b|\b(n\d+) .*, although \2\b|undefined|NaN/)
       }
     }

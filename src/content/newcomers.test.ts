@@ -3,10 +3,10 @@ import { loadProtocol, protocolIds } from './protocol-registry.ts'
 import type { Protocol } from '../core/engine/protocol.ts'
 import type { Intervention } from '../core/engine/interventions.ts'
 import { runTestScenario } from '../core/engine/testing/test-run.ts'
-import { cluster } from './protocols/testing/cluster.ts'
-import { storm } from './protocols/testing/random-faults.ts'
+import { clusterScenario } from './protocols/testing/scenario-builders.ts'
+import { createRandomScenario } from './protocols/testing/random-faults.ts'
 import type { KeyedRng } from '../core/engine/keyed-rng.ts'
-import { survives } from './protocols/testing/survives.ts'
+import { testFaultTolerance } from './protocols/testing/fault-tolerance-suite.ts'
 
 /** Servers that are plugged in while the others are at work: n8 and n9, in every protocol, with all rules on. */
 
@@ -36,7 +36,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
       { atMs: 500, do: 'remove', node: 'n2' },
       { atMs: 1000, do: 'add', node: 'n2' },
     ]
-    const { state: now } = runTestScenario(cluster(protocol, { script }), protocol).node('n2')
+    const { state: now } = runTestScenario(clusterScenario(protocol, { script }), protocol).node('n2')
     expect(protocol.view(now).label).toBe('in no cluster yet')
     const has: readonly unknown[] = [
       protocol.visuals?.(now),
@@ -48,10 +48,10 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
     expect([protocol.isReplica?.(now), protocol.replicationFactor?.(now, 'x') ?? 0]).toEqual([false, 0])
   })
 
-  survives('no promise breaks, whoever comes, goes and comes back', {
+  testFaultTolerance('no promise breaks, whoever comes, goes and comes back', {
     protocol,
-    share: 0.3,
-    weather: (dice) => ({ nodes: 3, script: [...coming, ...comingAndGoing(protocol, dice)] }),
+    seedFraction: 0.3,
+    overrides: (dice) => ({ nodes: 3, script: [...coming, ...comingAndGoing(protocol, dice)] }),
   })
 })
 
@@ -81,7 +81,7 @@ function comingAndGoing({ operations }: Protocol, { integer, pick: one }: KeyedR
 /** What clients were told and when, and what the old servers are in the end. */
 function ended(protocol: Protocol, seed: number, script: readonly Intervention[]) {
   const { nodes, operations } = runTestScenario(
-    storm(protocol, seed, () => ({ script })),
+    createRandomScenario(protocol, seed, () => ({ script })),
     protocol,
   ).worldAt(4000)
   return {

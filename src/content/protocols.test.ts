@@ -8,8 +8,8 @@ import type { Plan } from '../core/engine/plan.ts'
 import { Simulation } from '../core/engine/simulation.ts'
 import { Timeline } from '../core/engine/timeline.ts'
 import { engineNotes, type TraceEvent } from '../core/engine/trace.ts'
-import { cluster } from './protocols/testing/cluster.ts'
-import { storm } from './protocols/testing/random-faults.ts'
+import { clusterScenario } from './protocols/testing/scenario-builders.ts'
+import { createRandomScenario } from './protocols/testing/random-faults.ts'
 import { knobName } from '../view-model/scene/intervention-labels.ts'
 import { isPlain } from '../view-model/scene/requests.ts'
 
@@ -31,7 +31,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
       const plans = asks.flatMap(({ op }) =>
         ['n1', 'n2', 'n3'].map((to) => {
           const workload = [{ atMs: 50, client: 'c1', op, key: 'n1', value: 1, to }]
-          return createPlan(cluster(protocol, { clients: 1, knobs, workload, endMs: 51 }), protocol)
+          return createPlan(clusterScenario(protocol, { clients: 1, knobs, workload, endMs: 51 }), protocol)
         }),
       )
       const [first] = plans
@@ -52,7 +52,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
   })
 
   it.each([1, 2])('seed %i: checkpoint and replay give what a straight run gives', (seed) => {
-    const plan = createPlan(storm(protocol, seed), protocol)
+    const plan = createPlan(createRandomScenario(protocol, seed), protocol)
     const { reducers: folds } = createCheckerSuite(protocol)
     const timeline = new Timeline(plan, folds)
     timeline.advanceTo(plan.endsAt)
@@ -74,7 +74,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
 
   it('what its nodes are and show is aligned, named, and survives a round trip through JSON', () => {
     const counts = [1, 2].flatMap((seed) => {
-      const simulation = new Simulation(createPlan(storm(protocol, seed), protocol))
+      const simulation = new Simulation(createPlan(createRandomScenario(protocol, seed), protocol))
       return Array.from({ length: 16 }, (_, i) => {
         simulation.runTo(250_000 * (i + 1))
         return simulation.world().nodes.map(({ state: now, disk }) => {
@@ -91,7 +91,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
     const lacking = new Set<string>()
     for (let seed = 1; seed <= 10; seed++) {
       const trace: TraceEvent[] = []
-      const plan = createPlan(storm(protocol, seed), protocol)
+      const plan = createPlan(createRandomScenario(protocol, seed), protocol)
       new Simulation(plan, { trace }).runTo(plan.endsAt)
       for (const event of trace) {
         if (event.kind !== 'note' || engineNotes.some((note) => note === event.note)) continue

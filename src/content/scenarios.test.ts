@@ -10,7 +10,7 @@ import { applyVariant } from '../core/engine/parse-scenario.ts'
 import type { Expectation, Scenario, Stop } from '../core/engine/scenario.ts'
 import { Simulation } from '../core/engine/simulation.ts'
 import type { TraceEvent } from '../core/engine/trace.ts'
-import { seedsFrom, someOf } from './protocols/testing/seeds.ts'
+import { seedsFrom, sampleSeeds } from './protocols/testing/seeds.ts'
 import { finish as play, priceOf } from '../runtime/verdicts.ts'
 
 /** What every scenario must do, by being a file: break as it says, be mended as it says, and show what that costs. */
@@ -105,7 +105,7 @@ describe.each(runs)('%s', (_name, { scenario, protocol }) => {
   it('comes out over many seeds as it says', () => {
     const expected = scenario.expect.filter(({ over }) => over !== undefined)
     const judged = expected.flatMap((each) => {
-      const seeds = someOf(each.over?.seeds ?? 0, scenario.seed)
+      const seeds = sampleSeeds(each.over?.seeds ?? 0, scenario.seed)
       const results = seeds.map((seed) => finish(scenario, protocol, seed))
       return checkBatchExpectations([ofSome(each, results)], results)
     })

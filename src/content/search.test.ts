@@ -5,7 +5,7 @@ import { countChanges, startsFault } from '../core/checkers/learner-changes.ts'
 import type { Protocol } from '../core/engine/protocol.ts'
 import { applyVariant } from '../core/engine/parse-scenario.ts'
 import type { Scenario } from '../core/engine/scenario.ts'
-import { cluster } from './protocols/testing/cluster.ts'
+import { clusterScenario } from './protocols/testing/scenario-builders.ts'
 import { loadProtocol, protocolOf, protocolIds } from './protocol-registry.ts'
 import { makeLink, openLink } from '../runtime/share-link/share.ts'
 import { Run } from '../runtime/run.ts'
@@ -110,7 +110,7 @@ function record(
 
 describe.runIf(isAll)('searched anew', { timeout: 3_600_000 }, () => {
   test.each(rules)('%s: a plain start breaks without %s', (_id, rule, protocol) => {
-    const quest = { scenario: cluster(protocol), suspect: withoutRule(rule) }
+    const quest = { scenario: clusterScenario(protocol), suspect: withoutRule(rule) }
     const timed = race(quest, protocol, library, 60)
     expect(timed).toBeDefined()
     if (timed && process.env['UPDATE_GOLDEN']) record(rule, quest, protocol, timed)

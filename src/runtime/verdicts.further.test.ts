@@ -8,7 +8,7 @@ import { protocol as paxos } from '../content/protocols/paxos/protocol.ts'
 import { protocol as primaryBackup } from '../content/protocols/primary-backup/protocol.ts'
 import { protocol as raft } from '../content/protocols/raft/protocol.ts'
 import { protocol as swarm } from '../content/protocols/drone-swarm/protocol.ts'
-import { cluster, read, write } from '../content/protocols/testing/cluster.ts'
+import { clusterScenario, readOp, writeOp } from '../content/protocols/testing/scenario-builders.ts'
 import { protocolOf } from '../content/protocol-registry.ts'
 import { namesOf } from './batch/outcome.ts'
 import { momentAt } from './player/session.ts'
@@ -36,7 +36,7 @@ const lossy = { network: { delayMs: [10, 10], links: [{ from: 'n1', to: 'n3', lo
 const deaf = {
   network: { links: ['n1', 'n2'].map((from) => ({ from, to: 'n3', lossPct: 100 })) },
 } as const
-const program = (text: string, more: Partial<Scenario>) => cluster(raft, toProgramFields(text), more)
+const program = (text: string, more: Partial<Scenario>) => clusterScenario(raft, toProgramFields(text), more)
 const withText = (scenario: Scenario, from: string, to: string) =>
   toProgramFields(scenario.program?.text.replace(from, to) ?? '')
 
@@ -45,10 +45,10 @@ const tickets = program("serve('generate', (r) => reply(r, me))", {
   workload: [ask(10, 'generate', 'n1'), ask(100, 'generate', 'n2')],
 })
 const crash = (atMs: number, node: string): Intervention => ({ atMs, do: 'crash', node })
-const threeWrites = (more?: Partial<OpSpec>) => [1500, 2600, 3700].map((atMs) => write(atMs, atMs, more))
-const cutOffPrimary = cluster(primaryBackup, {
+const threeWrites = (more?: Partial<OpSpec>) => [1500, 2600, 3700].map((atMs) => writeOp(atMs, atMs, more))
+const cutOffPrimary = clusterScenario(primaryBackup, {
   knobs: { failover: 'automatic' },
-  workload: [write(200, 1), read(300)],
+  workload: [writeOp(200, 1), readOp(300)],
   script: [apart(100, ['n1'], ['n2', 'n3']), { atMs: 2000, do: 'heal' }],
 })
 
@@ -62,13 +62,13 @@ interface Case {
 const cases: readonly Case[] = [
   {
     check: 'somebody-leads',
-    sound: cluster(raft),
+    sound: clusterScenario(raft),
     change: { knobs: { electionTimeoutMs: [150, 150] } },
     why: /n1, n2 and n3 ran and reached each other, and none of them led/,
   },
   {
     check: 'nobody-leads-alone',
-    sound: cluster(raft, { script: [apart(0, ['n1'], ['n2', 'n3'])], endMs: 1500 }),
+    sound: clusterScenario(raft, { script: [apart(0, ['n1'], ['n2', 'n3'])], endMs: 1500 }),
     change: toProgramFields(
       "state = { role: 'follower', term: 0 }; every('alone', 300, () => { state.role = 'leader'; state.term = 1 }); serve('read', () => {})",
     ),
@@ -76,31 +76,31 @@ const cases: readonly Case[] = [
   },
   {
     check: 'enough-answered',
-    sound: cluster(raft, { workload: [1100, 2200, 3300].map((atMs) => write(atMs, atMs)) }),
+    sound: clusterScenario(raft, { workload: [1100, 2200, 3300].map((atMs) => writeOp(atMs, atMs)) }),
     change: { knobs: { electionTimeoutMs: [150, 150] } },
     why: /like 2 requests before it, though most servers had been running/,
   },
   {
     check: 'copies-catch-up',
-    sound: cluster(primaryBackup, { workload: [write(100, 1)], knobs: { failover: 'manual' } }),
+    sound: clusterScenario(primaryBackup, { workload: [writeOp(100, 1)], knobs: { failover: 'manual' } }),
     change: lossy,
     why: /n3 lacks c1's write of 1 to x, which n1 holds/,
   },
   {
     check: 'seen-writes-survive',
-    sound: cluster(primaryBackup, { workload: [write(100, 1), read(200)], endMs: 1000 }),
+    sound: clusterScenario(primaryBackup, { workload: [writeOp(100, 1), readOp(200)], endMs: 1000 }),
     change: { script: ['n1', 'n2', 'n3'].map((node) => ({ atMs: 500, do: 'wipe', node })) },
     why: /c1 has read c1's write of 1 to x, and in the end no server’s log holds/,
   },
   {
     check: 'sure-entries-agree',
-    sound: cluster(raft, { workload: [write(1000, 1), write(2000, 2)], endMs: 2500 }),
+    sound: clusterScenario(raft, { workload: [writeOp(1000, 1), writeOp(2000, 2)], endMs: 2500 }),
     change: { script: ['n1', 'n2', 'n3'].map((node) => ({ atMs: 1200, do: 'wipe', node })) },
     why: /write of 1 to x for sure as write number 1 .* write of 2 to x for sure in that place/,
   },
   {
     check: 'counts-add-up',
-    sound: cluster(crdt, {
+    sound: clusterScenario(crdt, {
       workload: [ask(10, 'increment', 'n1', 5), ask(500, 'decrement', 'n2', 2), ask(2000, 'count', 'n3')],
     }),
     change: deaf,
@@ -108,7 +108,7 @@ const cases: readonly Case[] = [
   },
   {
     check: 'counts-add-up',
-    sound: cluster(crdt, {
+    sound: clusterScenario(crdt, {
       workload: [ask(10, 'increment', 'n1', 5), ask(2000, 'count', 'n3')],
       network: { duplicatePct: 100 },
     }),
@@ -117,7 +117,7 @@ const cases: readonly Case[] = [
   },
   {
     check: 'all-know-in-the-end',
-    sound: cluster(crdt, {
+    sound: clusterScenario(crdt, {
       workload: [
         ask(10, 'add', 'n1', 1),
         ask(100, 'add', 'n1', 2),
@@ -130,7 +130,7 @@ const cases: readonly Case[] = [
   },
   {
     check: 'falls-silent',
-    sound: cluster(paxos, { workload: [{ atMs: 10, op: 'propose', to: 'n1', value: 1 }] }),
+    sound: clusterScenario(paxos, { workload: [{ atMs: 10, op: 'propose', to: 'n1', value: 1 }] }),
     change: { network: { links: ['n2', 'n3'].map((from) => ({ from, to: 'n1', lossPct: 100 })) } },
     why: /after the last request, the servers still send each other messages/,
   },
@@ -143,39 +143,39 @@ const cases: readonly Case[] = [
   // Of the swarm: without an election the centre is all there is, and with a hasty one nobody stays in command.
   {
     check: 'somebody-leads',
-    sound: cluster(swarm, { knobs: { withoutOrders: 'elect' }, script: [crash(100, 'n1')] }),
+    sound: clusterScenario(swarm, { knobs: { withoutOrders: 'elect' }, script: [crash(100, 'n1')] }),
     change: { knobs: { withoutOrders: 'stop' } },
     why: /n2 and n3 ran and reached each other, and none of them led\./,
   },
   {
     check: 'somebody-leads',
-    sound: cluster(swarm, { nodes: 7, knobs: { withoutOrders: 'elect' } }),
+    sound: clusterScenario(swarm, { nodes: 7, knobs: { withoutOrders: 'elect' } }),
     change: { knobs: { withoutOrders: 'elect', orderEveryMs: 1000, electionTimeoutMs: [600, 900] } },
     why: /none of them led alone for 1000 ms/,
   },
   // Of a chain: any server may fail but the master, which keeps no copies.
   {
     check: 'somebody-leads',
-    sound: cluster(chain, { nodes: 5, script: [crash(100, 'n2'), crash(100, 'n5')] }),
+    sound: clusterScenario(chain, { nodes: 5, script: [crash(100, 'n2'), crash(100, 'n5')] }),
     change: { script: [crash(100, 'n2'), crash(100, 'n1')] },
     why: /n3, n4 and n5 ran and reached each other, and none of them led/,
   },
   {
     check: 'somebody-leads',
-    sound: cluster(chain, { nodes: 2 }),
+    sound: clusterScenario(chain, { nodes: 2 }),
     change: { nodes: 1 },
     why: /n1 ran, and did not lead/,
   },
   {
     check: 'enough-answered',
-    sound: cluster(chain, { nodes: 4, workload: threeWrites({ to: 'n2' }), script: [crash(100, 'n3')] }),
+    sound: clusterScenario(chain, { nodes: 4, workload: threeWrites({ to: 'n2' }), script: [crash(100, 'n3')] }),
     change: { script: [crash(100, 'n1')] },
     why: /got no answer in time, like 2 requests before it, .* since 100 ms/,
   },
   {
     check: 'enough-answered',
-    sound: cluster(chain, {
-      workload: [write(100, 1), ...threeWrites()],
+    sound: clusterScenario(chain, {
+      workload: [writeOp(100, 1), ...threeWrites()],
       script: [{ atMs: 0, do: 'drop', from: 'n2', to: 'n3', type: 'append' }],
     }),
     change: { knobs: { repairedBy: 'client' } },
@@ -183,8 +183,8 @@ const cases: readonly Case[] = [
   },
   {
     check: 'copies-catch-up',
-    sound: cluster(chain, {
-      workload: [write(100, 1)],
+    sound: clusterScenario(chain, {
+      workload: [writeOp(100, 1)],
       script: [crash(500, 'n2'), { atMs: 600, do: 'restart', node: 'n2' }],
     }),
     change: { script: [{ atMs: 500, do: 'wipe', node: 'n2' }] },
@@ -193,9 +193,9 @@ const cases: readonly Case[] = [
   {
     check: 'sure-entries-agree',
     // The middle one dies while the first write is on its way to it.
-    sound: cluster(chain, {
+    sound: clusterScenario(chain, {
       nodes: 4,
-      workload: [write(100, 1), write(1500, 2, { to: 'n2' })],
+      workload: [writeOp(100, 1), writeOp(1500, 2, { to: 'n2' })],
       script: [crash(105, 'n3')],
     }),
     change: { rulesOff: ['resend-after-repair'] },
@@ -204,7 +204,7 @@ const cases: readonly Case[] = [
   // Of primary and backups.
   {
     check: 'enough-answered',
-    sound: cluster(primaryBackup, {
+    sound: clusterScenario(primaryBackup, {
       knobs: { ack: 'majority' },
       workload: threeWrites({ to: 'n1' }),
       script: [crash(100, 'n3')],
@@ -214,14 +214,14 @@ const cases: readonly Case[] = [
   },
   {
     check: 'enough-answered',
-    sound: cluster(primaryBackup, { nodes: 2, knobs: { ack: 'semi-sync' }, workload: threeWrites() }),
+    sound: clusterScenario(primaryBackup, { nodes: 2, knobs: { ack: 'semi-sync' }, workload: threeWrites() }),
     change: { nodes: 1 },
     why: /got no answer in time, like 2 requests before it/,
   },
   {
     check: 'enough-answered',
-    sound: cluster(primaryBackup, {
-      workload: [write(100, 1), { atMs: 1400, client: 'c2', op: 'recover', key: 'x' }, ...threeWrites()],
+    sound: clusterScenario(primaryBackup, {
+      workload: [writeOp(100, 1), { atMs: 1400, client: 'c2', op: 'recover', key: 'x' }, ...threeWrites()],
       clients: 2,
       knobs: { snapshotEveryMs: 500 },
     }),
@@ -251,9 +251,9 @@ describe('nobody is blamed', () => {
   })
 
   test('three times for one bad moment, in which three clients ask at once', async () => {
-    const scenario = cluster(raft, {
+    const scenario = clusterScenario(raft, {
       clients: 3,
-      workload: ['c1', 'c2', 'c3'].map((client) => write(2000, 1, { client })),
+      workload: ['c1', 'c2', 'c3'].map((client) => writeOp(2000, 1, { client })),
       script: ['c1', 'c2', 'c3'].map((from) => ({ atMs: 1900, do: 'drop', from, to: 'n1' })),
     })
     expect(await verdictOf('enough-answered', scenario)).toMatchObject({
@@ -275,8 +275,8 @@ describe('nobody is blamed', () => {
   test.each(['somebody-leads', 'nobody-leads-alone'])(
     'by %s, once an operator has named other members',
     async (check) => {
-      const scenario = cluster(raft, {
-        workload: [write(1500, 1)],
+      const scenario = clusterScenario(raft, {
+        workload: [writeOp(1500, 1)],
         script: [
           { atMs: 10, do: 'timeout', node: 'n1', timer: 'election' },
           { atMs: 1000, do: 'op', node: 'n1', op: 'reconfigure', value: ['n1'] },
@@ -291,7 +291,7 @@ describe('nobody is blamed', () => {
 })
 
 describe('what happens in the end', () => {
-  const splitVotes = cluster(raft, { knobs: { electionTimeoutMs: [150, 150] }, ...asking('somebody-leads') })
+  const splitVotes = clusterScenario(raft, { knobs: { electionTimeoutMs: [150, 150] }, ...asking('somebody-leads') })
   const saidAt = (run: Run, at: number) => verdictsAt(run, momentAt(run.timeline, at)).at(-1)
 
   test('is not decided before it', () => {
@@ -309,20 +309,22 @@ describe('what happens in the end', () => {
 
 test('a scenario may expect what it asks for, and many runs count it', () => {
   const expected = { expect: [{ check: 'somebody-leads', holds: true }], endMs: 2500 }
-  const scenario = cluster(raft, expected, asking('somebody-leads'))
+  const scenario = clusterScenario(raft, expected, asking('somebody-leads'))
   const { judged, verdicts } = finish(scenario, raft)
   expect(judged).toMatchObject([{ met: true }])
   expect(namesOf(raft, scenario).checks.map(({ id }) => id)).toEqual(verdicts.map(({ check }) => check))
-  expect(() => finish(cluster(raft, expected), raft)).toThrow(/expect\[0\]\.check/)
+  expect(() => finish(clusterScenario(raft, expected), raft)).toThrow(/expect\[0\]\.check/)
 })
 
 test('asking changes nothing that happens', () => {
-  const scenario = cluster(raft, { workload: [write(500, 1)], endMs: 1000 })
+  const scenario = clusterScenario(raft, { workload: [writeOp(500, 1)], endMs: 1000 })
   expect(finish({ ...scenario, ...asking('copies-catch-up') }, raft).checksum).toBe(finish(scenario, raft).checksum)
 })
 
 test('a check that the protocol cannot be asked for is refused, with those that it can', () => {
-  expect(() => finish(cluster(raft, asking('counts-add-up')), raft)).toThrow(/checks\.also\[0\].*"somebody-leads"/)
+  expect(() => finish(clusterScenario(raft, asking('counts-add-up')), raft)).toThrow(
+    /checks\.also\[0\].*"somebody-leads"/,
+  )
 })
 
 describe('a program in a scenario', () => {

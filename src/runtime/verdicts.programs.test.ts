@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { OpSpec } from '../core/engine/scenario.ts'
 import { toProgramFields } from '../core/engine/user-program.ts'
 import { protocol as raft } from '../content/protocols/raft/protocol.ts'
-import { cluster } from '../content/protocols/testing/cluster.ts'
+import { clusterScenario } from '../content/protocols/testing/scenario-builders.ts'
 import { protocolOf } from '../content/protocol-registry.ts'
 import { finish } from './verdicts.ts'
 
@@ -15,7 +15,7 @@ async function verdictsOf(text: string, ...requests: readonly (readonly [string,
     key: 'x',
     ...(value !== undefined && { value }),
   }))
-  const scenario = cluster(raft, toProgramFields(text), { nodes: 1, workload, endMs: 2000 })
+  const scenario = clusterScenario(raft, toProgramFields(text), { nodes: 1, workload, endMs: 2000 })
   const { verdicts } = finish(scenario, await protocolOf(scenario))
   return {
     broken: verdicts.filter(({ holds }) => holds === false).map(({ check }) => check),

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { protocol } from '../protocols/partitioned-store/protocol.ts'
-import { someOf } from '../protocols/testing/seeds.ts'
+import { sampleSeeds } from '../protocols/testing/seeds.ts'
 import { finish } from '../../runtime/verdicts.ts'
 import { scenario as j4 } from './j4-state-machine-replication.ts'
 
@@ -37,7 +37,7 @@ describe('J4', () => {
 
   test('two dice agree by luck: after k calls with a chance of 1 in 6 to the k (of seeds 1 to 3000)', () => {
     const four = calls(j4, 4)
-    const alike = someOf(3000).map((seed) => finish(four, protocol, seed).measures['callsAlike'] ?? 4)
+    const alike = sampleSeeds(3000).map((seed) => finish(four, protocol, seed).measures['callsAlike'] ?? 4)
     const share = (k: number) => alike.filter((count) => count >= k).length / alike.length
     // Three standard deviations.
     for (const k of [1, 2, 3]) {

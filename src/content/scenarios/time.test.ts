@@ -5,7 +5,7 @@ import { getItemContent } from '../../core/engine/visuals.ts'
 import { getNodeCollections } from '../../core/engine/testing/collection-items.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { protocol } from '../protocols/multi-writer-register/protocol.ts'
-import { someOf } from '../protocols/testing/seeds.ts'
+import { sampleSeeds } from '../protocols/testing/seeds.ts'
 import { finish, priceOf } from '../../runtime/verdicts.ts'
 import type { Finished } from '../../runtime/verdicts.ts'
 import { scenario as d1 } from './d1-last-write-wins-ties.ts'
@@ -85,7 +85,7 @@ describe('D1', () => {
 
   test('each one of 1000: in 1/2 + 1/2m = 0.5005 of 1,000 pairs', () => {
     const values = namesOf(1000)
-    const pairs = someOf(1000).map((pair) =>
+    const pairs = sampleSeeds(1000).map((pair) =>
       ['first', 'last'].map((which) => pickRandom(pair / 1000, `1000 ${which}`, values)),
     )
     const right = pairs.filter(([first, last]) => isLaterThere(first, last))
@@ -159,7 +159,7 @@ describe('D2', () => {
   })
 
   test('with delays of 5 to 15 ms, near equality chance decides: about 1/8, 1/2 and 7/8 (of seeds 1 to 400)', () => {
-    const seeds = someOf(400)
+    const seeds = sampleSeeds(400)
     const lostAt = (aheadOfGapMs: number): number => {
       const near = skewed({ ...d2, network: { delayMs: [10, 10], clientDelayMs: [5, 15] } }, 2000 + aheadOfGapMs)
       return seeds.filter((seed) => finished(near, seed).measures['ackedLost'] === 1).length / seeds.length

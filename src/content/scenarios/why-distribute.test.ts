@@ -7,7 +7,7 @@ import { Simulation } from '../../core/engine/simulation.ts'
 import { protocol } from '../protocols/machine-failures/protocol.ts'
 import { protocol as services } from '../protocols/service-calls/protocol.ts'
 import { protocol as swarm } from '../protocols/drone-swarm/protocol.ts'
-import { someOf } from '../protocols/testing/seeds.ts'
+import { sampleSeeds } from '../protocols/testing/seeds.ts'
 import { finish } from '../../runtime/verdicts.ts'
 import { scenario as a1 } from './a1-single-point-of-failure.ts'
 import { scenario as a11 } from './a11-queueing-and-pooled-capacity.ts'
@@ -36,7 +36,7 @@ describe('A1', () => {
   })
 
   test('elected: the longest gap between orders is the shortest of six timeouts and three times one way', LONG, () => {
-    const gaps = someOf(1000)
+    const gaps = sampleSeeds(1000)
       .map((seed) => gapOf(fixed, seed))
       .toSorted((a, b) => a - b)
     // The shortest of six between 600 and 1,200 is at most x in 1 − (1 − (x − 600) / 600)⁶ of all runs.
@@ -55,7 +55,7 @@ describe('A1', () => {
     LONG,
     () => {
       const varied: Scenario = { ...fixed, network: { delayMs: [5, 15] } }
-      const seeds = new Set([...someOf(1000), 772])
+      const seeds = new Set([...sampleSeeds(1000), 772])
       expect([...seeds].filter((seed) => gapOf(varied, seed) > 2000)).toEqual([772])
       expect(gapOf(varied, 772)).toBeLessThan(2500)
     },

@@ -5,7 +5,7 @@ import type { Intervention } from '../engine/interventions.ts'
 import { createPlan } from '../engine/plan.ts'
 import { Simulation } from '../engine/simulation.ts'
 import { protocol } from '../../content/protocols/primary-backup/protocol.ts'
-import { cluster } from '../../content/protocols/testing/cluster.ts'
+import { clusterScenario } from '../../content/protocols/testing/scenario-builders.ts'
 import { getStableIntervals } from './stable-intervals.ts'
 
 /** Compares stable intervals with the engine's state: an interval must never hide an active fault. */
@@ -19,7 +19,7 @@ function getFinalGroups(interventions: readonly Untimed[]) {
   const script = interventions.map((intervention, i) => ({ atMs: STEP_MS * (i + 1), ...intervention }))
   const endMs = STEP_MS * (interventions.length + 1)
   const workload = [{ op: 'write', key: 'x', every: STEP_MS / 2 }]
-  const plan = createPlan(cluster(protocol, { nodes: 2, script, workload, endMs }), protocol)
+  const plan = createPlan(clusterScenario(protocol, { nodes: 2, script, workload, endMs }), protocol)
   const simulation = new Simulation(plan, { reducers: [] })
   simulation.runTo(plan.endsAt)
   const { nodes, links } = simulation.world()

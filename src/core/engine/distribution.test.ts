@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { protocol as quorum } from '../../content/protocols/quorum-replication/protocol.ts'
-import { cluster } from '../../content/protocols/testing/cluster.ts'
+import { clusterScenario } from '../../content/protocols/testing/scenario-builders.ts'
 import { sampleDelayMs, mixtureSchema, type DelayMixture } from './distribution.ts'
 import { MessageFlow, getLinkParams, drawTravelTime, getTypicalDelay } from './network.ts'
 import { createPlan } from './plan.ts'
@@ -84,7 +84,7 @@ describe('extra delays of a link', () => {
 
   test('are rejected for a message type that the protocol does not handle', () => {
     const network = { links: [{ from: 'n1', to: 'n2', extraDelays: [{ type: 'pt', mix: constant(5) }] }] }
-    expect(() => createPlan(cluster(quorum, { network }), quorum)).toThrow(
+    expect(() => createPlan(clusterScenario(quorum, { network }), quorum)).toThrow(
       /^network.links\[0\].extraDelays\[0\].type: found "pt"; expected .*"put"/,
     )
   })

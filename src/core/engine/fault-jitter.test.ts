@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { protocol } from '../../content/protocols/raft/protocol.ts'
-import { cluster } from '../../content/protocols/testing/cluster.ts'
+import { clusterScenario } from '../../content/protocols/testing/scenario-builders.ts'
 import { getUserEdits } from './user-edits.ts'
 import type { Intervention } from './interventions.ts'
 import { applyFaultJitter } from './fault-jitter.ts'
@@ -34,7 +34,7 @@ test('varies by seed and by node, and skips interventions without `withinMs`', (
 })
 
 test("`withSeed` redraws the times but leaves the scenario's script unchanged", () => {
-  const plan = createPlan(cluster(protocol, { script: pauseAndResume('n1', 900) }), protocol)
+  const plan = createPlan(clusterScenario(protocol, { script: pauseAndResume('n1', 900) }), protocol)
   const other = withSeed(plan, plan.seed + 1)
   expect(other.script).not.toEqual(plan.script)
   expect(other.scenario.script).toEqual(plan.scenario.script)
@@ -42,6 +42,6 @@ test("`withSeed` redraws the times but leaves the scenario's script unchanged", 
 })
 
 test('a jittered time does not count as a user edit', () => {
-  const plan = createPlan(cluster(protocol, { script: pauseAndResume('n1', 5000) }), protocol)
+  const plan = createPlan(clusterScenario(protocol, { script: pauseAndResume('n1', 5000) }), protocol)
   expect([plan, withSeed(plan, 99)].map((variant) => getUserEdits(variant))).toEqual([[], []])
 })

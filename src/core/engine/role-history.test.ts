@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { loadScenario } from '../../content/scenario-registry.ts'
-import { storm } from '../../content/protocols/testing/random-faults.ts'
+import { createRandomScenario } from '../../content/protocols/testing/random-faults.ts'
 import { loadProtocol, protocolIds } from '../../content/protocol-registry.ts'
 import { Run } from '../../runtime/run.ts'
 import { chunkedSlice } from './chunked-list.ts'
@@ -71,7 +71,7 @@ test('the fast role reducer finds the same leaders as the full one under random 
   const protocols = await Promise.all(protocolIds.map(loadProtocol))
   fc.assert(
     fc.property(fc.constantFrom(...protocols), fc.nat(1e6), (protocol, seed) => {
-      const plan = createPlan(storm(protocol, seed), protocol)
+      const plan = createPlan(createRandomScenario(protocol, seed), protocol)
       const reducers = [getRoleReducer(protocol), createFastRoleReducer(protocol)]
       const simulation = new Simulation(plan, { reducers })
       simulation.runTo(plan.endsAt)

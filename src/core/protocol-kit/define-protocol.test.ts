@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { Invariant, NodeState, View } from '../engine/protocol.ts'
 import { runTestScenario } from '../engine/testing/test-run.ts'
 import { finish } from '../../runtime/verdicts.ts'
-import { cluster } from '../../content/protocols/testing/cluster.ts'
+import { clusterScenario } from '../../content/protocols/testing/scenario-builders.ts'
 import { defineProtocol } from './define-protocol.ts'
 import { protocolSpec } from './protocol-spec.ts'
 import type { ConfigOf, Decision, EventOf } from './protocol-spec.ts'
@@ -85,7 +85,7 @@ test('persists `disk` across a crash and adds the default client', () => {
     { atMs: 200, do: 'crash', node: 'n1' },
     { atMs: 210, do: 'restart', node: 'n1' },
   ] as const
-  const scenario = cluster(protocol, { script, workload: [{ atMs: 10, op: 'light' }] })
+  const scenario = clusterScenario(protocol, { script, workload: [{ atMs: 10, op: 'light' }] })
   const run = runTestScenario(scenario, protocol)
   expect([run.view('n1', 30).label, run.view('n1').label, run.outcomes()]).toEqual(['lit 1', 'dark 1', ['ok@4']])
   expect(run.view('c1').kind).toBe('client')
@@ -99,7 +99,7 @@ test('writes nothing to disk when `persistent` returns undefined', () => {
     ...definition,
     persistent: (_lamp, { disk }, config) => (config.rules.counts ? disk : undefined),
   })
-  const scenario = cluster(forgetful, { rulesOff: ['counts'], workload: [{ atMs: 10, op: 'light' }] })
+  const scenario = clusterScenario(forgetful, { rulesOff: ['counts'], workload: [{ atMs: 10, op: 'light' }] })
   expect(runTestScenario(scenario, forgetful).node('n1').disk).toBeUndefined()
 })
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { loadProtocol } from '../../content/protocol-registry.ts'
-import { cluster } from '../../content/protocols/testing/cluster.ts'
+import { clusterScenario } from '../../content/protocols/testing/scenario-builders.ts'
 import { encodeLink } from '../../runtime/share-link/link.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { openShared } from '../../ui/state/workspace.ts'
@@ -35,7 +35,7 @@ test('nothing where the link is of version 1 of a protocol', async () => {
 })
 
 test('a link whose disks name a deleted server opens with a notice, and can be shared again', async () => {
-  const scenario = cluster(await loadProtocol('services'), {
+  const scenario = clusterScenario(await loadProtocol('services'), {
     nodes: [{ id: 'shop', disk: { asks: [['db']], keeps: { greeting: 'hello' } } }],
     clients: [{ id: 'c1', disk: ['shop', 'shop2'] }],
   })

@@ -6,9 +6,9 @@ import { protocol as channel } from '../../content/protocols/message-delivery/pr
 import { protocol as primaryBackup } from '../../content/protocols/primary-backup/protocol.ts'
 import { protocol as quorum } from '../../content/protocols/quorum-replication/protocol.ts'
 import { protocol as raft } from '../../content/protocols/raft/protocol.ts'
-import { broken, cluster, write } from '../../content/protocols/testing/cluster.ts'
-import { storm } from '../../content/protocols/testing/random-faults.ts'
-import { shrunk } from '../../content/protocols/testing/survives.ts'
+import { findViolatedChecks, clusterScenario, writeOp } from '../../content/protocols/testing/scenario-builders.ts'
+import { createRandomScenario } from '../../content/protocols/testing/random-faults.ts'
+import { shrinkFaultScenario } from '../../content/protocols/testing/fault-tolerance-suite.ts'
 import { scenario as d11 } from '../../content/scenarios/d11-chandy-lamport-snapshots.ts'
 import { protocol as money } from '../../content/protocols/chandy-lamport/protocol.ts'
 import { playDone } from '../exercise-grading/grade.ts'
@@ -20,14 +20,14 @@ import { setThroughout, turned, withoutRule } from './suspect.ts'
 import { findSimplestSolution } from './goal-solver.ts'
 
 describe('without a rule', () => {
-  const quest = { scenario: cluster(raft, { endMs: 1500 }), suspect: withoutRule('up-to-date-log-wins') }
+  const quest = { scenario: clusterScenario(raft, { endMs: 1500 }), suspect: withoutRule('up-to-date-log-wins') }
   const find = () => search(quest, raft, { library: [], runsMost: 60 })
   const { found, runs } = find()
   const { scenario = quest.scenario, check = '' } = found ?? {}
 
   test('a story is found that breaks a promise, and keeps it with the rule on', () => {
-    expect(broken(scenario, raft, 'up-to-date-log-wins')).toContain(check)
-    expect(broken(scenario, raft)).not.toContain(check)
+    expect(findViolatedChecks(scenario, raft, 'up-to-date-log-wins')).toContain(check)
+    expect(findViolatedChecks(scenario, raft)).not.toContain(check)
   })
 
   test('whoever is impatient gets the first story, shortened all the same, and no more runs are tried', () => {
@@ -39,7 +39,7 @@ describe('without a rule', () => {
   test('it needs each of its lines, and has the learner’s cluster', () => {
     for (const i of scenario.script.keys()) {
       const less = { ...scenario, script: scenario.script.toSpliced(i, 1) }
-      expect(broken(less, raft, 'up-to-date-log-wins')).not.toContain(check)
+      expect(findViolatedChecks(less, raft, 'up-to-date-log-wins')).not.toContain(check)
     }
     expect([scenario.nodes, actsIn(scenario)]).toEqual([3, 1])
   })
@@ -54,19 +54,19 @@ describe('without a rule', () => {
 })
 
 test('with all rules on Raft keeps its promises for as many runs as are allowed, and no more are tried', () => {
-  const quest = { scenario: cluster(raft, { endMs: 1000 }) }
+  const quest = { scenario: clusterScenario(raft, { endMs: 1000 }) }
   expect(search(quest, raft, { library: [], runsMost: 45 })).toEqual({ runs: 45 })
 })
 
 test('what is ticked at the playhead is what is searched, from the beginning', () => {
   const script = [{ atMs: 5, ...withoutRule('apply-once').before }]
-  const plan = createPlan(cluster(raft, { rulesOff: ['apply-once'], script }), raft)
+  const plan = createPlan(clusterScenario(raft, { rulesOff: ['apply-once'], script }), raft)
   const searched = setThroughout(plan, { ...plan.config, rules: { 'apply-once': true } })
   expect(searched).toMatchObject({ rulesOff: [], knobs: {}, script: [] })
 })
 
 test('what a network has lost by chance becomes a fault of the story, or goes', () => {
-  const scenario = cluster(raft, { endMs: 1500, network: { lossPct: 5 } })
+  const scenario = clusterScenario(raft, { endMs: 1500, network: { lossPct: 5 } })
   const { found } = search({ scenario, suspect: withoutRule('up-to-date-log-wins') }, raft, {
     library: [],
     runsMost: 45,
@@ -75,18 +75,18 @@ test('what a network has lost by chance becomes a fault of the story, or goes', 
 })
 
 test('a write in the place of what was added under its key loses nothing', () => {
-  const workload = [{ atMs: 200, op: 'add', key: 'x', value: 1 }, write(1000, 3)]
-  expect(broken(cluster(quorum, { workload }), quorum)).not.toContain('acked-writes-survive')
+  const workload = [{ atMs: 200, op: 'add', key: 'x', value: 1 }, writeOp(1000, 3)]
+  expect(findViolatedChecks(clusterScenario(quorum, { workload }), quorum)).not.toContain('acked-writes-survive')
 })
 
 describe('blame', () => {
   const bench = new TrialRunner(primaryBackup)
   /** Ana is told OK, and the primary's disk is gone before any replica has heard of it. */
   const loses = (ack: string, crashAtMs: number, more: Partial<Scenario> = {}) =>
-    cluster(primaryBackup, {
+    clusterScenario(primaryBackup, {
       knobs: { ack, failover: 'automatic' },
       endMs: 4000,
-      workload: [write(500, 1)],
+      workload: [writeOp(500, 1)],
       script: [
         { atMs: 100, do: 'slowLink', from: 'n1', to: 'n2', delayMs: 300 },
         { atMs: 100, do: 'slowLink', from: 'n1', to: 'n3', delayMs: 300 },
@@ -106,7 +106,7 @@ describe('blame', () => {
 
   test('a write that is lost with the rule on, too, says nothing of the rule', () => {
     const scenario = loses('async', 600, { rulesOff: ['fencing'] })
-    expect(broken(scenario, primaryBackup, 'fencing')).toContain(lost)
+    expect(findViolatedChecks(scenario, primaryBackup, 'fencing')).toContain(lost)
     expect(isToBlame(bench, scenario, lost, withoutRule('fencing'))).toBe(false)
   })
 
@@ -118,8 +118,8 @@ describe('blame', () => {
     const stands = (atMs: number, node: string) => ({ atMs, do: 'timeout', node, timer: 'election' }) as const
     const wiped = ['n1', 'n2', 'n3'].map((node) => ({ atMs: 100, do: 'wipe', node }) as const)
     const script = [stands(10, 'n1'), ...wiped, stands(110, 'n2')]
-    const scenario = cluster(raft, { endMs: 500, rulesOff: ['apply-once'], script })
-    expect(broken(scenario, raft, 'apply-once')).toContain('one-leader-per-term')
+    const scenario = clusterScenario(raft, { endMs: 500, rulesOff: ['apply-once'], script })
+    expect(findViolatedChecks(scenario, raft, 'apply-once')).toContain('one-leader-per-term')
     expect(isToBlame(new TrialRunner(raft), scenario, 'one-leader-per-term', withoutRule('apply-once'))).toBe(false)
   })
 
@@ -136,7 +136,9 @@ describe('blame', () => {
     const scenario = loses('async', 600, { network: { clientDelayMs: [1, 40] } })
     const patience = Array.from({ length: 80 }, (_, i) => 80 - i).find(
       (clientTimeoutMs) =>
-        !broken({ ...scenario, knobs: { ...scenario.knobs, clientTimeoutMs } }, primaryBackup).includes(lost),
+        !findViolatedChecks({ ...scenario, knobs: { ...scenario.knobs, clientTimeoutMs } }, primaryBackup).includes(
+          lost,
+        ),
     )
     expect(patience).toBeDefined()
     expect(isToBlame(bench, scenario, lost, turned('clientTimeoutMs', 1000, patience))).toBe(false)
@@ -153,10 +155,10 @@ test('of any list, what is left is what is needed', () => {
 })
 
 test('a storm that fails is shrunk: of twenty faults and a stream of requests, hardly anything is left', () => {
-  const failed = { ...storm(channel, 1, () => ({ nodes: 2, untilMs: 500 })), rulesOff: ['keys'] }
-  expect(broken(failed, channel, 'keys')).toContain('no-duplicate-effects')
-  const least = shrunk(failed, channel, 'no-duplicate-effects')
-  expect(broken(least, channel, 'keys')).toContain('no-duplicate-effects')
+  const failed = { ...createRandomScenario(channel, 1, () => ({ nodes: 2, untilMs: 500 })), rulesOff: ['keys'] }
+  expect(findViolatedChecks(failed, channel, 'keys')).toContain('no-duplicate-effects')
+  const least = shrinkFaultScenario(failed, channel, 'no-duplicate-effects')
+  expect(findViolatedChecks(least, channel, 'keys')).toContain('no-duplicate-effects')
   expect(least.script.length + (least.workload?.length ?? 0)).toBeLessThanOrEqual(3)
 })
 

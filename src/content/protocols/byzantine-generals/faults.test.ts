@@ -1,8 +1,8 @@
-import { survives } from '../testing/survives.ts'
+import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 
-survives('IC1 and IC2 hold under message loss, delays and crashes if no general lies', {
+testFaultTolerance('IC1 and IC2 hold under message loss, delays and crashes if no general lies', {
   protocol,
-  weather: ({ pick }) => ({ nodes: pick('nodes', [3, 4, 7]), network: { delayMs: [1, 10], lossPct: 2 } }),
-  often: { 'orders and reports': [100, ({ measure: getMetric }) => getMetric('wordsHeard')] },
+  overrides: ({ pick }) => ({ nodes: pick('nodes', [3, 4, 7]), network: { delayMs: [1, 10], lossPct: 2 } }),
+  minAverages: { 'orders and reports': [100, ({ getMetric }) => getMetric('wordsHeard')] },
 })

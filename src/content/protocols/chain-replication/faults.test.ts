@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
-import { breaks } from '../testing/breaks.ts'
-import { survives } from '../testing/survives.ts'
-import type { Storms, Survived } from '../testing/survives.ts'
+import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
+import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
+import type { FaultTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import type { ChainNode } from './definitions.ts'
 
@@ -9,9 +9,9 @@ import type { ChainNode } from './definitions.ts'
  * Fault test options, with short timeouts so that several failures fit in one run, and no random message loss. `endMs`
  * leaves time after the last fault for clients and a slow master to work off their backlogs.
  */
-const options: Storms = {
+const options: FaultTestOptions = {
   protocol,
-  weather: ({ pick }) => ({
+  overrides: ({ pick }) => ({
     nodes: pick('nodes', [3, 4, 5]),
     network: { delayMs: [1, 20], clientDelayMs: [1, 10] },
     knobs: {
@@ -29,32 +29,32 @@ const options: Storms = {
 
 const clientBacklog = 'clients still had a backlog of requests when the replicas were compared'
 
-const getMembership = ({ world }: Survived) => {
+const getMembership = ({ world }: FaultTestRun) => {
   const [master] = world.nodes.map(({ state }) => state.context as ChainNode)
   return master?.disk.membership ?? { epoch: 0, chain: [], full: 0 }
 }
 
-survives('is linearizable, and all servers rejoin the chain and converge after the faults', {
+testFaultTolerance('is linearizable, and all servers rejoin the chain and converge after the faults', {
   ...options,
   checks: ['linearizable', 'acked-writes-survive', 'replicas-converge'],
-  often: {
-    'operations answered': [50, ({ measure: getMetric }) => getMetric('ok')],
+  minAverages: {
+    'operations answered': [50, ({ getMetric }) => getMetric('ok')],
     'new chains': [2, (run) => getMembership(run).epoch - 1],
   },
-  pinned: {
+  regressionSeeds: {
     701113: clientBacklog,
     701117: clientBacklog,
     701143: 'n1 had been slow and was still processing old messages',
     702205: clientBacklog,
   },
-  and(run) {
+  assertRun(run) {
     const { chain, full } = getMembership(run)
     const servers = run.world.nodes.filter(({ client }) => !client)
     expect([chain.length, full]).toEqual([servers.length - 1, servers.length - 1])
   },
 })
 
-breaks(options, {
-  'resend-after-repair': { seed: 2, by: 'update-propagation' },
-  'tail-has-lease': { seed: 8, by: 'queries-see-acknowledged' },
+testRulesAreNecessary(options, {
+  'resend-after-repair': { seed: 2, checkId: 'update-propagation' },
+  'tail-has-lease': { seed: 8, checkId: 'queries-see-acknowledged' },
 })

@@ -2,26 +2,27 @@ import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
-import { broken, cluster, read, write } from '../testing/cluster.ts'
-import { cut, split } from '../testing/script.ts'
+import { findViolatedChecks, clusterScenario, readOp, writeOp } from '../testing/scenario-builders.ts'
+import { cutLinkAt, partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 
 /** Base scenario: n1 is the master, n2 the head, n5 the tail. Heartbeat 200 ms, timeout 600 ms, lease 1,000 ms. */
 const chain: Partial<Scenario> = { nodes: 5, knobs: { clientTimeoutMs: 3000 } }
-const runChain = (overrides: Partial<Scenario>) => runTestScenario(cluster(protocol, chain, overrides), protocol)
+const runChain = (overrides: Partial<Scenario>) =>
+  runTestScenario(clusterScenario(protocol, chain, overrides), protocol)
 const violationsWith = (overrides: Partial<Scenario>, ...rulesOff: readonly string[]) =>
-  broken(cluster(protocol, chain, overrides), protocol, ...rulesOff)
+  findViolatedChecks(clusterScenario(protocol, chain, overrides), protocol, ...rulesOff)
 
 const crash = (atMs: number, node: string): Intervention => ({ atMs, do: 'crash', node })
 const restart = (atMs: number, node: string): Intervention => ({ atMs, do: 'restart', node })
 
 const servers = ['n2', 'n3', 'n4', 'n5']
 /** A write that is in flight from n3 to n4 at 1,015 ms, when some tests crash n4. */
-const firstWrite = write(1000, 7, { to: 'n2' })
+const firstWrite = writeOp(1000, 7, { to: 'n2' })
 
 describe('§3 request processing', () => {
   test('an update enters at the head and is acknowledged by the tail after three hops', () => {
-    const run = runChain({ workload: [write(1000, 7, { to: 'n2' })] })
+    const run = runChain({ workload: [writeOp(1000, 7, { to: 'n2' })] })
     expect(run.outcomes()).toEqual(['ok@34'])
     expect(servers.map((id) => run.items(id, 'log', 1022))).toEqual([
       ['x = 7, open'],
@@ -32,12 +33,12 @@ describe('§3 request processing', () => {
   })
 
   test('the tail serves a query without contacting other servers', () => {
-    const run = runChain({ workload: [write(1000, 7, { to: 'n2' }), read(1100, { to: 'n5' })] })
+    const run = runChain({ workload: [writeOp(1000, 7, { to: 'n2' }), readOp(1100, { to: 'n5' })] })
     expect([run.outcomes()[1], run.responses()[1]]).toEqual(['ok@4', 7])
   })
 
   test('the master and a middle server redirect clients to the head or the tail', () => {
-    const run = runChain({ workload: [write(1000, 7, { to: 'n1' }), read(1100, { to: 'n3' })] })
+    const run = runChain({ workload: [writeOp(1000, 7, { to: 'n1' }), readOp(1100, { to: 'n3' })] })
     expect(run.outcomes()).toEqual(['ok@38', 'ok@8'])
   })
 })
@@ -57,7 +58,7 @@ describe('§3.1 Sent, the list of in-process updates', () => {
 
   test('resends a lost update and holds back later updates until then', () => {
     const drop: Intervention = { atMs: 1000, do: 'drop', from: 'n3', to: 'n4', type: 'append' }
-    const workload = [firstWrite, write(1050, 8, { to: 'n2', client: 'c2' })]
+    const workload = [firstWrite, writeOp(1050, 8, { to: 'n2', client: 'c2' })]
     const run = runChain({ clients: 2, workload, script: [drop] })
     expect(run.items('n4', 'log', 1150)).toEqual([])
     expect([run.outcomes().every((outcome) => outcome.startsWith('ok')), run.items('n5', 'log')]).toEqual([
@@ -71,8 +72,8 @@ describe('§3.1 coping with server failures', () => {
   test('head failure: the successor becomes head, and unforwarded updates are lost', () => {
     const script = [crash(1005, 'n2')]
     const run = runChain({
-      workload: [firstWrite, write(2500, 8, { to: 'n3' })],
-      script: [cut(990, 'n2', 'n3'), ...script],
+      workload: [firstWrite, writeOp(2500, 8, { to: 'n3' })],
+      script: [cutLinkAt(990, 'n2', 'n3'), ...script],
     })
     expect(run.view('n3').label).toBe('HEAD')
     expect([run.outcomes()[0], run.items('n5', 'log')]).toEqual(['unknown@3000', ['x = 8, sure']])
@@ -101,14 +102,14 @@ describe('§3.1 coping with server failures', () => {
 
   test('never removes the last up-to-date server from the chain', () => {
     const script = [...servers.map((id) => crash(1100, id)), restart(3000, 'n4')]
-    const run = runChain({ workload: [firstWrite, read(3900, { to: 'n4' })], script })
+    const run = runChain({ workload: [firstWrite, readOp(3900, { to: 'n4' })], script })
     expect(run.notes('removes')).toEqual(['removes n1@3200', 'removes n1@3200', 'removes n1@3200'])
     expect(run.node('n1').state.context).toMatchObject({ disk: { membership: { chain: ['n4'] } } })
     expect(run.responses()[1]).toBe(7)
   })
 
   test("serves queries without the master until the tail's lease expires", () => {
-    const workload = [1500, 3000].map((atMs) => read(atMs, { to: 'n5' }))
+    const workload = [1500, 3000].map((atMs) => readOp(atMs, { to: 'n5' }))
     const run = runChain({ workload, script: [crash(1100, 'n1')] })
     expect(run.outcomes()).toEqual(['ok@4', 'failed@4'])
   })
@@ -124,7 +125,7 @@ describe('§3.1 coping with server failures', () => {
 describe('disabling a safety rule', () => {
   test('`resend-after-repair`: updates lost with a crashed server never reach the tail', () => {
     const overrides = {
-      workload: [firstWrite, write(4100, 8, { to: 'n2' })],
+      workload: [firstWrite, writeOp(4100, 8, { to: 'n2' })],
       script: [crash(1015, 'n4')],
       endMs: 6000,
     }
@@ -134,8 +135,8 @@ describe('disabling a safety rule', () => {
 
   test('`tail-has-lease`: a partitioned tail serves stale reads', () => {
     const overrides = {
-      workload: [firstWrite, write(2700, 8, { to: 'n2' }), read(3000, { to: 'n5' })],
-      script: [split(1100, 'n1 n2 n3 n4', 'n5')],
+      workload: [firstWrite, writeOp(2700, 8, { to: 'n2' }), readOp(3000, { to: 'n5' })],
+      script: [partitionAt(1100, 'n1 n2 n3 n4', 'n5')],
     }
     expect(violationsWith(overrides)).toEqual([])
     expect(violationsWith(overrides, 'tail-has-lease')).toContain('queries-see-acknowledged')

@@ -1,12 +1,12 @@
-import { breaks } from '../testing/breaks.ts'
-import { survives } from '../testing/survives.ts'
-import type { Storms } from '../testing/survives.ts'
+import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
+import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
+import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 
 /** Frequent payments and occasional snapshots. */
-const options: Storms = {
+const options: FaultTestOptions = {
   protocol,
-  weather: ({ pick }) => ({
+  overrides: ({ pick }) => ({
     nodes: pick('nodes', [2, 3, 5]),
     workload: [
       { client: 'c1', op: 'pay', value: 20, poissonPerSecond: 60, untilMs: 2000 },
@@ -15,13 +15,13 @@ const options: Storms = {
   }),
 }
 
-survives('a snapshot finds all the money under random faults', {
+testFaultTolerance('a snapshot finds all the money under random faults', {
   ...options,
-  often: { 'snapshot messages': [30, ({ measure: getMetric }) => getMetric('countMessages')] },
+  minAverages: { 'snapshot messages': [30, ({ getMetric }) => getMetric('countMessages')] },
 })
 
-breaks(options, {
-  markers: { seed: 4, by: 'counts-all-money' },
-  'count-what-arrives': { seed: 1, by: 'counts-all-money' },
-  'in-order': { seed: 2, by: 'counts-all-money' },
+testRulesAreNecessary(options, {
+  markers: { seed: 4, checkId: 'counts-all-money' },
+  'count-what-arrives': { seed: 1, checkId: 'counts-all-money' },
+  'in-order': { seed: 2, checkId: 'counts-all-money' },
 })

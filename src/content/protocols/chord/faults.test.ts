@@ -1,36 +1,36 @@
 import { expect } from 'vitest'
-import { breaks } from '../testing/breaks.ts'
-import { survives } from '../testing/survives.ts'
-import type { Storms } from '../testing/survives.ts'
+import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
+import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
+import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import { getLiveSuccessor } from './rules/lookup.ts'
 import type { ChordPeer } from './definitions.ts'
 
 /** The links have no random loss, because one lost reply makes a peer suspect a healthy peer for a while. */
-const options: Storms = {
+const options: FaultTestOptions = {
   protocol,
-  weather: ({ pick }) => ({
+  overrides: ({ pick }) => ({
     nodes: pick('nodes', [5, 9, 16]),
     network: { delayMs: [1, 20], clientDelayMs: [1, 10] },
   }),
 }
 
-survives('a single failure leaves every peer with a successor', {
+testFaultTolerance('a single failure leaves every peer with a successor', {
   ...options,
-  share: 0.3,
-  often: { 'searches answered': [40, ({ measure: getMetric }) => getMetric('ok')] },
+  seedFraction: 0.3,
+  minAverages: { 'searches answered': [40, ({ getMetric }) => getMetric('ok')] },
 })
 
 /** No partitions: as in the paper's protocol, they can split the ring in two or make it loop twice. */
-survives('the ring stabilizes after crashed peers restart', {
+testFaultTolerance('the ring stabilizes after crashed peers restart', {
   ...options,
-  share: 0.2,
-  weather: (rng) => ({
-    ...options.weather?.(rng),
+  seedFraction: 0.2,
+  overrides: (rng) => ({
+    ...options.overrides?.(rng),
     kinds: ['crash', 'restart', 'drop', 'duplicate', 'hold'],
     endMs: 12_000,
   }),
-  and({ world }) {
+  assertRun({ world }) {
     const peers = world.nodes.flatMap(({ state, client }) =>
       client || state.up !== 'up' ? [] : [state.context as ChordPeer],
     )
@@ -39,7 +39,7 @@ survives('the ring stabilizes after crashed peers restart', {
   },
 })
 
-breaks(options, {
-  fingers: { seed: 19, by: 'halves-the-way' },
-  'several-successors': { seed: 1, by: 'one-death-parts-nobody' },
+testRulesAreNecessary(options, {
+  fingers: { seed: 19, checkId: 'halves-the-way' },
+  'several-successors': { seed: 1, checkId: 'one-death-parts-nobody' },
 })

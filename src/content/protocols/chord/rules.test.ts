@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { finish } from '../../../runtime/verdicts.ts'
-import { broken, cluster } from '../testing/cluster.ts'
+import { findViolatedChecks, clusterScenario } from '../testing/scenario-builders.ts'
 import { getPeerRingPoint, getKeyRingPoint } from './identifier-ring.ts'
 import { protocol } from './protocol.ts'
 
@@ -22,7 +22,7 @@ const lookupScenario = (nodes: number, overrides: Partial<Scenario> = {}): Scena
     key: keys.get(point) ?? '',
     to: 'n1',
   }))
-  return cluster(protocol, { nodes, knobs: noMaintenance, endMs: 14_000, workload, ...overrides })
+  return clusterScenario(protocol, { nodes, knobs: noMaintenance, endMs: 14_000, workload, ...overrides })
 }
 
 describe('§4.3 lookups', () => {
@@ -30,7 +30,7 @@ describe('§4.3 lookups', () => {
     const peers = peerIds(nodes)
     const owners = [...keys.keys()].map((_, point) => peers.find((id) => getPeerRingPoint(peers, id) >= point) ?? 'n1')
     expect(runTestScenario(lookupScenario(nodes), protocol).responses()).toEqual(owners)
-    expect(broken(lookupScenario(nodes), protocol)).toEqual([])
+    expect(findViolatedChecks(lookupScenario(nodes), protocol)).toEqual([])
   })
 
   test('takes 2.7 hops on average among 16 peers, and 7.5 without fingers', () => {
@@ -44,7 +44,7 @@ test('switching fingers on speeds up the next lookup', () => {
   const script: Scenario['script'] = [{ atMs: 3000, do: 'set', rule: 'fingers', on: true }]
   const overrides = { nodes: 16, knobs: noMaintenance, rulesOff: ['fingers'], script }
   const run = runTestScenario(
-    cluster(protocol, { ...overrides, workload: [findOp(100, 60), findOp(4000, 60)] }),
+    clusterScenario(protocol, { ...overrides, workload: [findOp(100, 60), findOp(4000, 60)] }),
     protocol,
   )
   expect(run.outcomes()).toEqual(['ok@154', 'ok@44'])
@@ -60,7 +60,7 @@ const crash = (atMs: number, ...nodes: readonly string[]): Scenario['script'] =>
 
 describe('§5.2 peer failures', () => {
   const runWith16Peers = (overrides: Partial<Scenario>) =>
-    runTestScenario(cluster(protocol, { nodes: 16, ...overrides }), protocol)
+    runTestScenario(clusterScenario(protocol, { nodes: 16, ...overrides }), protocol)
 
   test('the successor takes over the keys of a crashed peer', () => {
     const run = runWith16Peers({ knobs: noMaintenance, workload: [findOp(200, 35)], script: crash(100, 'n10') })

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { finish } from '../../../runtime/verdicts.ts'
-import { cluster } from '../testing/cluster.ts'
+import { clusterScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 
 const lossPct = (script: Scenario['script']) =>
-  finish(cluster(protocol, { nodes: 1, knobs: { scheme: 'anywhere' }, script }), protocol).measures['lossPct']
+  finish(clusterScenario(protocol, { nodes: 1, knobs: { scheme: 'anywhere' }, script }), protocol).measures['lossPct']
 
 test('§2.2 a restart counts as a power outage, but the first start does not', () => {
   const outage: Scenario['script'] = [

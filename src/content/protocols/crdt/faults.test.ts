@@ -1,12 +1,12 @@
-import { survives } from '../testing/survives.ts'
+import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
 import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
-import type { Weather } from '../testing/random-faults.ts'
+import type { RandomScenarioOverrides } from '../testing/random-faults.ts'
 import { protocol } from './protocol.ts'
 
 const FAULTS_UNTIL_MS = 900
 
 /** Returns scenario overrides in which each client sends random updates to its own replica. */
-const overrides = ({ pick }: KeyedRng): Weather => {
+const overrides = ({ pick }: KeyedRng): RandomScenarioOverrides => {
   const requests = (every: number, label: string, ops: readonly string[]) =>
     [1, 2, 3].map((index) => ({
       every,
@@ -32,15 +32,15 @@ const overrides = ({ pick }: KeyedRng): Weather => {
   }
 }
 
-survives('state grows monotonically, and replicas with the same updates have equal values', {
+testFaultTolerance('state grows monotonically, and replicas with the same updates have equal values', {
   protocol,
-  weather: overrides,
+  overrides,
 })
 
-survives('replicas converge and lose no acknowledged update, with multi-value registers', {
+testFaultTolerance('replicas converge and lose no acknowledged update, with multi-value registers', {
   protocol,
   checks: ['replicas-converge', 'acked-writes-survive'],
-  weather: (rng) => ({
+  overrides: (rng) => ({
     ...overrides(rng),
     kinds: protocol.tolerates.filter((kind) => kind !== 'wipe'),
     knobs: { ...overrides(rng).knobs, register: 'multi-value' },

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { finish } from '../../../runtime/verdicts.ts'
-import { expectFound } from '../testing/breaks.ts'
-import { split } from '../testing/script.ts'
+import { expectViolationWithoutRule } from '../testing/safety-rule-suite.ts'
+import { partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { isolateReplicasAt, replicaOp, crdtScenario } from './testing/scenarios.ts'
 
@@ -23,7 +23,7 @@ test('`own-entry`: a shared counter entry keeps only the maximum and loses incre
     ackedLost: 2,
     counts: [5, 5],
   })
-  expectFound(crdtScenario(overrides), protocol, { 'own-entry': 'nothing-is-forgotten' })
+  expectViolationWithoutRule(crdtScenario(overrides), protocol, { 'own-entry': 'nothing-is-forgotten' })
 })
 
 test('`larger-wins`: a duplicated message is counted twice', () => {
@@ -37,7 +37,7 @@ test('`larger-wins`: a duplicated message is counted twice', () => {
     ackedLost: 0,
     counts: [15, 20],
   })
-  expectFound(crdtScenario(overrides), protocol, { 'larger-wins': 'same-effects-same-state' })
+  expectViolationWithoutRule(crdtScenario(overrides), protocol, { 'larger-wins': 'same-effects-same-state' })
 })
 
 test('a double-counting violation ends when the affected replica is wiped', () => {
@@ -70,7 +70,7 @@ test('`fresh-entry`: a wiped replica reuses its entry and loses new increments',
     script: [
       { atMs: 1000, do: 'crash', node: 'n1' },
       { atMs: 1000, do: 'wipe', node: 'n1' },
-      split(1001, 'n1 c1', 'n2 n3 c2 c3'),
+      partitionAt(1001, 'n1 c1', 'n2 n3 c2 c3'),
       { atMs: 1002, do: 'restart', node: 'n1' },
       { atMs: 2000, do: 'heal' },
     ],
@@ -82,7 +82,7 @@ test('`fresh-entry`: a wiped replica reuses its entry and loses new increments',
     ackedLost: 1,
     counts: [15, 15],
   })
-  expectFound(crdtScenario(overrides), protocol, { 'fresh-entry': 'nothing-is-forgotten' })
+  expectViolationWithoutRule(crdtScenario(overrides), protocol, { 'fresh-entry': 'nothing-is-forgotten' })
 })
 
 test('`tombstones`: a replica that missed a removal resurrects the element', () => {
@@ -98,7 +98,7 @@ test('`tombstones`: a replica that missed a removal resurrects the element', () 
   expect(labels('tombstones').slice(0, 3)).toEqual(['x = {milk}', 'x = {milk}', 'x = {milk}'])
   expect(runWithout(overrides).violated).toEqual([])
   expect(runWithout(overrides, 'tombstones').violated).toEqual(['nothing-is-forgotten'])
-  expectFound(crdtScenario(overrides), protocol, { tombstones: 'nothing-is-forgotten' })
+  expectViolationWithoutRule(crdtScenario(overrides), protocol, { tombstones: 'nothing-is-forgotten' })
 })
 
 test('`repeat-until-confirmed`: a replica that misses one message never converges', () => {
@@ -112,5 +112,5 @@ test('`repeat-until-confirmed`: a replica that misses one message never converge
     ackedLost: 0,
     counts: [5, 5],
   })
-  expectFound(crdtScenario(overrides), protocol, { 'repeat-until-confirmed': 'replicas-converge' })
+  expectViolationWithoutRule(crdtScenario(overrides), protocol, { 'repeat-until-confirmed': 'replicas-converge' })
 })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { finish } from '../../../runtime/verdicts.ts'
-import { split } from '../testing/script.ts'
+import { partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { isolateReplicasAt, replicaOp, runCrdt, crdtScenario } from './testing/scenarios.ts'
 
@@ -149,7 +149,7 @@ describe('sets', () => {
       runCrdt({
         knobs: { tombstoneMs },
         script: [
-          split(1000, 'n3 c3', 'n1 n2 c1 c2'),
+          partitionAt(1000, 'n3 c3', 'n1 n2 c1 c2'),
           { atMs: 3000, do: 'heal' },
           { atMs: 3000, do: 'crash', node: 'n3' },
           { atMs: 3100, do: 'restart', node: 'n3' },

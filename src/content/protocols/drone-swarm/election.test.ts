@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { finish } from '../../../runtime/verdicts.ts'
-import { fire, split } from '../testing/script.ts'
+import { fireTimerAt, partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { crashAndRestart, runSwarm, swarmScenario } from './testing/swarm-run.ts'
 
 const knobs = { withoutOrders: 'elect' } as const
-const startElection = fire(5250, 'n2', 'silence')
+const startElection = fireTimerAt(5250, 'n2', 'silence')
 
 describe('controller election', () => {
   test('a candidate wins with four of seven votes in one round trip and sends orders', () => {
@@ -47,7 +47,7 @@ describe('controller election', () => {
 })
 
 describe('a stale controller', () => {
-  const partition = split(5100, 'n1 n2 n3', 'n4 n5 n6 n7')
+  const partition = partitionAt(5100, 'n1 n2 n3', 'n4 n5 n6 n7')
 
   test('is rejected after a restart and steps down', () => {
     const run = runSwarm({ knobs, script: crashAndRestart(5100, 'n1', 8000) })

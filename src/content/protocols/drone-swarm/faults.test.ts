@@ -1,14 +1,14 @@
 import { expect } from 'vitest'
-import { breaks } from '../testing/breaks.ts'
-import { survives } from '../testing/survives.ts'
+import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
+import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
 import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
-import type { Weather } from '../testing/random-faults.ts'
-import type { Survived } from '../testing/survives.ts'
+import type { RandomScenarioOverrides } from '../testing/random-faults.ts'
+import type { FaultTestRun } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import type { SwarmMember } from './definitions.ts'
 
 /** Sends orders ten times as often as the default. */
-const overrides = ({ integer }: KeyedRng): Weather => ({
+const overrides = ({ integer }: KeyedRng): RandomScenarioOverrides => ({
   nodes: integer('members', 3, 7),
   clients: 0,
   workload: [],
@@ -18,27 +18,27 @@ const overrides = ({ integer }: KeyedRng): Weather => ({
   knobs: { withoutOrders: 'elect', orderEveryMs: 50, orderLastsMs: 200, electionTimeoutMs: [60, 120] },
 })
 
-const getDrones = ({ world }: Survived) => world.nodes.slice(1).map(({ state }) => state.context as SwarmMember)
+const getDrones = ({ world }: FaultTestRun) => world.nodes.slice(1).map(({ state }) => state.context as SwarmMember)
 
-survives('the invariants hold under tolerated faults', {
+testFaultTolerance('the invariants hold under tolerated faults', {
   protocol,
-  weather: overrides,
-  often: { terms: [10, (run) => Math.max(...getDrones(run).map(({ disk }) => disk.term))] },
+  overrides,
+  minAverages: { terms: [10, (run) => Math.max(...getDrones(run).map(({ disk }) => disk.term))] },
 })
 
-survives('every drone acts again after the faults end', {
+testFaultTolerance('every drone acts again after the faults end', {
   protocol,
-  weather: (rng) => ({ ...overrides(rng), network: { delayMs: [1, 15] } }),
-  and: (run) => expect(getDrones(run).filter(({ isActing }) => !isActing)).toEqual([]),
+  overrides: (rng) => ({ ...overrides(rng), network: { delayMs: [1, 15] } }),
+  assertRun: (run) => expect(getDrones(run).filter(({ isActing }) => !isActing)).toEqual([]),
 })
 
-breaks(
-  { protocol, weather: overrides },
+testRulesAreNecessary(
+  { protocol, overrides },
   {
-    'orders-expire': { seed: 1, by: 'no-old-orders' },
-    'old-terms-are-refused': { seed: 1, by: 'no-way-back' },
-    'one-vote-per-term': { seed: 4, by: 'one-controller-per-term' },
-    'vote-is-durable': { seed: 124, by: 'one-controller-per-term' },
-    'majority-of-all': { seed: 3, by: 'one-controller-per-term' },
+    'orders-expire': { seed: 1, checkId: 'no-old-orders' },
+    'old-terms-are-refused': { seed: 1, checkId: 'no-way-back' },
+    'one-vote-per-term': { seed: 4, checkId: 'one-controller-per-term' },
+    'vote-is-durable': { seed: 124, checkId: 'one-controller-per-term' },
+    'majority-of-all': { seed: 3, checkId: 'one-controller-per-term' },
   },
 )

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { finish } from '../../../runtime/verdicts.ts'
-import { split } from '../testing/script.ts'
+import { partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { crashAndRestart, swarmScenario } from './testing/swarm-run.ts'
 
 const measure = (endMs: number, script: readonly Intervention[], withoutOrders = 'stop') =>
   finish({ ...swarmScenario({ script, endMs }), knobs: { withoutOrders } }, protocol).measures
 
-const partition = split(5100, 'n1 n2 n3', 'n4 n5 n6 n7')
+const partition = partitionAt(5100, 'n1 n2 n3', 'n4 n5 n6 n7')
 
 test('crashed and paused drones count as neither active nor idle', () => {
   const script: Intervention[] = [...crashAndRestart(1100, 'n2'), { atMs: 1200, do: 'pause', node: 'n3' }]

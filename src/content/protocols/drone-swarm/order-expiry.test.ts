@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { finish } from '../../../runtime/verdicts.ts'
-import { fire, split } from '../testing/script.ts'
+import { fireTimerAt, partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { crashAndRestart, runSwarm, swarmScenario } from './testing/swarm-run.ts'
 
@@ -78,11 +78,11 @@ test("with 'carry on', drones act autonomously until orders resume", () => {
 
 test('a drone that fails to persist a newer term does not count as having obeyed it', () => {
   const script: Intervention[] = [
-    split(5200, 'n1', 'n2 n3 n4 n5 n6 n7'),
+    partitionAt(5200, 'n1', 'n2 n3 n4 n5 n6 n7'),
     { atMs: 5200, do: 'diskFull', node: 'n7', on: true },
     { atMs: 5200, do: 'cut', from: 'n2', to: 'n7', type: 'candidacy' },
-    fire(5250, 'n2', 'silence'),
-    split(5400, 'n1 n7', 'n2 n3 n4 n5 n6'),
+    fireTimerAt(5250, 'n2', 'silence'),
+    partitionAt(5400, 'n1 n7', 'n2 n3 n4 n5 n6'),
     { atMs: 5400, do: 'diskFull', node: 'n7', on: false },
     { atMs: 5410, do: 'restart', node: 'n7' },
   ]

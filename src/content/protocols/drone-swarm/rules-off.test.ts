@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { finish } from '../../../runtime/verdicts.ts'
-import { cut, fire, split } from '../testing/script.ts'
+import { cutLinkAt, fireTimerAt, partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { crashAndRestart, swarmScenario } from './testing/swarm-run.ts'
 
 /** Each scenario passes with its safety rule on and violates an invariant with the rule off. */
 
-const startElection = (atMs: number, node: string) => fire(atMs, node, 'silence')
+const startElection = (atMs: number, node: string) => fireTimerAt(atMs, node, 'silence')
 
-const halves = split(5200, 'n1 n2 n3 n4', 'n5 n6 n7')
+const halves = partitionAt(5200, 'n1 n2 n3 n4', 'n5 n6 n7')
 
 /** A partition in which no side has a majority. */
-const thirds = split(5200, 'n1', 'n2 n3 n4', 'n5 n6 n7')
+const thirds = partitionAt(5200, 'n1', 'n2 n3 n4', 'n5 n6 n7')
 
 test.each<readonly [rule: string, check: string, script: readonly Intervention[], why: string]>([
   // No side can elect a controller, so the last orders expire.
@@ -28,7 +28,7 @@ test.each<readonly [rule: string, check: string, script: readonly Intervention[]
   [
     'one-vote-per-term',
     'one-controller-per-term',
-    [cut(5200, 'n2', 'n3'), startElection(5250, 'n2'), startElection(5250, 'n3')],
+    [cutLinkAt(5200, 'n2', 'n3'), startElection(5250, 'n2'), startElection(5250, 'n3')],
     'n2 and n3 have both been in command in term 2.',
   ],
   // n7 has the deciding vote and gives it to both candidates, with a restart in between.
@@ -36,9 +36,9 @@ test.each<readonly [rule: string, check: string, script: readonly Intervention[]
     'vote-is-durable',
     'one-controller-per-term',
     [
-      split(5200, 'n2 n4 n5 n7', 'n1 n3 n6'),
+      partitionAt(5200, 'n2 n4 n5 n7', 'n1 n3 n6'),
       startElection(5250, 'n2'),
-      split(5300, 'n2 n4 n5', 'n1 n3 n6 n7'),
+      partitionAt(5300, 'n2 n4 n5', 'n1 n3 n6 n7'),
       ...crashAndRestart(5300, 'n7', 5310),
       startElection(5320, 'n3'),
     ],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { fire } from '../testing/script.ts'
+import { fireTimerAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { crashAndRestart, runSwarm } from './testing/swarm-run.ts'
 import type { SwarmRun } from './testing/swarm-run.ts'
@@ -17,7 +17,7 @@ test('labels the controller, active drones with their order number, and idle dro
 })
 
 test('a candidate shows its vote count and acts until its last order expires', () => {
-  const startElection = fire(5250, 'n2', 'silence')
+  const startElection = fireTimerAt(5250, 'n2', 'silence')
   const script = [
     ...crashAndRestart(5100, 'n1'),
     ...crashAndRestart(5100, 'n3'),

@@ -1,21 +1,21 @@
 import { expect } from 'vitest'
 import type { NodeView } from '../../../core/engine/world.ts'
-import type { Weather } from '../testing/random-faults.ts'
-import { breaks } from '../testing/breaks.ts'
-import { survives } from '../testing/survives.ts'
-import type { Storms, Survived } from '../testing/survives.ts'
+import type { RandomScenarioOverrides } from '../testing/random-faults.ts'
+import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
+import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
+import type { FaultTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
 import { getMembershipView } from './view.ts'
 import { protocol } from './protocol.ts'
 import type { HeartbeatNode } from './definitions.ts'
 
 const fastKnobs = { beatMs: 60, timeoutMs: 200, leaseMs: 400, workMs: 40 }
 /** The run ends well after the last fault, because a slow node is still processing its backlog. */
-const stableNetwork: Weather = { network: { delayMs: [1, 20] }, endMs: 6000 }
+const stableNetwork: RandomScenarioOverrides = { network: { delayMs: [1, 20] }, endMs: 6000 }
 const regressionSeeds = { 701143: 'n1 had been slow and was still processing old messages' }
 
-const monitorOptions = (overrides: Weather = {}): Storms => ({
+const monitorOptions = (overrides: RandomScenarioOverrides = {}): FaultTestOptions => ({
   protocol,
-  weather: ({ pick }) => ({
+  overrides: ({ pick }) => ({
     nodes: pick('nodes', [3, 4, 5]),
     knobs: { watch: 'first', ...fastKnobs },
     ...overrides,
@@ -23,19 +23,19 @@ const monitorOptions = (overrides: Weather = {}): Storms => ({
 })
 
 const contextOf = (view: NodeView | undefined) => view?.state.context as HeartbeatNode
-const ownersOf = ({ world }: Survived) => Object.entries(contextOf(world.nodes[0]).disk ?? {})
+const ownersOf = ({ world }: FaultTestRun) => Object.entries(contextOf(world.nodes[0]).disk ?? {})
 
-survives('no task has two owners at once', {
+testFaultTolerance('no task has two owners at once', {
   ...monitorOptions(),
-  often: {
+  minAverages: {
     'tasks handed over': [0.5, (run) => ownersOf(run).reduce((sum, [, { term }]) => sum + term - 1, 0)],
   },
 })
 
-survives('every task has a lease holder again after the faults end', {
+testFaultTolerance('every task has a lease holder again after the faults end', {
   ...monitorOptions(stableNetwork),
-  pinned: regressionSeeds,
-  and(run) {
+  regressionSeeds,
+  assertRun(run) {
     for (const [task, { node }] of ownersOf(run)) {
       const owner = contextOf(run.world.nodes.find(({ state }) => state.id === node))
       expect(
@@ -46,15 +46,15 @@ survives('every task has a lease holder again after the faults end', {
   },
 })
 
-survives("every member's view is complete again after the faults end", {
+testFaultTolerance("every member's view is complete again after the faults end", {
   protocol,
-  weather: ({ pick }) => ({
+  overrides: ({ pick }) => ({
     ...stableNetwork,
     nodes: pick('nodes', [3, 4, 5]),
     knobs: { ...fastKnobs, watch: 'everyone', detector: 'timeout', timeoutMs: 300 },
   }),
-  pinned: regressionSeeds,
-  and({ world }) {
+  regressionSeeds,
+  assertRun({ world }) {
     for (const { state } of world.nodes.filter(({ client }) => !client)) {
       const context = state.context as HeartbeatNode
       expect(getMembershipView(context), state.id).toEqual(context.members)
@@ -62,8 +62,8 @@ survives("every member's view is complete again after the faults end", {
   },
 })
 
-breaks(monitorOptions(), {
-  leases: { seed: 2, by: 'one-owner-per-task' },
-  'count-from-request': { seed: 12, by: 'one-owner-per-task' },
-  'look-before-work': { seed: 2, by: 'one-owner-per-task' },
+testRulesAreNecessary(monitorOptions(), {
+  leases: { seed: 2, checkId: 'one-owner-per-task' },
+  'count-from-request': { seed: 12, checkId: 'one-owner-per-task' },
+  'look-before-work': { seed: 2, checkId: 'one-owner-per-task' },
 })

@@ -3,8 +3,8 @@ import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { finish } from '../../../runtime/verdicts.ts'
-import { broken, cluster } from '../testing/cluster.ts'
-import { cut } from '../testing/script.ts'
+import { findViolatedChecks, clusterScenario } from '../testing/scenario-builders.ts'
+import { cutLinkAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { countWorkDone, monitorCluster, getHeldTasks } from './testing/cluster.ts'
 
@@ -14,9 +14,9 @@ const crash: Intervention = { atMs: 1051, do: 'crash', node: 'n2' }
 const noMargin = { clockMarginPct: 0 }
 
 const runCluster = (overrides: Partial<Scenario> = {}) =>
-  runTestScenario(cluster(protocol, monitorCluster, overrides), protocol)
+  runTestScenario(clusterScenario(protocol, monitorCluster, overrides), protocol)
 const measure = (overrides: Partial<Scenario>) =>
-  finish(cluster(protocol, monitorCluster, overrides), protocol).measures
+  finish(clusterScenario(protocol, monitorCluster, overrides), protocol).measures
 
 describe('task leases', () => {
   test('assigns tasks round-robin once the workers request them', () => {
@@ -48,7 +48,7 @@ describe('task leases', () => {
   })
 
   test('a partitioned worker stops when its lease, counted from its request, expires', () => {
-    const run = runCluster({ script: [cut(1051, 'n1', 'n2')], knobs: noMargin })
+    const run = runCluster({ script: [cutLinkAt(1051, 'n1', 'n2')], knobs: noMargin })
     expect(run.notes('leaseOver', 'handsOver')).toEqual(['leaseOver n2@2060', 'handsOver n1@2070'])
   })
 
@@ -68,7 +68,7 @@ describe('task leases', () => {
   })
 
   test('a worker that reconnects before its lease expires keeps its task', () => {
-    const script: Intervention[] = [cut(1051, 'n1', 'n2'), { atMs: 1500, do: 'heal' }]
+    const script: Intervention[] = [cutLinkAt(1051, 'n1', 'n2'), { atMs: 1500, do: 'heal' }]
     const run = runCluster({ script })
     expect([run.notes('handsOver'), getHeldTasks(run, 'n2')]).toEqual([[], [1]])
   })
@@ -120,7 +120,10 @@ describe('task leases', () => {
 describe('clock drift', () => {
   const drift = (node: string, driftPpm: number): Intervention => ({ atMs: 500, do: 'drift', node, driftPpm })
   const violationsWith = (...drifts: Intervention[]) =>
-    broken(cluster(protocol, monitorCluster, { script: [...drifts, cut(1051, 'n1', 'n2')] }), protocol)
+    findViolatedChecks(
+      clusterScenario(protocol, monitorCluster, { script: [...drifts, cutLinkAt(1051, 'n1', 'n2')] }),
+      protocol,
+    )
 
   test('the 25% margin tolerates clocks that drift by 10% in opposite directions', () => {
     expect(violationsWith(drift('n2', -100_000), drift('n1', 100_000))).toEqual([])

@@ -3,18 +3,18 @@ import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { finish } from '../../../runtime/verdicts.ts'
-import { cluster } from '../testing/cluster.ts'
-import { cut } from '../testing/script.ts'
+import { clusterScenario } from '../testing/scenario-builders.ts'
+import { cutLinkAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { getKeyOwner } from './rules.ts'
 import { askOp } from './testing/cluster.ts'
 
 const noHelpers: Partial<Scenario> = { knobs: { helpers: 0 } }
-const partialCut = [cut(1050, 'n1', 'n3')]
+const partialCut = [cutLinkAt(1050, 'n1', 'n3')]
 const crash: Intervention[] = [{ atMs: 1011, do: 'crash', node: 'n3' }]
 
-const runCluster = (overrides: Partial<Scenario>) => runTestScenario(cluster(protocol, overrides), protocol)
-const measure = (overrides: Partial<Scenario>) => finish(cluster(protocol, overrides), protocol).measures
+const runCluster = (overrides: Partial<Scenario>) => runTestScenario(clusterScenario(protocol, overrides), protocol)
+const measure = (overrides: Partial<Scenario>) => finish(clusterScenario(protocol, overrides), protocol).measures
 const getViews = (overrides: Partial<Scenario>): readonly string[] => {
   const run = runCluster(overrides)
   return ['n1', 'n2', 'n3'].map((id) => run.items(id, 'members').join(' '))
@@ -46,7 +46,7 @@ describe('partial partitions', () => {
   })
 
   test('a node whose outgoing links are cut leaves all other views but keeps its own', () => {
-    const script = [cut(1050, 'n3', 'n1', true), cut(1050, 'n3', 'n2', true)]
+    const script = [cutLinkAt(1050, 'n3', 'n1', true), cutLinkAt(1050, 'n3', 'n2', true)]
     expect(getViews({ script })).toEqual(['n1 n2', 'n1 n2', 'n1 n2 n3'])
   })
 

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { broken, cluster } from '../testing/cluster.ts'
-import { cut } from '../testing/script.ts'
+import { findViolatedChecks, clusterScenario } from '../testing/scenario-builders.ts'
+import { cutLinkAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { monitorCluster } from './testing/cluster.ts'
 
 /** Each scenario passes with its safety rule on and violates an invariant with the rule off. */
 
 const getViolations = (script: readonly Intervention[], ...rulesOff: readonly string[]) =>
-  broken(cluster(protocol, monitorCluster, { script }), protocol, ...rulesOff)
+  findViolatedChecks(clusterScenario(protocol, monitorCluster, { script }), protocol, ...rulesOff)
 
 test('without `leases`, a partitioned worker keeps working after it is replaced', () => {
-  const script = [cut(1051, 'n1', 'n2')]
+  const script = [cutLinkAt(1051, 'n1', 'n2')]
   expect(getViolations(script)).toEqual([])
   expect(getViolations(script, 'leases')).toEqual(['one-owner-per-task'])
 })
@@ -28,7 +28,7 @@ test('without `look-before-work`, a resumed worker works on an expired lease', (
 test('without `count-from-request`, a delayed grant restarts an expired lease', () => {
   const script: Intervention[] = [
     { atMs: 1005, do: 'hold', from: 'n1', to: 'n2', forMs: 1500 },
-    cut(1051, 'n2', 'n1', true),
+    cutLinkAt(1051, 'n2', 'n1', true),
   ]
   expect(getViolations(script)).toEqual([])
   expect(getViolations(script, 'count-from-request')).toEqual(['one-owner-per-task'])

@@ -3,16 +3,16 @@ import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import type { TestRun } from '../../../core/engine/testing/test-run.ts'
-import { cluster } from '../testing/cluster.ts'
-import { cut } from '../testing/script.ts'
+import { clusterScenario } from '../testing/scenario-builders.ts'
+import { cutLinkAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { askOp, monitorCluster } from './testing/cluster.ts'
 
 const runCluster = (...overrides: readonly Partial<Scenario>[]) =>
-  runTestScenario(cluster(protocol, ...overrides), protocol)
+  runTestScenario(clusterScenario(protocol, ...overrides), protocol)
 
 test("a member's view omits dropped peers and marks probed ones as in doubt", () => {
-  const script = [cut(1050, 'n1', 'n3')]
+  const script = [cutLinkAt(1050, 'n1', 'n3')]
   const noHelpers = runCluster({ knobs: { helpers: 0 }, script })
   expect(noHelpers.items('n1', 'members')).toEqual(['n1', 'n2'])
   expect(noHelpers.items('n3', 'members')).toEqual(['n2', 'n3'])
@@ -44,7 +44,7 @@ test('the monitor shows dropped workers and task owners; a worker shows its task
 })
 
 test('nodes show conflicting owners for a task that has two', () => {
-  const run = runCluster(monitorCluster, { script: [cut(1051, 'n1', 'n2')], rulesOff: ['leases'] })
+  const run = runCluster(monitorCluster, { script: [cutLinkAt(1051, 'n1', 'n2')], rulesOff: ['leases'] })
   const ownerOfFirst = (id: string) => run.items(id, 'owners')[0]
   expect(['n1', 'n2', 'n4'].map(ownerOfFirst)).toEqual(['task 1: n4', 'task 1: n2', 'task 1: n4'])
 })
@@ -61,7 +61,7 @@ test('labels every message type', () => {
   const getPacketLabels = (run: TestRun) =>
     [...new Set(run.events('send').map(({ message }) => protocol.label(message).text))].toSorted()
   const workload = [askOp(2000, 'n3', { to: 'n1' })]
-  expect(getPacketLabels(runCluster({ script: [cut(1050, 'n1', 'n3')], workload }))).toEqual(
+  expect(getPacketLabels(runCluster({ script: [cutLinkAt(1050, 'n1', 'n3')], workload }))).toEqual(
     ['answer', 'ask n3', 'beat', 'n1 lives', 'n3 lives', 'ok n3', 'ping', 'pong', 'try n1', 'try n3'].toSorted(),
   )
   const script: Intervention[] = [{ atMs: 1051, do: 'crash', node: 'n2' }]

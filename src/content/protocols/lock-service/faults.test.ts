@@ -1,17 +1,17 @@
 import { expect } from 'vitest'
 import { createRandomScript } from '../../../core/engine/testing/random-script.ts'
 import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
-import type { Weather } from '../testing/random-faults.ts'
-import { breaks } from '../testing/breaks.ts'
-import { survives } from '../testing/survives.ts'
-import type { Storms } from '../testing/survives.ts'
+import type { RandomScenarioOverrides } from '../testing/random-faults.ts'
+import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
+import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
+import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 
 const FAULTS_UNTIL_MS = 3000
 const CLIENTS = ['c1', 'c2', 'c3', 'c4']
 
 /** Four clients compete for one file, and are themselves paused and slowed down. */
-const overrides = ({ pick, seed }: KeyedRng): Weather => ({
+const overrides = ({ pick, seed }: KeyedRng): RandomScenarioOverrides => ({
   nodes: 2,
   clients: CLIENTS.length,
   faults: 10,
@@ -45,19 +45,19 @@ const overrides = ({ pick, seed }: KeyedRng): Weather => ({
   }),
 })
 
-const options: Storms = { protocol, weather: overrides }
+const options: FaultTestOptions = { protocol, overrides }
 
-survives('tokens are unique and order the writes, and no update is lost', options)
+testFaultTolerance('tokens are unique and order the writes, and no update is lost', options)
 
-survives('no acknowledged write is lost after the faults end', {
+testFaultTolerance('no acknowledged write is lost after the faults end', {
   protocol,
   checks: ['acked-writes-survive'],
-  weather: (rng) => ({ ...overrides(rng), endMs: 40_000 }),
-  and: (run) => expect(run.measure('ackedLost')).toBe(0),
+  overrides: (rng) => ({ ...overrides(rng), endMs: 40_000 }),
+  assertRun: (run) => expect(run.getMetric('ackedLost')).toBe(0),
 })
 
-breaks(options, {
-  fencing: { seed: 10, by: 'writes-in-token-order' },
-  'reads-carry-token': { seed: 28, by: 'no-lost-update' },
-  'grants-on-disk': { seed: 4, by: 'tokens-are-unique' },
+testRulesAreNecessary(options, {
+  fencing: { seed: 10, checkId: 'writes-in-token-order' },
+  'reads-carry-token': { seed: 28, checkId: 'no-lost-update' },
+  'grants-on-disk': { seed: 4, checkId: 'tokens-are-unique' },
 })

@@ -3,7 +3,7 @@ import { applyVariant } from '../../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { Run } from '../../../runtime/run.ts'
 import { scenario } from '../../scenarios/a6-availability-mttf-and-mttr.ts'
-import { storm } from '../testing/random-faults.ts'
+import { createRandomScenario } from '../testing/random-faults.ts'
 import { protocol } from './protocol.ts'
 import { downtimeMetric } from './invariants.ts'
 import { frequentFailureOverrides } from './testing/scenarios.ts'
@@ -54,7 +54,7 @@ describe('availability summary of 100 servers over a year', () => {
 
   test('bars cover exactly the times when a rack has a service down, under random faults', () => {
     for (let seed = 0; seed < 20; seed++) {
-      const faulty = storm(protocol, seed, frequentFailureOverrides)
+      const faulty = createRandomScenario(protocol, seed, frequentFailureOverrides)
       const { timeline, plan } = Run.create(faulty, protocol)
       timeline.advanceTo(plan.endsAt)
       const { bars } = summaryAt(Infinity, faulty)

@@ -1,14 +1,14 @@
-import { breaks } from '../testing/breaks.ts'
-import { survives } from '../testing/survives.ts'
-import type { Storms } from '../testing/survives.ts'
+import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
+import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
+import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import { frequentFailureOverrides } from './testing/scenarios.ts'
 
-const options: Storms = { protocol, weather: frequentFailureOverrides }
+const options: FaultTestOptions = { protocol, overrides: frequentFailureOverrides }
 
-survives('every failed machine is repaired, and a down service uses its working spare', {
+testFaultTolerance('every failed machine is repaired, and a down service uses its working spare', {
   ...options,
-  often: { failures: [1, ({ measure: getMetric }) => getMetric('failures')] },
+  minAverages: { failures: [1, ({ getMetric }) => getMetric('failures')] },
 })
 
-breaks(options, { 'spares-are-watched': { seed: 1, by: 'every-breakdown-is-noticed' } })
+testRulesAreNecessary(options, { 'spares-are-watched': { seed: 1, checkId: 'every-breakdown-is-noticed' } })

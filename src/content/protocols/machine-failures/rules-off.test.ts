@@ -1,11 +1,14 @@
 import { expect, test } from 'vitest'
 import { finish } from '../../../runtime/verdicts.ts'
-import { cluster } from '../testing/cluster.ts'
+import { clusterScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 import { fiveRacksForOneYear } from './testing/scenarios.ts'
 
 test('without `spares-are-watched`, undetected spare failures increase downtime', () => {
-  const scenario = cluster(protocol, fiveRacksForOneYear, { knobs: { afrPct: 20, ttrHours: 24 }, endMs: 5 * 365_250 })
+  const scenario = clusterScenario(protocol, fiveRacksForOneYear, {
+    knobs: { afrPct: 20, ttrHours: 24 },
+    endMs: 5 * 365_250,
+  })
   const runWith = (rulesOff: readonly string[]) => {
     const { verdicts, measures } = finish({ ...scenario, rulesOff }, protocol)
     const why = verdicts.find(({ holds }) => holds === false)?.why

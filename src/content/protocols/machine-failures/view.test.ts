@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
-import { cluster } from '../testing/cluster.ts'
+import { clusterScenario } from '../testing/scenario-builders.ts'
 import { formatScaledDuration, fromScaledHours, fromScaledSeconds } from './time-scale.ts'
 import { protocol } from './protocol.ts'
 import { fiveRacksForOneYear } from './testing/scenarios.ts'
@@ -16,7 +16,7 @@ test.each([
 
 test('a rack shows how many services are up and how long each outage lasted', () => {
   const run = runTestScenario(
-    cluster(protocol, fiveRacksForOneYear, { nodes: 1, knobs: { machines: 1, ttrHours: 336, services: 100 } }),
+    clusterScenario(protocol, fiveRacksForOneYear, { nodes: 1, knobs: { machines: 1, ttrHours: 336, services: 100 } }),
     protocol,
   )
   const [failedMs, repairedMs] = run.events('note').map(({ at }) => at / 1000)

@@ -1,23 +1,23 @@
 import { expect } from 'vitest'
 import { chunkedSlice } from '../../../core/engine/chunked-list.ts'
-import { breaks } from '../testing/breaks.ts'
-import { survives } from '../testing/survives.ts'
-import type { Storms } from '../testing/survives.ts'
+import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
+import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
+import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import type { ChannelClient, ChannelServer } from './definitions.ts'
 
 /** Two clients send messages and charge requests over a lossy network. */
-const options: Storms = {
+const options: FaultTestOptions = {
   protocol,
   checks: 'all',
-  weather: ({ pick }) => ({
+  overrides: ({ pick }) => ({
     nodes: pick('nodes', [1, 1, 2]),
     network: { clientDelayMs: [1, 30], tail: { pct: 5, delayMs: [50, 300] }, lossPct: 5, duplicatePct: 10 },
     knobs: { clientTimeoutMs: 100, clientRetries: pick('retries', [0, 3, 10]) },
   }),
 }
 
-survives('no undetected gap, reordering, duplicate effect or lost acknowledged write', options)
+testFaultTolerance('no undetected gap, reordering, duplicate effect or lost acknowledged write', options)
 
 /**
  * Long enough for a slow server to drain its backlog. It takes 30 ms per message while about 60 unacknowledged messages
@@ -25,16 +25,16 @@ survives('no undetected gap, reordering, duplicate effect or lost acknowledged w
  */
 const DRAIN_END_MS = 40_000
 
-survives('with acknowledgements, all messages are delivered in send order', {
+testFaultTolerance('with acknowledgements, all messages are delivered in send order', {
   protocol,
-  pinned: { 1797811490: 'a slow server was still processing its backlog' },
-  weather: ({ pick }) => ({
+  regressionSeeds: { 1797811490: 'a slow server was still processing its backlog' },
+  overrides: ({ pick }) => ({
     nodes: pick('nodes', [1, 1, 2]),
     network: { clientDelayMs: [1, 30] },
     knobs: { acks: true, early: 'wait', clientTimeoutMs: 100 },
     endMs: DRAIN_END_MS,
   }),
-  and({ world }) {
+  assertRun({ world }) {
     const nodes = world.nodes.map(({ state }) => state)
     for (const { id, context } of nodes.filter(({ role }) => role === 'client')) {
       const { sent } = (context as ChannelClient).disk
@@ -49,10 +49,10 @@ survives('with acknowledgements, all messages are delivered in send order', {
   },
 })
 
-survives('storing the key separately from the charge is safe if no server crashes', {
+testFaultTolerance('storing the key separately from the charge is safe if no server crashes', {
   ...options,
-  weather: (rng) => ({
-    ...options.weather?.(rng),
+  overrides: (rng) => ({
+    ...options.overrides?.(rng),
     kinds: protocol.tolerates.filter((kind) => !['crash', 'restart', 'diskFull'].includes(kind)),
     rulesOff: ['key-with-charge'],
     knobs: {
@@ -61,16 +61,16 @@ survives('storing the key separately from the charge is safe if no server crashe
       clientRetries: 10,
     },
   }),
-  often: { charges: [10, ({ measure: getMetric }) => getMetric('charges')] },
+  minAverages: { charges: [10, ({ getMetric }) => getMetric('charges')] },
 })
 
-breaks(options, {
-  numbers: { seed: 1, by: 'no-silent-gaps' },
-  keys: { seed: 1, by: 'no-duplicate-effects' },
-  'key-with-charge': { seed: 33, by: 'no-duplicate-effects' },
+testRulesAreNecessary(options, {
+  numbers: { seed: 1, checkId: 'no-silent-gaps' },
+  keys: { seed: 1, checkId: 'no-duplicate-effects' },
+  'key-with-charge': { seed: 33, checkId: 'no-duplicate-effects' },
   'the key before its charge': {
     seed: 28,
-    by: 'acked-writes-survive',
+    checkId: 'acked-writes-survive',
     rulesOff: ['key-with-charge'],
     knobs: { keyComes: 'before' },
   },

@@ -1,9 +1,9 @@
 import { expect } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
-import type { Weather } from '../testing/random-faults.ts'
-import { survives } from '../testing/survives.ts'
-import type { Survived } from '../testing/survives.ts'
+import type { RandomScenarioOverrides } from '../testing/random-faults.ts'
+import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
+import type { FaultTestRun } from '../testing/fault-tolerance-suite.ts'
 import { emptyCausalHistory, mergeCausalHistories } from './causal-history.ts'
 import { protocol } from './protocol.ts'
 import type { RegisterServer } from './definitions.ts'
@@ -12,7 +12,7 @@ import { getCausalHistory } from './versions.ts'
 const FAULTS_UNTIL_MS = 3000
 
 /** Returns scenario overrides with two writers and two to four servers. All faults are healed before the end. */
-const overrides = ({ pick }: KeyedRng): Weather => {
+const overrides = ({ pick }: KeyedRng): RandomScenarioOverrides => {
   const servers = ['n1', 'n2', 'n3', 'n4'].slice(0, pick('size', [2, 3, 3, 4]))
   const base = { untilMs: FAULTS_UNTIL_MS, key: 'x' }
   return {
@@ -54,28 +54,28 @@ const withQuietEnd = (knobs: Readonly<Record<string, unknown>>) => (rng: KeyedRn
   }
 }
 
-const storesOf = ({ world }: Survived) =>
+const storesOf = ({ world }: FaultTestRun) =>
   world.nodes
     .filter(({ client }) => !client)
     .map(({ state }) => (state.context as RegisterServer).disk.store['x'] ?? [])
 
-survives('the invariants hold under all tolerated faults', { protocol, weather: overrides })
+testFaultTolerance('the invariants hold under all tolerated faults', { protocol, overrides })
 
-survives('servers converge after the faults, with every ordering method', {
+testFaultTolerance('servers converge after the faults, with every ordering method', {
   protocol,
-  weather: (rng) => withQuietEnd({ ties: rng.pick('tie', ['value', 'lot']) })(rng),
-  pinned: { 520083: 'a client was still writing when the servers were compared' },
-  and(run) {
+  overrides: (rng) => withQuietEnd({ ties: rng.pick('tie', ['value', 'lot']) })(rng),
+  regressionSeeds: { 520083: 'a client was still writing when the servers were compared' },
+  assertRun(run) {
     const [first = [], ...others] = storesOf(run).map((store) => store.map(({ op }) => op))
     expect(first).not.toEqual([])
     for (const other of others) expect(other).toEqual(first)
   },
 })
 
-survives('with version vectors, every write is either stored or causally superseded', {
+testFaultTolerance('with version vectors, every write is either stored or causally superseded', {
   protocol,
-  weather: withQuietEnd({ order: 'version vector', after: 'client' }),
-  and(run) {
+  overrides: withQuietEnd({ order: 'version vector', after: 'client' }),
+  assertRun(run) {
     const known = (storesOf(run)[0] ?? []).map(getCausalHistory).reduce(mergeCausalHistories, emptyCausalHistory)
     const stamps = run
       .replay()

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { finish } from '../../../runtime/verdicts.ts'
-import { expectFound } from '../testing/breaks.ts'
+import { expectViolationWithoutRule } from '../testing/safety-rule-suite.ts'
 import { protocol } from './protocol.ts'
 import { registerScenario, registerWrite } from './testing/scenarios.ts'
 
@@ -22,7 +22,7 @@ test('`newest-wins`: a delayed old write overwrites a newer one', () => {
   expect(runWithout(scenario)).toEqual(clean)
   // The replicas differ, but convergence is not violated yet because the next sync is pending.
   expect(runWithout(scenario, 'newest-wins').violated).toEqual(['only-newer-replaces'])
-  expectFound(scenario, protocol, { 'newest-wins': 'only-newer-replaces' })
+  expectViolationWithoutRule(scenario, protocol, { 'newest-wins': 'only-newer-replaces' })
 })
 
 test('`stamps-rise`: a server drops the next write after its clock is set back', () => {
@@ -35,7 +35,7 @@ test('`stamps-rise`: a server drops the next write after its clock is set back',
     violated: ['stamps-rise', 'acked-writes-survive'],
     ackedLost: 1,
   })
-  expectFound(scenario, protocol, { 'stamps-rise': 'stamps-rise' })
+  expectViolationWithoutRule(scenario, protocol, { 'stamps-rise': 'stamps-rise' })
 })
 
 test('`stamps-rise`: a client that reuses counter value 1 loses its second write', () => {
@@ -60,7 +60,7 @@ test('`learn-from-messages`: a Lamport clock that ignores messages loses a later
     violated: ['causes-come-first', 'acked-writes-survive'],
     ackedLost: 1,
   })
-  expectFound(scenario, protocol, { 'learn-from-messages': 'causes-come-first' })
+  expectViolationWithoutRule(scenario, protocol, { 'learn-from-messages': 'causes-come-first' })
 })
 
 test('`dots`: one of two concurrent writes through the same server is dropped', () => {
@@ -71,5 +71,5 @@ test('`dots`: one of two concurrent writes through the same server is dropped', 
   expect(runWithout(scenario)).toEqual(clean)
   // Not counted as lost: the client history cannot show that the overwrite was unintended.
   expect(runWithout(scenario, 'dots')).toEqual({ violated: ['only-newer-replaces'], ackedLost: 0 })
-  expectFound(scenario, protocol, { dots: 'only-newer-replaces' })
+  expectViolationWithoutRule(scenario, protocol, { dots: 'only-newer-replaces' })
 })

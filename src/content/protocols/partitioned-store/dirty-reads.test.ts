@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { finish } from '../../../runtime/verdicts.ts'
-import { split } from '../testing/script.ts'
+import { partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { storeScenario } from './testing/harness.ts'
 
@@ -25,7 +25,7 @@ function checkDirtyReads(script: readonly Intervention[], overrides: Partial<Sce
   return [holds, holds ? '' : why, measures['dirtyReads']]
 }
 
-const isolateN1 = split(305, 'n1 c1 c2', 'n2 n3')
+const isolateN1 = partitionAt(305, 'n1 c1 c2', 'n2 n3')
 
 test('reports a dirty read if the majority continues without a row that was read', () => {
   const why = 'n1 showed c2 seat 1 = Ana, and n2 has gone on without it.'

@@ -2,9 +2,9 @@ import type { NodeState } from '../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { createRandomScript } from '../../../core/engine/testing/random-script.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
-import { breaks } from '../testing/breaks.ts'
-import { survives } from '../testing/survives.ts'
-import type { Storms } from '../testing/survives.ts'
+import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
+import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
+import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import { isHostServing } from './view.ts'
 import type { StoreHost } from './definitions.ts'
@@ -18,10 +18,10 @@ const powerOutage = (atMs: number, servers: readonly string[]): readonly Interve
 ]
 
 /** Random faults with two power outages: one during the faults and one after they have healed. */
-const options: Storms = {
+const options: FaultTestOptions = {
   protocol,
   checks: ['acked-writes-survive'],
-  weather({ seed }) {
+  overrides({ seed }) {
     const servers = ['n1', 'n2', 'n3', 'n4', 'n5'].slice(0, 1 + (seed % 5))
     const clients = ['c1', 'c2', 'c3']
     return {
@@ -66,15 +66,15 @@ const options: Storms = {
   },
 }
 
-survives('acknowledged writes survive a power outage', {
+testFaultTolerance('acknowledged writes survive a power outage', {
   ...options,
-  and({ world }) {
+  assertRun({ world }) {
     const hosts = world.nodes.filter(({ client }) => !client).map(({ state }) => state as NodeState<StoreHost>)
     const states = hosts.map((host) => host.leaf.path)
     if (!hosts.every(isHostServing)) throw new Error(`not all hosts are serving: ${states.join()}`)
   },
 })
 
-breaks(options, {
-  commandLog: { seed: 1, by: 'acked-writes-survive', knobs: { commandLog: 'async', flushEveryMs: 300 } },
+testRulesAreNecessary(options, {
+  commandLog: { seed: 1, checkId: 'acked-writes-survive', knobs: { commandLog: 'async', flushEveryMs: 300 } },
 })

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { OpSpec, Scenario } from '../../../core/engine/scenario.ts'
-import { split } from '../testing/script.ts'
+import { partitionAt } from '../testing/interventions.ts'
 import { runStoreScenario } from './testing/harness.ts'
 
 const orderOp = (atMs: number, value: string, to = 'n1'): OpSpec => ({
@@ -63,7 +63,7 @@ test('a restart does not restore a call that only a removed host executed', () =
     knobs: { kSafety: 2, commandLog: 'sync' },
     workload: [orderOp(100, 'Ana'), orderOp(400, 'Ghost'), orderOp(2500, 'Ben', 'n2')],
     script: [
-      split(305, 'n1 c1', 'n2 n3'),
+      partitionAt(305, 'n1 c1', 'n2 n3'),
       { atMs: 2000, do: 'heal' },
       ...['n1', 'n2', 'n3'].flatMap((node): readonly Intervention[] => [
         { atMs: 3000, do: 'crash', node },

@@ -1,9 +1,9 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { createRandomScript } from '../../../core/engine/testing/random-script.ts'
-import { breaks } from '../testing/breaks.ts'
-import { survives } from '../testing/survives.ts'
-import type { Storms, Survived } from '../testing/survives.ts'
+import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
+import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
+import type { FaultTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import type { StoreHost } from './definitions.ts'
 import { getWaivedChecks } from './testing/waived-checks.ts'
@@ -12,10 +12,10 @@ import { isHostServing } from './view.ts'
 const FAULTS_UNTIL_MS = 3000
 
 /** Three clients call procedures on two to five hosts. A paused host may have been removed, so it is told to rejoin. */
-const options: Storms = {
+const options: FaultTestOptions = {
   protocol,
-  givenUp: getWaivedChecks,
-  weather({ seed }) {
+  getWaivedChecks,
+  overrides({ seed }) {
     const nodes = 2 + (seed % 4)
     const every = { every: 200, untilMs: FAULTS_UNTIL_MS }
     const faults = createRandomScript({
@@ -59,29 +59,29 @@ const options: Storms = {
   },
 }
 
-const getHosts = ({ world }: Survived) =>
+const getHosts = ({ world }: FaultTestRun) =>
   world.nodes.filter(({ client }) => !client).map(({ state }) => state as NodeState<StoreHost>)
 
-survives('there is no split brain and no replica divergence under random faults', {
+testFaultTolerance('there is no split brain and no replica divergence under random faults', {
   ...options,
-  pinned: {
+  regressionSeeds: {
     1797811788: 'n1 lost its disk and n2 had saved nothing, so a row was sold again after the restart',
   },
   // Guards against vacuous runs, in which all hosts stop or the membership never changes.
-  often: {
+  minAverages: {
     'changes of membership': [1, (run) => Math.max(...getHosts(run).map(({ context }) => context.cluster.epoch)) - 1],
-    'ms that reads wait for the other copies': [5, ({ measure: getMetric }) => getMetric('readWaitMs') || 0],
+    'ms that reads wait for the other copies': [5, ({ getMetric }) => getMetric('readWaitMs') || 0],
     'a database that serves': [0.5, (run) => (getHosts(run).some(isHostServing) ? 1 : 0)],
   },
 })
 
 // `compare-writes` is a safety net: it matters only if another disabled rule lets replicas diverge.
-breaks(options, {
-  'partition-detection': { seed: 5, by: 'one-database' },
-  'one-at-a-time': { seed: 1, by: 'one-database', knobs: { callMs: 20 } },
-  'seeded-random': { seed: 1, by: 'same-calls-same-rows' },
-  'call-time': { seed: 1, by: 'same-calls-same-rows' },
-  'ordered-rows': { seed: 1, by: 'same-calls-same-rows' },
-  reads: { seed: 25, by: 'no-dirty-reads', knobs: { reads: 'fast' } },
-  'compare-writes': { seed: 1, by: 'no-answer-after-parting', rulesOff: ['seeded-random'] },
+testRulesAreNecessary(options, {
+  'partition-detection': { seed: 5, checkId: 'one-database' },
+  'one-at-a-time': { seed: 1, checkId: 'one-database', knobs: { callMs: 20 } },
+  'seeded-random': { seed: 1, checkId: 'same-calls-same-rows' },
+  'call-time': { seed: 1, checkId: 'same-calls-same-rows' },
+  'ordered-rows': { seed: 1, checkId: 'same-calls-same-rows' },
+  reads: { seed: 25, checkId: 'no-dirty-reads', knobs: { reads: 'fast' } },
+  'compare-writes': { seed: 1, checkId: 'no-answer-after-parting', rulesOff: ['seeded-random'] },
 })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { cut, split } from '../testing/script.ts'
+import { cutLinkAt, partitionAt } from '../testing/interventions.ts'
 import { runStoreScenario } from './testing/harness.ts'
 
 /** Every host has all partitions, so only partition detection decides which hosts continue. */
@@ -82,12 +82,12 @@ describe('a crash is handled like a network partition', () => {
 })
 
 test('a partition shorter than the failure timeout has no effect', () => {
-  const run = runWith(2, [split(305, 'n1', 'n2'), { atMs: 355, do: 'heal' }])
+  const run = runWith(2, [partitionAt(305, 'n1', 'n2'), { atMs: 355, do: 'heal' }])
   expect([run.states(), run.notes()]).toEqual([['serving 2', 'serving 2'], []])
 })
 
 test('a cut link between two of three hosts removes one host', () => {
-  const run = runWith(3, [cut(305, 'n2', 'n3')])
+  const run = runWith(3, [cutLinkAt(305, 'n2', 'n3')])
   expect(run.states().filter((state) => state === 'serving 2')).toHaveLength(2)
 })
 

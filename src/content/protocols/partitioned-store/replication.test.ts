@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { OpSpec } from '../../../core/engine/scenario.ts'
-import { cut, split } from '../testing/script.ts'
+import { cutLinkAt, partitionAt } from '../testing/interventions.ts'
 import { finish } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
 import { runStoreScenario, storeScenario } from './testing/harness.ts'
@@ -14,7 +14,7 @@ const request = (atMs: number, op: string, to = 'n1', value?: string): OpSpec =>
   ...(value !== undefined && { value }),
 })
 const orderOp = (atMs: number, value = 'Ana', to = 'n1'): OpSpec => request(atMs, 'order', to, value)
-const isolateN2 = split(305, 'n1 c1', 'n2')
+const isolateN2 = partitionAt(305, 'n1 c1', 'n2')
 
 describe('a call', () => {
   test('is executed by every replica before it is answered', () => {
@@ -137,7 +137,7 @@ describe('K-safety', () => {
       script: [
         { atMs: 305, do: 'crash', node: 'n2' },
         { atMs: 1505, do: 'restart', node: 'n2' },
-        cut(1506, 'n1', 'n2', true),
+        cutLinkAt(1506, 'n1', 'n2', true),
         { atMs: 1507, do: 'heal', from: 'n1', to: 'n2' },
         { atMs: 1508, do: 'drop', from: 'n1', to: 'n2', type: 'copy' },
         { atMs: 1550, do: 'crash', node: 'n1' },

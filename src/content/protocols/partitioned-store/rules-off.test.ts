@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { OpSpec, Scenario } from '../../../core/engine/scenario.ts'
 import { finish } from '../../../runtime/verdicts.ts'
-import { split } from '../testing/script.ts'
+import { partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { storeScenario } from './testing/harness.ts'
 
@@ -30,7 +30,7 @@ test.each<[string, Partial<Scenario>, string, string[]]>([
   [
     'partition-detection',
     {
-      script: [split(305, 'n1 c1', 'n2 c2')],
+      script: [partitionAt(305, 'n1 c1', 'n2 c2')],
       workload: [request(2000, 'order', 'c1', 'n1', 'Ana'), request(2000, 'order', 'c2', 'n2', 'Ben')],
     },
     'n1 gave seat 1 to Ana, and n2 gave it to Ben: there are two databases.',

@@ -1,11 +1,11 @@
-import { breaks } from '../testing/breaks.ts'
-import { survives } from '../testing/survives.ts'
-import type { Storms } from '../testing/survives.ts'
+import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
+import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
+import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 
-const options: Storms = {
+const options: FaultTestOptions = {
   protocol,
-  weather: ({ pick }) => ({
+  overrides: ({ pick }) => ({
     nodes: pick('nodes', [3, 5]),
     knobs: {
       retryMs: pick('retryMs', [
@@ -28,14 +28,14 @@ const options: Storms = {
   }),
 }
 
-survives('at most one value is chosen under random faults', {
+testFaultTolerance('at most one value is chosen under random faults', {
   ...options,
-  often: { attempts: [2, ({ measure: getMetric }) => getMetric('attempts')] },
+  minAverages: { attempts: [2, ({ getMetric }) => getMetric('attempts')] },
 })
 
-breaks(options, {
-  'adopt-accepted': { seed: 1, by: 'one-value' },
-  'keep-promises': { seed: 2, by: 'one-value' },
-  'ask-a-majority': { seed: 2, by: 'one-value' },
-  'promise-is-durable': { seed: 1, by: 'one-value' },
+testRulesAreNecessary(options, {
+  'adopt-accepted': { seed: 1, checkId: 'one-value' },
+  'keep-promises': { seed: 2, checkId: 'one-value' },
+  'ask-a-majority': { seed: 2, checkId: 'one-value' },
+  'promise-is-durable': { seed: 1, checkId: 'one-value' },
 })

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { OpSpec, Scenario } from '../../../core/engine/scenario.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
-import { broken, cluster } from '../testing/cluster.ts'
-import { cut } from '../testing/script.ts'
+import { findViolatedChecks, clusterScenario } from '../testing/scenario-builders.ts'
+import { cutLinkAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 
 /** Client c1 sends to n1, and c2 to n3. Latency is 10 ms between servers and 2 ms to clients. */
@@ -14,11 +14,11 @@ const propose = (atMs: number, client: string, value: string): OpSpec => ({
   value,
   to: client === 'c1' ? 'n1' : 'n3',
 })
-const scenario = (overrides: Partial<Scenario>) => cluster(protocol, { clients: 2 }, overrides)
+const scenario = (overrides: Partial<Scenario>) => clusterScenario(protocol, { clients: 2 }, overrides)
 const runScenario = (overrides: Partial<Scenario>) => runTestScenario(scenario(overrides), protocol)
 
 /** After this cut, only n2 can reach both proposers. */
-const cutN1N3: Intervention = cut(50, 'n1', 'n3')
+const cutN1N3: Intervention = cutLinkAt(50, 'n1', 'n3')
 const redThenBlue = [propose(100, 'c1', 'red'), propose(300, 'c2', 'blue')]
 
 describe('§2.2 choosing a value', () => {
@@ -99,8 +99,8 @@ describe('two values are chosen without the safety rule', () => {
     forMs: 60,
   }
   const expectTwoValues = (rule: string, overrides: Partial<Scenario>) => {
-    expect(broken(scenario(overrides), protocol)).toEqual([])
-    expect(broken(scenario(overrides), protocol, rule)).toEqual(['one-value'])
+    expect(findViolatedChecks(scenario(overrides), protocol)).toEqual([])
+    expect(findViolatedChecks(scenario(overrides), protocol, rule)).toEqual(['one-value'])
   }
 
   test('`adopt-accepted`', () => expectTwoValues('adopt-accepted', { workload: redThenBlue, script: [cutN1N3] }))
@@ -113,7 +113,7 @@ describe('two values are chosen without the safety rule', () => {
     }))
 
   test('`ask-a-majority`', () =>
-    expectTwoValues('ask-a-majority', { workload: redThenBlue, script: [cutN1N3, cut(50, 'n1', 'n2')] }))
+    expectTwoValues('ask-a-majority', { workload: redThenBlue, script: [cutN1N3, cutLinkAt(50, 'n1', 'n2')] }))
 
   test('`promise-is-durable`', () =>
     expectTwoValues('promise-is-durable', { workload: redThenBlue, script: [cutN1N3, ...restart] }))

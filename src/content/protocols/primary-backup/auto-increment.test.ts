@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest'
 import { chunkedSlice } from '../../../core/engine/chunked-list.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { OpSpec } from '../../../core/engine/scenario.ts'
-import { breaks } from '../testing/breaks.ts'
-import { survives } from '../testing/survives.ts'
-import type { Storms } from '../testing/survives.ts'
-import { write } from '../testing/cluster.ts'
-import { split } from '../testing/script.ts'
+import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
+import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
+import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
+import { writeOp } from '../testing/scenario-builders.ts'
+import { partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { runPrimaryBackup, promoteAt } from './testing/test-run.ts'
 import type { PrimaryBackupRun } from './testing/test-run.ts'
@@ -40,13 +40,13 @@ describe('row ids', () => {
   test('a row can be read and overwritten by its id', () => {
     const read = (atMs: number): OpSpec => ({ atMs, client: 'c1', op: 'read', key: '1' })
     const run = runPrimaryBackup({
-      workload: [insert(100, 'Ana'), read(200), write(300, 7, { key: '1' }), read(400)],
+      workload: [insert(100, 'Ana'), read(200), writeOp(300, 7, { key: '1' }), read(400)],
     })
     expect(run.responses()).toEqual([undefined, 'Ana', undefined, 7])
   })
 
   test('continues after a numeric key chosen by a client, and ignores other keys', () => {
-    const run = runPrimaryBackup({ workload: [write(50, 1), write(100, 1, { key: '41' }), insert(200, 'Ana')] })
+    const run = runPrimaryBackup({ workload: [writeOp(50, 1), writeOp(100, 1, { key: '41' }), insert(200, 'Ana')] })
     expect(returnedIds(run)).toEqual(['x', '41', '42'])
   })
 
@@ -74,7 +74,7 @@ describe('a retried insert', () => {
 
   test('creates no second row while the first is still waiting to commit', () => {
     const script: Intervention[] = [
-      split(50, 'n1 c1', 'n2 n3'),
+      partitionAt(50, 'n1 c1', 'n2 n3'),
       { atMs: 120, do: 'crash', node: 'n1' },
       { atMs: 130, do: 'restart', node: 'n1' },
       { atMs: 1010, do: 'heal' },
@@ -89,7 +89,7 @@ describe('a retried insert', () => {
 test('shows rows by id in the log, and flags a client whose row has changed', () => {
   const read = (atMs: number): OpSpec => ({ atMs, client: 'c1', op: 'read', key: '1' })
   const run = runPrimaryBackup({
-    workload: [write(50, 1), insert(100, 'Ana'), read(200), write(300, 7, { key: '1' }), read(400)],
+    workload: [writeOp(50, 1), insert(100, 'Ana'), read(200), writeOp(300, 7, { key: '1' }), read(400)],
   })
   expect(run.items('n1', 'log')).toEqual(['x = 1 · epoch 1, sure', '1 Ana · epoch 1, sure', '1 7 · epoch 1, sure'])
   expect(run.view('c1', 99)).not.toHaveProperty('badge')
@@ -101,10 +101,10 @@ test('shows rows by id in the log, and flags a client whose row has changed', ()
 })
 
 /** Fault test options in which both clients insert rows continuously. */
-const inserts: Storms = {
+const inserts: FaultTestOptions = {
   protocol,
   checks: ['ids-name-one-row'],
-  weather: (rng) => ({
+  overrides: (rng) => ({
     ...automaticFailovers(rng),
     workload: ['c1', 'c2'].map((client) => ({
       every: 60,
@@ -117,11 +117,11 @@ const inserts: Storms = {
   }),
 }
 
-survives('never reuses an id that a majority has acknowledged', {
+testFaultTolerance('never reuses an id that a majority has acknowledged', {
   ...inserts,
-  and: ({ measure: getMetric }) => expect(getMetric('idsOwnedTwice')).toBe(0),
+  assertRun: ({ getMetric }) => expect(getMetric('idsOwnedTwice')).toBe(0),
 })
 
-breaks(inserts, {
-  'up-to-date-log-wins': { seed: 4, by: 'ids-name-one-row' },
+testRulesAreNecessary(inserts, {
+  'up-to-date-log-wins': { seed: 4, checkId: 'ids-name-one-row' },
 })

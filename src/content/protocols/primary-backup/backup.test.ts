@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { finish } from '../../../runtime/verdicts.ts'
-import { cluster, write } from '../testing/cluster.ts'
-import { cut, split } from '../testing/script.ts'
+import { clusterScenario, writeOp } from '../testing/scenario-builders.ts'
+import { cutLinkAt, partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { runPrimaryBackup, promoteAt } from './testing/test-run.ts'
 
@@ -11,24 +11,24 @@ const runSplitBrain = (healMs: number, knobs = {}) =>
   runPrimaryBackup({
     knobs,
     clients: 2,
-    script: [split(500, 'n1 c1', 'n2 n3 c2'), promoteAt(700, 'n2'), { atMs: healMs, do: 'heal' }],
+    script: [partitionAt(500, 'n1 c1', 'n2 n3 c2'), promoteAt(700, 'n2'), { atMs: healMs, do: 'heal' }],
     workload: [
-      write(100, 1),
-      write(600, 2),
-      write(650, 3),
-      write(800, 7, { client: 'c2', to: 'n2' }),
+      writeOp(100, 1),
+      writeOp(600, 2),
+      writeOp(650, 3),
+      writeOp(800, 7, { client: 'c2', to: 'n2' }),
       { atMs: 3000, client: 'c1', op: 'read', key: 'x', to: 'n1' },
     ],
   })
 
 test('a stale primary serves an old value, which violates linearizability', () => {
   const { verdicts, world } = finish(
-    cluster(protocol, {
+    clusterScenario(protocol, {
       clients: 2,
-      script: [split(500, 'n1 c1', 'n2 n3 c2'), promoteAt(700, 'n2')],
+      script: [partitionAt(500, 'n1 c1', 'n2 n3 c2'), promoteAt(700, 'n2')],
       workload: [
-        write(100, 1),
-        write(800, 7, { client: 'c2', to: 'n2' }),
+        writeOp(100, 1),
+        writeOp(800, 7, { client: 'c2', to: 'n2' }),
         { atMs: 900, client: 'c1', op: 'read', key: 'x', to: 'n1' },
       ],
     }),
@@ -66,8 +66,12 @@ describe('rollback', () => {
   })
 
   test('finds the point of divergence by epoch, not entry by entry', () => {
-    const workload = [write(100, 1), { ...write(600, 2, { to: 'n1' }), every: 10, untilMs: 1900 }]
-    const script: Intervention[] = [split(500, 'n1 c1', 'n2 n3'), promoteAt(700, 'n2'), { atMs: 2000, do: 'heal' }]
+    const workload = [writeOp(100, 1), { ...writeOp(600, 2, { to: 'n1' }), every: 10, untilMs: 1900 }]
+    const script: Intervention[] = [
+      partitionAt(500, 'n1 c1', 'n2 n3'),
+      promoteAt(700, 'n2'),
+      { atMs: 2000, do: 'heal' },
+    ]
     const run = runPrimaryBackup({ script, workload })
     expect(run.rollback('n1')).toHaveLength(130)
     const mismatches = run
@@ -82,8 +86,8 @@ test('fencing: a backup rejects a stale epoch, which makes the old primary step 
   const run = runPrimaryBackup({
     knobs: { ack: 'semi-sync' },
     clients: 2,
-    script: [cut(500, 'n1', 'n2'), promoteAt(700, 'n2')],
-    workload: [write(708, 1, { to: 'n1' }), write(800, 2, { client: 'c2', to: 'n2' })],
+    script: [cutLinkAt(500, 'n1', 'n2'), promoteAt(700, 'n2')],
+    workload: [writeOp(708, 1, { to: 'n1' }), writeOp(800, 2, { client: 'c2', to: 'n2' })],
   })
   expect(run.notes('fenced', 'gaveWay')).toEqual(['fenced n3@720', 'gaveWay n1@730'])
   expect(run.outcomes()).toEqual(['unknown@1000', 'ok@24'])
@@ -95,14 +99,14 @@ test('fencing: a backup rejects a stale epoch, which makes the old primary step 
 
 describe('redirects', () => {
   test('a backup redirects the client to the primary', () => {
-    const run = runPrimaryBackup({ workload: [write(100, 1, { to: 'n3' })] })
+    const run = runPrimaryBackup({ workload: [writeOp(100, 1, { to: 'n3' })] })
     expect(run.outcomes()).toEqual(['ok@8'])
     expect(run.log('n1')).toEqual(['1·1'])
   })
 
   test('the request fails if the backup knows no primary', () => {
     const script: Intervention[] = [{ atMs: 500, do: 'crash', node: 'n1' }]
-    const run = runPrimaryBackup({ script, workload: [write(1500, 1, { to: 'n2' })] })
+    const run = runPrimaryBackup({ script, workload: [writeOp(1500, 1, { to: 'n2' })] })
     expect(run.outcomes()).toEqual(['failed@4'])
   })
 })
@@ -111,7 +115,7 @@ describe('snapshots', () => {
   const restoreAt = (recoverMs: number, knobs = {}) =>
     runPrimaryBackup({
       knobs: { snapshotEveryMs: 1000, ...knobs },
-      workload: [write(100, 1), write(1500, 2), { atMs: recoverMs, client: 'c1', op: 'recover', key: 'x' }],
+      workload: [writeOp(100, 1), writeOp(1500, 2), { atMs: recoverMs, client: 'c1', op: 'recover', key: 'x' }],
     })
       .operations()
       .at(-1)

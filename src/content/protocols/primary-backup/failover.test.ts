@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { write } from '../testing/cluster.ts'
-import { cut, fire, split } from '../testing/script.ts'
+import { writeOp } from '../testing/scenario-builders.ts'
+import { cutLinkAt, fireTimerAt, partitionAt } from '../testing/interventions.ts'
 import { runPrimaryBackup, promoteAt } from './testing/test-run.ts'
 
 const crash = (atMs: number, node: string): Intervention => ({ atMs, do: 'crash', node })
 const restart = (atMs: number, node: string): Intervention => ({ atMs, do: 'restart', node })
 const heal = (atMs: number): Intervention => ({ atMs, do: 'heal' })
 const isolate = (atMs: number, node: string) =>
-  split(atMs, node, ['n1', 'n2', 'n3'].filter((id) => id !== node).join(' '))
+  partitionAt(atMs, node, ['n1', 'n2', 'n3'].filter((id) => id !== node).join(' '))
 /** Fires a node's failure detector, so that a test can choose which node times out first. */
-const detect = (atMs: number, node: string) => fire(atMs, node, 'detect')
+const detect = (atMs: number, node: string) => fireTimerAt(atMs, node, 'detect')
 
 test('the first server starts as the primary of epoch 1', () => {
   const run = runPrimaryBackup({ endMs: 100 })
@@ -27,8 +27,8 @@ describe('manual failover', () => {
 
   test('a promoted standby applies its log before serving reads', () => {
     const workload = [
-      write(100, 1),
-      write(200, 2, { key: 'y' }),
+      writeOp(100, 1),
+      writeOp(200, 2, { key: 'y' }),
       { atMs: 1100, client: 'c1', op: 'read', key: 'x', to: 'n2' },
       { atMs: 1200, client: 'c1', op: 'read', key: 'y', to: 'n2' },
     ]
@@ -41,7 +41,7 @@ describe('manual failover', () => {
   test('a restarted primary resumes its role', () => {
     const run = runPrimaryBackup({
       script: [crash(1000, 'n1'), restart(1300, 'n1')],
-      workload: [write(100, 1), write(1400, 2)],
+      workload: [writeOp(100, 1), writeOp(1400, 2)],
     })
     expect(run.role('n1')).toBe('primary E1')
     expect(run.notes()).toEqual(['resumed n1@1300'])
@@ -85,7 +85,7 @@ describe('automatic failover', () => {
     const run = runPrimaryBackup({
       knobs,
       script: [crash(1000, 'n1'), detect(1425, 'n2')],
-      workload: [write(100, 1)],
+      workload: [writeOp(100, 1)],
     })
     expect(run.notes()).toEqual([
       'soundsOut n2@1425',
@@ -131,7 +131,7 @@ describe('automatic failover', () => {
 
   test('§5.4.1 denies a vote to a candidate that is missing entries', () => {
     const script = [isolate(1000, 'n3'), crash(1500, 'n1'), heal(1510), detect(1905, 'n3')]
-    const run = runPrimaryBackup({ knobs: { ...knobs, ack: 'majority' }, script, workload: [write(1100, 1)] })
+    const run = runPrimaryBackup({ knobs: { ...knobs, ack: 'majority' }, script, workload: [writeOp(1100, 1)] })
     expect(run.notes('refusesBehind')).toEqual(['refusesBehind n2@1915'])
     expect(run.notes('elected')).toEqual([expect.stringContaining('elected n2')])
     expect(run.log('n3')).toEqual(['1·1', '–·2'])
@@ -141,7 +141,7 @@ describe('automatic failover', () => {
     const script: Intervention[] = [
       crash(100, 'n1'),
       restart(110, 'n1'),
-      cut(150, 'n1', 'n2'),
+      cutLinkAt(150, 'n1', 'n2'),
       promoteAt(200, 'n2'),
       promoteAt(205, 'n1'),
       crash(211, 'n3'),
@@ -170,7 +170,7 @@ describe('automatic failover', () => {
 
   test('a primary that loses contact with a majority steps down and stops serving', () => {
     const script = [isolate(1000, 'n1'), heal(4000)]
-    const workload = [write(1500, 1, { to: 'n1' }), write(2500, 2, { to: 'n1' }), write(4500, 3, { to: 'n1' })]
+    const workload = [writeOp(1500, 1, { to: 'n1' }), writeOp(2500, 2, { to: 'n1' }), writeOp(4500, 3, { to: 'n1' })]
     const run = runPrimaryBackup({ knobs, script, workload })
     expect(run.notes('steppedDown')).toEqual(['steppedDown n1@1920'])
     expect(run.server('n1', 1920).primaryState).toBeNull()
@@ -214,7 +214,7 @@ describe('a full disk', () => {
   const full = (atMs: number, node: string, on: boolean): Intervention => ({ atMs, do: 'diskFull', node, on })
 
   test('crashes the primary before it acknowledges the write', () => {
-    const run = runPrimaryBackup({ script: [full(50, 'n1', true)], workload: [write(100, 1)] })
+    const run = runPrimaryBackup({ script: [full(50, 'n1', true)], workload: [writeOp(100, 1)] })
     expect(run.node('n1').state.up).toBe('down')
     expect(run.outcomes()).toEqual(['unknown@1000'])
     expect([run.log('n1'), run.log('n2')]).toEqual([[], []])
@@ -233,7 +233,7 @@ describe('a full disk', () => {
 
   test('the server resumes after space is freed and it is restarted', () => {
     const script = [full(50, 'n1', true), full(500, 'n1', false), restart(700, 'n1')]
-    const run = runPrimaryBackup({ script, workload: [write(100, 1), write(1500, 2)] })
+    const run = runPrimaryBackup({ script, workload: [writeOp(100, 1), writeOp(1500, 2)] })
     expect(run.outcomes()).toEqual(['unknown@1000', 'ok@8'])
     expect(run.log('n2')).toEqual(['2·1'])
   })
@@ -242,7 +242,7 @@ describe('a full disk', () => {
 test('a primary that steps down for a candidate with a shorter log is re-elected', () => {
   const run = runPrimaryBackup({
     knobs: { failover: 'automatic' },
-    workload: [write(200, 1)],
+    workload: [writeOp(200, 1)],
     script: [crash(100, 'n3'), promoteAt(200, 'n2')],
   })
   expect(run.role('n1', 300)).toBe('backup E2')

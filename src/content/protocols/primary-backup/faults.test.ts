@@ -1,8 +1,8 @@
 import { expect } from 'vitest'
 import { chunkedSlice } from '../../../core/engine/chunked-list.ts'
-import { breaks } from '../testing/breaks.ts'
-import { survives } from '../testing/survives.ts'
-import type { Storms } from '../testing/survives.ts'
+import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
+import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
+import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import type { PrimaryLogEntry } from './log.ts'
 import type { DatabaseServer } from './definitions.ts'
@@ -20,10 +20,10 @@ function findConflicts(logs: readonly (readonly PrimaryLogEntry[])[]): string[] 
   )
 }
 
-survives('keeps one primary per epoch and matching logs without duplicate writes', {
+testFaultTolerance('keeps one primary per epoch and matching logs without duplicate writes', {
   protocol,
-  weather: randomFailovers,
-  and({ world }) {
+  overrides: randomFailovers,
+  assertRun({ world }) {
     const servers = world.nodes.filter(({ client }) => !client)
     const logs = servers.map(({ state }) => chunkedSlice((state.context as DatabaseServer).disk.log))
     expect(findConflicts(logs)).toEqual([])
@@ -34,11 +34,11 @@ survives('keeps one primary per epoch and matching logs without duplicate writes
   },
 })
 
-const options: Storms = { protocol, weather: automaticFailovers, checks: ['acked-writes-survive'] }
+const options: FaultTestOptions = { protocol, overrides: automaticFailovers, checks: ['acked-writes-survive'] }
 
-survives('writes acknowledged by a majority survive automatic failover', options)
+testFaultTolerance('writes acknowledged by a majority survive automatic failover', options)
 
-breaks(options, {
-  'majority-to-promote': { seed: 1, by: 'one-primary-per-epoch' },
-  'up-to-date-log-wins': { seed: 4, by: 'acked-writes-survive' },
+testRulesAreNecessary(options, {
+  'majority-to-promote': { seed: 1, checkId: 'one-primary-per-epoch' },
+  'up-to-date-log-wins': { seed: 4, checkId: 'acked-writes-survive' },
 })

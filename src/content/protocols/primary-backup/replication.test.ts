@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { toChunkedList } from '../../../core/engine/chunked-list.ts'
-import { write } from '../testing/cluster.ts'
-import { split } from '../testing/script.ts'
+import { writeOp } from '../testing/scenario-builders.ts'
+import { partitionAt } from '../testing/interventions.ts'
 import { replayLog } from './log.ts'
 import { getReplicatedLength } from './rules/primary.ts'
 import { initDatabaseServer } from './definitions.ts'
@@ -22,29 +22,29 @@ describe('acknowledgement modes', () => {
       clientDelayMs: [2, 2] as [number, number],
       links: [far],
     }
-    const run = runPrimaryBackup({ knobs: { ack }, network, workload: [write(100, 1)] })
+    const run = runPrimaryBackup({ knobs: { ack }, network, workload: [writeOp(100, 1)] })
     expect(run.outcomes()).toEqual([outcome])
   })
 
   test('`majority` counts crashed members in the cluster size', () => {
     const script: Intervention[] = [{ atMs: 50, do: 'crash', node: 'n3' }]
-    const run = runPrimaryBackup({ knobs: { ack: 'majority' }, script, workload: [write(100, 1)] })
+    const run = runPrimaryBackup({ knobs: { ack: 'majority' }, script, workload: [writeOp(100, 1)] })
     expect(run.outcomes()).toEqual(['ok@24'])
     script.push({ atMs: 50, do: 'crash', node: 'n2' })
-    expect(runPrimaryBackup({ knobs: { ack: 'majority' }, script, workload: [write(100, 1)] }).outcomes()).toEqual([
+    expect(runPrimaryBackup({ knobs: { ack: 'majority' }, script, workload: [writeOp(100, 1)] }).outcomes()).toEqual([
       'unknown@1000',
     ])
   })
 
   test('a single server is its own majority', () => {
     const knobs = { ack: 'majority', failover: 'automatic' } as const
-    const run = runPrimaryBackup({ nodes: 1, knobs, workload: [write(4000, 1)] })
+    const run = runPrimaryBackup({ nodes: 1, knobs, workload: [writeOp(4000, 1)] })
     expect(run.outcomes()).toEqual(['ok@4'])
     expect(run.role('n1')).toBe('primary E1')
   })
 
   test('`async` commits an entry once a majority stores it', () => {
-    const run = runPrimaryBackup({ workload: [write(100, 1)] })
+    const run = runPrimaryBackup({ workload: [writeOp(100, 1)] })
     expect(run.server('n1', 110).commitIndex).toBe(0)
     expect(run.server('n1', 122).commitIndex).toBe(1)
     expect(run.server('n2', 122).commitIndex).toBe(0)
@@ -89,7 +89,7 @@ describe('log shipping', () => {
   test('ships all new entries in one batch every `shipEveryMs`', () => {
     const run = runPrimaryBackup({
       knobs: { shipEveryMs: 100 },
-      workload: [write(50, 1), write(60, 2), write(110, 3)],
+      workload: [writeOp(50, 1), writeOp(60, 2), writeOp(110, 3)],
     })
     const ships = run.events('send').filter(({ birth }) => birth.type === 'ship' && birth.to === 'n2')
     expect(ships.map(({ at, message }) => [at / 1000, 'entries' in message && message.entries])).toMatchObject([
@@ -100,20 +100,20 @@ describe('log shipping', () => {
 
   test('a primary crash loses unshipped entries but not shipped ones', () => {
     const script: Intervention[] = [{ atMs: 101, do: 'crash', node: 'n1' }]
-    const workload = [write(50, 1), write(98.5, 2)]
+    const workload = [writeOp(50, 1), writeOp(98.5, 2)]
     const run = runPrimaryBackup({ knobs: { shipEveryMs: 100 }, script, workload })
     expect(run.outcomes()).toEqual(['ok@4', 'ok@4'])
     expect(run.log('n2')).toEqual(['1·1'])
   })
 
   test('does not batch if acknowledgements wait for backups', () => {
-    const run = runPrimaryBackup({ knobs: { ack: 'sync', shipEveryMs: 1000 }, workload: [write(50, 1)] })
+    const run = runPrimaryBackup({ knobs: { ack: 'sync', shipEveryMs: 1000 }, workload: [writeOp(50, 1)] })
     expect(run.outcomes()).toEqual(['ok@24'])
   })
 
   test('resends lost entries after the next heartbeat', () => {
     const script: Intervention[] = [{ atMs: 100, do: 'drop', from: 'n1', to: 'n2', type: 'ship' }]
-    const run = runPrimaryBackup({ script, workload: [write(100, 1)] })
+    const run = runPrimaryBackup({ script, workload: [writeOp(100, 1)] })
     expect(run.log('n2', 150)).toEqual([])
     expect(run.notes('goesBack')).toEqual(['goesBack n1@222'])
     expect(run.log('n2', 232)).toEqual(['1·1'])
@@ -126,7 +126,7 @@ describe('log shipping', () => {
       { atMs: 350, do: 'pause', node: 'n2' },
       promoteAt(400, 'n1'),
     ]
-    const run = runPrimaryBackup({ script, workload: [write(100, 1)], endMs: 2000 })
+    const run = runPrimaryBackup({ script, workload: [writeOp(100, 1)], endMs: 2000 })
     expect(
       run.events('deliver').filter(({ birth, at }) => birth.type === 'shipAck' && birth.from === 'n2' && at > 1e6),
     ).toHaveLength(1)
@@ -138,7 +138,7 @@ describe('log shipping', () => {
       { atMs: 50, do: 'crash', node: 'n2' },
       { atMs: 2050, do: 'restart', node: 'n2' },
     ]
-    const workload = [{ ...write(0, 1), every: 10, untilMs: 2000 }]
+    const workload = [{ ...writeOp(0, 1), every: 10, untilMs: 2000 }]
     const run = runPrimaryBackup({ script, workload })
     expect(run.log('n2', 2050)).toHaveLength(4)
     expect(run.log('n2')).toEqual(run.log('n1'))
@@ -147,7 +147,7 @@ describe('log shipping', () => {
 
   test('a wiped backup receives the whole log again', () => {
     const script: Intervention[] = [{ atMs: 2050, do: 'wipe', node: 'n2' }]
-    const workload = [{ ...write(0, 1), every: 30, untilMs: 1800 }, write(4000, 2)]
+    const workload = [{ ...writeOp(0, 1), every: 30, untilMs: 1800 }, writeOp(4000, 2)]
     const run = runPrimaryBackup({ knobs: { ack: 'sync' }, script, workload })
     expect(run.log('n2')).toEqual(run.log('n1'))
     const ackedAt = (ms: number) => run.server('n1', ms).primaryState?.backups['n2']?.ackedLength
@@ -160,7 +160,7 @@ describe('log shipping', () => {
       clientDelayMs: [2, 2] as [number, number],
       duplicatePct: 30,
     }
-    const workload = [{ ...write(0, 1), every: 7, untilMs: 2000 }]
+    const workload = [{ ...writeOp(0, 1), every: 7, untilMs: 2000 }]
     const run = runPrimaryBackup({ network, workload })
     expect(run.log('n1')).toHaveLength(286)
     expect([run.log('n2'), run.log('n3')]).toEqual([run.log('n1'), run.log('n1')])
@@ -169,10 +169,10 @@ describe('log shipping', () => {
 
 describe('semi-sync', () => {
   const knobs = { ack: 'semi-sync', semiSyncTimeoutMs: 300 } as const
-  const cut: Intervention[] = [split(50, 'n1', 'n2 n3'), { atMs: 1000, do: 'heal' }]
+  const cut: Intervention[] = [partitionAt(50, 'n1', 'n2 n3'), { atMs: 1000, do: 'heal' }]
 
   test('falls back to async on a timeout and resumes once a backup catches up', () => {
-    const workload = [write(100, 1), write(600, 2), write(2000, 3)]
+    const workload = [writeOp(100, 1), writeOp(600, 2), writeOp(2000, 3)]
     const run = runPrimaryBackup({ knobs, script: cut, workload })
     expect(run.outcomes()).toEqual(['ok@304', 'ok@4', 'ok@24'])
     expect(run.notes('fellBack', 'waitsAgain')).toEqual(['fellBack n1@402', expect.stringContaining('waitsAgain n1@1')])
@@ -184,7 +184,7 @@ describe('sync', () => {
 
   test('blocks on a crashed standby until an operator reconfigures the standbys', () => {
     const script: Intervention[] = [crashN3, { atMs: 500, do: 'op', op: 'reconfigure', node: 'n1', value: 'n2' }]
-    const run = runPrimaryBackup({ knobs: { ack: 'sync' }, script, workload: [write(100, 1), write(600, 2)] })
+    const run = runPrimaryBackup({ knobs: { ack: 'sync' }, script, workload: [writeOp(100, 1), writeOp(600, 2)] })
     expect(run.outcomes()).toEqual(['ok@402', 'ok@24'])
   })
 
@@ -195,7 +195,7 @@ describe('sync', () => {
       { atMs: 60, do: 'crash', node: 'n1' },
       { atMs: 70, do: 'restart', node: 'n1' },
     ]
-    const run = runPrimaryBackup({ knobs: { ack: 'sync' }, script, workload: [write(100, 1)] })
+    const run = runPrimaryBackup({ knobs: { ack: 'sync' }, script, workload: [writeOp(100, 1)] })
     expect(run.server('n1').disk.syncStandbys).toEqual(['n2'])
     expect(run.outcomes()).toEqual(['ok@24'])
   })
@@ -206,7 +206,7 @@ describe('a retried request', () => {
 
   test('is acknowledged without being appended again', () => {
     const script: Intervention[] = [{ atMs: 100, do: 'drop', from: 'n1', to: 'c1' }]
-    const run = runPrimaryBackup({ knobs, script, workload: [write(100, 1)] })
+    const run = runPrimaryBackup({ knobs, script, workload: [writeOp(100, 1)] })
     expect(run.notes('recognised')).toEqual(['recognised n1@206'])
     expect(run.log('n1')).toEqual(['1·1'])
     expect(run.outcomes()).toEqual(['ok@108'])
@@ -218,19 +218,19 @@ describe('a retried request', () => {
       { atMs: 130, do: 'crash', node: 'n1' },
       promoteAt(150, 'n2'),
     ]
-    const run = runPrimaryBackup({ knobs, script, workload: [write(100, 1)] })
+    const run = runPrimaryBackup({ knobs, script, workload: [writeOp(100, 1)] })
     expect(run.log('n2')).toEqual(['1·1', '–·2'])
     expect(run.outcomes()).toEqual(['ok@104'])
   })
 
   test('is not acknowledged before the original write is replicated', () => {
-    const script: Intervention[] = [split(50, 'n1', 'n2 n3'), { atMs: 350, do: 'heal' }]
+    const script: Intervention[] = [partitionAt(50, 'n1', 'n2 n3'), { atMs: 350, do: 'heal' }]
     const toPrimary = { to: 'n1' } as const
     const run = runPrimaryBackup({
       nodes: 3,
       knobs: { ...knobs, clientRetries: 3 },
       script,
-      workload: [write(100, 1, toPrimary)],
+      workload: [writeOp(100, 1, toPrimary)],
     })
     expect(run.log('n1')).toEqual(['1·1'])
     expect(run.outcomes()).toEqual([expect.stringContaining('ok@')])

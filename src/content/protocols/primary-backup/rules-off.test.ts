@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { finish } from '../../../runtime/verdicts.ts'
-import { expectFound } from '../testing/breaks.ts'
-import { cluster, write } from '../testing/cluster.ts'
-import { cut, fire, split } from '../testing/script.ts'
+import { expectViolationWithoutRule } from '../testing/safety-rule-suite.ts'
+import { clusterScenario, writeOp } from '../testing/scenario-builders.ts'
+import { cutLinkAt, fireTimerAt, partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { promoteAt } from './testing/test-run.ts'
 
@@ -16,11 +16,11 @@ function runWithout(scenario: Scenario, ...rulesOff: string[]) {
 const nothingLost = { violated: [], ackedLost: 0 }
 
 test("`fencing`: two primaries overwrite each other's entries on a shared backup", () => {
-  const scenario = cluster(protocol, {
+  const scenario = clusterScenario(protocol, {
     knobs: { ack: 'semi-sync' },
     clients: 2,
-    script: [cut(500, 'n1', 'n2'), promoteAt(700, 'n2'), { atMs: 2000, do: 'heal' }],
-    workload: [write(800, 1, { to: 'n1' }), write(850, 2, { client: 'c2', to: 'n2' })],
+    script: [cutLinkAt(500, 'n1', 'n2'), promoteAt(700, 'n2'), { atMs: 2000, do: 'heal' }],
+    workload: [writeOp(800, 1, { to: 'n1' }), writeOp(850, 2, { client: 'c2', to: 'n2' })],
   })
   // The old primary steps down only when a backup rejects it, so there are two primaries for 10 ms.
   expect(runWithout(scenario)).toEqual({ violated: ['one-writer-at-once'], ackedLost: 0 })
@@ -28,18 +28,18 @@ test("`fencing`: two primaries overwrite each other's entries on a shared backup
     violated: ['acked-writes-survive', 'one-writer-at-once'],
     ackedLost: 1,
   })
-  expectFound(scenario, protocol, { fencing: 'acked-writes-survive' })
+  expectViolationWithoutRule(scenario, protocol, { fencing: 'acked-writes-survive' })
 })
 
 describe('`majority-to-promote`', () => {
   const isolate = (atMs: number, node: string) =>
-    split(atMs, node, ['n1', 'n2', 'n3'].filter((id) => id !== node).join(' '))
+    partitionAt(atMs, node, ['n1', 'n2', 'n3'].filter((id) => id !== node).join(' '))
 
   test('a partitioned backup promotes itself and rolls back an acknowledged write', () => {
-    const scenario = cluster(protocol, {
+    const scenario = clusterScenario(protocol, {
       knobs: { ack: 'majority', failover: 'automatic' },
       script: [isolate(500, 'n3'), { atMs: 2500, do: 'heal' }],
-      workload: [write(1500, 1)],
+      workload: [writeOp(1500, 1)],
     })
     expect(runWithout(scenario)).toEqual(nothingLost)
     expect(runWithout(scenario, 'majority-to-promote')).toEqual({
@@ -49,9 +49,9 @@ describe('`majority-to-promote`', () => {
   })
 
   test('two backups that time out both become primary of the same epoch', () => {
-    const scenario = cluster(protocol, {
+    const scenario = clusterScenario(protocol, {
       knobs: { failover: 'automatic' },
-      script: [{ atMs: 500, do: 'crash', node: 'n1' }, cut(500, 'n2', 'n3')],
+      script: [{ atMs: 500, do: 'crash', node: 'n1' }, cutLinkAt(500, 'n2', 'n3')],
     })
     expect(runWithout(scenario)).toEqual(nothingLost)
     expect(runWithout(scenario, 'majority-to-promote').violated).toEqual([
@@ -62,16 +62,16 @@ describe('`majority-to-promote`', () => {
 })
 
 test('`up-to-date-log-wins`: electing a stale server loses an acknowledged write', () => {
-  const scenario = cluster(protocol, {
+  const scenario = clusterScenario(protocol, {
     knobs: { ack: 'majority', failover: 'automatic' },
     script: [
-      split(1000, 'n3', 'n1 n2'),
+      partitionAt(1000, 'n3', 'n1 n2'),
       { atMs: 1500, do: 'crash', node: 'n1' },
       { atMs: 1510, do: 'heal' },
-      fire(1905, 'n3', 'detect'),
+      fireTimerAt(1905, 'n3', 'detect'),
       { atMs: 3000, do: 'restart', node: 'n1' },
     ],
-    workload: [write(1100, 1)],
+    workload: [writeOp(1100, 1)],
   })
   expect(runWithout(scenario)).toEqual(nothingLost)
   expect(runWithout(scenario, 'up-to-date-log-wins')).toEqual({ violated: ['acked-writes-survive'], ackedLost: 1 })

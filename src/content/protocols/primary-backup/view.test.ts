@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { getNodeCollections } from '../../../core/engine/testing/collection-items.ts'
-import { write } from '../testing/cluster.ts'
-import { split } from '../testing/script.ts'
+import { writeOp } from '../testing/scenario-builders.ts'
+import { partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { runPrimaryBackup, promoteAt } from './testing/test-run.ts'
 
 const automatic = { failover: 'automatic' } as const
-const isolateN2: Intervention = split(500, 'n2', 'n1 n3')
+const isolateN2: Intervention = partitionAt(500, 'n2', 'n1 n3')
 
 test("shows each node's role and epoch", () => {
   const run = runPrimaryBackup({
     knobs: automatic,
     script: [isolateN2, promoteAt(4000, 'n2')],
-    workload: [write(100, 1)],
+    workload: [writeOp(100, 1)],
   })
   expect(run.view('n1')).toMatchObject({ kind: 'leader', epoch: 1, label: 'PRIMARY E1' })
   expect(run.view('n3')).toMatchObject({ kind: 'follower', epoch: 1, label: 'replica E1' })
@@ -31,7 +31,7 @@ test("shows each node's role and epoch", () => {
 })
 
 test('shows each log entry with its epoch and commit status', () => {
-  const run = runPrimaryBackup({ script: [promoteAt(500, 'n2')], workload: [write(100, 1)] })
+  const run = runPrimaryBackup({ script: [promoteAt(500, 'n2')], workload: [writeOp(100, 1)] })
   const logOf = (id: string, ms?: number) => getNodeCollections(protocol, run.node(id, ms).state)[0]?.items
   expect(logOf('n2')).toEqual([
     {
@@ -48,7 +48,7 @@ test('shows each log entry with its epoch and commit status', () => {
 })
 
 test('shows the latest value of each key and the write that set it', () => {
-  const run = runPrimaryBackup({ workload: [write(100, 1), write(300, 2), write(500, 7, { key: 'y' })] })
+  const run = runPrimaryBackup({ workload: [writeOp(100, 1), writeOp(300, 2), writeOp(500, 7, { key: 'y' })] })
   expect(getNodeCollections(protocol, run.node('n1', 503).state).at(-1)).toMatchObject({
     name: 'Store',
     items: [
@@ -74,9 +74,9 @@ test('shows the latest value of each key and the write that set it', () => {
 test('after a rollback, shows the new value in the store and the old in the rollback file', () => {
   const run = runPrimaryBackup({
     knobs: automatic,
-    script: [split(500, 'n1 c1', 'n2 n3'), promoteAt(2000, 'n2'), { atMs: 3000, do: 'heal' }],
+    script: [partitionAt(500, 'n1 c1', 'n2 n3'), promoteAt(2000, 'n2'), { atMs: 3000, do: 'heal' }],
     clients: 2,
-    workload: [write(600, 2), write(2500, 7, { client: 'c2', to: 'n2' })],
+    workload: [writeOp(600, 2), writeOp(2500, 7, { client: 'c2', to: 'n2' })],
   })
   expect(['n1', 'n2'].map((id) => run.items(id, 'store', 2900))).toEqual([['x: 2, open'], ['x: 7, sure']])
   expect(run.items('n1', 'store', 4900)).toEqual(['x: 7, sure'])
@@ -87,7 +87,7 @@ test('labels each message type', () => {
   const run = runPrimaryBackup({
     knobs: automatic,
     script: [isolateN2, { atMs: 3000, do: 'heal' }, promoteAt(4000, 'n2')],
-    workload: [write(100, 1), write(600, 2), { atMs: 200, client: 'c1', op: 'read', key: 'x', to: 'n3' }],
+    workload: [writeOp(100, 1), writeOp(600, 2), { atMs: 200, client: 'c1', op: 'read', key: 'x', to: 'n3' }],
   })
   const labels = new Set(run.events('send').map(({ message }) => protocol.label(message).text))
   expect([...labels].toSorted()).toEqual([

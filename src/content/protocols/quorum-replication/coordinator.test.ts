@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { OpSpec } from '../../../core/engine/scenario.ts'
 import { finish } from '../../../runtime/verdicts.ts'
-import { cluster, read, write } from '../testing/cluster.ts'
+import { clusterScenario, readOp, writeOp } from '../testing/scenario-builders.ts'
 import type { QuorumNode } from './definitions.ts'
 import { protocol } from './protocol.ts'
 import { runQuorum } from './testing/test-run.ts'
@@ -26,7 +26,7 @@ const holdPut = (from: string, to: string, forMs = 1000): Intervention => ({
 })
 
 describe('client and server coordination (DeCandia et al. 2007, §6.4)', () => {
-  const workload = [write(100, 1), read(200)]
+  const workload = [writeOp(100, 1), readOp(200)]
 
   test('a coordinating client needs only one round trip to the replicas', () => {
     const run = runQuorum({ knobs: { ...knobs, versionsFrom: 'own-count' }, workload })
@@ -40,7 +40,8 @@ describe('client and server coordination (DeCandia et al. 2007, §6.4)', () => {
   })
 
   test('any server can coordinate', () => {
-    const outcomesVia = (to: string) => runQuorum({ workload: [write(100, 1, { to }), read(200, { to })] }).outcomes()
+    const outcomesVia = (to: string) =>
+      runQuorum({ workload: [writeOp(100, 1, { to }), readOp(200, { to })] }).outcomes()
     expect([outcomesVia('n1'), outcomesVia('n2'), outcomesVia('n3')]).toEqual([
       ['ok@44', 'ok 1@24'],
       ['ok@44', 'ok 1@24'],
@@ -49,12 +50,12 @@ describe('client and server coordination (DeCandia et al. 2007, §6.4)', () => {
   })
 
   test('reads null if nothing has been written', () => {
-    expect(runQuorum({ workload: [read(100)] }).outcomes()).toEqual(['ok null@24'])
+    expect(runQuorum({ workload: [readOp(100)] }).outcomes()).toEqual(['ok null@24'])
   })
 })
 
 describe('versions (Lynch & Shvartsman 1997)', () => {
-  const workload = [write(100, 1), write(200, 2), write(300, 3, { client: 'c2' }), read(400)]
+  const workload = [writeOp(100, 1), writeOp(200, 2), writeOp(300, 3, { client: 'c2' }), readOp(400)]
 
   test('a writer that queries a quorum picks a higher version, with an extra round trip', () => {
     const run = runQuorum({ clients: 2, knobs, workload })
@@ -68,13 +69,13 @@ describe('versions (Lynch & Shvartsman 1997)', () => {
   })
 
   test('all replicas pick the same winner of two concurrent writes', () => {
-    const concurrent = { clients: 2, knobs, workload: [write(100, 1), write(100, 2, { client: 'c2' })] }
+    const concurrent = { clients: 2, knobs, workload: [writeOp(100, 1), writeOp(100, 2, { client: 'c2' })] }
     expect(runQuorum(concurrent).copies()).toEqual(['2 · v1', '2 · v1', '2 · v1'])
   })
 
   test('a restarted coordinator never reuses a version tag', () => {
     const run = runQuorum({
-      workload: [write(100, 1), write(200, 2), write(400, 3), read(500)],
+      workload: [writeOp(100, 1), writeOp(200, 2), writeOp(400, 3), readOp(500)],
       script: [
         { atMs: 150, do: 'hold', from: 'n1', to: 'n2', type: 'put', forMs: 1000 },
         { atMs: 150, do: 'hold', from: 'n1', to: 'n3', type: 'put', forMs: 1000 },
@@ -97,7 +98,7 @@ describe('reading a write that is on only one of three replicas', () => {
       clientDelayMs: [2, 2] as [number, number],
       links: [{ from: 'c2', to: 'n3', both: true, delayMs: [20, 20] as [number, number] }],
     },
-    workload: [write(100, 1), write(200, 2), read(300, { client: 'c2' })],
+    workload: [writeOp(100, 1), writeOp(200, 2), readOp(300, { client: 'c2' })],
     script: [holdPut('c1', 'n2'), holdPut('c1', 'n3')],
   })
 
@@ -136,16 +137,16 @@ describe('compare-and-set over quorums', () => {
   test('succeeds only for the expected value if there is no concurrency', () => {
     const run = runQuorum({
       knobs,
-      workload: [write(100, 1), cas(200, [1, 2]), cas(300, [1, 3]), read(400)],
+      workload: [writeOp(100, 1), cas(200, [1, 2]), cas(300, [1, 3]), readOp(400)],
     })
     expect(run.outcomes()).toEqual(['ok@8', 'ok true@8', 'ok false@4', 'ok 2@4'])
   })
 
   test('two concurrent calls both succeed, even on an atomic register (Herlihy 1991)', () => {
-    const scenario = cluster(protocol, {
+    const scenario = clusterScenario(protocol, {
       clients: 2,
       knobs: { ...knobs, repair: 'before-answer' },
-      workload: [write(100, 1), cas(200, [1, 2]), cas(201, [1, 3], { client: 'c2' })],
+      workload: [writeOp(100, 1), cas(200, [1, 2]), cas(201, [1, 3], { client: 'c2' })],
     })
     const { measures, verdicts } = finish(scenario, protocol)
     expect(measures['casWinners']).toBe(2)

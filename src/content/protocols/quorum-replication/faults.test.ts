@@ -1,12 +1,12 @@
-import { breaks } from '../testing/breaks.ts'
-import { survives } from '../testing/survives.ts'
-import type { Storms } from '../testing/survives.ts'
+import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
+import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
+import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 
 /** Returns fault test options with random R and W such that R + W > N. */
-const createOptions = (knobs: Readonly<Record<string, unknown>> = {}): Storms => ({
+const createOptions = (knobs: Readonly<Record<string, unknown>> = {}): FaultTestOptions => ({
   protocol,
-  weather({ pick, integer }) {
+  overrides({ pick, integer }) {
     const nodes = pick('nodes', [2, 3, 3, 4, 5])
     const readQuorum = integer('R', 1, nodes)
     return {
@@ -36,32 +36,32 @@ const createOptions = (knobs: Readonly<Record<string, unknown>> = {}): Storms =>
   },
 })
 
-survives('the invariants hold under all tolerated faults for any overlapping R and W', createOptions())
+testFaultTolerance('the invariants hold under all tolerated faults for any overlapping R and W', createOptions())
 
 /** Settings for an atomic register: versions from a quorum, and write-back (Attiya, Bar-Noy & Dolev 1995). */
-const atomic: Storms = {
+const atomic: FaultTestOptions = {
   ...createOptions({ repair: 'before-answer', versionsFrom: 'quorum' }),
   checks: 'all',
 }
 
-survives('is linearizable with write-back under all tolerated faults', {
+testFaultTolerance('is linearizable with write-back under all tolerated faults', {
   ...atomic,
-  pinned: { 91: 'a write that failed on a full disk was counted as acknowledged' },
+  regressionSeeds: { 91: 'a write that failed on a full disk was counted as acknowledged' },
 })
 
-survives('is linearizable with write-back and retries', {
+testFaultTolerance('is linearizable with write-back and retries', {
   ...createOptions({ repair: 'before-answer', versionsFrom: 'quorum', askAgainMs: 40 }),
   checks: 'all',
 })
 
-breaks(atomic, {
-  'newest-stays': { seed: 1, by: 'versions-never-go-back' },
-  'newest-answers': { seed: 1, by: 'quorums-meet' },
-  'count-replicas-once': { seed: 30, by: 'quorums-meet' },
-  'stored-before-ack': { seed: 1, by: 'versions-never-go-back' },
-  'serve-once': { seed: 16, by: 'linearizable' },
-  repair: { seed: 7, by: 'linearizable', knobs: { repair: 'none' } },
-  'repair before the answer': { seed: 7, by: 'linearizable', knobs: { repair: 'after-answer' } },
-  'versions from a quorum': { seed: 1, by: 'linearizable', knobs: { versionsFrom: 'own-count' } },
-  'a quorum for each answer': { seed: 30, by: 'linearizable', knobs: { withoutQuorum: 'answer' } },
+testRulesAreNecessary(atomic, {
+  'newest-stays': { seed: 1, checkId: 'versions-never-go-back' },
+  'newest-answers': { seed: 1, checkId: 'quorums-meet' },
+  'count-replicas-once': { seed: 30, checkId: 'quorums-meet' },
+  'stored-before-ack': { seed: 1, checkId: 'versions-never-go-back' },
+  'serve-once': { seed: 16, checkId: 'linearizable' },
+  repair: { seed: 7, checkId: 'linearizable', knobs: { repair: 'none' } },
+  'repair before the answer': { seed: 7, checkId: 'linearizable', knobs: { repair: 'after-answer' } },
+  'versions from a quorum': { seed: 1, checkId: 'linearizable', knobs: { versionsFrom: 'own-count' } },
+  'a quorum for each answer': { seed: 30, checkId: 'linearizable', knobs: { withoutQuorum: 'answer' } },
 })

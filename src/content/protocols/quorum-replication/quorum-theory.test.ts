@@ -3,7 +3,7 @@ import type { Intervention } from '../../../core/engine/interventions.ts'
 import { createPlan } from '../../../core/engine/plan.ts'
 import { Simulation } from '../../../core/engine/simulation.ts'
 import { finish } from '../../../runtime/verdicts.ts'
-import { cluster, read, write } from '../testing/cluster.ts'
+import { clusterScenario, readOp, writeOp } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 import { staleReads } from './invariants.ts'
 import { runQuorum } from './testing/test-run.ts'
@@ -22,7 +22,7 @@ describe('quorum overlap (Gifford 1979): the worst case for every R, W and N up 
   /** Delays the write to the last N − W replicas, and makes those replicas reply to the reader first. */
   function countStaleReads(n: number, r: number, w: number): number | null | undefined {
     const late = upTo(n).slice(w).map(server)
-    const scenario = cluster(protocol, {
+    const scenario = clusterScenario(protocol, {
       nodes: n,
       clients: 2,
       knobs: { ...singleWriter, readQuorum: r, writeQuorum: w },
@@ -30,7 +30,7 @@ describe('quorum overlap (Gifford 1979): the worst case for every R, W and N up 
         clientDelayMs: [10, 10],
         links: late.map((to) => ({ from: 'c2', to, both: true, delayMs: [1, 1] })),
       },
-      workload: [write(100, 0), write(600, 1), read(700, { client: 'c2' })],
+      workload: [writeOp(100, 0), writeOp(600, 1), readOp(700, { client: 'c2' })],
       script: late.map((to) => ({ atMs: 500, do: 'slowLink', from: 'c1', to, delayMs: 150 })),
     })
     return finish(scenario, protocol).measures['staleReads']
@@ -38,7 +38,7 @@ describe('quorum overlap (Gifford 1979): the worst case for every R, W and N up 
 
   test.each(cases)('N = %i, R = %i, W = %i: a stale read and a warning occur exactly if R + W ≤ N', (n, r, w) => {
     expect(countStaleReads(n, r, w)).toBe(r + w <= n ? 1 : 0)
-    const { config } = createPlan(cluster(protocol, { knobs: { readQuorum: r, writeQuorum: w } }), protocol)
+    const { config } = createPlan(clusterScenario(protocol, { knobs: { readQuorum: r, writeQuorum: w } }), protocol)
     expect(protocol.configWarnings?.(config, n)).toHaveLength(r + w <= n ? 1 : 0)
   })
 })
@@ -48,10 +48,10 @@ describe('availability', () => {
 
   const succeeds = (n: number, quorum: number, dead: readonly string[]): readonly boolean[] =>
     finish(
-      cluster(protocol, {
+      clusterScenario(protocol, {
         nodes: n,
         knobs: { ...singleWriter, readQuorum: quorum, writeQuorum: quorum },
-        workload: [write(100, 1), read(1000)],
+        workload: [writeOp(100, 1), readOp(1000)],
         script: dead.map(crash),
       }),
       protocol,
@@ -80,7 +80,7 @@ describe('probabilistically bounded staleness (Bailis et al. 2012), R = W = 1, N
   const PAIRS = 100
   const runPairs = (seed: number, delayMs: readonly [number, number], writeQuorum: number): Simulation => {
     const base = { every: 500, client: 'c1', key: 'x' }
-    const scenario = cluster(protocol, {
+    const scenario = clusterScenario(protocol, {
       seed,
       knobs: { ...singleWriter, readQuorum: 1, writeQuorum },
       network: { clientDelayMs: [...delayMs] },
@@ -132,6 +132,6 @@ describe('probabilistically bounded staleness (Bailis et al. 2012), R = W = 1, N
 })
 
 test('limits a quorum size to the number of replicas', () => {
-  const run = runQuorum({ knobs: { ...singleWriter, writeQuorum: 7 }, workload: [write(100, 1)] })
+  const run = runQuorum({ knobs: { ...singleWriter, writeQuorum: 7 }, workload: [writeOp(100, 1)] })
   expect([run.outcomes(), run.copies(102)]).toEqual([['ok@4'], ['1 · v1', '1 · v1', '1 · v1']])
 })

@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import { broken, cluster, read, write } from '../testing/cluster.ts'
+import { findViolatedChecks, clusterScenario, readOp, writeOp } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 
-const violationsWithout = (scenario: Scenario, ...rulesOff: string[]) => broken(scenario, protocol, ...rulesOff)
+const violationsWithout = (scenario: Scenario, ...rulesOff: string[]) =>
+  findViolatedChecks(scenario, protocol, ...rulesOff)
 
 /** Clients coordinate, with a single writer and majority quorums. */
 const knobs = { coordination: 'client', versionsFrom: 'own-count' } as const
@@ -12,11 +13,12 @@ const readerLinks = [
   { from: 'c2', to: 'n1', both: true, delayMs: [50, 50] as [number, number] },
   { from: 'c2', to: 'n3', both: true, delayMs: [1, 1] as [number, number] },
 ]
-const createScenario = (overrides: Partial<Scenario>): Scenario => cluster(protocol, { knobs, clients: 2 }, overrides)
+const createScenario = (overrides: Partial<Scenario>): Scenario =>
+  clusterScenario(protocol, { knobs, clients: 2 }, overrides)
 
 test('`newest-stays`: a delayed write overwrites a newer one', () => {
   const scenario = createScenario({
-    workload: [write(100, 1), write(200, 2)],
+    workload: [writeOp(100, 1), writeOp(200, 2)],
     script: [{ atMs: 50, do: 'hold', from: 'c1', to: 'n3', type: 'put', forMs: 300 }],
   })
   expect(violationsWithout(scenario)).toEqual([])
@@ -26,7 +28,7 @@ test('`newest-stays`: a delayed write overwrites a newer one', () => {
 test('`newest-answers`: a read returns the first reply even though it is stale', () => {
   const scenario = createScenario({
     network: { clientDelayMs: [2, 2], links: readerLinks },
-    workload: [write(100, 1), write(200, 2), read(300, { client: 'c2' })],
+    workload: [writeOp(100, 1), writeOp(200, 2), readOp(300, { client: 'c2' })],
     script: [{ atMs: 150, do: 'hold', from: 'c1', to: 'n3', type: 'put', forMs: 500 }],
   })
   expect(violationsWithout(scenario)).toEqual([])
@@ -36,7 +38,7 @@ test('`newest-answers`: a read returns the first reply even though it is stale',
 test('`count-replicas-once`: a duplicated ack counts as two replicas', () => {
   const scenario = createScenario({
     network: { clientDelayMs: [2, 2], links: readerLinks },
-    workload: [write(100, 1), write(200, 2), read(300, { client: 'c2' })],
+    workload: [writeOp(100, 1), writeOp(200, 2), readOp(300, { client: 'c2' })],
     script: [
       { atMs: 150, do: 'hold', from: 'c1', to: 'n2', type: 'put', forMs: 500 },
       { atMs: 150, do: 'hold', from: 'c1', to: 'n3', type: 'put', forMs: 500 },
@@ -50,7 +52,7 @@ test('`count-replicas-once`: a duplicated ack counts as two replicas', () => {
 test('`stored-before-ack`: a replica loses an acknowledged write in a crash', () => {
   const scenario = createScenario({
     network: { clientDelayMs: [2, 2], links: readerLinks },
-    workload: [write(100, 1), write(200, 2), read(300, { client: 'c2' })],
+    workload: [writeOp(100, 1), writeOp(200, 2), readOp(300, { client: 'c2' })],
     script: [
       { atMs: 150, do: 'hold', from: 'c1', to: 'n3', type: 'put', forMs: 500 },
       { atMs: 250, do: 'crash', node: 'n2' },
@@ -62,8 +64,8 @@ test('`stored-before-ack`: a replica loses an acknowledged write in a crash', ()
 })
 
 describe('`serve-once`: a duplicated request', () => {
-  const scenario = cluster(protocol, {
-    workload: [write(100, 1), write(200, 2), read(500)],
+  const scenario = clusterScenario(protocol, {
+    workload: [writeOp(100, 1), writeOp(200, 2), readOp(500)],
     script: [
       { atMs: 100, do: 'duplicate', from: 'c1', to: 'n1', type: 'request' },
       { atMs: 100, do: 'hold', from: 'c1', to: 'n1', sentAtMs: 100, type: 'request', copy: 1, forMs: 200 },

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { NodeView } from '../../../core/engine/world.ts'
 import { finish } from '../../../runtime/verdicts.ts'
-import { cluster, read, write } from '../testing/cluster.ts'
+import { clusterScenario, readOp, writeOp } from '../testing/scenario-builders.ts'
 import type { QuorumNode } from './definitions.ts'
 import { protocol } from './protocol.ts'
 import { runQuorum } from './testing/test-run.ts'
@@ -20,7 +20,7 @@ const heal: Intervention = { atMs: 1500, do: 'heal' }
 
 describe('a partition that heals while the coordinator waits', () => {
   const longTimeouts = { quorumTimeoutMs: 3000, clientTimeoutMs: 4000 }
-  const base = { clients: 3, endMs: 5000, workload: [write(100, 1), read(600, { client: 'c3' })] }
+  const base = { clients: 3, endMs: 5000, workload: [writeOp(100, 1), readOp(600, { client: 'c3' })] }
   const script = [partition, { ...heal, atMs: 700 }]
 
   test('fails the read if requests are not retried', () => {
@@ -36,7 +36,7 @@ describe('a partition that heals while the coordinator waits', () => {
   test('resends a write only to replicas that have not acknowledged it', () => {
     const lost: Intervention = { atMs: 0, do: 'drop', from: 'n1', to: 'n3', type: 'put', nth: 1 }
     const knobs = { ...longTimeouts, writeQuorum: 3, askAgainMs: 60 }
-    const run = runQuorum({ workload: [write(100, 1)], script: [lost], knobs })
+    const run = runQuorum({ workload: [writeOp(100, 1)], script: [lost], knobs })
     expect([run.outcomes(), run.copies()]).toEqual([['ok@104'], ['1 · v1', '1 · v1', '1 · v1']])
     const puts = run.timeline.trace.filter((event) => event.kind === 'send' && event.message.type === 'put')
     expect(puts).toHaveLength(3)
@@ -44,7 +44,7 @@ describe('a partition that heals while the coordinator waits', () => {
 })
 
 describe('quorum timeout', () => {
-  const workload = [write(100, 1), read(600, { client: 'c3' }), write(900, 2, { client: 'c3' })]
+  const workload = [writeOp(100, 1), readOp(600, { client: 'c3' }), writeOp(900, 2, { client: 'c3' })]
   const base = { clients: 3, workload, script: [partition] }
 
   test('refuse: fails reads, and writes that no replica has stored', () => {
@@ -84,7 +84,7 @@ describe('quorum timeout', () => {
   test('fails even in `answer` mode if no replica replies', () => {
     const knobs = { coordination: 'client', withoutQuorum: 'answer' } as const
     const script = ['n1', 'n2', 'n3'].map((node): Intervention => ({ atMs: 500, do: 'crash', node }))
-    expect(runQuorum({ knobs, workload: [read(600)], script }).outcomes()).toEqual(['failed@200'])
+    expect(runQuorum({ knobs, workload: [readOp(600)], script }).outcomes()).toEqual(['failed@200'])
   })
 
   test('firing the deadline timer early expires only the current operation', () => {
@@ -106,7 +106,7 @@ describe('hinted handoff (DeCandia et al. 2007, §4.6)', () => {
   test('resends a missed write until the replica acknowledges it', () => {
     const run = runQuorum({
       knobs,
-      workload: [write(100, 1), write(600, 2)],
+      workload: [writeOp(100, 1), writeOp(600, 2)],
       clients: 3,
       script: [partition, heal],
     })
@@ -124,7 +124,7 @@ describe('hinted handoff (DeCandia et al. 2007, §4.6)', () => {
       { atMs: 1100, do: 'restart', node: 'n1' },
       heal,
     ]
-    const run = runQuorum({ knobs, workload: [write(100, 1), write(600, 2)], clients: 3, script })
+    const run = runQuorum({ knobs, workload: [writeOp(100, 1), writeOp(600, 2)], clients: 3, script })
     expect(run.copies()).toEqual(['2 · v2', '2 · v2', '2 · v2'])
   })
 
@@ -132,10 +132,10 @@ describe('hinted handoff (DeCandia et al. 2007, §4.6)', () => {
     const conflicting = {
       knobs,
       clients: 3,
-      workload: [write(100, 1), write(600, 2), write(650, 3, { client: 'c3' })],
+      workload: [writeOp(100, 1), writeOp(600, 2), writeOp(650, 3, { client: 'c3' })],
       script: [partition, heal],
     }
-    const { measures, verdicts } = finish(cluster(protocol, conflicting), protocol)
+    const { measures, verdicts } = finish(clusterScenario(protocol, conflicting), protocol)
     expect(measures['ok']).toBe(3)
     expect(verdicts.find(({ check }) => check === 'replicas-converge')?.holds).toBe(true)
     expect(runQuorum(conflicting).copies()).toEqual(['3 · v2', '3 · v2', '3 · v2'])
@@ -145,7 +145,7 @@ describe('hinted handoff (DeCandia et al. 2007, §4.6)', () => {
     const noHandoff = { ...knobs, handoffEveryMs: 0 }
     const run = runQuorum({
       knobs: noHandoff,
-      workload: [write(100, 1), write(600, 2)],
+      workload: [writeOp(100, 1), writeOp(600, 2)],
       clients: 3,
       script: [partition, heal],
     })
@@ -157,7 +157,7 @@ describe('a full disk', () => {
   const full: Intervention = { atMs: 50, do: 'diskFull', node: 'n3', on: true }
 
   test('crashes the replica, and the write completes on the other two', () => {
-    const run = runQuorum({ workload: [write(100, 1)], script: [full] })
+    const run = runQuorum({ workload: [writeOp(100, 1)], script: [full] })
     expect([run.outcomes(), run.copies()]).toEqual([['ok@44'], ['1 · v1', '1 · v1', undefined]])
     expect(run.node('n3').state.up).toBe('down')
   })

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { read, write } from '../testing/cluster.ts'
+import { readOp, writeOp } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 import { runQuorum } from './testing/test-run.ts'
 
-const workload = [write(100, 1), read(200)]
+const workload = [writeOp(100, 1), readOp(200)]
 
 test("a client's badge counts the replies and acks received", () => {
   const run = runQuorum({

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { NodeSpec, Scenario } from '../../../core/engine/scenario.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { finish } from '../../../runtime/verdicts.ts'
-import { split } from '../testing/script.ts'
+import { partitionAt } from '../testing/interventions.ts'
 import { raftTable, testCases } from '../../../testing/test-cases.ts'
 import { protocol } from './protocol.ts'
 import type { Config } from './definitions.ts'
@@ -225,7 +225,7 @@ describe('§6 and thesis §6.2 partitioned servers', () => {
       raftScenario({
         nodes: 5,
         knobs: { ...knobs, checkQuorum },
-        script: [campaignAt(200, 'n1'), split(500, 'n1', 'n2 n3 n4 n5')],
+        script: [campaignAt(200, 'n1'), partitionAt(500, 'n1', 'n2 n3 n4 n5')],
         endMs: 1100,
       })
     expect(serversAt(isolatedLeader(true), 860)['n1']?.role).toBe('follower')
@@ -250,7 +250,7 @@ describe('§6 and thesis §6.2 partitioned servers', () => {
       knobs: { ...knobs, checkQuorum: true },
       script: [
         campaignAt(150, 'n1'),
-        split(200, 'n1', 'n2 n3'),
+        partitionAt(200, 'n1', 'n2 n3'),
         campaignAt(210, 'n3'),
         campaignAt(240, 'n3'),
         { atMs: 260, do: 'heal' },
@@ -282,7 +282,7 @@ describe('thesis §6.4 reads from a stale leader', () => {
     raftScenario({
       clients: 2,
       knobs: { electionTimeoutMs: [150, 300], readMode },
-      script: [campaignAt(10, 'n1'), split(500, 'n1 c1', 'n2 n3 c2'), campaignAt(800, 'n2')],
+      script: [campaignAt(10, 'n1'), partitionAt(500, 'n1 c1', 'n2 n3 c2'), campaignAt(800, 'n2')],
       workload: [
         { atMs: 100, op: 'write', key: 'x', value: 1 },
         { atMs: 1200, op: 'write', key: 'x', value: 2, client: 'c2', to: 'n2' },

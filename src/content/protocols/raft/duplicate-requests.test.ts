@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { finish } from '../../../runtime/verdicts.ts'
-import { read, write } from '../testing/cluster.ts'
+import { readOp, writeOp } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 import { campaignAt, raftScenario } from './testing/scenarios.ts'
 import { RaftHarness } from './testing/harness.ts'
@@ -33,7 +33,7 @@ test.each([
 ])('a rejected request has no effect when its duplicate %s', (_, faults) => {
   const sent = { from: 'c1', to: 'n1', type: 'request', sentAtMs: 100 } as const
   const scenario = raftScenario({
-    workload: [write(100, 1), read(2000, { to: 'n1' })],
+    workload: [writeOp(100, 1), readOp(2000, { to: 'n1' })],
     script: [
       { atMs: 101, do: 'duplicate', ...sent },
       { atMs: 101, do: 'hold', ...sent, copy: 1 },

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { finish } from '../../../runtime/verdicts.ts'
-import { split } from '../testing/script.ts'
+import { partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { appendOp, campaignAt, raftScenario } from './testing/scenarios.ts'
 
@@ -18,7 +18,7 @@ test('does not count successful elections as split votes', () => {
 
 test('counts split votes and the rounds that an election takes', () => {
   const tied = [campaignAt(100, 'n2'), campaignAt(100, 'n3')]
-  const script = [campaignAt(10, 'n1'), split(50, 'n1', 'n2 n3'), ...tied]
+  const script = [campaignAt(10, 'n1'), partitionAt(50, 'n1', 'n2 n3'), ...tied]
   expect(runMetrics({ script })).toMatchObject({ termsSeen: 2, splitVotes: 0, electionRounds: 1 })
   const tiedAgain = [campaignAt(200, 'n2'), campaignAt(200, 'n3')]
   expect(runMetrics({ script: [...script, ...tiedAgain] })).toMatchObject({ splitVotes: 1, electionRounds: 2 })

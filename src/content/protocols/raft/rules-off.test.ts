@@ -1,14 +1,15 @@
 import { expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import { expectFound } from '../testing/breaks.ts'
-import { broken } from '../testing/cluster.ts'
-import { split } from '../testing/script.ts'
+import { expectViolationWithoutRule } from '../testing/safety-rule-suite.ts'
+import { findViolatedChecks } from '../testing/scenario-builders.ts'
+import { partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { appendOp, campaignAt, raftScenario } from './testing/scenarios.ts'
 
 /** Each test runs one scenario twice: it passes all checks with a safety rule on, and fails some with the rule off. */
 
-const violationsWithout = (scenario: Scenario, ...rulesOff: string[]) => broken(scenario, protocol, ...rulesOff)
+const violationsWithout = (scenario: Scenario, ...rulesOff: string[]) =>
+  findViolatedChecks(scenario, protocol, ...rulesOff)
 
 test('`vote-once-per-term`: two candidates of one term both win', () => {
   const scenario = raftScenario({ script: [campaignAt(10, 'n1'), campaignAt(11, 'n2')] })
@@ -54,8 +55,8 @@ test('`up-to-date-log-wins`: a server that lacks a committed entry is elected', 
   const scenario = raftScenario({
     script: [
       campaignAt(10, 'n1'),
-      split(100, 'n1 n2 c1', 'n3'),
-      split(200, 'n1', 'n2 n3 c1'),
+      partitionAt(100, 'n1 n2 c1', 'n3'),
+      partitionAt(200, 'n1', 'n2 n3 c1'),
       campaignAt(210, 'n3'),
       campaignAt(400, 'n2'),
       { atMs: 600, do: 'heal' },
@@ -72,7 +73,12 @@ test('`up-to-date-log-wins`: a server that lacks a committed entry is elected', 
 
 test('`majority-to-commit`: a write acknowledged by an isolated leader is lost', () => {
   const scenario = raftScenario({
-    script: [campaignAt(10, 'n1'), split(100, 'n1 c1', 'n2 n3'), campaignAt(200, 'n2'), { atMs: 400, do: 'heal' }],
+    script: [
+      campaignAt(10, 'n1'),
+      partitionAt(100, 'n1 c1', 'n2 n3'),
+      campaignAt(200, 'n2'),
+      { atMs: 400, do: 'heal' },
+    ],
     workload: [appendOp(110, 'x')],
   })
   expect(violationsWithout(scenario)).toEqual([])
@@ -97,9 +103,9 @@ test('`count-only-current-term`: entries of an older term are applied, then over
       { id: 'n3', disk: { term: 3, log: [first, { term: 3, key: 'y', value: 1 }] } },
     ],
     script: [
-      split(5, 'n3', 'n1 n2 c1'),
+      partitionAt(5, 'n3', 'n1 n2 c1'),
       campaignAt(10, 'n1'),
-      split(1455, 'n1', 'n2 n3 c1'),
+      partitionAt(1455, 'n1', 'n2 n3 c1'),
       campaignAt(1500, 'n3'),
       campaignAt(1600, 'n3'),
     ],
@@ -109,7 +115,7 @@ test('`count-only-current-term`: entries of an older term are applied, then over
     'leader-completeness',
     'state-machine-safety',
   ])
-  expectFound(scenario, protocol, { 'count-only-current-term': 'leader-completeness' })
+  expectViolationWithoutRule(scenario, protocol, { 'count-only-current-term': 'leader-completeness' })
 })
 
 test('`noop-on-election`: a new leader has a stale commit index and serves a stale read', () => {
@@ -123,12 +129,12 @@ test('`noop-on-election`: a new leader has a stale commit index and serves a sta
   })
   expect(violationsWithout(scenario)).toEqual([])
   expect(violationsWithout(scenario, 'noop-on-election')).toEqual(['linearizable', 'sequential', 'read-your-writes'])
-  expectFound(scenario, protocol, { 'noop-on-election': 'linearizable' })
+  expectViolationWithoutRule(scenario, protocol, { 'noop-on-election': 'linearizable' })
 })
 
 test('`step-down-on-higher-term`: an old leader stays leader in the new term', () => {
   const scenario = raftScenario({
-    script: [campaignAt(10, 'n1'), split(100, 'n1', 'n2 n3'), campaignAt(200, 'n2'), { atMs: 400, do: 'heal' }],
+    script: [campaignAt(10, 'n1'), partitionAt(100, 'n1', 'n2 n3'), campaignAt(200, 'n2'), { atMs: 400, do: 'heal' }],
   })
   expect(violationsWithout(scenario)).toEqual([])
   expect(violationsWithout(scenario, 'step-down-on-higher-term')).toContain('one-leader-per-term')
@@ -136,7 +142,12 @@ test('`step-down-on-higher-term`: an old leader stays leader in the new term', (
 
 test('`consistency-check`: a follower stores later entries in place of a missed one', () => {
   const scenario = raftScenario({
-    script: [campaignAt(10, 'n1'), split(100, 'n1 n2 c1', 'n3'), { atMs: 200, do: 'heal' }, campaignAt(200, 'n2')],
+    script: [
+      campaignAt(10, 'n1'),
+      partitionAt(100, 'n1 n2 c1', 'n3'),
+      { atMs: 200, do: 'heal' },
+      campaignAt(200, 'n2'),
+    ],
     workload: [appendOp(101, 'x'), appendOp(300, 'y', { to: 'n2' })],
   })
   expect(violationsWithout(scenario)).toEqual([])
@@ -164,7 +175,7 @@ test('`one-at-a-time`: disjoint old and new majorities each elect a leader', () 
     nodes: ['n1', 'n2', 'n3', 'n4', 'n5'].map((id) => ({ id, disk })),
     script: [
       campaignAt(10, 'n3'),
-      split(100, 'n1 n2', 'n3 n4 n5'),
+      partitionAt(100, 'n1 n2', 'n3 n4 n5'),
       { atMs: 110, do: 'op', node: 'n3', op: 'reconfigure', value: 'n1 n2 n3 n4 n5' },
       campaignAt(200, 'n2'),
       campaignAt(200, 'n4'),
@@ -172,5 +183,5 @@ test('`one-at-a-time`: disjoint old and new majorities each elect a leader', () 
   })
   expect(violationsWithout(scenario)).toEqual([])
   expect(violationsWithout(scenario, 'one-at-a-time')).toContain('one-leader-per-term')
-  expectFound(scenario, protocol, { 'one-at-a-time': 'one-leader-per-term' })
+  expectViolationWithoutRule(scenario, protocol, { 'one-at-a-time': 'one-leader-per-term' })
 })

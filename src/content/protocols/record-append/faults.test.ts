@@ -1,12 +1,12 @@
-import { breaks } from '../testing/breaks.ts'
-import { survives } from '../testing/survives.ts'
-import type { Storms } from '../testing/survives.ts'
+import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
+import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
+import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 
 /** Fault test options with one writer that retries, and one reader that reads from two replicas. */
-const options: Storms = {
+const options: FaultTestOptions = {
   protocol,
-  weather: ({ pick }) => ({
+  overrides: ({ pick }) => ({
     nodes: pick('nodes', [2, 3, 5]),
     knobs: { clientTimeoutMs: 200, clientRetries: 5 },
     workload: [
@@ -16,15 +16,15 @@ const options: Storms = {
   }),
 }
 
-survives('readers see every acknowledged record exactly once despite lost or delayed messages', {
+testFaultTolerance('readers see every acknowledged record exactly once despite lost or delayed messages', {
   ...options,
-  often: {
-    'times that one copy has a record': [1.5, ({ measure: getMetric }) => getMetric('mostOften')],
-    'records counted': [5, ({ measure: getMetric }) => getMetric('counted')],
+  minAverages: {
+    'times that one copy has a record': [1.5, ({ getMetric }) => getMetric('mostOften')],
+    'records counted': [5, ({ getMetric }) => getMetric('counted')],
   },
 })
 
-breaks(options, {
-  'all-copies-first': { seed: 1, by: 'acknowledged-everywhere' },
-  'readers-check': { seed: 1, by: 'counted-once' },
+testRulesAreNecessary(options, {
+  'all-copies-first': { seed: 1, checkId: 'acknowledged-everywhere' },
+  'readers-check': { seed: 1, checkId: 'counted-once' },
 })

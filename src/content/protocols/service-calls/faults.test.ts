@@ -1,12 +1,12 @@
-import { breaks } from '../testing/breaks.ts'
-import { survives } from '../testing/survives.ts'
-import type { Storms } from '../testing/survives.ts'
+import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
+import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
+import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 
 /** A shop, payment servers and a ledger. Services time out and retry long before clients do. */
-const options: Storms = {
+const options: FaultTestOptions = {
   protocol,
-  weather: ({ pick }) => ({
+  overrides: ({ pick }) => ({
     nodes: pick('nodes', [3, 4, 5]),
     // Few enough requests that all complete or time out before the run ends.
     workload: ['c1', 'c2'].flatMap((client) => [
@@ -18,13 +18,13 @@ const options: Storms = {
   }),
 }
 
-survives('no payment is duplicated, and no acknowledged payment is lost', {
+testFaultTolerance('no payment is duplicated, and no acknowledged payment is lost', {
   ...options,
   checks: ['acked-writes-survive'],
-  often: { 'operations answered': [12, ({ measure: getMetric }) => getMetric('ok')] },
+  minAverages: { 'operations answered': [12, ({ getMetric }) => getMetric('ok')] },
 })
 
-breaks(options, {
-  'know-repeats': { seed: 1, by: 'paid-once' },
-  'one-ledger': { seed: 2, by: 'paid-once' },
+testRulesAreNecessary(options, {
+  'know-repeats': { seed: 1, checkId: 'paid-once' },
+  'one-ledger': { seed: 2, checkId: 'paid-once' },
 })

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { finish } from '../../../runtime/verdicts.ts'
-import { cluster } from '../testing/cluster.ts'
+import { clusterScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 
 const workers = Array.from({ length: 256 }, (_, i) => `w${i}`)
 
 /** Returns the percentage that queue when n requests reach n servers before any request finishes. */
 function waitedPct(choices: number): number {
-  const scenario = cluster(protocol, {
+  const scenario = clusterScenario(protocol, {
     nodes: [
       { id: 'shop', disk: { asks: [workers], workMs: 0 } },
       ...workers.map((id) => ({ id, disk: { workMs: 1000 } })),

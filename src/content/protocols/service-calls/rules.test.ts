@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import type { NodeSpec, OpSpec, Scenario } from '../../../core/engine/scenario.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
-import { cluster } from '../testing/cluster.ts'
+import { clusterScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 
 /** Runs a scenario in which Ana calls a shop. Links take 10 ms between services and 2 ms to Ana. */
 const runShop = (nodes: Readonly<Record<string, NodeSpec['disk']>>, overrides: Partial<Scenario>) =>
   runTestScenario(
-    cluster(
+    clusterScenario(
       protocol,
       {
         nodes: Object.entries(nodes).map(([id, disk]) => ({ id, disk })),

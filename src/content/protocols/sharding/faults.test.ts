@@ -1,9 +1,9 @@
 import { expect } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
-import { breaks } from '../testing/breaks.ts'
-import { survives } from '../testing/survives.ts'
-import type { Storms, Survived } from '../testing/survives.ts'
+import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
+import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
+import type { FaultTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import { shardPlacements } from './placement/scheme.ts'
 import { countShardRows } from './rows.ts'
@@ -31,10 +31,10 @@ const randomMapChanges = ({ pick }: KeyedRng) =>
   }).flat()
 
 /** Three clients read and write while shards join and leave. */
-const options: Storms = {
+const options: FaultTestOptions = {
   protocol,
   checks: ['linearizable', 'acked-writes-survive'],
-  weather: (rng) => ({
+  overrides: (rng) => ({
     nodes: SERVERS.length,
     clients: 3,
     untilMs: FAULTS_UNTIL_MS,
@@ -56,25 +56,25 @@ const options: Storms = {
   }),
 }
 
-const getDisks = ({ world }: Survived) =>
+const getDisks = ({ world }: FaultTestRun) =>
   world.nodes.flatMap(({ state, client }) => (client ? [] : [(state.context as ShardServer).disk]))
 
-survives('keys have one owner, operations are linearizable, and every migration finishes', {
+testFaultTolerance('keys have one owner, operations are linearizable, and every migration finishes', {
   ...options,
-  and(run) {
+  assertRun(run) {
     const disks = getDisks(run)
     expect(disks.reduce((sum, { rows }) => sum + countShardRows(rows), 0)).toBe(12)
     expect(disks.flatMap(({ unsettled, awaited }) => [...unsettled, ...awaited])).toEqual([])
   },
-  pinned: {
+  regressionSeeds: {
     1797811473: 'a client still had requests queued when the run ended',
     1797811808: 'a client behind a slow link still had requests queued',
   },
-  often: { changes: [3, (run) => (getDisks(run)[0]?.map.epoch ?? 1) - 1] },
+  minAverages: { changes: [3, (run) => (getDisks(run)[0]?.map.epoch ?? 1) - 1] },
 })
 
-breaks(options, {
-  'owner-answers': { seed: 1, by: 'one-home' },
-  'data-first': { seed: 1, by: 'newest-stays' },
-  'keep-until-moved': { seed: 1, by: 'no-key-lost' },
+testRulesAreNecessary(options, {
+  'owner-answers': { seed: 1, checkId: 'one-home' },
+  'data-first': { seed: 1, checkId: 'newest-stays' },
+  'keep-until-moved': { seed: 1, checkId: 'no-key-lost' },
 })

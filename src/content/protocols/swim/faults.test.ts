@@ -1,14 +1,14 @@
 import { expect } from 'vitest'
-import { breaks } from '../testing/breaks.ts'
-import { survives } from '../testing/survives.ts'
-import type { Storms } from '../testing/survives.ts'
+import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
+import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
+import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import { getLivePeers } from './definitions.ts'
 import type { SwimMember } from './definitions.ts'
 
-const options: Storms = {
+const options: FaultTestOptions = {
   protocol,
-  weather: ({ pick }) => ({
+  overrides: ({ pick }) => ({
     nodes: pick('nodes', [3, 5, 7]),
     knobs: { periodMs: 100, ackMs: 30, suspicionMs: pick('suspicionMs', [200, 500]), deathIsFinal: false },
     network: { delayMs: [1, 10] },
@@ -16,15 +16,15 @@ const options: Storms = {
   }),
 }
 
-survives('every membership list is complete again after the faults end', {
+testFaultTolerance('every membership list is complete again after the faults end', {
   ...options,
-  and({ world }) {
+  assertRun({ world }) {
     const members = world.nodes.filter(({ client }) => !client).map(({ state }) => state.context as SwimMember)
     expect(members.map((member) => [member.self, getLivePeers(member).length + 1])).toEqual(
       members.map(({ self }) => [self, members.length]),
     )
   },
-  often: { 'members taken for dead': [1, ({ measure: getMetric }) => getMetric('buriedAlive')] },
+  minAverages: { 'members taken for dead': [1, ({ getMetric }) => getMetric('buriedAlive')] },
 })
 
-breaks(options, { 'suspect-first': { seed: 1, by: 'heard-before-buried' } })
+testRulesAreNecessary(options, { 'suspect-first': { seed: 1, checkId: 'heard-before-buried' } })

@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { finish } from '../../../runtime/verdicts.ts'
-import { cluster } from '../testing/cluster.ts'
-import { cut } from '../testing/script.ts'
+import { clusterScenario } from '../testing/scenario-builders.ts'
+import { cutLinkAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 
 /** Builds a scenario with seven members, 10 ms links and no random loss. */
 const swimScenario = (overrides: Partial<Scenario> = {}): Scenario =>
-  cluster(protocol, { nodes: 7, clients: 0, endMs: 12_000, ...overrides })
+  clusterScenario(protocol, { nodes: 7, clients: 0, endMs: 12_000, ...overrides })
 const measure = (overrides: Partial<Scenario>) => finish(swimScenario(overrides), protocol).measures
 const ids = Array.from({ length: 7 }, (_, i) => `n${i + 1}`)
 
@@ -21,7 +21,7 @@ describe('§3.1 failure detector', () => {
   })
 
   test('an indirect probe prevents a suspicion when only the direct link is cut', () => {
-    const run = runTestScenario(swimScenario({ script: [cut(5, 'n1', 'n2')] }), protocol)
+    const run = runTestScenario(swimScenario({ script: [cutLinkAt(5, 'n1', 'n2')] }), protocol)
     expect(run.notes('asksOthers').length).toBeGreaterThan(0)
     expect(run.notes('suspects')).toEqual([])
   })
@@ -102,7 +102,7 @@ describe('§5 metrics', () => {
   })
 
   test('with three members and no helpers, one cut link fails a third of all probes', () => {
-    const script = [cut(0, 'n1', 'n2')]
+    const script = [cutLinkAt(0, 'n1', 'n2')]
     const knobs = { helpers: 0, inStep: true, suspicionMs: 60_000 }
     expect(measure({ nodes: 3, script, knobs, endMs: 11_000 }).probesMissedPct).toBeCloseTo(100 / 3, -0.5)
   })

@@ -8,22 +8,22 @@ import { Simulation } from '../../../core/engine/simulation.ts'
 import { factsAtEnd } from '../../../runtime/check-input.ts'
 import { unlimitedBudget } from '../../../core/engine/budget.ts'
 
-/** Plays to the end, and asks the protocol's invariants and these checks; or all there are, where they can be judged. */
-export function judged(scenario: Scenario, protocol: Protocol, checks: readonly string[] | 'all') {
+/** Runs a scenario to the end and evaluates the protocol's invariants plus `checks`, or all checks. */
+export function runWithChecks(scenario: Scenario, protocol: Protocol, checks: readonly string[] | 'all') {
   const plan = createPlan(scenario, protocol, undefined, unlimitedBudget)
   const suite = getScenarioSuite(createCheckerSuite(protocol), scenario)
-  const own = [...suite.invariants.map(({ monitor: watched }) => watched), ...protocol.metrics]
-  // What only the general checks look at takes as long as the run itself.
-  const simulation = new Simulation(plan, { reducers: checks.length > 0 ? suite.reducers : own })
+  const protocolReducers = [...suite.invariants.map(({ monitor }) => monitor), ...protocol.metrics]
+  // Skip the general checkers' reducers unless they are needed: they double the run time.
+  const simulation = new Simulation(plan, { reducers: checks.length > 0 ? suite.reducers : protocolReducers })
   simulation.runTo(plan.endsAt)
   const world = simulation.world()
-  const facts = factsAtEnd(plan, suite, simulation)
-  const judges = createCheckerSet(suite)
-  const asked = checks === 'all' ? judges.checkers : [...protocol.invariants, ...checks.map((id) => ({ id }))]
-  const verdicts = asked.map(({ id }) => {
-    const check = judges.checkers.find((each) => each.id === id)
+  const input = factsAtEnd(plan, suite, simulation)
+  const checkers = createCheckerSet(suite)
+  const selected = checks === 'all' ? checkers.checkers : [...protocol.invariants, ...checks.map((id) => ({ id }))]
+  const verdicts = selected.map(({ id }) => {
+    const check = checkers.checkers.find((checker) => checker.id === id)
     if (!check) throw new RangeError(`${protocol.id} has no check ${id}`)
-    return toVerdict(check, check.check(facts))
+    return toVerdict(check, check.check(input))
   })
-  return { plan, simulation, world, facts, judges, verdicts }
+  return { plan, simulation, world, input, checkers, verdicts }
 }

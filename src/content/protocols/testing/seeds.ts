@@ -1,12 +1,12 @@
-/** `npm run soak` says how many; each commit plays few. */
+/** The number of seeds per test, set by `npm run soak`. If unset, tests use a small default. */
 const { SEEDS } = process.env
 
-/** For what holds whatever the seed. */
-export const seedsFrom = (first: number, onCommit: number): readonly number[] =>
-  Array.from({ length: Number(SEEDS ?? onCommit) }, (_, i) => first + i)
+/** Returns consecutive seeds for a property that must hold for every seed: `SEEDS` of them, or `defaultCount`. */
+export const seedsFrom = (first: number, defaultCount: number): readonly number[] =>
+  Array.from({ length: Number(SEEDS ?? defaultCount) }, (_, i) => first + i)
 
-/** Of as many as a test speaks of: where there is time all, else a quarter, though not more than a hundred. */
-export const someOf = (count: number, first = 1): readonly number[] => {
-  const some = SEEDS ? count : Math.min(100, Math.ceil(count / 4))
-  return Array.from({ length: some }, (_, i) => first + i)
+/** Returns all `count` seeds in a soak run, and otherwise a quarter of them, at most 100. */
+export const sampleSeeds = (count: number, first = 1): readonly number[] => {
+  const length = SEEDS ? count : Math.min(100, Math.ceil(count / 4))
+  return Array.from({ length }, (_, i) => first + i)
 }

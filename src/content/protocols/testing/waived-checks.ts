@@ -2,14 +2,14 @@ import type { Scenario } from '../../../core/engine/scenario.ts'
 import type { TestRun } from '../../../core/engine/testing/test-run.ts'
 
 /**
- * What the settings of a run give up by themselves: ids of checks. Where that takes more than settings, `replay` tells whether it has
- * come to it. A protocol that has such settings exports it as `givenUp` from `testing/waived-checks.ts`; all others keep every promise whatever
- * is set.
+ * Returns the ids of the checks that a scenario's settings are not expected to satisfy. `replay` reruns the scenario. A
+ * protocol with such settings exports `getWaivedChecks` from its `testing/waived-checks.ts`; all other protocols must
+ * pass every check under any settings.
  */
-export type GivenUp = (scenario: Scenario, replay: () => TestRun) => readonly string[]
+export type GetWaivedChecks = (scenario: Scenario, replay: () => TestRun) => readonly string[]
 
-/** In what order clients see things happen. */
-export const orderOfAnswers = [
+/** The ids of the checks on the order in which clients observe operations. */
+export const CONSISTENCY_CHECK_IDS = [
   'linearizable',
   'sequential',
   'read-your-writes',
@@ -18,5 +18,5 @@ export const orderOfAnswers = [
   'writes-follow-reads',
 ]
 
-export const isAsked = ({ script, workload = [] }: Scenario, op: string): boolean =>
-  script.some((line) => line.do === 'op' && line.op === op) || workload.some((line) => line.op === op)
+export const usesOperation = ({ script, workload = [] }: Scenario, op: string): boolean =>
+  script.some((entry) => entry.do === 'op' && entry.op === op) || workload.some((entry) => entry.op === op)

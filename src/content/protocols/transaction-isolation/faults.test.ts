@@ -1,6 +1,6 @@
-import { breaks } from '../testing/breaks.ts'
-import { survives } from '../testing/survives.ts'
-import type { Storms } from '../testing/survives.ts'
+import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
+import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
+import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import { levels } from './definitions.ts'
 import type { Level } from './definitions.ts'
@@ -15,10 +15,10 @@ const promised: Readonly<Record<Level, string>> = {
   serializable: 'serializable',
 }
 
-const storms = (level: Level): Storms => ({
+const storms = (level: Level): FaultTestOptions => ({
   protocol,
   checks: [promised[level]],
-  weather: (dice) => sessions(dice, level),
+  overrides: (dice) => sessions(dice, level),
 })
 
 const TWICE = 'Read skew: a transaction was sent whole and came twice, the second time after many others.'
@@ -30,25 +30,25 @@ const pinned: Partial<Record<Level, Readonly<Record<number, string>>>> = {
 }
 
 for (const level of levels) {
-  survives(`${level} is kept, and what is committed stays, whatever happens`, {
+  testFaultTolerance(`${level} is kept, and what is committed stays, whatever happens`, {
     ...storms(level),
-    often: { commits: [20, (run) => run.measure('commits')] },
-    pinned: pinned[level] ?? {},
+    minAverages: { commits: [20, (run) => run.getMetric('commits')] },
+    regressionSeeds: pinned[level] ?? {},
   })
 }
 
-survives('sent whole, transactions are serializable even where they may read what is not committed', {
+testFaultTolerance('sent whole, transactions are serializable even where they may read what is not committed', {
   protocol,
   checks: ['serializable'],
-  weather(dice) {
+  overrides(dice) {
     const weather = sessions(dice, 'read uncommitted')
     return { ...weather, knobs: { ...weather.knobs, sentAs: 'whole' } }
   },
-  pinned: { 1_797_811_552: TWICE, 1_797_811_791: TWICE },
-  often: { commits: [20, (run) => run.measure('commits')] },
+  regressionSeeds: { 1_797_811_552: TWICE, 1_797_811_791: TWICE },
+  minAverages: { commits: [20, (run) => run.getMetric('commits')] },
 })
 
-breaks(storms('read uncommitted'), { 'write-locks': { seed: 1, by: 'no-dirty-writes' } })
-breaks(storms('snapshot'), { 'first-updater-wins': { seed: 1, by: 'snapshot-isolation' } })
-breaks(storms('serializable'), { 'pivots-abort': { seed: 1, by: 'serializable' } })
-breaks(storms('read committed'), { 'commit-is-durable': { seed: 1, by: 'commits-stay' } })
+testRulesAreNecessary(storms('read uncommitted'), { 'write-locks': { seed: 1, checkId: 'no-dirty-writes' } })
+testRulesAreNecessary(storms('snapshot'), { 'first-updater-wins': { seed: 1, checkId: 'snapshot-isolation' } })
+testRulesAreNecessary(storms('serializable'), { 'pivots-abort': { seed: 1, checkId: 'serializable' } })
+testRulesAreNecessary(storms('read committed'), { 'commit-is-durable': { seed: 1, checkId: 'commits-stay' } })

@@ -1,8 +1,8 @@
 import { expect } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { breaks } from '../testing/breaks.ts'
-import { survives } from '../testing/survives.ts'
-import type { Storms } from '../testing/survives.ts'
+import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
+import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
+import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import type { Server } from './definitions.ts'
 
@@ -10,9 +10,9 @@ const FAULTS_UNTIL_MS = 4000
 const BANKS = ['n2', 'n3', 'n4', 'n5']
 
 /** Three people move money between four banks. */
-const storms: Storms = {
+const storms: FaultTestOptions = {
   protocol,
-  weather: () => ({
+  overrides: () => ({
     nodes: 1 + BANKS.length,
     clients: 3,
     untilMs: FAULTS_UNTIL_MS,
@@ -40,18 +40,18 @@ const storms: Storms = {
   }),
 }
 
-survives('atomic: nothing half done, no money made or lost, and in the end nobody in doubt', {
+testFaultTolerance('atomic: nothing half done, no money made or lost, and in the end nobody in doubt', {
   ...storms,
-  and(run) {
+  assertRun(run) {
     const banks = run.world.nodes.filter(({ state: now }) => BANKS.includes(now.id))
     const inDoubt = banks.filter(({ state: now }) => (now.context as Server).disk.promised !== null)
-    expect([run.measure('total'), inDoubt]).toEqual([4000, []])
+    expect([run.getMetric('total'), inDoubt]).toEqual([4000, []])
   },
-  often: { 'transfers committed': [10, (run) => run.measure('committed')] },
+  minAverages: { 'transfers committed': [10, (run) => run.getMetric('committed')] },
 })
 
-breaks(storms, {
-  'yes-is-binding': { seed: 1, by: 'all-or-nothing' },
-  'vote-is-durable': { seed: 3, by: 'all-or-nothing' },
-  'verdict-is-durable': { seed: 48, by: 'all-or-nothing' },
+testRulesAreNecessary(storms, {
+  'yes-is-binding': { seed: 1, checkId: 'all-or-nothing' },
+  'vote-is-durable': { seed: 3, checkId: 'all-or-nothing' },
+  'verdict-is-durable': { seed: 48, checkId: 'all-or-nothing' },
 })

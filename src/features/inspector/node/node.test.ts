@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { loadProtocol, protocolIds } from '../../../content/protocol-registry.ts'
-import { cluster } from '../../../content/protocols/testing/cluster.ts'
+import { clusterScenario } from '../../../content/protocols/testing/scenario-builders.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { Run } from '../../../runtime/run.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
@@ -20,7 +20,7 @@ test('a server is slow while it runs: not while it is paused, nor while it is do
 
 async function playerOf(id: string, change: Partial<Scenario> = {}) {
   const protocol = await loadProtocol(id)
-  return createPlayer({ run: Run.create(cluster(protocol, change), protocol), at: 1_000_000 })
+  return createPlayer({ run: Run.create(clusterScenario(protocol, change), protocol), at: 1_000_000 })
 }
 
 test.each(protocolIds)('%s: each field is listed once, and a healthy node has nothing unsaved', async (id) => {

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import { loadProtocol, protocolIds } from '../../../content/protocol-registry.ts'
-import { storm } from '../../../content/protocols/testing/random-faults.ts'
+import { createRandomScenario } from '../../../content/protocols/testing/random-faults.ts'
 import { DiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
 import { lookAt, spansOf } from '../../../view-model/scene/spacetime/spans.ts'
 import { reignsUpTo } from '../../../view-model/narration/counterfactual/observable-state.ts'
@@ -14,7 +14,7 @@ const protocols = await Promise.all(protocolIds.map(loadProtocol))
 test('stage, lanes, diagram and sentences name the same leaders at every moment, whatever breaks', () => {
   fc.assert(
     fc.property(fc.constantFrom(...protocols), fc.nat(1e6), (protocol, seed) => {
-      const run = Run.create(storm(protocol, seed), protocol)
+      const run = Run.create(createRandomScenario(protocol, seed), protocol)
       const { timeline, plan } = run
       // Looked at as each fault happens: a moment by chance seldom finds a leader that is paused.
       for (const { atMs } of plan.script) {

@@ -2,13 +2,13 @@ import { expect, test } from 'vitest'
 import { applyVariant } from '../../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { protocol } from '../../../content/protocols/raft/protocol.ts'
-import { cluster } from '../../../content/protocols/testing/cluster.ts'
+import { clusterScenario } from '../../../content/protocols/testing/scenario-builders.ts'
 import type { Found } from '../../../runtime/fault-search/search.ts'
 import { withoutRule } from '../../../runtime/fault-search/suspect.ts'
 import { finish } from '../../../runtime/verdicts.ts'
 import { accountOf, triedText } from './found.ts'
 
-const home = cluster(protocol)
+const home = clusterScenario(protocol)
 
 const story: Scenario = {
   ...home,

@@ -1,15 +1,15 @@
 import type { Value } from '../../../../core/engine/protocol.ts'
 import type { OpSpec, Scenario } from '../../../../core/engine/scenario.ts'
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
-import { cluster } from '../../testing/cluster.ts'
-import { split } from '../../testing/script.ts'
+import { clusterScenario } from '../../testing/scenario-builders.ts'
+import { partitionAt } from '../../testing/interventions.ts'
 import { protocol } from '../protocol.ts'
 import type { CrdtReplica } from '../definitions.ts'
 import { readCrdtValues } from '../types/crdt-state.ts'
 
 /** Returns a scenario with three replicas and one client for each. */
 export const crdtScenario = (overrides: Partial<Scenario> = {}): Scenario =>
-  cluster(protocol, { clients: 3 }, overrides)
+  clusterScenario(protocol, { clients: 3 }, overrides)
 
 /** Returns an operation that client `c<index>` sends to replica `n<index>`. */
 export const replicaOp = (
@@ -29,7 +29,8 @@ export const replicaOp = (
 })
 
 /** Returns a partition that leaves each replica connected only to its own client. */
-export const isolateReplicasAt = (atMs: number): Scenario['script'][number] => split(atMs, 'n1 c1', 'n2 c2', 'n3 c3')
+export const isolateReplicasAt = (atMs: number): Scenario['script'][number] =>
+  partitionAt(atMs, 'n1 c1', 'n2 c2', 'n3 c3')
 
 class CrdtRun extends TestRun {
   replica(id: string, ms?: number): CrdtReplica {

@@ -1,4 +1,5 @@
-import type { GivenUp } from '../../testing/waived-checks.ts'
+import type { GetWaivedChecks } from '../../testing/waived-checks.ts'
 
 /** Waives convergence if tombstones expire: a replica that missed a removal can resurrect the element. */
-export const getWaivedChecks: GivenUp = ({ knobs }) => (knobs?.['tombstoneMs'] === 0 ? [] : ['replicas-converge'])
+export const getWaivedChecks: GetWaivedChecks = ({ knobs }) =>
+  knobs?.['tombstoneMs'] === 0 ? [] : ['replicas-converge']

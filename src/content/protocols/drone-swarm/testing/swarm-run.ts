@@ -1,13 +1,13 @@
 import type { Intervention } from '../../../../core/engine/interventions.ts'
 import type { Scenario } from '../../../../core/engine/scenario.ts'
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
-import { cluster } from '../../testing/cluster.ts'
+import { clusterScenario } from '../../testing/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
 import type { SwarmMember } from '../definitions.ts'
 
 /** Builds a scenario in which n1 is the command centre and n2 to n7 are drones, with 10 ms links. */
 export const swarmScenario = (overrides: Partial<Scenario> = {}): Scenario =>
-  cluster(protocol, { nodes: 7, clients: 0, endMs: 12_000 }, overrides)
+  clusterScenario(protocol, { nodes: 7, clients: 0, endMs: 12_000 }, overrides)
 
 export const runSwarm = (overrides?: Partial<Scenario>): SwarmRun =>
   new SwarmRun(runTestScenario(swarmScenario(overrides), protocol).timeline)

@@ -1,12 +1,12 @@
 import type { OpSpec, Scenario } from '../../../../core/engine/scenario.ts'
 import { runTestScenario } from '../../../../core/engine/testing/test-run.ts'
 import type { TestRun } from '../../../../core/engine/testing/test-run.ts'
-import { cluster } from '../../testing/cluster.ts'
+import { clusterScenario } from '../../testing/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
 
 /** Builds a scenario with lock server n1, storage server n2 and two clients, with 10 ms links. */
 export const lockScenario = (overrides: Partial<Scenario> = {}): Scenario =>
-  cluster(
+  clusterScenario(
     protocol,
     {
       nodes: 2,

@@ -1,13 +1,13 @@
 import type { Scenario } from '../../../../core/engine/scenario.ts'
 import type { KeyedRng } from '../../../../core/engine/keyed-rng.ts'
-import type { Weather } from '../../testing/random-faults.ts'
+import type { RandomScenarioOverrides } from '../../testing/random-faults.ts'
 
 export const SCALED_YEAR_MS = 365_250
 
 export const fiveRacksForOneYear: Partial<Scenario> = { nodes: 5, clients: 0, endMs: SCALED_YEAR_MS }
 
 /** Returns overrides for random scenarios with frequent machine failures and a steady client workload. */
-export const frequentFailureOverrides = ({ seed }: KeyedRng): Weather => ({
+export const frequentFailureOverrides = ({ seed }: KeyedRng): RandomScenarioOverrides => ({
   nodes: 3,
   untilMs: 4000,
   endMs: 12_000,

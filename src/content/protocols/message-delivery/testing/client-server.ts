@@ -3,13 +3,13 @@ import type { Value } from '../../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../../core/engine/interventions.ts'
 import type { OpSpec, Scenario } from '../../../../core/engine/scenario.ts'
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
-import { cluster } from '../../testing/cluster.ts'
+import { clusterScenario } from '../../testing/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
 import type { ChannelServer } from '../definitions.ts'
 
 /** Builds a scenario with one server and one client, with a 10 ms link. */
 export const channelScenario = (overrides: Partial<Scenario> = {}): Scenario =>
-  cluster(protocol, { nodes: 1, network: { clientDelayMs: [10, 10] } }, overrides)
+  clusterScenario(protocol, { nodes: 1, network: { clientDelayMs: [10, 10] } }, overrides)
 
 export const runChannelScenario = (overrides?: Partial<Scenario>): ChannelRun =>
   new ChannelRun(runTestScenario(channelScenario(overrides), protocol).timeline)

@@ -1,7 +1,7 @@
 import type { NodeState } from '../../../../core/engine/protocol.ts'
 import type { Scenario } from '../../../../core/engine/scenario.ts'
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
-import { cluster } from '../../testing/cluster.ts'
+import { clusterScenario } from '../../testing/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
 import { getWrittenRows, getReplicaTable } from '../table.ts'
 import type { StoreHost } from '../definitions.ts'
@@ -9,7 +9,7 @@ import { isHostServing } from '../view.ts'
 
 /** Builds a scenario with two fully replicated hosts, 10 ms apart, and a client 2 ms from each. */
 export const storeScenario = (overrides: Partial<Scenario> = {}): Scenario =>
-  cluster(protocol, { nodes: 2, knobs: { partitions: 1 } }, overrides)
+  clusterScenario(protocol, { nodes: 2, knobs: { partitions: 1 } }, overrides)
 
 export const runStoreScenario = (overrides?: Partial<Scenario>): StoreTestRun =>
   new StoreTestRun(runTestScenario(storeScenario(overrides), protocol).timeline)

@@ -1,11 +1,11 @@
 import type { Intervention } from '../../../../core/engine/interventions.ts'
 import type { KeyedRng } from '../../../../core/engine/keyed-rng.ts'
-import type { Weather } from '../../testing/random-faults.ts'
+import type { RandomScenarioOverrides } from '../../testing/random-faults.ts'
 
 const FAULTS_UNTIL_MS = 3000
 
 /** Returns overrides with two writers, primary failures, random promotions and a final restart of all servers. */
-export function randomFailovers({ pick, integer }: KeyedRng): Weather {
+export function randomFailovers({ pick, integer }: KeyedRng): RandomScenarioOverrides {
   const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'].slice(0, pick('size', [2, 3, 3, 3, 4, 5]))
   const leaderFaults = Array.from({ length: 3 }, (_, i): readonly Intervention[] => {
     const atMs = integer(`leader ${i}`, 0, FAULTS_UNTIL_MS)
@@ -51,7 +51,7 @@ export function randomFailovers({ pick, integer }: KeyedRng): Weather {
 }
 
 /** Returns `randomFailovers` with majority acknowledgement and automatic failover. */
-export const automaticFailovers = (rng: KeyedRng): Weather => {
+export const automaticFailovers = (rng: KeyedRng): RandomScenarioOverrides => {
   const base = randomFailovers(rng)
   return { ...base, knobs: { ...base.knobs, ack: 'majority', failover: 'automatic' }, endMs: 12_000 }
 }

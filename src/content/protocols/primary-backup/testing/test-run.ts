@@ -2,12 +2,12 @@ import { chunkedSlice } from '../../../../core/engine/chunked-list.ts'
 import type { Intervention } from '../../../../core/engine/interventions.ts'
 import type { Scenario } from '../../../../core/engine/scenario.ts'
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
-import { cluster } from '../../testing/cluster.ts'
+import { clusterScenario } from '../../testing/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
 import type { DatabaseServer } from '../definitions.ts'
 
 export const runPrimaryBackup = (overrides: Partial<Scenario> = {}): PrimaryBackupRun =>
-  new PrimaryBackupRun(runTestScenario(cluster(protocol, overrides), protocol).timeline)
+  new PrimaryBackupRun(runTestScenario(clusterScenario(protocol, overrides), protocol).timeline)
 
 export const promoteAt = (atMs: number, node: string): Intervention => ({ atMs, do: 'op', op: 'promote', node })
 

@@ -1,9 +1,9 @@
-import { isAsked, orderOfAnswers } from '../../testing/waived-checks.ts'
-import type { GivenUp } from '../../testing/waived-checks.ts'
+import { usesOperation, CONSISTENCY_CHECK_IDS } from '../../testing/waived-checks.ts'
+import type { GetWaivedChecks } from '../../testing/waived-checks.ts'
 
-export const getWaivedChecks: GivenUp = (scenario) => {
+export const getWaivedChecks: GetWaivedChecks = (scenario) => {
   const { nodes, knobs = {} } = scenario
-  const isPromoted = isAsked(scenario, 'promote')
+  const isPromoted = usesOperation(scenario, 'promote')
   const hasSnapshots = Boolean(knobs['snapshotEveryMs'])
   return [
     // Promoting a backup while the primary is alive briefly creates two primaries, and the old one's writes are lost.
@@ -14,11 +14,11 @@ export const getWaivedChecks: GivenUp = (scenario) => {
           'ids-name-one-row',
           'replicas-converge',
           'seen-writes-survive',
-          ...orderOfAnswers,
+          ...CONSISTENCY_CHECK_IDS,
         ]
       : []),
     // A primary rejects requests while it restores from a snapshot.
-    ...(hasSnapshots && isAsked(scenario, 'recover') ? ['enough-answered'] : []),
+    ...(hasSnapshots && usesOperation(scenario, 'recover') ? ['enough-answered'] : []),
     // Semi-sync waits for a standby, and a single node has none.
     ...(nodes === 1 && knobs['ack'] === 'semi-sync' ? ['enough-answered'] : []),
   ]

@@ -1,10 +1,10 @@
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
 import type { Scenario } from '../../../../core/engine/scenario.ts'
-import { cluster } from '../../testing/cluster.ts'
+import { clusterScenario } from '../../testing/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
 
 export const runQuorum = (overrides: Partial<Scenario>): QuorumRun =>
-  new QuorumRun(runTestScenario(cluster(protocol, { endMs: 3000 }, overrides), protocol).timeline)
+  new QuorumRun(runTestScenario(clusterScenario(protocol, { endMs: 3000 }, overrides), protocol).timeline)
 
 /** A test run with accessors for the replicas' copies. */
 class QuorumRun extends TestRun {

@@ -2,15 +2,15 @@ import { getNodeCollections } from '../../../../core/engine/testing/collection-i
 import type { Intervention } from '../../../../core/engine/interventions.ts'
 import type { OpSpec, Scenario } from '../../../../core/engine/scenario.ts'
 import type { World } from '../../../../core/engine/world.ts'
-import { cluster } from '../../testing/cluster.ts'
-import { fire } from '../../testing/script.ts'
+import { clusterScenario } from '../../testing/scenario-builders.ts'
+import { fireTimerAt } from '../../testing/interventions.ts'
 import { protocol } from '../protocol.ts'
 
 /** Builds a 4 s Raft scenario with election timeouts of at least 5 s, so that only scripted elections occur. */
 export const raftScenario = (overrides: Partial<Scenario> = {}): Scenario =>
-  cluster(protocol, { knobs: { electionTimeoutMs: [5000, 6000] }, endMs: 4000 }, overrides)
+  clusterScenario(protocol, { knobs: { electionTimeoutMs: [5000, 6000] }, endMs: 4000 }, overrides)
 
-export const campaignAt = (atMs: number, node: string): Intervention => fire(atMs, node, 'election')
+export const campaignAt = (atMs: number, node: string): Intervention => fireTimerAt(atMs, node, 'election')
 
 export const appendOp = (atMs: number, value: string | number, fields: Partial<OpSpec> = {}): OpSpec => ({
   atMs,

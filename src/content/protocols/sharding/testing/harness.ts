@@ -1,14 +1,14 @@
 import type { Intervention } from '../../../../core/engine/interventions.ts'
 import type { Scenario } from '../../../../core/engine/scenario.ts'
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
-import { cluster } from '../../testing/cluster.ts'
+import { clusterScenario } from '../../testing/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
 import { countShardRows } from '../rows.ts'
 import type { ShardServer } from '../definitions.ts'
 
 /** Builds a scenario in which n1 is the controller, n2 to n4 are shards with 12 keys in total, and n5 is a spare. */
 export const shardingScenario = (overrides: Partial<Scenario> = {}): Scenario =>
-  cluster(protocol, { nodes: 5 }, overrides)
+  clusterScenario(protocol, { nodes: 5 }, overrides)
 
 export const mapChangeAt = (atMs: number, op: 'join' | 'leave' | 'remap', key?: string): Intervention => ({
   atMs,

@@ -1,7 +1,7 @@
 import type { Op, Value } from '../../../../core/engine/protocol.ts'
 import type { Scenario } from '../../../../core/engine/scenario.ts'
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
-import { cluster } from '../../testing/cluster.ts'
+import { clusterScenario } from '../../testing/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
 import type { ResultMessage, Server, Told } from '../definitions.ts'
 
@@ -9,7 +9,7 @@ export type Steps = NonNullable<Op['txn']>
 
 /** One database with the rows of Hermitage, 1 → 10 and 2 → 20, 1 ms from each of three sessions. */
 export const database = (change: Partial<Scenario> = {}): Scenario =>
-  cluster(
+  clusterScenario(
     protocol,
     {
       nodes: [{ id: 'n1', disk: { rows: { 1: 10, 2: 20 } } }],

@@ -1,6 +1,6 @@
 import { pickRandom, drawUniform } from '../../../../core/engine/random.ts'
 import type { KeyedRng } from '../../../../core/engine/keyed-rng.ts'
-import type { Weather } from '../../testing/random-faults.ts'
+import type { RandomScenarioOverrides } from '../../testing/random-faults.ts'
 import type { Level } from '../definitions.ts'
 import type { Steps } from './database.ts'
 
@@ -8,7 +8,7 @@ const UNTIL_MS = 4000
 const TRANSACTIONS = 40
 
 /** Four sessions read, select and write three rows, each with values of its own. */
-export const sessions = ({ seed }: KeyedRng, level: Level): Weather => ({
+export const sessions = ({ seed }: KeyedRng, level: Level): RandomScenarioOverrides => ({
   nodes: [{ id: 'n1', disk: { rows: { x: -1, y: -2 } } }],
   clients: 4,
   faults: 10,

@@ -1,9 +1,9 @@
-import type { GivenUp } from '../../testing/waived-checks.ts'
+import type { GetWaivedChecks } from '../../testing/waived-checks.ts'
 
 const strict = ['strict-serializable', 'serializable']
 
 /** A level promises what it is called; `repeatable read` is MySQL’s, in which updates are lost. */
-export const givenUp: GivenUp = ({ knobs }) => {
+export const givenUp: GetWaivedChecks = ({ knobs }) => {
   switch (knobs?.['level']) {
     case 'serializable':
       return []

@@ -1,12 +1,12 @@
 import type { Scenario } from '../../../../core/engine/scenario.ts'
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
-import { cluster } from '../../testing/cluster.ts'
+import { clusterScenario } from '../../testing/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
 import type { Server } from '../definitions.ts'
 
 /** n1 coordinates, n2 and n3 have 1,000 each. One transfer of 100 at 100 ms. */
 export const banks = (change: Partial<Scenario> = {}): Scenario =>
-  cluster(
+  clusterScenario(
     protocol,
     {
       knobs: { clientTimeoutMs: 3000 },

@@ -1,0 +1,118 @@
+import type { Knob, OperationSpec, Protocol, Value } from '../../../core/engine/protocol.ts'
+import type { Intervention } from '../../../core/engine/interventions.ts'
+import { pickRandom } from '../../../core/engine/random.ts'
+import type { OpSpec } from '../../../core/engine/scenario.ts'
+import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
+import type { RandomScenarioOverrides } from './random-faults.ts'
+
+/**
+ * Generates fault-free scenarios with varied cluster sizes, settings and requests, including reads of unwritten keys.
+ * Consecutive seeds cycle through all the values of each setting.
+ */
+
+const CLUSTER_SIZES = [3, 1, 5, 2, 4, 7]
+const KEYS = ['x', 'y', 'z']
+const REQUEST_COUNT = 40
+const UNTIL_MS = 1000
+
+export function createFaultFreeOverrides(protocol: Protocol, { seed, integer }: KeyedRng): RandomScenarioOverrides {
+  const cycle = <T>(name: string, values: readonly T[]): T => {
+    const round = Math.floor(seed / values.length) / 4_294_967_296
+    return values[(seed + pickRandom(round, name, [...values.keys()])) % values.length] as T
+  }
+  const nodes = cycle('servers', CLUSTER_SIZES)
+  const clients = cycle('clients', [2, 1, 3])
+  const operations = protocol.operations.filter(({ by }) => by === 'client')
+  const hasListKey = ['write', 'append'].every((semantics) =>
+    operations.some((operation) => operation.semantics === semantics),
+  )
+  return {
+    kinds: [],
+    faults: 0,
+    nodes,
+    clients,
+    network: { delayMs: [1, 10], clientDelayMs: [1, 10] },
+    knobs: Object.fromEntries(
+      Object.entries(protocol.knobs).map(([name, knob]) => [name, cycle(name, getKnobTestValues(knob))]),
+    ),
+    // Some runs end while many requests are still pending.
+    endMs: cycle('end', [3000, 3000, UNTIL_MS]),
+    workload: Array.from({ length: REQUEST_COUNT }, (_, i) => ({
+      atMs: integer(`at ${i}`, 0, UNTIL_MS - 1),
+      client: `c${integer(`client ${i}`, 1, clients)}`,
+      ...buildRequest(operations[integer(`op ${i}`, 0, operations.length - 1)] as OperationSpec, {
+        key: KEYS[integer(`key ${i}`, 0, KEYS.length - 1)] as string,
+        value: i + 1,
+        earlierValue: integer(`earlier ${i}`, 1, REQUEST_COUNT),
+        hasListKey,
+      }),
+    })).toSorted((a, b) => a.atMs - b.atMs),
+    script: cycle('operators', [true, false]) ? buildOperatorCommands(protocol, nodes, cycle) : [],
+  }
+}
+
+interface RequestArgs {
+  readonly key: string
+  readonly value: Value
+  /** A value that may have been written before, for operations that remove one. */
+  readonly earlierValue: Value
+  /** True if the protocol has both registers and lists. The last key is then reserved for the list. */
+  readonly hasListKey: boolean
+}
+
+/** Builds one request. Written values are unique, so that checkers can match each read to its write. */
+function buildRequest(
+  { op, semantics, takes, removes }: OperationSpec,
+  { key: drawn, value, earlierValue, hasListKey }: RequestArgs,
+): Pick<OpSpec, 'op' | 'key' | 'value' | 'txn'> {
+  const [first = '', list = ''] = [KEYS[0], KEYS.at(-1)]
+  const isListKey = drawn === list
+  const key =
+    !hasListKey || semantics === 'read' || isListKey === (semantics === 'append') ? drawn : isListKey ? first : list
+  if (semantics === 'txn' && takes.length === 0) {
+    const steps = [{ do: 'read', key } as const, { do: 'write', key, value } as const]
+    return { op, txn: [{ do: 'begin' }, ...steps, { do: 'commit' }] }
+  }
+  return {
+    op,
+    ...(takes.includes('key') && { key }),
+    ...(takes.includes('value') && { value: semantics === 'cas' ? [null, value] : removes ? earlierValue : value }),
+  }
+}
+
+const buildOperatorCommands = (
+  { operations }: Protocol,
+  nodes: number,
+  cycle: <T>(name: string, values: readonly T[]) => T,
+): readonly Intervention[] => {
+  const servers = Array.from({ length: nodes }, (_, i) => `n${i + 1}`)
+  return operations
+    .filter(({ by }) => by === 'operator')
+    .map(({ op, takes }, i) => ({
+      atMs: 300 + 300 * i,
+      do: 'op',
+      node: cycle(`where ${op}`, servers),
+      op,
+      ...(takes.includes('key') && { key: cycle(`who ${op}`, servers) }),
+    }))
+}
+
+/**
+ * Returns the values to test for a knob: every choice, or the default, the minimum and a larger number. Durations with
+ * a positive minimum are never shortened, because a timeout below the round trip makes all peers look dead.
+ */
+function getKnobTestValues(knob: Knob): readonly unknown[] {
+  switch (knob.kind) {
+    case 'choice':
+      return knob.choices
+    case 'flag':
+      return [true, false]
+    case 'number': {
+      const { min, max, unit } = knob
+      const larger = Math.min(max, 2 * knob.default || 100)
+      return unit === 'ms' && min > 0 ? [knob.default, larger] : [knob.default, min, larger]
+    }
+    case 'range':
+      return [knob.default, knob.default.map((end) => Math.min(knob.max, 2 * end))]
+  }
+}

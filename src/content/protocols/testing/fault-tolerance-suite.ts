@@ -1,0 +1,170 @@
+import { describe, expect, test } from 'vitest'
+import type { Protocol } from '../../../core/engine/protocol.ts'
+import type { Scenario } from '../../../core/engine/scenario.ts'
+import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
+import type { TestRun } from '../../../core/engine/testing/test-run.ts'
+import type { World } from '../../../core/engine/world.ts'
+import { encodeLink } from '../../../runtime/share-link/link.ts'
+import { TrialRunner, SECOND } from '../../../runtime/fault-search/trial-runner.ts'
+import { breaks } from '../../../runtime/fault-search/blame.ts'
+import { shrink } from '../../../runtime/fault-search/shrink.ts'
+import { finish } from '../../../runtime/verdicts.ts'
+import type { GetWaivedChecks } from './waived-checks.ts'
+import { runWithChecks } from './run-checks.ts'
+import { createRandomScenario } from './random-faults.ts'
+import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
+import type { RandomScenarioOverrides } from './random-faults.ts'
+import { unlimitedBudget } from '../../../core/engine/budget.ts'
+
+/** Set `SEEDS` and `FIRST_SEED` in the environment to run more or different seeds. */
+const SEEDS = Number(process.env['SEEDS'] ?? 30)
+const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 1)
+
+export interface FaultTestOptions {
+  readonly protocol: Protocol
+  /** Returns overrides for the default random scenario (see `random-faults.ts`). */
+  readonly overrides?: (rng: KeyedRng) => RandomScenarioOverrides
+  /** The ids of the checks that must hold in addition to the protocol's invariants, or `all`. */
+  readonly checks?: readonly string[] | 'all'
+  /** Allows the listed checks to end undecided. */
+  readonly allowUndecided?: true
+  /** Returns the checks that a run's settings are not expected to satisfy. Defaults to none. */
+  readonly getWaivedChecks?: GetWaivedChecks
+}
+
+export interface FaultTestRun {
+  readonly events: number
+  readonly world: World
+  readonly getMetric: (id: string) => number
+  /** Reruns the scenario, so that a test can inspect intermediate states. */
+  readonly replay: () => TestRun
+}
+
+interface FaultToleranceOptions extends FaultTestOptions {
+  /** The fraction of the default number of seeds to run. Defaults to 1. */
+  readonly seedFraction?: number
+  /** Seeds that once exposed a bug, each with a description. These always run. */
+  readonly regressionSeeds?: Readonly<Record<number, string>>
+  /** Additional assertions on each run. */
+  readonly assertRun?: (run: FaultTestRun) => void
+  /** Counts whose average per run must exceed a threshold, so that the test cannot pass vacuously. */
+  readonly minAverages?: Readonly<Record<string, readonly [moreThan: number, count: (run: FaultTestRun) => number]>>
+}
+
+/**
+ * Defines tests that run a protocol under random tolerated faults and expect no violation. A failure prints a link to
+ * the minimal counterexample and a line to add to `regressionSeeds`.
+ */
+export function testFaultTolerance(
+  title: string,
+  { seedFraction = 1, regressionSeeds = {}, assertRun, minAverages = {}, ...options }: FaultToleranceOptions,
+): void {
+  const expectToHold = (seed: number): FaultTestRun => {
+    const { run, violations, undecided, link } = runSeed(options, seed)
+    const problems = [...violations, ...undecided, ...(assertRun ? collectErrors(() => assertRun(run)) : [])]
+    if (problems.length > 0) throw new Error(formatFailure(seed, problems, link()))
+    return run
+  }
+  const seeds = Math.ceil(SEEDS * seedFraction)
+  describe(title, () => {
+    test(`${seeds} seeds from ${FIRST_SEED}`, { timeout: 60_000 + 500 * seeds }, () => {
+      const counts = { 'engine events': [250, ({ events }: FaultTestRun) => events] as const, ...minAverages }
+      const sums = Object.values(counts).map(() => 0)
+      const failures: string[] = []
+      for (let seed = FIRST_SEED; seed < FIRST_SEED + seeds && failures.length < MAX_FAILURES; seed++) {
+        failures.push(
+          ...collectErrors(() => {
+            const run = expectToHold(seed)
+            for (const [i, [, count]] of Object.values(counts).entries()) sums[i] = (sums[i] ?? 0) + count(run)
+          }),
+        )
+      }
+      if (failures.length > 0) throw new Error(failures.join('\n\n'))
+      for (const [i, [name, [moreThan]]] of Object.entries(counts).entries()) {
+        expect((sums[i] ?? 0) / seeds, `${name}, average per run`).toBeGreaterThan(moreThan)
+      }
+    })
+
+    test.each(Object.entries(regressionSeeds))('seed %i: %s', (seed) => {
+      expectToHold(Number(seed))
+    })
+  })
+}
+
+const MAX_FAILURES = 3
+function runSeed(
+  { protocol, overrides, checks = [], allowUndecided, getWaivedChecks }: FaultTestOptions,
+  seed: number,
+) {
+  const scenario = createRandomScenario(protocol, seed, overrides)
+  const { plan, simulation, world, input, checkers, verdicts } = runWithChecks(scenario, protocol, checks)
+  const replay = () => runTestScenario(plan.scenario, protocol)
+  const failed = verdicts.filter(({ holds }) => holds === false)
+  const waived = failed.length > 0 && getWaivedChecks ? getWaivedChecks(plan.scenario, replay) : []
+  const violations = failed.filter(({ check }) => !waived.includes(check))
+  // Only explicitly listed checks must be decided: others may not apply, or may still be open when the run ends.
+  const undecided =
+    checks === 'all' || allowUndecided
+      ? []
+      : verdicts.filter(({ check, holds }) => holds === null && checks.includes(check))
+  const [first] = violations
+  const formatVerdicts = (found: typeof verdicts) => found.map(({ check, why }) => `${check}: ${why}`)
+  return {
+    run: {
+      events: simulation.steps,
+      world,
+      replay,
+      getMetric: (id: string) => checkers.metrics.find((metric) => metric.id === id)?.read(input) ?? Number.NaN,
+    },
+    violations: formatVerdicts(violations),
+    undecided: formatVerdicts(undecided),
+    link: () =>
+      buildFailureLink(
+        first ? shrinkFaultScenario(plan.scenario, protocol, first.check, getWaivedChecks) : plan.scenario,
+        protocol,
+        first?.check,
+      ),
+  }
+}
+
+/** Shrinks a failing scenario to a minimal one that still violates `check`, without the check being waived. */
+export function shrinkFaultScenario(
+  failed: Scenario,
+  protocol: Protocol,
+  check: string,
+  getWaivedChecks?: GetWaivedChecks,
+): Scenario {
+  const runner = new TrialRunner(protocol)
+  const reproduces = (candidate: Scenario) =>
+    runner.work < 10 * SECOND &&
+    breaks(runner, candidate, check) === true &&
+    !getWaivedChecks?.(candidate, () => runTestScenario(candidate, protocol)).includes(check)
+  return shrink(failed, { protocol, home: { ...failed, network: {} }, holds: reproduces })
+}
+
+/** Returns a link that opens the scenario at the moment of the violation. */
+function buildFailureLink(scenario: Scenario, protocol: Protocol, check: string | undefined): string {
+  const { verdicts, checksum } = finish(scenario, protocol, scenario.seed, unlimitedBudget)
+  const at = verdicts.find((verdict) => verdict.check === check)?.at
+  return encodeLink({
+    base: { scenario },
+    edits: {},
+    ...(at !== undefined && { moment: { at } }),
+    protocolVersion: protocol.version,
+    checksum,
+  })
+}
+
+const formatFailure = (seed: number, problems: readonly string[], link: string): string =>
+  `Seed ${seed}: ${problems.join('\n')}
+  open in the app: ${link}
+  pin it:             ${seed}: ${JSON.stringify(problems[0])},`
+
+function collectErrors(action: () => void): readonly string[] {
+  try {
+    action()
+    return []
+  } catch (error) {
+    return [error instanceof Error ? error.message : String(error)]
+  }
+}

@@ -1,0 +1,23 @@
+import type { Intervention } from '../../../core/engine/interventions.ts'
+
+/** Builds a partition. Each side is a space-separated list: `partitionAt(100, 'n1 c1', 'n2 n3')`. */
+export const partitionAt = (atMs: number, ...sides: readonly string[]): Intervention => ({
+  atMs,
+  do: 'partition',
+  sides: sides.map((side) => side.split(' ')),
+})
+
+export const cutLinkAt = (atMs: number, from: string, to: string, oneWay = false): Intervention => ({
+  atMs,
+  do: 'cut',
+  from,
+  to,
+  oneWay,
+})
+
+export const fireTimerAt = (atMs: number, node: string, timer: string): Intervention => ({
+  atMs,
+  do: 'timeout',
+  node,
+  timer,
+})

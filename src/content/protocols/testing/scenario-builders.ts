@@ -1,0 +1,47 @@
+import type { Protocol } from '../../../core/engine/protocol.ts'
+import type { OpSpec, Scenario } from '../../../core/engine/scenario.ts'
+import { finish } from '../../../runtime/verdicts.ts'
+
+/**
+ * Builds a fault-free 5 s scenario with three servers 10 ms apart and a client 2 ms from each. Applies `overrides` in
+ * order: knobs are merged, and all other fields are replaced.
+ */
+export function clusterScenario(protocol: Protocol, ...overrides: readonly Partial<Scenario>[]): Scenario {
+  const base: Scenario = {
+    v: 1,
+    id: 'test',
+    title: protocol.title,
+    chapter: 'tests',
+    question: 'What happens?',
+    sources: [],
+    protocol: protocol.id,
+    nodes: 3,
+    seed: 1,
+    endMs: 5000,
+    script: [],
+    expect: [],
+  }
+  const knobs = Object.assign({}, ...overrides.map((override) => override.knobs)) as Scenario['knobs']
+  return Object.assign(base, ...overrides, { knobs }) as Scenario
+}
+
+export const writeOp = (atMs: number, value: OpSpec['value'], fields: Partial<OpSpec> = {}): OpSpec => ({
+  atMs,
+  op: 'write',
+  key: 'x',
+  ...(value !== undefined && { value }),
+  ...fields,
+})
+
+export const readOp = (atMs: number, fields: Partial<OpSpec> = {}): OpSpec => ({
+  atMs,
+  op: 'read',
+  key: 'x',
+  ...fields,
+})
+
+/** Runs a scenario with the given safety rules off and returns the ids of the violated checks. */
+export function findViolatedChecks(scenario: Scenario, protocol: Protocol, ...rulesOff: readonly string[]): string[] {
+  const { verdicts } = finish({ ...scenario, rulesOff: [...rulesOff] }, protocol)
+  return verdicts.flatMap(({ check, holds }) => (holds === false ? [check] : []))
+}
