@@ -4,21 +4,20 @@ import type { RowPredicate } from '../../../core/engine/row-predicate.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
-// ---------------------------------------------------------------- what is said
-
-/** Sessions and a database say one statement at a time, and what became of it. */
-
 /**
- * A read takes a `key`, and with the value `for update` the row's lock · a select asks for the rows of the predicate in `value` ·
- * a write sets a row to `value`, or, without a key, does [predicate, value] to all rows that are so. There ['+', n] adds n to what
- * the row holds, and null deletes it · the value of a begin names the isolation level.
+ * One statement of a transaction.
+ * - `read`: reads `key`, and also locks it if `value` is `for update`.
+ * - `select`: returns the rows that match the predicate in `value`.
+ * - `write`: sets `key` to `value`. Without a key, `value` is [predicate, value] and applies to all matching rows. The
+ * value ['+', n] adds n, and `null` deletes the row.
+ * - `begin`: `value` names the isolation level.
  */
-export interface Statement {
-  /** Of one run of an operation: the operation's id and, from the second run on, which it is. */
+export interface TxnStatement {
+  /** The id of this attempt: the operation's id, followed by the attempt number on a retry. */
   readonly run: string
-  /** What `begin` was told; before that 0. */
+  /** The transaction number returned by `begin`, or 0 before that. */
   readonly txn: number
-  /** Counts the statements of a transaction, `begin` being 0. */
+  /** The statement's sequence number in the transaction. `begin` is 0. */
   readonly n: number
   readonly op: string
   readonly do: NonNullable<Op['txn']>[number]['do']
@@ -26,39 +25,38 @@ export interface Statement {
   readonly value?: Value
 }
 
-export interface StatementMessage extends Statement {
+export interface StatementMessage extends TxnStatement {
   readonly type: 'statement'
-  /** Counts the runs of a session, so that a `begin` that the network brings twice is recognised. */
+  /** The session's attempt counter, used to detect a duplicated `begin`. */
   readonly serial: number
-  /** With a `begin`: all that the transaction does, to be done at once, commit and all. Only the end is answered. */
+  /** Set on a `begin` that carries the whole transaction. The database runs it and replies only at the end. */
   readonly whole?: Op
 }
 
-/** As the clients' histories have it: [read, key, value], [write, key, value] or [select, predicate, [[key, value], …]]. */
-export type Told = readonly Value[]
+/** One read, write or select of a transaction: [read | write, key, value] or [select, predicate, [[key, value], …]]. */
+export type TxnMicroOp = readonly Value[]
 
 export interface ResultMessage {
   readonly type: 'result'
   readonly run: string
   readonly txn: number
   readonly n: number
-  readonly told: readonly Told[]
-  /** The number in the row that was read; else how many rows were selected or written. */
+  /** The reads and writes that the statement performed. */
+  readonly told: readonly TxnMicroOp[]
+  /** For a read, the row's numeric value. Otherwise the number of rows selected or written. */
   readonly count: number
 }
 
-/** Why the database rolls back a transaction on its own account. */
-export type Reason = 'changed' | 'pivot' | 'deadlock' | 'idle' | 'malformed'
+export type TxnAbortReason = 'changed' | 'pivot' | 'deadlock' | 'idle' | 'malformed'
 
-/** The database has rolled the transaction back: nothing of it has happened. */
 interface AbortedMessage {
   readonly type: 'aborted'
   readonly run: string
   readonly txn: number
-  readonly reason: Reason
+  readonly reason: TxnAbortReason
 }
 
-/** The database knows of no such transaction, or no more: if this answers a commit, nobody can tell how it ended. */
+/** Reports that the database does not know the transaction. In reply to a commit, the outcome is unknown. */
 interface UnknownMessage {
   readonly type: 'unknown'
   readonly run: string
@@ -66,129 +64,130 @@ interface UnknownMessage {
   readonly n: number
 }
 
-type AnswerMessage = ResultMessage | AbortedMessage | UnknownMessage
-export type TransactionMessage = StatementMessage | AnswerMessage
+type ReplyMessage = ResultMessage | AbortedMessage | UnknownMessage
+export type TransactionMessage = StatementMessage | ReplyMessage
 
-export const valueText = (value: Value): string =>
-  value === null ? 'none' : Array.isArray(value) ? value.map(valueText).join(' ') : String(value)
+export const formatRowValue = (value: Value): string =>
+  value === null ? 'none' : Array.isArray(value) ? value.map(formatRowValue).join(' ') : String(value)
 
-// ---------------------------------------------------------------- what a database knows
+export const databaseIsolationLevels = [
+  'read uncommitted',
+  'read committed',
+  'repeatable read',
+  'snapshot',
+  'serializable',
+] as const
+export type DatabaseIsolationLevel = (typeof databaseIsolationLevels)[number]
 
-export const levels = ['read uncommitted', 'read committed', 'repeatable read', 'snapshot', 'serializable'] as const
-export type Level = (typeof levels)[number]
+/** Each server is an independent database with multiversion rows (MVCC), as in PostgreSQL and InnoDB. */
 
-/** Each server is a database of its own: rows in versions, as PostgreSQL and InnoDB keep them, and the transactions on them. */
-
-export interface Version {
-  /** null: the row is not there. */
+export interface RowVersion {
+  /** `null` if the row is deleted or does not exist. */
   readonly value: Value
-  /** The transaction's number, and the operation that it runs for; of what was there at first 0 and ''. */
+  /** The writing transaction's number and operation id. 0 and '' for an initial row. */
   readonly txn: number
   readonly op: string
-  /** How many transactions had committed with this one; null while it has not. */
-  readonly at: number | null
+  /** The writer's commit sequence number, or `null` while uncommitted. */
+  readonly committedAt: number | null
 }
-/** Of each row its versions, the oldest first. */
-type Rows = Readonly<Record<string, readonly Version[]>>
+/** The versions of each row, oldest first. */
+type VersionsByKey = Readonly<Record<string, readonly RowVersion[]>>
 
-/** A statement in the middle of its work: what stands before the lock that it waits for is done. */
-export interface Waiting {
-  readonly statement: Statement
-  readonly todo: readonly string[]
-  readonly done: readonly Change[]
+/** A statement that is waiting for a row lock, with the work that it has done so far. */
+export interface BlockedStatement {
+  readonly statement: TxnStatement
+  readonly remainingKeys: readonly string[]
+  readonly changes: readonly RowChange[]
   readonly since: Micros
 }
 
-/** What a statement found in a row that it locked, and what it put there; the same, if it only locked it. */
-export interface Change {
+/** The old and new value of a locked row. They are equal if the statement only locked it. */
+export interface RowChange {
   readonly key: string
   readonly from: Value
   readonly to: Value
 }
 
-/** How far somebody has got with the steps of an operation. */
-export interface Progress {
+export interface TxnProgress {
   readonly op: Op
-  /** The step that is done now, by its place in `op.txn`; -1 is a `begin` that is not written there. */
-  readonly place: number
-  readonly told: readonly Told[]
-  /** What the steps counted, by their places. */
+  /** The index of the current step in `op.txn`, or -1 for an implicit `begin`. */
+  readonly stepIndex: number
+  readonly results: readonly TxnMicroOp[]
+  /** The `count` returned by each step, keyed by step index. */
   readonly counts: Readonly<Record<number, number>>
 }
 
-export interface Txn {
+export interface DatabaseTxn {
   readonly number: number
   readonly op: string
-  readonly run: string
+  readonly attemptId: string
   readonly client: NodeId
-  readonly level: Level
-  /** Where it was sent whole. */
-  readonly whole?: Progress
-  /** The last statement taken. */
+  readonly level: DatabaseIsolationLevel
+  /** The progress of a transaction that was sent as one message. Omitted for an interactive transaction. */
+  readonly whole?: TxnProgress
+  /** The sequence number of the last accepted statement. */
   readonly n: number
-  /** When its client was last heard of. */
-  readonly heardAt: Micros
-  /** How many transactions had committed when it did its first statement: what it sees of the others. */
+  /** The time of the last statement or reply, used for the idle timeout. */
+  readonly lastActiveAt: Micros
+  /** The number of commits visible to the transaction. `null` until its first statement. */
   readonly snapshot: number | null
-  /** What it holds the locks of; those it has also written. */
-  readonly locked: readonly string[]
-  readonly wrote: readonly string[]
-  readonly waiting: Waiting | null
-  /** Which commit it was; null while it is open. */
+  readonly locks: readonly string[]
+  readonly writeSet: readonly string[]
+  readonly waiting: BlockedStatement | null
+  /** The commit sequence number, or `null` while the transaction is active. */
   readonly committedAt: number | null
-  /** Serializable ones only: what it has read (Ports & Grittner 2012, §5.2, SIREAD locks). */
-  readonly reads: readonly string[]
-  readonly selects: readonly RowPredicate[]
-  /** Those that missed what it wrote, and the first to commit of those whose writes it missed (§5.3). */
-  readonly missedBy: readonly number[]
-  readonly misses: readonly number[]
-  readonly firstMissedAt: number | null
-  /** It must not commit; it learns of it with its next statement. */
+  /** The keys read, tracked only at `serializable` (SIREAD locks, Ports & Grittner 2012, §5.2). */
+  readonly readSet: readonly string[]
+  readonly predicateReads: readonly RowPredicate[]
+  /** The rw-antidependencies (§5.3) into this transaction: the concurrent ones that did not see its writes. */
+  readonly inConflicts: readonly number[]
+  /** The concurrent transactions whose writes this one did not see. */
+  readonly outConflicts: readonly number[]
+  /** The lowest commit sequence number among `outConflicts`, or `null` if none has committed. */
+  readonly earliestOutCommit: number | null
+  /** True if the transaction will be aborted at its next statement. */
   readonly doomed: boolean
 }
 
-export interface Disk {
-  /** How many transactions were begun, and how many have committed. */
+export interface DatabaseDisk {
+  /** The number of transactions begun. */
   readonly begun: number
   readonly commits: number
-  /** What is committed, and which operation wrote it. */
+  /** The committed value of each row. `by` holds the id of the operation that wrote it. */
   readonly rows: Readonly<Record<string, Value>>
   readonly by: Readonly<Record<string, string>>
 }
 
-/** A scenario says which rows there are at first. */
 export const diskSchema = () =>
   v.strictObject({ rows: v.record(v.string(), v.union([v.string(), v.number(), v.boolean()])) })
 
-/** How a transaction ended. */
-export interface Ended {
+export interface FinishedTxn {
   readonly number: number
   readonly op: string
   readonly committed: boolean
 }
 
-export interface Server {
+export interface DatabaseServer {
   readonly self: NodeId
-  readonly disk: Disk
+  readonly disk: DatabaseDisk
   readonly commits: number
-  /** All versions of each row, including uncommitted ones. After a crash, only the newest committed one is restored from `disk.rows`. */
-  readonly versions: Rows
-  /** By their numbers: those that are open, and committed ones with which open ones may still conflict. */
-  readonly txns: readonly Txn[]
-  /** The latest that are over. */
-  readonly ended: readonly Ended[]
-  /** Of each session the last run that was begun here. */
+  /** All versions of each row, including uncommitted ones. A crash leaves only the committed values in `disk.rows`. */
+  readonly versions: VersionsByKey
+  /** The active transactions and the committed ones that they may still conflict with, ordered by number. */
+  readonly txns: readonly DatabaseTxn[]
+  readonly finished: readonly FinishedTxn[]
+  /** The serial of the last attempt that each session began here. */
   readonly serials: Readonly<Record<NodeId, number>>
 }
 
-const NOTHING: Disk = { begun: 0, commits: 0, rows: {}, by: {} }
+const EMPTY_DISK: DatabaseDisk = { begun: 0, commits: 0, rows: {}, by: {} }
 
 /**
- * Whoever was under way when the power went has never been. Copies of what the last life was sent come by connections that ended with it,
- * and begin nothing in this one.
+ * Restores the committed rows from disk; transactions that were active are lost. `serials` survives, to model that a
+ * crash closes the connections: a duplicate of an old `begin` must not start a transaction.
  */
-export function boot({ self, disk: left, previousContext: before }: BootInfo<never>): Server {
-  const disk: Disk = { ...NOTHING, ...(left as Partial<Disk> | undefined) }
+export function initDatabaseServer({ self, disk: stored, previousContext }: BootInfo<never>): DatabaseServer {
+  const disk: DatabaseDisk = { ...EMPTY_DISK, ...(stored as Partial<DatabaseDisk> | undefined) }
   return {
     self,
     disk,
@@ -196,61 +195,56 @@ export function boot({ self, disk: left, previousContext: before }: BootInfo<nev
     versions: Object.fromEntries(
       Object.entries(disk.rows).map(([key, value]) => [
         key,
-        [{ value, txn: 0, op: disk.by[key] ?? '', at: disk.commits }],
+        [{ value, txn: 0, op: disk.by[key] ?? '', committedAt: disk.commits }],
       ]),
     ),
     txns: [],
-    ended: [],
-    serials: (before as Server | undefined)?.serials ?? {},
+    finished: [],
+    serials: (previousContext as DatabaseServer | undefined)?.serials ?? {},
   }
 }
 
-export const isOpen = ({ committedAt }: Txn): boolean => committedAt === null
+export const isTxnActive = ({ committedAt }: DatabaseTxn): boolean => committedAt === null
 
-/** The newest committed version of a row. */
-export const committedOf = (row: readonly Version[]): Version | undefined => row.findLast(({ at }) => at !== null)
+export const getLatestCommittedVersion = (row: readonly RowVersion[]): RowVersion | undefined =>
+  row.findLast(({ committedAt }) => committedAt !== null)
 
-// ---------------------------------------------------------------- what a session knows
-
-/** A client is one session of a database: it runs one transaction at a time, one statement after the other. */
-export interface Session {
+/** A client's session, which runs one transaction and one statement at a time. */
+export interface DatabaseSession {
   readonly self: NodeId
   readonly servers: readonly NodeId[]
-  readonly task: Task | null
-  /** How many runs it has begun. */
+  readonly current: SessionTxn | null
   readonly serial: number
 }
 
-export interface Task extends Progress {
+export interface SessionTxn extends TxnProgress {
   readonly database: NodeId
-  /** The name of this run of it, and which of the session's it is. */
-  readonly run: string
+  /** The id of this attempt. `serial` is its sequence number in the session. */
+  readonly attemptId: string
   readonly serial: number
-  readonly runsLeft: number
-  /** Its number in the database; 0 until it is told. */
+  readonly retriesLeft: number
+  /** The transaction number assigned by the database, or 0 until `begin` returns. */
   readonly txn: number
-  readonly sent: number
-  readonly askedAt: Micros
+  readonly sentCount: number
+  readonly sentAt: Micros
 }
 
-/** Databases still know how far the last life had counted. */
-export const bootSession = ({ self, members, previousContext: before }: BootInfo<never>): Session => ({
+/** Creates a session. `serial` survives a restart, because the databases remember the last one. */
+export const initDatabaseSession = ({ self, members, previousContext }: BootInfo<never>): DatabaseSession => ({
   self,
   servers: members,
-  task: null,
-  serial: (before as Session | undefined)?.serial ?? 0,
+  current: null,
+  serial: (previousContext as DatabaseSession | undefined)?.serial ?? 0,
 })
 
-// ---------------------------------------------------------------- what can be set, and what is told
-
-export const transactions = protocolSpec({
-  types: {} as { state: Server; messages: TransactionMessage },
+export const transactionsSpec = protocolSpec({
+  types: {} as { state: DatabaseServer; messages: TransactionMessage },
   timers: ['idle', 'request', 'step'],
   settings: {
     level: {
       kind: 'choice',
       default: 'read committed',
-      choices: levels,
+      choices: databaseIsolationLevels,
       label: 'Isolation level',
       costs: 'Higher: more transactions wait for each other or are rolled back. Lower: they disturb each other more.',
     },
@@ -314,7 +308,6 @@ export const transactions = protocolSpec({
     },
   },
   sentences: {
-    // The database
     begins: '{client} begins a transaction: {node} calls it T{txn}, at {level}.',
     looks: '{client} asks in T{txn}, and is shown {rows}.',
     writes: '{client} sets {rows} in T{txn}, which is not committed yet.',
@@ -334,7 +327,6 @@ export const transactions = protocolSpec({
     comesBack:
       '{node} is back and reads its log: of {begun} transactions that were begun, {commits} have committed. The others are rolled back.',
 
-    // Sessions
     skips: 'What {node} has seen in T{txn} does not call for it, so it leaves out: {step}.',
     runsAgain: 'T{txn} was rolled back, so {node} runs it again from the start.',
     isForgotten: '{server} knows nothing of T{txn} any more, so {node} stops.',
@@ -345,8 +337,8 @@ export const transactions = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof transactions>
-export type Event = EventOf<typeof transactions>
+export type Config = ConfigOf<typeof transactionsSpec>
+export type Event = EventOf<typeof transactionsSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<Server>
-export type SessionDecision = DecisionOf<Session>
+export type Decision = DecisionOf<DatabaseServer>
+export type SessionDecision = DecisionOf<DatabaseSession>

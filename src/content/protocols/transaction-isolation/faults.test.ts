@@ -2,12 +2,12 @@ import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
 import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
 import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
-import { levels } from './definitions.ts'
-import type { Level } from './definitions.ts'
-import { sessions } from './testing/storm.ts'
+import { databaseIsolationLevels } from './definitions.ts'
+import type { DatabaseIsolationLevel } from './definitions.ts'
+import { randomTxnOverrides } from './testing/random-transactions.ts'
 
-/** What each level promises in Adya's terms. MySQL's repeatable read lets through what `repeatable read` forbids there, on purpose. */
-const promised: Readonly<Record<Level, string>> = {
+/** The check for each level, in Adya's terms. MySQL's repeatable read deliberately gets only `read-committed`. */
+const checkIds: Readonly<Record<DatabaseIsolationLevel, string>> = {
   'read uncommitted': 'read-uncommitted',
   'read committed': 'read-committed',
   'repeatable read': 'read-committed',
@@ -15,40 +15,40 @@ const promised: Readonly<Record<Level, string>> = {
   serializable: 'serializable',
 }
 
-const storms = (level: Level): FaultTestOptions => ({
+const optionsFor = (level: DatabaseIsolationLevel): FaultTestOptions => ({
   protocol,
-  checks: [promised[level]],
-  overrides: (dice) => sessions(dice, level),
+  checks: [checkIds[level]],
+  overrides: (rng) => randomTxnOverrides(rng, level),
 })
 
-const TWICE = 'Read skew: a transaction was sent whole and came twice, the second time after many others.'
+const LATE_DUPLICATE = 'Read skew: a transaction was sent whole and came twice, the second time after many others.'
 
-const pinned: Partial<Record<Level, Readonly<Record<number, string>>>> = {
+const regressionSeeds: Partial<Record<DatabaseIsolationLevel, Readonly<Record<number, string>>>> = {
   'read committed': { 1_797_763_215: 'Garbage read: c3@2803 read 332 in x although nobody wrote it.' },
-  snapshot: { 1_797_811_791: TWICE },
-  serializable: { 1_797_811_791: TWICE },
+  snapshot: { 1_797_811_791: LATE_DUPLICATE },
+  serializable: { 1_797_811_791: LATE_DUPLICATE },
 }
 
-for (const level of levels) {
-  testFaultTolerance(`${level} is kept, and what is committed stays, whatever happens`, {
-    ...storms(level),
+for (const level of databaseIsolationLevels) {
+  testFaultTolerance(`${level} holds and commits are durable under random faults`, {
+    ...optionsFor(level),
     minAverages: { commits: [20, (run) => run.getMetric('commits')] },
-    regressionSeeds: pinned[level] ?? {},
+    regressionSeeds: regressionSeeds[level] ?? {},
   })
 }
 
-testFaultTolerance('sent whole, transactions are serializable even where they may read what is not committed', {
+testFaultTolerance('transactions sent as one message are serializable even at read uncommitted', {
   protocol,
   checks: ['serializable'],
-  overrides(dice) {
-    const weather = sessions(dice, 'read uncommitted')
-    return { ...weather, knobs: { ...weather.knobs, sentAs: 'whole' } }
+  overrides(rng) {
+    const base = randomTxnOverrides(rng, 'read uncommitted')
+    return { ...base, knobs: { ...base.knobs, sentAs: 'whole' } }
   },
-  regressionSeeds: { 1_797_811_552: TWICE, 1_797_811_791: TWICE },
+  regressionSeeds: { 1_797_811_552: LATE_DUPLICATE, 1_797_811_791: LATE_DUPLICATE },
   minAverages: { commits: [20, (run) => run.getMetric('commits')] },
 })
 
-testRulesAreNecessary(storms('read uncommitted'), { 'write-locks': { seed: 1, checkId: 'no-dirty-writes' } })
-testRulesAreNecessary(storms('snapshot'), { 'first-updater-wins': { seed: 1, checkId: 'snapshot-isolation' } })
-testRulesAreNecessary(storms('serializable'), { 'pivots-abort': { seed: 1, checkId: 'serializable' } })
-testRulesAreNecessary(storms('read committed'), { 'commit-is-durable': { seed: 1, checkId: 'commits-stay' } })
+testRulesAreNecessary(optionsFor('read uncommitted'), { 'write-locks': { seed: 1, checkId: 'no-dirty-writes' } })
+testRulesAreNecessary(optionsFor('snapshot'), { 'first-updater-wins': { seed: 1, checkId: 'snapshot-isolation' } })
+testRulesAreNecessary(optionsFor('serializable'), { 'pivots-abort': { seed: 1, checkId: 'serializable' } })
+testRulesAreNecessary(optionsFor('read committed'), { 'commit-is-durable': { seed: 1, checkId: 'commits-stay' } })

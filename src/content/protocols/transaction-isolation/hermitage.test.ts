@@ -1,16 +1,21 @@
 import { expect } from 'vitest'
 import { testCases } from '../../../testing/test-cases.ts'
 import { readTestData } from '../../../testing/test-data.ts'
-import type { Level, Told } from './definitions.ts'
-import { playDatabase } from './testing/database.ts'
-import type { Database } from './testing/database.ts'
-import { isMentioned, scheduleOf, shownBy, STEP_MS } from './testing/hermitage.ts'
-import type { Case, Sent } from './testing/hermitage.ts'
-import { schedulesAt } from './testing/schedules.ts'
+import type { DatabaseIsolationLevel, TxnMicroOp } from './definitions.ts'
+import { runDatabaseScenario } from './testing/harness.ts'
+import type { DatabaseTestRun } from './testing/harness.ts'
+import {
+  getMentionedRowFilter,
+  buildHermitageSchedule,
+  parseExpectedRows,
+  HERMITAGE_STEP_MS,
+} from './testing/hermitage.ts'
+import type { HermitageCase, ScheduledSqlStatement } from './testing/hermitage.ts'
+import { getAnomalySchedules } from './testing/anomaly-schedules.ts'
 
-/** The same anomalies let through, the same waits, the same rollbacks, at the same statements as in the database that each level is named after. */
+/** Each level must allow the same anomalies, and block and abort at the same statements, as the database it models. */
 
-const pairs: readonly (readonly [Level, db: string, theirs: string, cases: number])[] = [
+const levelMappings: readonly (readonly [DatabaseIsolationLevel, db: string, theirs: string, cases: number])[] = [
   ['read uncommitted', 'mysql', 'read uncommitted', 5],
   ['read committed', 'postgres', 'read committed', 9],
   ['repeatable read', 'mysql', 'repeatable read', 8],
@@ -18,39 +23,48 @@ const pairs: readonly (readonly [Level, db: string, theirs: string, cases: numbe
   ['serializable', 'postgres', 'serializable', 3],
 ]
 
-for (const [level, db, theirs, count] of pairs) {
+for (const [level, db, dbLevel, count] of levelMappings) {
   const loadHermitage = () => {
-    const all: readonly (Case & { db: string; level: string; sentence: string })[] = JSON.parse(
+    const all: readonly (HermitageCase & { db: string; level: string; sentence: string })[] = JSON.parse(
       readTestData('isolation/hermitage.json'),
     )
-    const cases = all.filter((each) => each.db === db && each.level === theirs)
-    expect(cases, `schedules for ${db} ${theirs} in hermitage.json`).toHaveLength(count)
-    return cases.map((each) => ({ ...each, id: each.sentence }))
+    const cases = all.filter((testCase) => testCase.db === db && testCase.level === dbLevel)
+    expect(cases, `schedules for ${db} ${dbLevel} in hermitage.json`).toHaveLength(count)
+    return cases.map((testCase) => ({ ...testCase, id: testCase.sentence }))
   }
 
-  testCases(`${level} behaves like ${db} ${theirs}`, schedulesAt(level), loadHermitage, (each) => {
-    const { workload, sent } = scheduleOf(each)
-    const run = playDatabase({ knobs: { level }, workload })
-    const stepOf = (ms: number) => Math.floor(ms / STEP_MS) - 1
-    const stepsWith = (sign: RegExp) => sent.flatMap(({ note }, place) => (sign.test(note) ? [place] : []))
-    const happened = (...notes: readonly string[]) =>
-      run.events('note').flatMap(({ note, at }) => (notes.includes(note) ? [stepOf(at / 1000)] : []))
+  testCases(`${level} behaves like ${db} ${dbLevel}`, getAnomalySchedules(level), loadHermitage, (testCase) => {
+    const { workload, sent } = buildHermitageSchedule(testCase)
+    const run = runDatabaseScenario({ knobs: { level }, workload })
+    const stepIndexAt = (ms: number) => Math.floor(ms / HERMITAGE_STEP_MS) - 1
+    const stepsWith = (pattern: RegExp) => sent.flatMap(({ note }, index) => (pattern.test(note) ? [index] : []))
+    const stepsWithNote = (...notes: readonly string[]) =>
+      run.events('note').flatMap(({ note, at }) => (notes.includes(note) ? [stepIndexAt(at / 1000)] : []))
 
-    expect(happened('waits')).toEqual(stepsWith(/BLOCKS/))
-    expect(happened('waits').length > 0).toBe(each.blocks)
-    expect(happened('abortsChanged', 'abortsPivot', 'abortsDeadlock')).toEqual(stepsWith(/ERROR/))
-    expect(stepsWith(/ERROR/).length > 0).toBe(each.aborts)
-    const told = sent.flatMap((one) => {
-      const shown = shownBy(one.note)
-      return shown ? [{ one, shown, seen: seenIn(run, one).filter(([key]) => isMentioned(each)(key)) }] : []
+    expect(stepsWithNote('waits')).toEqual(stepsWith(/BLOCKS/))
+    expect(stepsWithNote('waits').length > 0).toBe(testCase.blocks)
+    expect(stepsWithNote('abortsChanged', 'abortsPivot', 'abortsDeadlock')).toEqual(stepsWith(/ERROR/))
+    expect(stepsWith(/ERROR/).length > 0).toBe(testCase.aborts)
+    const reads = sent.flatMap((statement) => {
+      const expected = parseExpectedRows(statement.note)
+      return expected
+        ? [
+            {
+              statement,
+              expected,
+              actual: getReadRows(run, statement).filter(([key]) => getMentionedRowFilter(testCase)(key)),
+            },
+          ]
+        : []
     })
-    expect(told.map(({ one, seen }) => [one, seen])).toEqual(told.map(({ one, shown }) => [one, shown]))
+    expect(reads.map(({ statement, actual }) => [statement, actual])).toEqual(
+      reads.map(({ statement, expected }) => [statement, expected]),
+    )
   })
 }
 
-/** The rows that a statement was shown. */
-const seenIn = (run: Database, { run: name, n }: Sent) =>
-  n.flatMap((each) => run.told(name, each) ?? []).flatMap(rowsOf)
+const getReadRows = (run: DatabaseTestRun, { run: runId, n }: ScheduledSqlStatement) =>
+  n.flatMap((seq) => run.resultOf(runId, seq) ?? []).flatMap(toRows)
 
-const rowsOf = ([does, key, value]: Told) =>
-  (does === 'select' ? value : [[key, value]]) as readonly (readonly [string, number])[]
+const toRows = ([kind, key, value]: TxnMicroOp) =>
+  (kind === 'select' ? value : [[key, value]]) as readonly (readonly [string, number])[]

@@ -1,30 +1,30 @@
 import { expect, test } from 'vitest'
 import { finish } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
-import { database, type Steps } from './testing/database.ts'
+import { databaseScenario, type TxnSteps } from './testing/harness.ts'
 
 /** Runs the transactions at read committed. A last transaction then sets row 1 back to its initial value. */
-function holdsAfterReset(check: string, ...txns: readonly Steps[]) {
-  const scenario = database({
+function holdsAfterReset(check: string, ...txns: readonly TxnSteps[]) {
+  const scenario = databaseScenario({
     knobs: { level: 'read committed' },
     workload: [
       ...txns.map((txn, i) => ({ atMs: 100, client: `c${i + 1}`, op: 'txn', txn })),
       { atMs: 2000, client: 'c1', op: 'txn', txn: [{ do: 'write', key: '1', value: 10 }] },
     ],
   })
-  return finish(scenario, protocol).verdicts.find((each) => each.check === check)?.holds
+  return finish(scenario, protocol).verdicts.find((verdict) => verdict.check === check)?.holds
 }
 
-const readThenWrite = (read: string, written: string, value: number, atMs = 300): Steps => [
+const readThenWrite = (read: string, written: string, value: number, atMs = 300): TxnSteps => [
   { do: 'read', key: read },
   { do: 'write', key: written, value, atMs },
 ]
 
-test('a write skew does not pass if a row gets its initial value again', () => {
+test('write skew is undecided if a row gets its initial value again', () => {
   expect(holdsAfterReset('serializable', readThenWrite('1', '2', 21), readThenWrite('2', '1', 11))).toBeNull()
 })
 
-test('an anomaly in other rows does not make a weaker level pass', () => {
+test('an anomaly in other rows leaves a weaker level undecided', () => {
   const txns = [
     readThenWrite('1', '1', 11),
     [{ do: 'read', key: '3' }, ...readThenWrite('1', '2', 21), { do: 'write', key: '1', value: 12, atMs: 600 }],
@@ -40,7 +40,7 @@ test('a serial run holds if a row gets its initial value again', () => {
 
 test('a lost update leaves the weaker levels undecided if the repeated value is read', () => {
   const increment = readThenWrite('2', '2', 21)
-  const scenario = database({
+  const scenario = databaseScenario({
     knobs: { level: 'read committed' },
     workload: [
       { atMs: 100, client: 'c1', op: 'txn', txn: increment },
@@ -48,6 +48,6 @@ test('a lost update leaves the weaker levels undecided if the repeated value is 
       { atMs: 2000, client: 'c1', op: 'txn', txn: [{ do: 'read', key: '2' }] },
     ],
   })
-  const holds = (check: string) => finish(scenario, protocol).verdicts.find((each) => each.check === check)?.holds
+  const holds = (check: string) => finish(scenario, protocol).verdicts.find((verdict) => verdict.check === check)?.holds
   expect([holds('serializable'), holds('read-committed')]).toEqual([false, null])
 })

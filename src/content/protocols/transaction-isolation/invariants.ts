@@ -1,138 +1,132 @@
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Invariant, Metric, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import { serverOnlyInvariant, serverOnlyMetric } from '../../../core/protocol-kit/define-protocol.ts'
-import { stepAt } from './rules/steps.ts'
-import type { ResultMessage, Server, Session, Told } from './definitions.ts'
+import { getCurrentTxnStep } from './rules/txn-steps.ts'
+import type { ResultMessage, DatabaseServer, DatabaseSession, TxnMicroOp } from './definitions.ts'
 
-// ---------------------------------------------------------------- invariants
-
-/** Berenson et al. 1995, P0: who writes what another has written and not committed makes a mess that no rollback can undo. */
-const noDirtyWrites: Invariant<null, Server> = {
+/** Berenson et al. 1995, P0 (dirty write): overwriting an uncommitted write makes a correct rollback impossible. */
+const noDirtyWrites: Invariant<null, DatabaseServer> = {
   id: 'no-dirty-writes',
   title: 'Nobody overwrites what is not committed',
   start: () => null,
-  step(h, _event, before, after) {
-    if (before.context.versions === after.context.versions) return { state: h }
+  step(state, _event, before, after) {
+    if (before.context.versions === after.context.versions) return { state }
     for (const [key, row] of Object.entries(after.context.versions)) {
-      const [one, two] = row.filter(({ at }) => at === null)
-      if (!one || !two) continue
-      const why = `T${two.txn} wrote ${key} although T${one.txn}, which had written it, had not committed.`
-      return { state: h, violation: { why, nodes: [after.id], entries: [key] } }
+      const [first, second] = row.filter(({ committedAt }) => committedAt === null)
+      if (!first || !second) continue
+      const why = `T${second.txn} wrote ${key} although T${first.txn}, which had written it, had not committed.`
+      return { state, violation: { why, nodes: [after.id], entries: [key] } }
     }
-    return { state: h }
+    return { state }
   },
 }
 
-/** By database: how many transactions it has answered as committed. */
-type Commits = Readonly<Record<NodeId, number>>
+type CommitCounts = Readonly<Record<NodeId, number>>
 
-const commitsStay: Invariant<Commits, Server> = {
+const commitsAreDurable: Invariant<CommitCounts, DatabaseServer> = {
   id: 'commits-stay',
   title: 'What is committed stays committed',
   start: () => ({}),
-  step(h, _event, _before, after) {
+  step(state, _event, _before, after) {
     const { commits } = after.context
-    const known = h[after.id] ?? 0
-    if (commits === known) return { state: h }
-    const next = { ...h, [after.id]: commits }
+    const known = state[after.id] ?? 0
+    if (commits === known) return { state }
+    const next = { ...state, [after.id]: commits }
     if (commits > known) return { state: next }
     const why = `${after.id} had committed ${known} transactions and then knew of ${commits}.`
     return { state: next, violation: { why, nodes: [after.id] } }
   },
 }
 
-export const invariants = [serverOnlyInvariant(noDirtyWrites), serverOnlyInvariant(commitsStay)]
+export const invariants = [serverOnlyInvariant(noDirtyWrites), serverOnlyInvariant(commitsAreDurable)]
 
-// ---------------------------------------------------------------- measures
-
-/** All committed numbers together: what is on the accounts, or who is on call. */
-const total: Metric<Readonly<Record<NodeId, number>>, Server> = {
+/** The sum of all committed numeric rows, such as account balances or doctors on call. */
+const rowTotal: Metric<Readonly<Record<NodeId, number>>, DatabaseServer> = {
   id: 'total',
   title: 'Sum of all rows',
   unit: '',
-  start: (nodes) => Object.fromEntries(nodes.map(({ id, context }) => [id, sumOf(context.disk.rows)])),
-  step(h, _event, before, after) {
-    if (before.context.disk === after.context.disk) return h
-    return { ...h, [after.id]: sumOf(after.context.disk.rows) }
+  start: (nodes) => Object.fromEntries(nodes.map(({ id, context }) => [id, sumNumbers(context.disk.rows)])),
+  step(state, _event, before, after) {
+    if (before.context.disk === after.context.disk) return state
+    return { ...state, [after.id]: sumNumbers(after.context.disk.rows) }
   },
-  value: (h) => Object.values(h).reduce((sum, each) => sum + each, 0),
+  value: (state) => Object.values(state).reduce((sum, value) => sum + value, 0),
 }
 
-const sumOf = (rows: Readonly<Record<string, unknown>>): number =>
+const sumNumbers = (rows: Readonly<Record<string, unknown>>): number =>
   Object.values(rows).reduce<number>((sum, value) => (typeof value === 'number' ? sum + value : sum), 0)
 
-interface Counted {
+interface OutcomeCounts {
   readonly commits: number
   readonly aborts: number
 }
 
-/** How many transactions ended so. */
-const counted = (id: 'commits' | 'aborts'): Metric<Counted, Server> => ({
+const outcomeMetric = (id: 'commits' | 'aborts'): Metric<OutcomeCounts, DatabaseServer> => ({
   id,
   unit: 'transactions',
   start: () => ({ commits: 0, aborts: 0 }),
-  step(h, _event, before, after) {
-    if (before.context.ended === after.context.ended) return h
-    const known = before.context.ended
-    const fresh = after.context.ended.filter((each) => !known.includes(each))
-    if (fresh.length === 0) return h
-    const commits = fresh.filter(({ committed }) => committed).length
-    return { ...h, commits: h.commits + commits, aborts: h.aborts + fresh.length - commits }
+  step(state, _event, before, after) {
+    if (before.context.finished === after.context.finished) return state
+    const known = before.context.finished
+    const added = after.context.finished.filter((txn) => !known.includes(txn))
+    if (added.length === 0) return state
+    const commits = added.filter(({ committed }) => committed).length
+    return { ...state, commits: state.commits + commits, aborts: state.aborts + added.length - commits }
   },
-  value: (h) => h[id],
+  value: (state) => state[id],
 })
 
-interface Waits {
-  /** By database and transaction. */
+interface LockWaits {
+  /** The start of each ongoing wait, keyed by database and transaction. */
   readonly since: Readonly<Record<string, Micros>>
-  readonly over: Micros
+  readonly total: Micros
 }
 
-/** How long transactions have waited for locks, all together. */
-const waitMs: Metric<Waits, Server> = {
+const lockWaitMs: Metric<LockWaits, DatabaseServer> = {
   id: 'waitMs',
   title: 'Time that transactions waited for locks',
   unit: 'ms',
-  start: () => ({ since: {}, over: 0 }),
-  step(h, { at }, before, after) {
-    if (before.context === after.context) return h
+  start: () => ({ since: {}, total: 0 }),
+  step(state, { at }, before, after) {
+    if (before.context === after.context) return state
     const waiting = after.context.txns.flatMap((txn) => (txn.waiting ? [`${after.id}/${txn.number}`] : []))
-    const isHere = (name: string): boolean => name.startsWith(`${after.id}/`)
-    const gone = Object.keys(h.since).filter((name) => isHere(name) && !waiting.includes(name))
-    const fresh = waiting.filter((name) => h.since[name] === undefined)
-    if (gone.length === 0 && fresh.length === 0) return h
-    const kept = Object.entries(h.since).filter(([name]) => !gone.includes(name))
+    const isLocal = (name: string): boolean => name.startsWith(`${after.id}/`)
+    const finished = Object.keys(state.since).filter((name) => isLocal(name) && !waiting.includes(name))
+    const added = waiting.filter((name) => state.since[name] === undefined)
+    if (finished.length === 0 && added.length === 0) return state
+    const remaining = Object.entries(state.since).filter(([name]) => !finished.includes(name))
     return {
-      since: Object.fromEntries([...kept, ...fresh.map((name) => [name, at] as const)]),
-      over: gone.reduce((sum, name) => sum + at - (h.since[name] ?? at), h.over),
+      since: Object.fromEntries([...remaining, ...added.map((name) => [name, at] as const)]),
+      total: finished.reduce((sum, name) => sum + at - (state.since[name] ?? at), state.total),
     }
   },
-  value: ({ since, over }, at) => microsToMs(Object.values(since).reduce((sum, from) => sum + at - from, over)),
+  value: ({ since, total }, at) => microsToMs(Object.values(since).reduce((sum, from) => sum + at - from, total)),
 }
 
-/** What the last transaction that only read has seen, summed; of a row that it read again, what it saw first. */
-const seenTotal: Metric<number | null, Session> = {
+/** The sum of the rows that the last read-only transaction saw. A row read twice counts with its first value. */
+const seenTotal: Metric<number | null, DatabaseSession> = {
   id: 'seenTotal',
   title: 'Total that the last reader saw',
   unit: '',
   start: () => null,
-  step(h, { type, message }, before, after) {
-    const { task } = before.context
-    const isOver = after.role === 'client' && task && !after.context.task && type === 'result'
-    if (!isOver || !task.op.txn || stepAt(task).do !== 'commit') return h
-    const told = [...task.told, ...(message as ResultMessage).told]
-    if (told.some(([does]) => does === 'write')) return h
-    return sumOf(Object.fromEntries(told.flatMap(rowsIn).toReversed()))
+  step(state, { type, message }, before, after) {
+    const { current } = before.context
+    const isFinished = after.role === 'client' && current && !after.context.current && type === 'result'
+    if (!isFinished || !current.op.txn || getCurrentTxnStep(current).do !== 'commit') return state
+    const results = [...current.results, ...(message as ResultMessage).told]
+    if (results.some(([kind]) => kind === 'write')) return state
+    return sumNumbers(Object.fromEntries(results.flatMap(getReadRows).toReversed()))
   },
-  value: (h) => h,
+  value: (state) => state,
 }
 
-const rowsIn = ([does, ...row]: Told): readonly Told[] => (does === 'select' ? (row[1] as readonly Told[]) : [row])
+const getReadRows = ([kind, ...row]: TxnMicroOp): readonly TxnMicroOp[] =>
+  kind === 'select' ? (row[1] as readonly TxnMicroOp[]) : [row]
 
-export const measures = [
-  serverOnlyMetric(total),
-  serverOnlyMetric(counted('commits')),
-  serverOnlyMetric(counted('aborts')),
-  serverOnlyMetric(waitMs),
+export const metrics = [
+  serverOnlyMetric(rowTotal),
+  serverOnlyMetric(outcomeMetric('commits')),
+  serverOnlyMetric(outcomeMetric('aborts')),
+  serverOnlyMetric(lockWaitMs),
   seenTotal,
 ]

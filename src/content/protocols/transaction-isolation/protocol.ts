@@ -1,17 +1,17 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { defineRole } from '../../../core/protocol-kit/role.ts'
-import { invariants, measures } from './invariants.ts'
-import * as rules from './rules/serving.ts'
+import { invariants, metrics } from './invariants.ts'
+import * as rules from './rules/database.ts'
 import * as sessions from './rules/session.ts'
-import { boot, bootSession, diskSchema, transactions } from './definitions.ts'
-import { label, marks, replica, sessionView, view } from './view.ts'
+import { initDatabaseServer, initDatabaseSession, diskSchema, transactionsSpec } from './definitions.ts'
+import { label, visuals, replica, databaseSessionView, view } from './view.ts'
 
 /**
- * Isolation levels on one database: locks on what is written, and versions for those who read. Read committed, snapshot and serializable
- * are PostgreSQL's (Ports & Grittner, VLDB 2012, after Cahill, Röhm & Fekete 2008), read uncommitted and repeatable read MySQL's, by the
- * schedules of Hermitage (Kleppmann 2014). Gaps between rows are not locked.
+ * Isolation levels on a single database with write locks and multiversion reads. Read committed, snapshot and
+ * serializable follow PostgreSQL (Ports & Grittner, VLDB 2012; Cahill, Röhm & Fekete 2008). Read uncommitted and
+ * repeatable read follow MySQL, as documented by Hermitage (Kleppmann 2014). There are no gap locks.
  */
-export const protocol = defineProtocol(transactions, rules, {
+export const protocol = defineProtocol(transactionsSpec, rules, {
   id: 'transactions',
   version: 3,
   title: 'Transactions and isolation',
@@ -36,17 +36,17 @@ export const protocol = defineProtocol(transactions, rules, {
     { op: 'txn', label: 'Transaction', by: 'client', takes: [], semantics: 'txn' },
   ],
   invariants,
-  metrics: measures,
+  metrics,
   view,
-  clientView: sessionView,
+  clientView: databaseSessionView,
   label,
-  visuals: marks,
+  visuals,
   replica,
   replicates: false,
 
-  start: boot,
+  start: initDatabaseServer,
   diskSchema,
-  // The number of a new transaction takes with it what has been committed.
+  // Without durable commits, only `begin` writes to disk, and that write also saves all earlier commits.
   persistent(server, { disk = server.disk }, { rules: safety }) {
     if (safety['commit-is-durable']) return disk
     return disk.begun > server.disk.begun ? { ...server.disk, begun: disk.begun } : undefined
@@ -54,34 +54,34 @@ export const protocol = defineProtocol(transactions, rules, {
   chart: {
     initial: 'booting',
     states: {
-      booting: { on: { start: { target: 'serving', actions: 'comeBack' } } },
+      booting: { on: { start: { target: 'serving', actions: 'noteDatabaseRecovery' } } },
       serving: {
         initial: 'quiet',
         on: {
           statement: [
-            { guard: 'isBegin', actions: 'begin' },
-            { guard: 'isForgotten', actions: 'admitIgnorance' },
-            { guard: 'isNext', actions: 'execute' },
+            { guard: 'isBeginStatement', actions: 'beginTxn' },
+            { guard: 'isUnknownTxn', actions: 'replyUnknownTxn' },
+            { guard: 'isNextStatement', actions: 'handleStatement' },
           ],
-          idleTimeout: { actions: 'rollBackIdle' },
+          idleTimeout: { actions: 'abortIdleTxns' },
         },
         states: {
           quiet: {
             always: [
-              { guard: 'someWait', target: 'contended' },
-              { guard: 'isBusy', target: 'busy' },
+              { guard: 'hasBlockedTxn', target: 'contended' },
+              { guard: 'isBusyUncontended', target: 'busy' },
             ],
           },
           busy: {
             always: [
-              { guard: 'someWait', target: 'contended' },
-              { guard: 'isQuiet', target: 'quiet' },
+              { guard: 'hasBlockedTxn', target: 'contended' },
+              { guard: 'hasNoActiveTxns', target: 'quiet' },
             ],
           },
           contended: {
             always: [
-              { guard: 'isBusy', target: 'busy' },
-              { guard: 'isQuiet', target: 'quiet' },
+              { guard: 'isBusyUncontended', target: 'busy' },
+              { guard: 'hasNoActiveTxns', target: 'quiet' },
             ],
           },
         },
@@ -89,30 +89,30 @@ export const protocol = defineProtocol(transactions, rules, {
     },
   },
 
-  client: defineRole(transactions, sessions, {
-    start: bootSession,
+  client: defineRole(transactionsSpec, sessions, {
+    start: initDatabaseSession,
     chart: {
       initial: 'idle',
       on: {
         aborted: [
-          { guard: 'mayRunAgain', target: '.asking', actions: 'runAgain' },
-          { guard: 'isAwaited', target: '.idle', actions: 'acceptAbort' },
+          { guard: 'canRetryTxn', target: '.asking', actions: 'retryTxn' },
+          { guard: 'isAwaitedReply', target: '.idle', actions: 'handleTxnAborted' },
         ],
       },
       states: {
-        idle: { on: { op: { target: 'asking', actions: 'begin' } } },
+        idle: { on: { op: { target: 'asking', actions: 'beginTxn' } } },
         asking: {
           on: {
             result: [
-              { guard: 'endsIt', target: 'idle', actions: 'finish' },
-              { guard: 'mustWait', target: 'thinking', actions: 'think' },
-              { guard: 'isAwaited', actions: 'goOn' },
+              { guard: 'isFinalResult', target: 'idle', actions: 'finishSessionTxn' },
+              { guard: 'mustDelayNextStep', target: 'thinking', actions: 'delayNextStep' },
+              { guard: 'isAwaitedReply', actions: 'sendNextStatement' },
             ],
-            unknown: { guard: 'isAwaited', target: 'idle', actions: 'admitLoss' },
-            requestTimeout: { target: 'idle', actions: 'giveUp' },
+            unknown: { guard: 'isAwaitedReply', target: 'idle', actions: 'handleUnknownTxn' },
+            requestTimeout: { target: 'idle', actions: 'handleStatementTimeout' },
           },
         },
-        thinking: { on: { stepTimeout: { target: 'asking', actions: 'sendNext' } } },
+        thinking: { on: { stepTimeout: { target: 'asking', actions: 'handleStepTimeout' } } },
       },
     },
   }),

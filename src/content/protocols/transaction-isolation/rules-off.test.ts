@@ -1,17 +1,24 @@
 import { expect, test } from 'vitest'
 import { finish } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
-import type { Level } from './definitions.ts'
-import { database } from './testing/database.ts'
-import type { Steps } from './testing/database.ts'
+import type { DatabaseIsolationLevel } from './definitions.ts'
+import { databaseScenario } from './testing/harness.ts'
+import type { TxnSteps } from './testing/harness.ts'
 
-/** Every safety rule is there for a reason: the same run with the rule off breaks what it keeps with the rule on. */
+/** Each run passes with the safety rule on and fails a check with the rule off. */
 
-function outcome(rule: string, level: Level, check: string, one: Steps, two: Steps, dies = false) {
-  const scenario = database({
+function checkOnAndOff(
+  rule: string,
+  level: DatabaseIsolationLevel,
+  check: string,
+  first: TxnSteps,
+  second: TxnSteps,
+  crashes = false,
+) {
+  const scenario = databaseScenario({
     knobs: { level },
-    workload: [one, two].map((txn, i) => ({ atMs: 100, client: `c${i + 1}`, op: 'txn', txn })),
-    script: dies
+    workload: [first, second].map((txn, i) => ({ atMs: 100, client: `c${i + 1}`, op: 'txn', txn })),
+    script: crashes
       ? [
           { atMs: 1000, do: 'crash', node: 'n1' },
           { atMs: 2000, do: 'restart', node: 'n1' },
@@ -20,14 +27,14 @@ function outcome(rule: string, level: Level, check: string, one: Steps, two: Ste
   })
   return [[], [rule]].map((rulesOff) => {
     const { verdicts } = finish({ ...scenario, rulesOff }, protocol)
-    const verdict = verdicts.find((each) => each.check === check)
+    const verdict = verdicts.find((candidate) => candidate.check === check)
     return verdict?.holds === false ? verdict.why : verdict?.holds
   })
 }
 
-test('`write-locks`: two transactions write the same rows in turns', () => {
+test('`write-locks` prevents dirty writes', () => {
   expect(
-    outcome(
+    checkOnAndOff(
       'write-locks',
       'read uncommitted',
       'no-dirty-writes',
@@ -43,12 +50,12 @@ test('`write-locks`: two transactions write the same rows in turns', () => {
   ).toEqual([true, 'T2 wrote 1 although T1, which had written it, had not committed.'])
 })
 
-test('`first-updater-wins`: one of two additions is lost', () => {
-  const add: Steps = [
+test('`first-updater-wins` prevents lost updates', () => {
+  const add: TxnSteps = [
     { do: 'read', key: '1' },
     { do: 'write', key: '1', value: ['+', 1], atMs: 200 },
   ]
-  const [on, off] = outcome('first-updater-wins', 'snapshot', 'snapshot-isolation', add, [
+  const [on, off] = checkOnAndOff('first-updater-wins', 'snapshot', 'snapshot-isolation', add, [
     { do: 'read', key: '1' },
     { do: 'write', key: '1', value: ['+', 5], atMs: 210 },
   ])
@@ -56,12 +63,12 @@ test('`first-updater-wins`: one of two additions is lost', () => {
   expect([on, off]).toEqual([true, expect.stringMatching(/^Lost update/)])
 })
 
-test('`pivots-abort`: write skew', () => {
-  const both: Steps = [
+test('`pivots-abort` prevents write skew', () => {
+  const both: TxnSteps = [
     { do: 'read', key: '1' },
     { do: 'read', key: '2' },
   ]
-  const [on, off] = outcome(
+  const [on, off] = checkOnAndOff(
     'pivots-abort',
     'serializable',
     'serializable',
@@ -71,9 +78,9 @@ test('`pivots-abort`: write skew', () => {
   expect([on, off]).toEqual([true, expect.stringMatching(/^Write skew/)])
 })
 
-test('`commit-is-durable`: a crash forgets what was acknowledged', () => {
-  const write = (value: number): Steps => [{ do: 'write', key: '1', value }]
-  expect(outcome('commit-is-durable', 'read committed', 'commits-stay', write(11), write(12), true)).toEqual([
+test('`commit-is-durable` keeps acknowledged commits across a crash', () => {
+  const write = (value: number): TxnSteps => [{ do: 'write', key: '1', value }]
+  expect(checkOnAndOff('commit-is-durable', 'read committed', 'commits-stay', write(11), write(12), true)).toEqual([
     true,
     'n1 had committed 2 transactions and then knew of 0.',
   ])

@@ -2,20 +2,20 @@ import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { finish } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
-import { database, playDatabase } from './testing/database.ts'
-import type { Steps } from './testing/database.ts'
+import { databaseScenario, runDatabaseScenario } from './testing/harness.ts'
+import type { TxnSteps } from './testing/harness.ts'
 
-const playTxns = (change: Partial<Scenario>, ...txns: readonly Steps[]) =>
-  playDatabase({
+const runTxns = (overrides: Partial<Scenario>, ...txns: readonly TxnSteps[]) =>
+  runDatabaseScenario({
     workload: txns.map((txn, i) => ({ atMs: 100 + i, client: `c${i + 1}`, op: 'txn', txn })),
-    ...change,
+    ...overrides,
   })
-const values = (run: ReturnType<typeof playDatabase>) =>
+const values = (run: ReturnType<typeof runDatabaseScenario>) =>
   run.worldAt(run.timeline.plan.endsAt / 1000).operations.map(({ value }) => value)
 
 describe('a transaction', () => {
-  test('needs no begin and no commit to be written; a single read or write is one', () => {
-    const run = playDatabase({
+  test('has an implicit begin and commit, and may be a single read or write', () => {
+    const run = runDatabaseScenario({
       workload: [
         { atMs: 100, client: 'c1', op: 'write', key: '1', value: 11 },
         { atMs: 200, client: 'c1', op: 'read', key: '1' },
@@ -27,8 +27,8 @@ describe('a transaction', () => {
     ])
   })
 
-  test('sees what it has written itself, and an abort undoes it', () => {
-    const run = playTxns({}, [{ do: 'write', key: '1', value: 11 }, { do: 'read', key: '1' }, { do: 'abort' }])
+  test('reads its own writes, and an abort undoes them', () => {
+    const run = runTxns({}, [{ do: 'write', key: '1', value: 11 }, { do: 'read', key: '1' }, { do: 'abort' }])
     expect(values(run)).toEqual([
       [
         ['write', '1', 11],
@@ -38,8 +38,8 @@ describe('a transaction', () => {
     expect([run.outcomes(), run.rows()]).toEqual([['failed'], { 1: 10, 2: 20 }])
   })
 
-  test('a row that nobody has is empty; null takes one away', () => {
-    const run = playTxns({}, [
+  test('reads a missing row as null, and deletes a row by writing null', () => {
+    const run = runTxns({}, [
       { do: 'read', key: '3' },
       { do: 'write', key: '3', value: ['+', 1] },
       { do: 'write', key: '2', value: null },
@@ -56,39 +56,39 @@ describe('a transaction', () => {
     expect(run.rows()).toEqual({ 1: 10 })
   })
 
-  test('a step may depend on what an earlier one counted', () => {
-    const onlyIf = (min: number): Steps => [
+  test('skips a step whose condition on an earlier count fails', () => {
+    const onlyIf = (min: number): TxnSteps => [
       { do: 'select', value: ['>', 5] },
       { do: 'write', key: '1', value: 11, if: { step: 0, min } },
     ]
-    expect(playTxns({}, onlyIf(2)).rows()).toEqual({ 1: 11, 2: 20 })
-    const run = playTxns({}, onlyIf(3))
+    expect(runTxns({}, onlyIf(2)).rows()).toEqual({ 1: 11, 2: 20 })
+    const run = runTxns({}, onlyIf(3))
     expect([run.rows(), run.notes('skips')]).toEqual([{ 1: 10, 2: 20 }, ['skips T1@104']])
   })
 
-  describe('may write what an earlier step read, plus something', () => {
-    const addsToWhatItRead = (n: number, atMs: number): Steps => [
+  describe('with a write computed from an earlier read', () => {
+    const readAndAdd = (n: number, atMs: number): TxnSteps => [
       { do: 'read', key: '1' },
       { do: 'write', key: '1', value: ['step', 0, '+', n], atMs },
     ]
-    const both = [addsToWhatItRead(1, 200), addsToWhatItRead(5, 300)] as const
+    const both = [readAndAdd(1, 200), readAndAdd(5, 300)] as const
 
     test('Berenson et al. 1995, P4, lost update: r1[x=10] r2[x=10] w1[x=11] c1 w2[x=15] c2', () => {
       for (const level of ['read committed', 'repeatable read']) {
-        const run = playTxns({ knobs: { level } }, ...both)
+        const run = runTxns({ knobs: { level } }, ...both)
         expect([run.outcomes(), run.rows()]).toEqual([['ok', 'ok'], { 1: 15, 2: 20 }])
       }
     })
 
-    test('run again, it adds to what it reads then', () => {
-      const run = playTxns({ knobs: { level: 'snapshot', runsAgain: 1 } }, ...both)
+    test('a retry computes the value from a new read', () => {
+      const run = runTxns({ knobs: { level: 'snapshot', runsAgain: 1 } }, ...both)
       expect([run.notes('abortsChanged'), run.outcomes()]).toEqual([['abortsChanged T2@301'], ['ok', 'ok']])
       expect(run.rows()).toEqual({ 1: 16, 2: 20 })
     })
 
-    test('without an answer, the number that was asked for counts as perhaps written', () => {
+    test('an unanswered write is recorded with its computed value', () => {
       const script = [{ atMs: 250, do: 'drop', from: 'c1', to: 'n1', nth: 1 } as const]
-      const run = playTxns({ script }, addsToWhatItRead(1, 300))
+      const run = runTxns({ script }, readAndAdd(1, 300))
       expect(values(run)).toEqual([
         [
           ['read', '1', 10],
@@ -98,20 +98,20 @@ describe('a transaction', () => {
     })
   })
 
-  test('what the database does not understand it rolls back', () => {
-    const run = playTxns({}, [{ do: 'write', value: 5 }])
+  test('is aborted on a malformed statement', () => {
+    const run = runTxns({}, [{ do: 'write', value: 5 }])
     expect([run.outcomes(), run.notes('abortsMalformed')]).toEqual([['failed'], ['abortsMalformed T1@103']])
   })
 })
 
 describe('locks', () => {
-  const transfer = (from: string, to: string, atMs: number): Steps => [
+  const transfer = (from: string, to: string, atMs: number): TxnSteps => [
     { do: 'write', key: from, value: ['+', -1] },
     { do: 'write', key: to, value: ['+', 1], atMs },
   ]
 
-  test('who closes a circle of those that wait is rolled back, and runs again', () => {
-    const run = playTxns({ knobs: { runsAgain: 1 } }, transfer('1', '2', 200), transfer('2', '1', 210))
+  test('the transaction that completes a deadlock is aborted and retried', () => {
+    const run = runTxns({ knobs: { runsAgain: 1 } }, transfer('1', '2', 200), transfer('2', '1', 210))
     expect(run.notes('waits', 'abortsDeadlock', 'commits')).toEqual([
       'waits T1@201',
       'abortsDeadlock T2@211',
@@ -121,20 +121,24 @@ describe('locks', () => {
     expect([run.outcomes(), run.rows()]).toEqual([['ok', 'ok'], { 1: 10, 2: 20 }])
   })
 
-  test('PostgreSQL 13.2.2: a row that was only locked for update does not stop a snapshot, one that was changed does', () => {
-    const guarded = (guard: Steps[number]): Steps => [guard, { do: 'read', key: '1' }, { do: 'commit', atMs: 300 }]
+  test('PostgreSQL 13.2.2: a concurrent write aborts a snapshot, but FOR UPDATE does not', () => {
+    const guarded = (guard: TxnSteps[number]): TxnSteps => [
+      guard,
+      { do: 'read', key: '1' },
+      { do: 'commit', atMs: 300 },
+    ]
     const locked = guarded({ do: 'read', key: '2', value: 'for update' })
     const written = guarded({ do: 'write', key: '2', value: ['+', 1] })
-    expect(playTxns({ knobs: { level: 'snapshot' } }, locked, locked).outcomes()).toEqual(['ok', 'ok'])
-    expect(playTxns({ knobs: { level: 'snapshot' } }, written, written).outcomes()).toEqual(['ok', 'failed'])
-    expect(playTxns({ knobs: { level: 'read committed' } }, written, written).rows()).toEqual({
+    expect(runTxns({ knobs: { level: 'snapshot' } }, locked, locked).outcomes()).toEqual(['ok', 'ok'])
+    expect(runTxns({ knobs: { level: 'snapshot' } }, written, written).outcomes()).toEqual(['ok', 'failed'])
+    expect(runTxns({ knobs: { level: 'read committed' } }, written, written).rows()).toEqual({
       1: 10,
       2: 22,
     })
   })
 
-  test('what a client that has died had locked is free once it counts as idle', () => {
-    const run = playTxns(
+  test('the locks of a crashed client are released after the idle timeout', () => {
+    const run = runTxns(
       { knobs: { idleMs: 500 }, script: [{ atMs: 150, do: 'crash', node: 'c1' }] },
       [
         { do: 'write', key: '1', value: 11 },
@@ -147,18 +151,19 @@ describe('locks', () => {
   })
 })
 
-describe('who gets no answer', () => {
-  const write: Steps = [{ do: 'write', key: '1', value: 11 }]
+describe('lost messages and crashes', () => {
+  const write: TxnSteps = [{ do: 'write', key: '1', value: 11 }]
 
-  test('to a commit cannot tell; to anything else knows that nothing has happened', () => {
-    const lost = (nth: number) => playTxns({ script: [{ atMs: 50, do: 'drop', from: 'n1', to: 'c1', nth }] }, write)
-    expect([lost(3).outcomes(), lost(3).rows()]).toEqual([['unknown'], { 1: 11, 2: 20 }])
-    expect([lost(2).outcomes(), lost(2).rows()]).toEqual([['failed'], { 1: 10, 2: 20 }])
+  test('a lost commit reply gives an unknown outcome, and any other lost reply a failure', () => {
+    const runDropping = (nth: number) =>
+      runTxns({ script: [{ atMs: 50, do: 'drop', from: 'n1', to: 'c1', nth }] }, write)
+    expect([runDropping(3).outcomes(), runDropping(3).rows()]).toEqual([['unknown'], { 1: 11, 2: 20 }])
+    expect([runDropping(2).outcomes(), runDropping(2).rows()]).toEqual([['failed'], { 1: 10, 2: 20 }])
   })
 
-  test('has written something all the same: nobody is said to have read it from nowhere', () => {
+  test('reading the write of an unacknowledged commit is not a violation', () => {
     const { verdicts } = finish(
-      database({
+      databaseScenario({
         knobs: { clientTimeoutMs: 60_000 },
         workload: [
           { atMs: 100, client: 'c1', op: 'txn', txn: [{ do: 'write', key: '1', value: ['+', 1] }] },
@@ -171,8 +176,8 @@ describe('who gets no answer', () => {
     expect(verdicts.filter(({ holds }) => holds === false)).toEqual([])
   })
 
-  test('a commit that arrives once more is not taken for a stranger’s', () => {
-    const run = playTxns(
+  test('a duplicate commit is not treated as an unknown transaction', () => {
+    const run = runTxns(
       {
         script: [
           { atMs: 50, do: 'hold', from: 'n1', to: 'c1', nth: 3, forMs: 100 },
@@ -184,8 +189,8 @@ describe('who gets no answer', () => {
     expect(run.outcomes()).toEqual(['ok'])
   })
 
-  test('a database that was down in between knows nothing of what was under way', () => {
-    const run = playTxns(
+  test('a database restart fails the active transaction', () => {
+    const run = runTxns(
       {
         script: [
           { atMs: 150, do: 'crash', node: 'n1' },
@@ -201,8 +206,8 @@ describe('who gets no answer', () => {
     ])
   })
 
-  test('a client that was down in between is heard again', () => {
-    const run = playDatabase({
+  test('a restarted client can begin new transactions', () => {
+    const run = runDatabaseScenario({
       workload: [100, 300].map((atMs) => ({ atMs, client: 'c1', op: 'write', key: '1', value: atMs })),
       script: [
         { atMs: 200, do: 'crash', node: 'c1' },
@@ -212,8 +217,8 @@ describe('who gets no answer', () => {
     expect([run.outcomes(), run.rows()]).toEqual([['ok', 'ok'], { 1: 300, 2: 20 }])
   })
 
-  test('a disk that is full stops the database, and nothing is half done', () => {
-    const run = playTxns({ script: [{ atMs: 103, do: 'diskFull', node: 'n1', on: true }] }, write)
+  test('a full disk crashes the database without a partial commit', () => {
+    const run = runTxns({ script: [{ atMs: 103, do: 'diskFull', node: 'n1', on: true }] }, write)
     expect([run.node('n1').state.up, run.rows(), run.outcomes()]).toEqual(['down', { 1: 10, 2: 20 }, ['unknown']])
   })
 })

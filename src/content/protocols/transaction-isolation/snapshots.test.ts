@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { finish } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
-import type { Level } from './definitions.ts'
-import { Database, database } from './testing/database.ts'
+import type { DatabaseIsolationLevel } from './definitions.ts'
+import { DatabaseTestRun, databaseScenario } from './testing/harness.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 
 /** Berenson et al. 1995, H2: r1[x=50] r2[x=50] w2[x=10] r2[y=50] w2[y=90] c2 r1[y=90] c1. */
-const h2 = (level: Level) =>
-  database({
+const h2 = (level: DatabaseIsolationLevel) =>
+  databaseScenario({
     nodes: [{ id: 'n1', disk: { rows: { x: 50, y: 50 } } }],
     knobs: { level },
     workload: [
@@ -31,12 +31,12 @@ const h2 = (level: Level) =>
           { do: 'write', key: 'y', value: ['+', 40] },
         ],
       },
-      // One look at one row sums up nothing.
+      // A single read is not a `txn` operation, so `seenTotal` ignores it.
       { atMs: 600, client: 'c2', op: 'read', key: 'x' },
     ],
   })
 
-const levels: readonly (readonly [Level, seen: number, versions: number])[] = [
+const levels: readonly (readonly [DatabaseIsolationLevel, seen: number, versions: number])[] = [
   ['read committed', 140, 2],
   ['repeatable read', 100, 4],
   ['snapshot', 100, 4],
@@ -44,11 +44,11 @@ const levels: readonly (readonly [Level, seen: number, versions: number])[] = [
 ]
 
 test.each(levels)(
-  'H2, at %s: there are 100, T1 sees %i, and until it ends %i versions are kept',
+  'H2 at %s: T1 sees a total of %i, and %i versions are kept while it runs',
   (level, seen, versions) => {
     const { seenTotal, total } = finish(h2(level), protocol).measures
     expect([seenTotal, total]).toEqual([seen, 100])
-    const { versions: rows } = new Database(runTestScenario(h2(level), protocol).timeline).server(400)
+    const { versions: rows } = new DatabaseTestRun(runTestScenario(h2(level), protocol).timeline).server(400)
     expect(Object.values(rows).flat()).toHaveLength(versions)
   },
 )

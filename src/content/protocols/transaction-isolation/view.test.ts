@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import type { Message } from '../../../core/engine/protocol.ts'
 import { protocol } from './protocol.ts'
-import { playDatabase } from './testing/database.ts'
+import { runDatabaseScenario } from './testing/harness.ts'
 
-const run = playDatabase({
+const run = runDatabaseScenario({
   knobs: { level: 'read committed' },
   workload: [
     {
@@ -26,18 +26,18 @@ const run = playDatabase({
     },
   ],
 })
-const at = (ms: number) => run.node('n1', ms).state
+const stateAt = (ms: number) => run.node('n1', ms).state
 const rows = (ms: number) => run.items('n1', 'rows', ms)
 const transactions = (ms: number) => run.items('n1', 'transactions', ms)
 
-test('a row shows what is committed, and what somebody has put there and not committed', () => {
+test('a row shows its committed value and any uncommitted write', () => {
   expect(rows(50)).toEqual(['1: 10, sure', '2: 20, sure'])
   expect(rows(250)).toEqual(['1: 10→11?, open', '2: 20, sure'])
   expect(rows(350)).toEqual(['1: 11→12?, open', '2: 20, sure'])
   expect(rows(450)).toEqual(['1: 11, sure', '2: 20, sure'])
 })
 
-test('the database says how many transactions are open and wait, and how each has ended', () => {
+test('the database shows its open, waiting and finished transactions', () => {
   expect([50, 250, 350].map((ms) => [run.view('n1', ms).label, run.view('n1', ms).badge])).toEqual([
     ['QUIET', undefined],
     ['2 OPEN', '1 waiting'],
@@ -48,21 +48,21 @@ test('the database says how many transactions are open and wait, and how each ha
   expect(transactions(450)).toEqual(['T1: committed, sure', 'T2: rolled back, out'])
 })
 
-test('a session shows its transaction, and what it was told last', () => {
+test('a session shows its transaction and its last result', () => {
   expect(run.view('c1', 250)).toMatchObject({ kind: 'client', label: 'T1', badge: '1 = 11' })
 })
 
-test('its copies are the committed rows, by who wrote them', () => {
-  expect(protocol.replica(at(250))).toEqual([
+test('`replica` lists the committed rows with the operation that wrote each', () => {
+  expect(protocol.replica(stateAt(250))).toEqual([
     { key: '1', value: 10, state: 'committed' },
     { key: '2', value: 20, state: 'committed' },
   ])
-  expect(protocol.replica(at(450))[0]).toEqual({ key: '1', value: 11, op: 'c1@100', state: 'committed' })
+  expect(protocol.replica(stateAt(450))[0]).toEqual({ key: '1', value: 11, op: 'c1@100', state: 'committed' })
 })
 
-test('a packet bears its statement, or what it was answered', () => {
-  const asked = (more: object) =>
-    protocol.label({ type: 'statement', run: 'c1@1', txn: 1, n: 1, op: 'c1@1', ...more } as Message)
+test('a message is labeled with its statement or result', () => {
+  const labelStatement = (fields: object) =>
+    protocol.label({ type: 'statement', run: 'c1@1', txn: 1, n: 1, op: 'c1@1', ...fields } as Message)
   expect(
     [
       { do: 'read', key: 'x' },
@@ -71,20 +71,20 @@ test('a packet bears its statement, or what it was answered', () => {
       { do: 'write', key: 'x', value: ['+', -2] },
       { do: 'select', value: ['mod', 3, 0] },
       { do: 'commit' },
-    ].map((more) => asked(more).text),
+    ].map((fields) => labelStatement(fields).text),
   ).toEqual(['read x', 'x = 1', 'x + 1', 'x − 2', 'select value mod 3 0', 'commit'])
   const whole = {
     id: 'c1@1',
     op: 'txn',
     txn: [{ do: 'begin' }, { do: 'read', key: 'x' }, { do: 'write', key: 'x', value: 1 }],
   }
-  expect(asked({ do: 'begin', whole })).toEqual({ text: 'read x, x = 1, commit', routine: false })
-  const told = (...steps: readonly unknown[]) =>
+  expect(labelStatement({ do: 'begin', whole })).toEqual({ text: 'read x, x = 1, commit', routine: false })
+  const labelResult = (...steps: readonly unknown[]) =>
     protocol.label({ type: 'result', told: steps } as unknown as Message).text
   expect([
-    told(),
-    told(['read', 'x', null]),
-    told(['read', 'x', 1], ['write', 'x', 2]),
-    told(['select', true, [['x', 1]]]),
+    labelResult(),
+    labelResult(['read', 'x', null]),
+    labelResult(['read', 'x', 1], ['write', 'x', 2]),
+    labelResult(['select', true, [['x', 1]]]),
   ]).toEqual(['done', 'x = none', 'x = 2', '1 found'])
 })

@@ -1,13 +1,18 @@
 import type { ReplicaEntry, MessageLabel, NodeState, Op, Value, View } from '../../../core/engine/protocol.ts'
 import { createRow, type Visual, type Item } from '../../../core/engine/visuals.ts'
-import { stepsOf } from './rules/steps.ts'
-import { committedOf, isOpen, valueText } from './definitions.ts'
-import type { Ended, Server, Session, Statement, TransactionMessage, Txn } from './definitions.ts'
+import { getTxnSteps } from './rules/txn-steps.ts'
+import { getLatestCommittedVersion, isTxnActive, formatRowValue } from './definitions.ts'
+import type {
+  FinishedTxn,
+  DatabaseServer,
+  DatabaseSession,
+  TxnStatement,
+  TransactionMessage,
+  DatabaseTxn,
+} from './definitions.ts'
 
-// ---------------------------------------------------------------- nodes
-
-export function view({ context }: NodeState<Server>): View {
-  const open = context.txns.filter(isOpen)
+export function view({ context }: NodeState<DatabaseServer>): View {
+  const open = context.txns.filter(isTxnActive)
   const waiting = open.filter((txn) => txn.waiting).length
   return {
     kind: 'other',
@@ -16,46 +21,47 @@ export function view({ context }: NodeState<Server>): View {
   }
 }
 
-/** The rows by their names, each with what somebody has written there and not committed; the transactions by their numbers. */
-export const marks = ({ context: { versions, txns, ended } }: NodeState<Server>): readonly Visual[] => [
+export const visuals = ({ context: { versions, txns, finished } }: NodeState<DatabaseServer>): readonly Visual[] => [
   createRow(
     'rows',
     'Rows',
     Object.entries(versions)
       .toSorted(([a], [b]) => (a < b ? -1 : 1))
-      .map(rowThing),
+      .map(rowItem),
   ),
-  createRow('transactions', 'Transactions', [...ended.map(endedThing), ...txns.filter(isOpen).map(openThing)]),
+  createRow('transactions', 'Transactions', [
+    ...finished.map(finishedTxnItem),
+    ...txns.filter(isTxnActive).map(activeTxnItem),
+  ]),
 ]
 
-function rowThing([at, row]: readonly [string, Server['versions'][string]]): Item {
-  const text = valueText(committedOf(row)?.value ?? null)
-  const open = row.findLast((version) => version.at === null)
-  if (!open) return { at, text, state: 'sure', description: `${at} is ${text}.` }
-  const next = valueText(open.value)
+function rowItem([key, row]: readonly [string, DatabaseServer['versions'][string]]): Item {
+  const text = formatRowValue(getLatestCommittedVersion(row)?.value ?? null)
+  const open = row.findLast((version) => version.committedAt === null)
+  if (!open) return { at: key, text, state: 'sure', description: `${key} is ${text}.` }
+  const next = formatRowValue(open.value)
   return {
-    at,
+    at: key,
     text: `${text}→${next}?`,
     state: 'open',
-    description: `${at} is ${text}; T${open.txn} has written ${next} and not committed.`,
+    description: `${key} is ${text}; T${open.txn} has written ${next} and not committed.`,
     op: open.op,
   }
 }
 
-function endedThing({ number, op, committed }: Ended): Item {
+function finishedTxnItem({ number, op, committed }: FinishedTxn): Item {
   const text = committed ? 'committed' : 'rolled back'
   return { at: `T${number}`, text, state: committed ? 'sure' : 'out', description: `T${number}: ${text}.`, op }
 }
 
-function openThing({ number, op, client, waiting, locked, doomed }: Txn): Item {
-  const key = waiting?.todo[0]
+function activeTxnItem({ number, op, client, waiting, locks, doomed }: DatabaseTxn): Item {
+  const key = waiting?.remainingKeys[0]
   const text = key !== undefined ? `waits for ${key}` : doomed ? 'must not commit' : 'open'
-  const locks = locked.length === 0 ? '' : ` It has locked ${locked.join(', ')}.`
-  return { at: `T${number}`, text, state: 'open', description: `T${number} of ${client}: ${text}.${locks}`, op }
+  const lockText = locks.length === 0 ? '' : ` It has locked ${locks.join(', ')}.`
+  return { at: `T${number}`, text, state: 'open', description: `T${number} of ${client}: ${text}.${lockText}`, op }
 }
 
-/** The committed rows. */
-export function replica({ context }: NodeState<Server>): readonly ReplicaEntry[] {
+export function replica({ context }: NodeState<DatabaseServer>): readonly ReplicaEntry[] {
   const { rows, by } = context.disk
   return Object.entries(rows).map(([key, value]) => ({
     key,
@@ -65,52 +71,50 @@ export function replica({ context }: NodeState<Server>): readonly ReplicaEntry[]
   }))
 }
 
-export function sessionView({ leaf, context: { task } }: NodeState<Session>): View {
-  const last = task?.told.at(-1)
+export function databaseSessionView({ leaf, context: { current } }: NodeState<DatabaseSession>): View {
+  const last = current?.results.at(-1)
   return {
     kind: 'client',
-    label: task && task.txn > 0 ? `T${task.txn}` : leaf.path,
-    ...(last && { badge: toldText(last) }),
+    label: current && current.txn > 0 ? `T${current.txn}` : leaf.path,
+    ...(last && { badge: formatResult(last) }),
   }
 }
 
-// ---------------------------------------------------------------- messages
-
-export function label(sent: TransactionMessage): MessageLabel {
-  switch (sent.type) {
+export function label(message: TransactionMessage): MessageLabel {
+  switch (message.type) {
     case 'statement':
-      return sent.whole
-        ? { text: wholeText(sent.whole), routine: false }
-        : { text: statementText(sent), routine: sent.do === 'begin' }
+      return message.whole
+        ? { text: formatTransaction(message.whole), routine: false }
+        : { text: formatStatement(message), routine: message.do === 'begin' }
     case 'unknown':
-      return { text: `T${sent.txn}?`, routine: false }
+      return { text: `T${message.txn}?`, routine: false }
     case 'aborted':
       return { text: 'rollback', routine: false }
     case 'result': {
-      const told = sent.told.at(-1)
-      return told === undefined ? { text: 'done', routine: true } : { text: toldText(told), routine: false }
+      const result = message.told.at(-1)
+      return result === undefined ? { text: 'done', routine: true } : { text: formatResult(result), routine: false }
     }
   }
 }
 
-const wholeText = (op: Op): string =>
-  [...stepsOf(op).filter(({ do: what }) => what !== 'begin' && what !== 'commit'), { do: 'commit' } as const]
-    .map(statementText)
+const formatTransaction = (op: Op): string =>
+  [...getTxnSteps(op).filter(({ do: kind }) => kind !== 'begin' && kind !== 'commit'), { do: 'commit' } as const]
+    .map(formatStatement)
     .join(', ')
 
-function statementText({ do: what, key, value }: Pick<Statement, 'do' | 'key' | 'value'>): string {
-  if (key === undefined) return what === 'select' && value !== undefined ? `select ${predicateText(value)}` : what
-  if (what !== 'write') return `${what} ${key}`
-  const [sign, more] = Array.isArray(value) ? (value as readonly Value[]) : []
-  if (sign !== '+' || typeof more !== 'number') return `${key} = ${valueText(value ?? null)}`
-  return more < 0 ? `${key} − ${-more}` : `${key} + ${more}`
+function formatStatement({ do: kind, key, value }: Pick<TxnStatement, 'do' | 'key' | 'value'>): string {
+  if (key === undefined) return kind === 'select' && value !== undefined ? `select ${formatPredicate(value)}` : kind
+  if (kind !== 'write') return `${kind} ${key}`
+  const [sign, addend] = Array.isArray(value) ? (value as readonly Value[]) : []
+  if (sign !== '+' || typeof addend !== 'number') return `${key} = ${formatRowValue(value ?? null)}`
+  return addend < 0 ? `${key} − ${-addend}` : `${key} + ${addend}`
 }
 
-const predicateText = (value: Value): string =>
-  Array.isArray(value) ? `value ${value.map(valueText).join(' ')}` : 'all'
+const formatPredicate = (value: Value): string =>
+  Array.isArray(value) ? `value ${value.map(formatRowValue).join(' ')}` : 'all'
 
-/** What an answer shows: a row, or how many. */
-function toldText([does, key = null, value = null]: readonly Value[]): string {
-  if (does === 'select') return `${Array.isArray(value) ? value.length : 0} found`
-  return `${valueText(key)} = ${valueText(value)}`
+/** Formats a result as `key = value`, or as a row count for a select. */
+function formatResult([kind, key = null, value = null]: readonly Value[]): string {
+  if (kind === 'select') return `${Array.isArray(value) ? value.length : 0} found`
+  return `${formatRowValue(key)} = ${formatRowValue(value)}`
 }

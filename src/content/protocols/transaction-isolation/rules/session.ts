@@ -1,171 +1,202 @@
 import { msToMicros, microsToMs } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros, Op, Outcome } from '../../../../core/engine/protocol.ts'
-import { transactions } from '../definitions.ts'
-import type { Config, Event, On, Session, SessionDecision, StatementMessage, Task, Told } from '../definitions.ts'
-import { firstPlace, isEnd, lastPlace, nameOf, onward, stepAt, wordsOf } from './steps.ts'
-import type { Step } from './steps.ts'
+import { transactionsSpec } from '../definitions.ts'
+import type {
+  Config,
+  Event,
+  On,
+  DatabaseSession,
+  SessionDecision,
+  StatementMessage,
+  SessionTxn,
+  TxnMicroOp,
+} from '../definitions.ts'
+import {
+  getFirstStepIndex,
+  isCommitOrAbort,
+  getLastStepIndex,
+  formatTxnStep,
+  advanceTxnStep,
+  getCurrentTxnStep,
+  toStatementFields,
+} from './txn-steps.ts'
+import type { TxnStep } from './txn-steps.ts'
 
-const { note, reply, send, startTimer, startTimerUntil, stopTimer } = transactions
+const { note, reply, send, startTimer, startTimerUntil, stopTimer } = transactionsSpec
 
-/** A session: it sends the steps of a transaction one after the other, each when the one before is answered and its time has come. */
+/** A session sends each step of a transaction once the previous one is answered and the step's `atMs` has come. */
 
-// ---------------------------------------------------------------- going on
-
-export function begin({ self, servers, serial }: Session, event: On<'op'>): SessionDecision {
+export function beginTxn({ self, servers, serial }: DatabaseSession, event: On<'op'>): SessionDecision {
   const { op, config, mono } = event
-  const task: Task = {
+  const current: SessionTxn = {
     op,
     database: op.to ?? servers[0] ?? self,
-    run: op.id,
+    attemptId: op.id,
     serial: serial + 1,
-    runsLeft: config.runsAgain,
+    retriesLeft: config.runsAgain,
     txn: 0,
-    place: startOf(op, config),
-    sent: 0,
-    askedAt: mono,
-    told: [],
+    stepIndex: getStartIndex(op, config),
+    sentCount: 0,
+    sentAt: mono,
+    results: [],
     counts: {},
   }
-  return sendStep(task, event)
+  return sendStatement(current, event)
 }
 
-/** Who sends a transaction whole waits for its end from the start. */
-const startOf = (op: Op, { sentAs }: Config): number => (sentAs === 'whole' ? lastPlace(op) : firstPlace(op))
+/** Returns the first step to wait for. For a transaction sent as one message, that is its last step. */
+const getStartIndex = (op: Op, { sentAs }: Config): number =>
+  sentAs === 'whole' ? getLastStepIndex(op) : getFirstStepIndex(op)
 
-const isWhole = ({ op, place, sent }: Task): boolean => sent === 0 && place !== firstPlace(op)
+const isSentAsOneMessage = ({ op, stepIndex, sentCount }: SessionTxn): boolean =>
+  sentCount === 0 && stepIndex !== getFirstStepIndex(op)
 
-const sendStep = (task: Task, { mono, config }: Event): Required<SessionDecision> => ({
-  patch: { task: { ...task, askedAt: mono, sent: task.sent + 1 }, serial: task.serial },
+const sendStatement = (current: SessionTxn, { mono, config }: Event): Required<SessionDecision> => ({
+  patch: { current: { ...current, sentAt: mono, sentCount: current.sentCount + 1 }, serial: current.serial },
   effects: [
-    send(task.database, isWhole(task) ? wholeOf(task) : statementOf(task)),
+    send(current.database, isSentAsOneMessage(current) ? createWholeStatement(current) : createStatement(current)),
     startTimer('request', config.clientTimeoutMs),
   ],
 })
 
-const statementOf = (task: Task): StatementMessage => ({
+const createStatement = (current: SessionTxn): StatementMessage => ({
   type: 'statement',
-  run: task.run,
-  serial: task.serial,
-  txn: task.txn,
-  n: task.sent,
-  op: task.op.id,
-  ...wordsOf(stepAt(task)),
+  run: current.attemptId,
+  serial: current.serial,
+  txn: current.txn,
+  n: current.sentCount,
+  op: current.op.id,
+  ...toStatementFields(getCurrentTxnStep(current)),
 })
 
-const wholeOf = (task: Task): StatementMessage => ({
-  ...statementOf({ ...task, place: firstPlace(task.op) }),
-  whole: task.op,
+const createWholeStatement = (current: SessionTxn): StatementMessage => ({
+  ...createStatement({ ...current, stepIndex: getFirstStepIndex(current.op) }),
+  whole: current.op,
 })
 
-/** An answer to what is asked now, in this run. */
-export const isAwaited = ({ task }: Session, { message }: On<'result' | 'aborted' | 'unknown'>): boolean =>
-  message.run === task?.run && (message.type === 'aborted' || message.n === task.sent - 1)
+export const isAwaitedReply = (
+  { current }: DatabaseSession,
+  { message }: On<'result' | 'aborted' | 'unknown'>,
+): boolean => message.run === current?.attemptId && (message.type === 'aborted' || message.n === current.sentCount - 1)
 
-export const endsIt = (session: Session, event: On<'result'>): boolean =>
-  isAwaited(session, event) && session.task !== null && isEnd(stepAt(session.task))
+export const isFinalResult = (session: DatabaseSession, event: On<'result'>): boolean =>
+  isAwaitedReply(session, event) && session.current !== null && isCommitOrAbort(getCurrentTxnStep(session.current))
 
-/** The task with what the step has told, at the next step that is meant. */
-function heard(task: Task, { message }: On<'result'>): { readonly task: Task; readonly skipped: readonly Step[] } {
-  const { next, skipped } = onward(task, message)
-  return { task: { ...next, txn: message.txn }, skipped }
+function applyResult(
+  current: SessionTxn,
+  { message }: On<'result'>,
+): { readonly current: SessionTxn; readonly skipped: readonly TxnStep[] } {
+  const { next, skipped } = advanceTxnStep(current, message)
+  return { current: { ...next, txn: message.txn }, skipped }
 }
 
-/** When the next step is due, on the session's own clock. */
-const dueAt = (task: Task): Micros => msToMicros(stepAt(task).atMs ?? 0)
+/** Returns the time at which the current step is due, on the session's clock. */
+const getStepTime = (current: SessionTxn): Micros => msToMicros(getCurrentTxnStep(current).atMs ?? 0)
 
-export const mustWait = (session: Session, event: On<'result'>): boolean =>
-  isAwaited(session, event) && session.task !== null && dueAt(heard(session.task, event).task) > event.mono
+export const mustDelayNextStep = (session: DatabaseSession, event: On<'result'>): boolean =>
+  isAwaitedReply(session, event) &&
+  session.current !== null &&
+  getStepTime(applyResult(session.current, event).current) > event.mono
 
-export function goOn({ task }: Session, event: On<'result'>): SessionDecision {
-  if (!task) return {}
-  const { task: next, skipped } = heard(task, event)
-  const { patch, effects } = sendStep(next, event)
+export function sendNextStatement({ current }: DatabaseSession, event: On<'result'>): SessionDecision {
+  if (!current) return {}
+  const { current: next, skipped } = applyResult(current, event)
+  const { patch, effects } = sendStatement(next, event)
   return { patch, effects: [...skippedNotes(next, skipped), ...effects] }
 }
 
-export function think({ task }: Session, event: On<'result'>): SessionDecision {
-  if (!task) return {}
-  const { task: next, skipped } = heard(task, event)
+export function delayNextStep({ current }: DatabaseSession, event: On<'result'>): SessionDecision {
+  if (!current) return {}
+  const { current: next, skipped } = applyResult(current, event)
   return {
-    patch: { task: next },
-    effects: [...skippedNotes(next, skipped), stopTimer('request'), startTimerUntil('step', dueAt(next), event.mono)],
+    patch: { current: next },
+    effects: [
+      ...skippedNotes(next, skipped),
+      stopTimer('request'),
+      startTimerUntil('step', getStepTime(next), event.mono),
+    ],
   }
 }
 
-const skippedNotes = ({ txn }: Task, skipped: readonly Step[]): readonly EngineEffect[] =>
-  skipped.map((step) => note('skips', { txn, step: nameOf(step) }))
+const skippedNotes = ({ txn }: SessionTxn, skipped: readonly TxnStep[]): readonly EngineEffect[] =>
+  skipped.map((step) => note('skips', { txn, step: formatTxnStep(step) }))
 
-export const sendNext = ({ task }: Session, event: On<'stepTimeout'>): SessionDecision =>
-  task ? sendStep(task, event) : {}
+export const handleStepTimeout = ({ current }: DatabaseSession, event: On<'stepTimeout'>): SessionDecision =>
+  current ? sendStatement(current, event) : {}
 
-// ---------------------------------------------------------------- ending
+export const canRetryTxn = (session: DatabaseSession, event: On<'aborted'>): boolean =>
+  isAwaitedReply(session, event) && session.current !== null && session.current.retriesLeft > 0
 
-export const mayRunAgain = (session: Session, event: On<'aborted'>): boolean =>
-  isAwaited(session, event) && session.task !== null && session.task.runsLeft > 0
-
-/** From the start: what it had seen may be otherwise by now. */
-export function runAgain({ task }: Session, event: On<'aborted'>): SessionDecision {
-  if (!task) return {}
-  const { op, runsLeft } = task
-  const used = event.config.runsAgain - runsLeft + 1
-  const again: Task = {
-    ...task,
-    run: `${op.id}/${used + 1}`,
-    serial: task.serial + 1,
-    runsLeft: runsLeft - 1,
+/** Restarts the transaction from its first step, because the values that it read may have changed. */
+export function retryTxn({ current }: DatabaseSession, event: On<'aborted'>): SessionDecision {
+  if (!current) return {}
+  const { op, retriesLeft } = current
+  const retries = event.config.runsAgain - retriesLeft + 1
+  const retry: SessionTxn = {
+    ...current,
+    attemptId: `${op.id}/${retries + 1}`,
+    serial: current.serial + 1,
+    retriesLeft: retriesLeft - 1,
     txn: 0,
-    place: startOf(op, event.config),
-    sent: 0,
-    told: [],
+    stepIndex: getStartIndex(op, event.config),
+    sentCount: 0,
+    results: [],
     counts: {},
   }
-  const { patch, effects } = sendStep(again, event)
+  const { patch, effects } = sendStatement(retry, event)
   return { patch, effects: [note('runsAgain', { txn: event.message.txn }), ...effects] }
 }
 
-/** What became of a transaction that was sent whole only its answer tells. */
-const ended = ({ op, txn, told }: Task, outcome: Outcome, ...effects: readonly EngineEffect[]): SessionDecision => ({
-  patch: { task: null },
+/** Reports the outcome to the history. An unanswered one-message transaction has no known reads or writes. */
+const endOperation = (
+  { op, txn, results }: SessionTxn,
+  outcome: Outcome,
+  ...effects: readonly EngineEffect[]
+): SessionDecision => ({
+  patch: { current: null },
   effects: [
     stopTimer('request'),
     stopTimer('step'),
     ...effects,
-    reply(op.id, outcome, outcome === 'unknown' && txn === 0 ? undefined : told),
+    reply(op.id, outcome, outcome === 'unknown' && txn === 0 ? undefined : results),
   ],
 })
 
-export function finish({ task }: Session, { message }: On<'result'>): SessionDecision {
-  if (!task) return {}
-  const told = [...task.told, ...message.told]
-  return ended({ ...task, told }, stepAt(task).do === 'commit' ? 'ok' : 'failed')
+export function finishSessionTxn({ current }: DatabaseSession, { message }: On<'result'>): SessionDecision {
+  if (!current) return {}
+  const results = [...current.results, ...message.told]
+  return endOperation({ ...current, results }, getCurrentTxnStep(current).do === 'commit' ? 'ok' : 'failed')
 }
 
-export const acceptAbort = ({ task }: Session): SessionDecision => (task ? ended(task, 'failed') : {})
+export const handleTxnAborted = ({ current }: DatabaseSession): SessionDecision =>
+  current ? endOperation(current, 'failed') : {}
 
-/** Whether a commit without an answer has happened nobody can tell from here; without one nothing has. */
-export function giveUp({ task }: Session, { mono }: On<'requestTimeout'>): SessionDecision {
-  if (!task) return {}
-  const isInDoubt = stepAt(task).do === 'commit'
-  const waitedMs = Math.round(microsToMs(mono - task.askedAt))
-  const told = note(isInDoubt ? 'givesUpCommit' : 'givesUp', { server: task.database, waitedMs })
-  const farewell = send(task.database, { ...statementOf(task), do: 'abort' })
-  return isInDoubt ? ended(task, 'unknown', told) : ended(withAsked(task), 'failed', farewell, told)
+/** Handles a timeout. An unanswered commit has an unknown outcome; any other statement aborts the transaction. */
+export function handleStatementTimeout({ current }: DatabaseSession, { mono }: On<'requestTimeout'>): SessionDecision {
+  if (!current) return {}
+  const isInDoubt = getCurrentTxnStep(current).do === 'commit'
+  const waitedMs = Math.round(microsToMs(mono - current.sentAt))
+  const timeoutNote = note(isInDoubt ? 'givesUpCommit' : 'givesUp', { server: current.database, waitedMs })
+  const abortMessage = send(current.database, { ...createStatement(current), do: 'abort' })
+  return isInDoubt
+    ? endOperation(current, 'unknown', timeoutNote)
+    : endOperation(withPendingWrite(current), 'failed', abortMessage, timeoutNote)
 }
 
-/** The database was down in between. */
-export function admitLoss({ task }: Session): SessionDecision {
-  if (!task) return {}
-  const isInDoubt = stepAt(task).do === 'commit'
-  return ended(
-    withAsked(task),
+/** Ends a transaction that the database no longer knows, usually because it restarted. */
+export function handleUnknownTxn({ current }: DatabaseSession): SessionDecision {
+  if (!current) return {}
+  const isInDoubt = getCurrentTxnStep(current).do === 'commit'
+  return endOperation(
+    withPendingWrite(current),
     isInDoubt ? 'unknown' : 'failed',
-    note('isForgotten', { server: task.database, txn: task.txn }),
+    note('isForgotten', { server: current.database, txn: current.txn }),
   )
 }
 
-/** A write that was never answered may have been seen. */
-function withAsked(task: Task): Task {
-  const { do: what, key, value } = stepAt(task)
-  const asked: readonly Told[] = what === 'write' && key !== undefined ? [['write', key, value ?? null]] : []
-  return { ...task, told: [...task.told, ...asked] }
+/** Adds an unanswered write to the results, because another transaction may have read it. */
+function withPendingWrite(current: SessionTxn): SessionTxn {
+  const { do: kind, key, value } = getCurrentTxnStep(current)
+  const pending: readonly TxnMicroOp[] = kind === 'write' && key !== undefined ? [['write', key, value ?? null]] : []
+  return { ...current, results: [...current.results, ...pending] }
 }

@@ -1,131 +1,147 @@
 import type { Value } from '../../../../core/engine/protocol.ts'
 import { matchesRowPredicate, parseRowPredicate } from '../../../../core/engine/row-predicate.ts'
 import type { RowPredicate } from '../../../../core/engine/row-predicate.ts'
-import { changed, changedSince, holdersOf, isOnSnapshot, keysOf, lastIn, put, seenBy } from '../store.ts'
-import type { Store } from '../store.ts'
-import type { Change, Reason, Statement, Told, Txn } from '../definitions.ts'
-import { hasRead, hasSelected, hasWritten } from './serializing.ts'
+import {
+  updateTxn,
+  isChangedSinceSnapshot,
+  getLockHolders,
+  usesSnapshotIsolation,
+  getSortedRowKeys,
+  readLatestValue,
+  writeRowVersion,
+  readVisibleValue,
+} from '../mvcc-store.ts'
+import type { MvccStore } from '../mvcc-store.ts'
+import type { RowChange, TxnAbortReason, TxnStatement, TxnMicroOp, DatabaseTxn } from '../definitions.ts'
+import { trackSsiRead, trackSsiPredicateRead, trackSsiWrite } from './serializable-snapshot.ts'
 
-/** What becomes of a statement, for now. */
-export type Ran =
-  | { readonly is: 'done'; readonly told: readonly Told[]; readonly count: number }
+export type StatementResult =
+  | { readonly is: 'done'; readonly told: readonly TxnMicroOp[]; readonly count: number }
   | {
       readonly is: 'blocked'
       readonly key: string
-      readonly todo: readonly string[]
-      readonly done: readonly Change[]
+      readonly remainingKeys: readonly string[]
+      readonly changes: readonly RowChange[]
     }
-  | { readonly is: 'refused'; readonly reason: Reason; readonly key?: string }
+  | { readonly is: 'refused'; readonly reason: TxnAbortReason; readonly key?: string }
 
-const MALFORMED: Ran = { is: 'refused', reason: 'malformed' }
+const MALFORMED: StatementResult = { is: 'refused', reason: 'malformed' }
 const FOR_UPDATE = 'for update'
 
-/** For the first time, or once more after a lock that it waited for is free: then it goes on where it stood. */
-export function run(store: Store, txn: Txn, statement: Statement): Ran {
+/** Runs a statement, or resumes one that was waiting for a lock. */
+export function runStatement(store: MvccStore, txn: DatabaseTxn, statement: TxnStatement): StatementResult {
   const { key, value = null } = statement
-  const task = taskOf(statement)
-  if (task) return work(store, begun(store, txn), task)
-  if (statement.do === 'read' && key !== undefined) return read(store, begun(store, txn), key)
+  const plan = getLockingPlan(statement)
+  if (plan) return runWithLocks(store, ensureSnapshot(store, txn), plan)
+  if (statement.do === 'read' && key !== undefined) return read(store, ensureSnapshot(store, txn), key)
   const predicate = statement.do === 'select' ? parseRowPredicate(value ?? true) : undefined
-  return predicate === undefined ? MALFORMED : select(store, begun(store, txn), predicate)
+  return predicate === undefined ? MALFORMED : select(store, ensureSnapshot(store, txn), predicate)
 }
 
-/** The picture is taken with the first statement, not with `begin`, as in PostgreSQL and MySQL. */
-const begun = (store: Store, txn: Txn): Txn =>
-  txn.snapshot === null ? changed(store, txn, { snapshot: store.commits }) : txn
+/** Takes the snapshot at the first statement, not at `begin`, as PostgreSQL and MySQL do. */
+const ensureSnapshot = (store: MvccStore, txn: DatabaseTxn): DatabaseTxn =>
+  txn.snapshot === null ? updateTxn(store, txn, { snapshot: store.commits }) : txn
 
-function read(store: Store, txn: Txn, key: string): Ran {
-  const value = seenBy(store, txn, key)
-  hasRead(store, txn, key)
+function read(store: MvccStore, txn: DatabaseTxn, key: string): StatementResult {
+  const value = readVisibleValue(store, txn, key)
+  trackSsiRead(store, txn, key)
   return { is: 'done', told: [['read', key, value]], count: typeof value === 'number' ? value : 0 }
 }
 
-function select(store: Store, txn: Txn, predicate: RowPredicate): Ran {
-  const found = matching(store, txn, predicate).map((key): Value => [key, seenBy(store, txn, key)])
-  hasSelected(store, txn, predicate)
+function select(store: MvccStore, txn: DatabaseTxn, predicate: RowPredicate): StatementResult {
+  const found = findMatchingKeys(store, txn, predicate).map((key): Value => [key, readVisibleValue(store, txn, key)])
+  trackSsiPredicateRead(store, txn, predicate)
   return { is: 'done', told: [['select', predicate, found]], count: found.length }
 }
 
-const matching = (store: Store, txn: Txn, predicate: RowPredicate): readonly string[] =>
-  keysOf(store).filter((key) => matchesRowPredicate(predicate, seenBy(store, txn, key)))
+const findMatchingKeys = (store: MvccStore, txn: DatabaseTxn, predicate: RowPredicate): readonly string[] =>
+  getSortedRowKeys(store).filter((key) => matchesRowPredicate(predicate, readVisibleValue(store, txn, key)))
 
-// ---------------------------------------------------------------- under locks
-
-/** What a statement that needs locks does: to one row, or to all that are so. */
-interface Task {
+/** A statement that needs locks, on one row (`key`) or on all matching rows (`predicate`). */
+interface LockingPlan {
   readonly key?: string
   readonly predicate?: RowPredicate
-  /** What to put in the place of what is there; undefined: nothing, it only locks and reads. */
-  readonly to?: (from: Value) => Value
-  /** It looks at what is there before it decides what to put there. */
-  readonly looks: boolean
+  /** Computes a row's new value. If omitted, the row is only locked and read. */
+  readonly update?: (from: Value) => Value
+  /** True if the statement reads the current value, false for a blind write. */
+  readonly readsFirst: boolean
 }
 
-function taskOf(statement: Statement): Task | undefined {
+function getLockingPlan(statement: TxnStatement): LockingPlan | undefined {
   const { key, value = null } = statement
-  if (statement.do === 'read' && key !== undefined && value === FOR_UPDATE) return { key, looks: true }
+  if (statement.do === 'read' && key !== undefined && value === FOR_UPDATE) return { key, readsFirst: true }
   if (statement.do !== 'write') return undefined
-  if (key !== undefined) return { key, to: changeOf(value), looks: isSum(value) }
-  const [asked = null, to = null] = Array.isArray(value) ? (value as readonly Value[]) : []
-  const predicate = parseRowPredicate(asked)
-  return predicate && { predicate, to: changeOf(to), looks: true }
+  if (key !== undefined) return { key, update: toUpdater(value), readsFirst: isIncrement(value) }
+  const [condition = null, to = null] = Array.isArray(value) ? (value as readonly Value[]) : []
+  const predicate = parseRowPredicate(condition)
+  return predicate && { predicate, update: toUpdater(to), readsFirst: true }
 }
 
-const isSum = (value: Value): value is readonly ['+', number] =>
+const isIncrement = (value: Value): value is readonly ['+', number] =>
   Array.isArray(value) && value.length === 2 && value[0] === '+' && typeof value[1] === 'number'
 
-/** A number is added to numbers only: other rows, and those that are not there, stay as they are. */
-const changeOf = (value: Value) =>
-  isSum(value) ? (from: Value) => (typeof from === 'number' ? from + value[1] : from) : () => value
+/** Returns a function that computes a row's new value. An increment skips missing and non-numeric rows. */
+const toUpdater = (value: Value) =>
+  isIncrement(value) ? (from: Value) => (typeof from === 'number' ? from + value[1] : from) : () => value
 
-function work(store: Store, txn: Txn, task: Task): Ran {
-  const { todo, done: before } = txn.waiting ?? { todo: rowsFor(store, txn, task), done: [] }
-  const done = [...before]
-  let worker = txn
-  for (const [place, key] of todo.entries()) {
-    if (isBlocked(store, worker, key)) return { is: 'blocked', key, todo: todo.slice(place), done }
-    if (isTooLate(store, worker, key)) return { is: 'refused', reason: 'changed', key }
-    worker = changed(store, worker, { locked: [...new Set([...worker.locked, key])] })
-    const from = isOnSnapshot(worker.level) ? seenBy(store, worker, key) : lastIn(store, worker, key)
-    if (task.predicate !== undefined && !matchesRowPredicate(task.predicate, from)) continue
-    done.push({ key, from, to: task.to ? task.to(from) : from })
+function runWithLocks(store: MvccStore, txn: DatabaseTxn, plan: LockingPlan): StatementResult {
+  const { remainingKeys, changes: before } = txn.waiting ?? {
+    remainingKeys: getKeysToLock(store, txn, plan),
+    changes: [],
   }
-  return settle(store, worker, task, done)
+  const changes = [...before]
+  let current = txn
+  for (const [index, key] of remainingKeys.entries()) {
+    if (isBlocked(store, current, key))
+      return { is: 'blocked', key, remainingKeys: remainingKeys.slice(index), changes }
+    if (hasWriteConflict(store, current, key)) return { is: 'refused', reason: 'changed', key }
+    current = updateTxn(store, current, { locks: [...new Set([...current.locks, key])] })
+    const from = usesSnapshotIsolation(current.level)
+      ? readVisibleValue(store, current, key)
+      : readLatestValue(store, current, key)
+    if (plan.predicate !== undefined && !matchesRowPredicate(plan.predicate, from)) continue
+    changes.push({ key, from, to: plan.update ? plan.update(from) : from })
+  }
+  return applyChanges(store, current, plan, changes)
 }
 
-/**
- * Where every statement sees what is committed by then, and on a snapshot: the rows that it sees to be so. MySQL's repeatable read looks
- * through all rows as they are now, and locks each before it looks.
- */
-function rowsFor(store: Store, txn: Txn, { key, predicate = true }: Task): readonly string[] {
+/** Returns the visible rows that match. MySQL's repeatable read instead locks every current row before testing it. */
+function getKeysToLock(store: MvccStore, txn: DatabaseTxn, { key, predicate = true }: LockingPlan): readonly string[] {
   if (key !== undefined) return [key]
-  return txn.level === 'repeatable read' ? keysOf(store) : matching(store, txn, predicate)
+  return txn.level === 'repeatable read' ? getSortedRowKeys(store) : findMatchingKeys(store, txn, predicate)
 }
 
-const isBlocked = (store: Store, txn: Txn, key: string): boolean =>
-  store.config.rules['write-locks'] && holdersOf(store, txn, key).length > 0
+const isBlocked = (store: MvccStore, txn: DatabaseTxn, key: string): boolean =>
+  store.config.rules['write-locks'] && getLockHolders(store, txn, key).length > 0
 
-const isTooLate = (store: Store, txn: Txn, key: string): boolean =>
-  isOnSnapshot(txn.level) && store.config.rules['first-updater-wins'] && changedSince(store, txn, key)
+const hasWriteConflict = (store: MvccStore, txn: DatabaseTxn, key: string): boolean =>
+  usesSnapshotIsolation(txn.level) &&
+  store.config.rules['first-updater-wins'] &&
+  isChangedSinceSnapshot(store, txn, key)
 
-function settle(store: Store, txn: Txn, { key, predicate, to, looks }: Task, done: readonly Change[]): Ran {
-  if (predicate !== undefined) hasSelected(store, txn, predicate)
-  else if (looks && key !== undefined) hasRead(store, txn, key)
-  const written = to === undefined ? [] : done.filter((each) => !looks || each.from !== each.to)
+function applyChanges(
+  store: MvccStore,
+  txn: DatabaseTxn,
+  { key, predicate, update, readsFirst }: LockingPlan,
+  changes: readonly RowChange[],
+): StatementResult {
+  if (predicate !== undefined) trackSsiPredicateRead(store, txn, predicate)
+  else if (readsFirst && key !== undefined) trackSsiRead(store, txn, key)
+  const written = update === undefined ? [] : changes.filter((change) => !readsFirst || change.from !== change.to)
   for (const { key: row, to: value } of written) {
-    put(store, store.txns.get(txn.number) ?? txn, row, value)
-    hasWritten(store, store.txns.get(txn.number) ?? txn, row, value)
+    writeRowVersion(store, store.txns.get(txn.number) ?? txn, row, value)
+    trackSsiWrite(store, store.txns.get(txn.number) ?? txn, row, value)
   }
-  const found: readonly Told[] =
+  const found: readonly TxnMicroOp[] =
     predicate === undefined
-      ? looks
-        ? done.map((each) => ['read', each.key, each.from])
+      ? readsFirst
+        ? changes.map((change) => ['read', change.key, change.from])
         : []
-      : [['select', predicate, done.map((each) => [each.key, each.from])]]
-  const [only] = done
+      : [['select', predicate, changes.map((change) => [change.key, change.from])]]
+  const [only] = changes
   return {
     is: 'done',
-    told: [...found, ...written.map((each): Told => ['write', each.key, each.to])],
-    count: to === undefined && typeof only?.from === 'number' ? only.from : written.length,
+    told: [...found, ...written.map((change): TxnMicroOp => ['write', change.key, change.to])],
+    count: update === undefined && typeof only?.from === 'number' ? only.from : written.length,
   }
 }

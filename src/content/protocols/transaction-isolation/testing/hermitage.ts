@@ -1,45 +1,45 @@
 import type { Value } from '../../../../core/engine/protocol.ts'
-import type { Steps } from './database.ts'
+import type { TxnSteps } from './harness.ts'
 
-/** Hermitage's schedules (Kleppmann 2014), as they were run on real databases, in the words of our transactions. */
+/** Translates Hermitage's SQL schedules (Kleppmann 2014), which were run on real databases, into our transactions. */
 
-export interface Case {
+export interface HermitageCase {
   readonly blocks: boolean
   readonly aborts: boolean
   readonly steps: readonly { readonly txn: string; readonly sql: string; readonly note: string }[]
 }
 
-/** Between two statements: longer than it takes to answer one. */
-export const STEP_MS = 100
+/** The time between two statements. Longer than one round trip. */
+export const HERMITAGE_STEP_MS = 100
 
-/** A statement of a schedule, as one of our operations sends it. */
-export interface Sent {
+/** One SQL statement of a schedule, and the attempt (`run`) that sends it. */
+export interface ScheduledSqlStatement {
   readonly run: string
-  /** The numbers of its statements: reading two rows by their ids takes two. */
+  /** The sequence numbers of the resulting statements. Reading two rows by id takes two. */
   readonly n: readonly number[]
   readonly note: string
   readonly atMs: number
 }
 
-export interface Schedule {
+export interface HermitageSchedule {
   readonly workload: readonly {
     readonly atMs: number
     readonly client: string
     readonly op: 'txn'
-    readonly txn: Steps
+    readonly txn: TxnSteps
   }[]
-  readonly sent: readonly Sent[]
+  readonly sent: readonly ScheduledSqlStatement[]
 }
 
-/** One operation a transaction; what is asked outside of any is a transaction of its own. */
-export function scheduleOf({ steps }: Case): Schedule {
-  const workload: { atMs: number; client: string; op: 'txn'; txn: Steps[number][] }[] = []
+/** Builds one operation per transaction. A statement outside any transaction becomes its own transaction. */
+export function buildHermitageSchedule({ steps }: HermitageCase): HermitageSchedule {
+  const workload: { atMs: number; client: string; op: 'txn'; txn: TxnSteps[number][] }[] = []
   const open = new Map<string, (typeof workload)[number]>()
-  const sent: Sent[] = []
-  for (const [place, { txn, sql, note }] of steps.entries()) {
+  const sent: ScheduledSqlStatement[] = []
+  for (const [index, { txn, sql, note }] of steps.entries()) {
     const client = /^T\d$/.test(txn) ? `c${txn.slice(1)}` : 'c1'
-    const atMs = STEP_MS * (place + 1)
-    const statements = statementsOf(sql)
+    const atMs = HERMITAGE_STEP_MS * (index + 1)
+    const statements = parseSql(sql)
     let op = open.get(client)
     if (op === undefined) {
       op = { atMs, client, op: 'txn', txn: statements[0]?.do === 'begin' ? [] : [{ do: 'begin' }] }
@@ -55,7 +55,7 @@ export function scheduleOf({ steps }: Case): Schedule {
 }
 
 const number = '(-?\\d+)'
-const grammar: readonly (readonly [RegExp, (a: number, b: number) => Steps])[] = [
+const grammar: readonly (readonly [RegExp, (a: number, b: number) => TxnSteps])[] = [
   [/^(?:set session transaction isolation level [a-z ]+; )?begin;/, () => [{ do: 'begin' }]],
   [/^commit;$/, () => [{ do: 'commit' }]],
   [/^(?:abort|rollback);$/, () => [{ do: 'abort' }]],
@@ -65,45 +65,45 @@ const grammar: readonly (readonly [RegExp, (a: number, b: number) => Steps])[] =
     statement(`select \\* from test where id in \\(${number},${number}\\)`),
     (a, b) => [a, b].map((id) => ({ do: 'read', key: `${id}` })),
   ],
-  [statement(`select \\* from test where value = ${number}`), (is) => [{ do: 'select', value: ['=', is] }]],
+  [statement(`select \\* from test where value = ${number}`), (value) => [{ do: 'select', value: ['=', value] }]],
   [
     statement(`select \\* from test where value % ${number} = ${number}`),
-    (by, rest) => [{ do: 'select', value: ['mod', by, rest] }],
+    (divisor, remainder) => [{ do: 'select', value: ['mod', divisor, remainder] }],
   ],
   [statement(`update test set value = ${number} where id = ${number}`), (to, id) => write(`${id}`, to)],
   [
     statement(`update test set value = value \\+ ${number} where id = ${number}`),
-    (by, id) => write(`${id}`, ['+', by]),
+    (delta, id) => write(`${id}`, ['+', delta]),
   ],
-  [statement(`update test set value = value \\+ ${number}`), (by) => writeWhere(true, ['+', by])],
-  [statement(`update test set value = ${number} where value = ${number}`), (to, is) => writeWhere(['=', is], to)],
+  [statement(`update test set value = value \\+ ${number}`), (delta) => writeWhere(true, ['+', delta])],
+  [statement(`update test set value = ${number} where value = ${number}`), (to, value) => writeWhere(['=', value], to)],
   [statement(`insert into test \\(id, value\\) values\\(${number}, ${number}\\)`), (id, to) => write(`${id}`, to)],
-  [statement(`delete from test where value = ${number}`), (is) => writeWhere(['=', is], null)],
+  [statement(`delete from test where value = ${number}`), (value) => writeWhere(['=', value], null)],
 ]
 
 function statement(sql: string): RegExp {
   return new RegExp(`^${sql};$`)
 }
-const write = (key: string, value: Value): Steps => [{ do: 'write', key, value }]
-const writeWhere = (predicate: Value, to: Value): Steps => [{ do: 'write', value: [predicate, to] }]
+const write = (key: string, value: Value): TxnSteps => [{ do: 'write', key, value }]
+const writeWhere = (predicate: Value, to: Value): TxnSteps => [{ do: 'write', value: [predicate, to] }]
 
-function statementsOf(sql: string): Steps {
-  for (const [form, stepsOf] of grammar) {
-    const match = form.exec(sql)
-    if (match) return stepsOf(Number(match[1]), Number(match[2]))
+function parseSql(sql: string): TxnSteps {
+  for (const [pattern, toSteps] of grammar) {
+    const match = pattern.exec(sql)
+    if (match) return toSteps(Number(match[1]), Number(match[2]))
   }
   throw new Error(`no such statement: ${sql}`)
 }
 
-/** Where all writes of a schedule name their rows, its notes do not mention the others. */
-export function isMentioned({ steps }: Case): (row: string) => boolean {
-  const writes = steps.flatMap(({ sql }) => statementsOf(sql)).filter((step) => step.do === 'write')
+/** Returns a filter for the rows that a case's notes cover: the written ones, or all if a write has a predicate. */
+export function getMentionedRowFilter({ steps }: HermitageCase): (row: string) => boolean {
+  const writes = steps.flatMap(({ sql }) => parseSql(sql)).filter((step) => step.do === 'write')
   const keys = writes.map(({ key }) => key)
   return (row) => keys.includes(undefined) || keys.includes(row)
 }
 
-/** The rows that a note says were shown; undefined: it does not say. */
-export function shownBy(note: string): readonly (readonly [string, number])[] | undefined {
+/** Parses the rows that a note expects, or returns `undefined` if it names none. */
+export function parseExpectedRows(note: string): readonly (readonly [string, number])[] | undefined {
   if (/returns nothing|delete anything/i.test(note)) return []
   if (/newly inserted row/.test(note)) return [['3', 30]]
   const rows = [...note.matchAll(/(\d+) => (\d+)/g)].map(([, id = '', value]) => [id, Number(value)] as const)

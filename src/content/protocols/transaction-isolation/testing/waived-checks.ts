@@ -1,15 +1,15 @@
 import type { GetWaivedChecks } from '../../testing/waived-checks.ts'
 
-const strict = ['strict-serializable', 'serializable']
+const serializableChecks = ['strict-serializable', 'serializable']
 
-/** A level promises what it is called; `repeatable read` is MySQL’s, in which updates are lost. */
-export const givenUp: GetWaivedChecks = ({ knobs }) => {
+/** Waives the checks that are stronger than the level. `repeatable read` is MySQL's, which allows lost updates. */
+export const getWaivedChecks: GetWaivedChecks = ({ knobs }) => {
   switch (knobs?.['level']) {
     case 'serializable':
       return []
     case 'snapshot':
-      return strict
+      return serializableChecks
     default:
-      return [...strict, 'snapshot-isolation', 'repeatable-read']
+      return [...serializableChecks, 'snapshot-isolation', 'repeatable-read']
   }
 }

@@ -3,12 +3,12 @@ import type { Scenario } from '../../../../core/engine/scenario.ts'
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
 import { clusterScenario } from '../../testing/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
-import type { ResultMessage, Server, Told } from '../definitions.ts'
+import type { ResultMessage, DatabaseServer, TxnMicroOp } from '../definitions.ts'
 
-export type Steps = NonNullable<Op['txn']>
+export type TxnSteps = NonNullable<Op['txn']>
 
-/** One database with the rows of Hermitage, 1 → 10 and 2 → 20, 1 ms from each of three sessions. */
-export const database = (change: Partial<Scenario> = {}): Scenario =>
+/** Builds a scenario with one database holding Hermitage's rows (1 → 10, 2 → 20) and three sessions 1 ms away. */
+export const databaseScenario = (overrides: Partial<Scenario> = {}): Scenario =>
   clusterScenario(
     protocol,
     {
@@ -17,23 +17,23 @@ export const database = (change: Partial<Scenario> = {}): Scenario =>
       network: { delayMs: [1, 1], clientDelayMs: [1, 1] },
       endMs: 10_000,
     },
-    change,
+    overrides,
   )
 
-export const playDatabase = (change?: Partial<Scenario>): Database =>
-  new Database(runTestScenario(database(change), protocol).timeline)
+export const runDatabaseScenario = (overrides?: Partial<Scenario>): DatabaseTestRun =>
+  new DatabaseTestRun(runTestScenario(databaseScenario(overrides), protocol).timeline)
 
-export class Database extends TestRun {
-  server(ms?: number): Server {
-    return this.node('n1', ms).state.context as Server
+export class DatabaseTestRun extends TestRun {
+  server(ms?: number): DatabaseServer {
+    return this.node('n1', ms).state.context as DatabaseServer
   }
 
-  /** What is committed. */
+  /** Returns the committed rows. */
   rows(ms?: number): Readonly<Record<string, Value>> {
     return this.server(ms).disk.rows
   }
 
-  /** `waits T2@301`, in the order in which it happened. */
+  /** Returns the named notes in order, formatted as `waits T2@301`. */
   override notes(...names: readonly string[]): readonly string[] {
     return this.events('note')
       .filter(({ note }) => names.includes(note))
@@ -44,10 +44,10 @@ export class Database extends TestRun {
     return this.operations().map(({ outcome }) => outcome)
   }
 
-  /** What a statement was answered, by its run and its number; undefined: nothing. */
-  told(run: string, n: number): readonly Told[] | undefined {
+  /** Returns the result of statement `n` of an attempt, or `undefined` if none was delivered. */
+  resultOf(attemptId: string, n: number): readonly TxnMicroOp[] | undefined {
     return this.events('deliver')
       .map(({ message }) => message as ResultMessage)
-      .find((message) => message.type === 'result' && message.run === run && message.n === n)?.told
+      .find((message) => message.type === 'result' && message.run === attemptId && message.n === n)?.told
   }
 }

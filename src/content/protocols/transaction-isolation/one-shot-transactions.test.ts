@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import { playDatabase } from './testing/database.ts'
-import type { Steps } from './testing/database.ts'
+import { runDatabaseScenario } from './testing/harness.ts'
+import type { TxnSteps } from './testing/harness.ts'
 
-/** Three sessions, 1 ms from the database, each with one transaction that is sent in one message. */
-const playWhole = (knobs: object, ...txns: readonly Steps[]) =>
-  playDatabase({
+/** Runs each transaction in its own session, sent as one message. */
+const runOneShot = (knobs: object, ...txns: readonly TxnSteps[]) =>
+  runDatabaseScenario({
     knobs: { sentAs: 'whole', ...knobs },
     workload: txns.map((txn, i) => ({ atMs: 100, client: `c${i + 1}`, op: 'txn', txn })),
   })
 
-describe('a transaction that is sent whole', () => {
-  test('takes one message each way, and is told all at once', () => {
-    const run = playWhole({}, [
+describe('a transaction sent as one message', () => {
+  test('takes one round trip and returns all results at once', () => {
+    const run = runOneShot({}, [
       { do: 'read', key: '1' },
       { do: 'write', key: '1', value: ['step', 0, '+', 5] },
       { do: 'write', key: '2', value: 0, if: { step: 0, min: 11 } },
@@ -27,20 +27,20 @@ describe('a transaction that is sent whole', () => {
     expect([run.notes('skips'), run.rows()]).toEqual([['skips T1@101'], { 1: 15, 2: 20 }])
   })
 
-  test('finds nobody in the middle of something: at no level does anybody wait, lose an update or run again', () => {
-    const addOne: Steps = [
+  test('runs serially, with no waits, lost updates or aborts at any level', () => {
+    const addOne: TxnSteps = [
       { do: 'read', key: '1' },
       { do: 'write', key: '1', value: ['step', 0, '+', 1] },
     ]
     for (const level of ['read uncommitted', 'read committed', 'serializable']) {
-      const run = playWhole({ level }, addOne, addOne, addOne)
+      const run = runOneShot({ level }, addOne, addOne, addOne)
       expect([run.notes('waits', 'abortsChanged', 'abortsPivot'), run.rows()]).toEqual([[], { 1: 13, 2: 20 }])
     }
   })
 
-  test('waits its turn where somebody who says one thing at a time has the lock', () => {
+  test('waits for a lock held by an interactive transaction', () => {
     const setting = { atMs: 150, do: 'set', knob: 'sentAs', value: 'whole' } as const
-    const run = playDatabase({
+    const run = runDatabaseScenario({
       script: [setting],
       workload: [
         {
@@ -64,9 +64,9 @@ describe('a transaction that is sent whole', () => {
     expect([run.outcomes(), run.rows()]).toEqual([['ok', 'ok'], { 1: 1, 2: 20 }])
   })
 
-  test('may be forgotten after a crash, if a commit need not be on disk', () => {
-    const left = (rulesOff: readonly string[]) =>
-      playDatabase({
+  test('is lost in a crash without `commit-is-durable`', () => {
+    const rowsAfterCrash = (rulesOff: readonly string[]) =>
+      runDatabaseScenario({
         rulesOff,
         knobs: { sentAs: 'whole' },
         workload: [{ atMs: 100, client: 'c1', op: 'write', key: '1', value: 11 }],
@@ -75,39 +75,39 @@ describe('a transaction that is sent whole', () => {
           { atMs: 300, do: 'restart', node: 'n1' },
         ],
       }).rows()
-    expect([left([]), left(['commit-is-durable'])]).toEqual([
+    expect([rowsAfterCrash([]), rowsAfterCrash(['commit-is-durable'])]).toEqual([
       { 1: 11, 2: 20 },
       { 1: 10, 2: 20 },
     ])
   })
 
-  test('is done once, though the network brings it again: later than others, or after a crash', () => {
+  test('runs once, even if a duplicate arrives after later transactions or a crash', () => {
     const write = (atMs: number, value: number) => ({ atMs, client: 'c1', op: 'write', key: '1', value }) as const
     const later = Array.from({ length: 20 }, (_, i) => write(200 + 10 * i, 12 + i))
-    const brought = (change: Partial<Scenario>) =>
-      playDatabase({
+    const runWithLateDuplicate = (overrides: Partial<Scenario>) =>
+      runDatabaseScenario({
         knobs: { sentAs: 'whole' },
-        ...change,
+        ...overrides,
         script: [
           { atMs: 50, do: 'duplicate', from: 'c1', to: 'n1', nth: 1 },
           { atMs: 50, do: 'hold', from: 'c1', to: 'n1', nth: 1, forMs: 1000 },
-          ...(change.script ?? []),
+          ...(overrides.script ?? []),
         ],
       })
-    const overtaken = brought({ workload: [write(100, 11), ...later] })
+    const overtaken = runWithLateDuplicate({ workload: [write(100, 11), ...later] })
     expect([overtaken.notes('commits').length, overtaken.rows()]).toEqual([21, { 1: 31, 2: 20 }])
-    const outlived = brought({
+    const afterCrash = runWithLateDuplicate({
       workload: [write(100, 11), { ...write(400, 12), client: 'c2' }],
       script: [
         { atMs: 200, do: 'crash', node: 'n1' },
         { atMs: 300, do: 'restart', node: 'n1' },
       ],
     })
-    expect([outlived.notes('commits').length, outlived.rows()]).toEqual([2, { 1: 12, 2: 20 }])
+    expect([afterCrash.notes('commits').length, afterCrash.rows()]).toEqual([2, { 1: 12, 2: 20 }])
   })
 
-  test('may end by undoing what it did', () => {
-    const run = playWhole({}, [{ do: 'write', key: '1', value: 0 }, { do: 'abort' }])
+  test('can end with an abort', () => {
+    const run = runOneShot({}, [{ do: 'write', key: '1', value: 0 }, { do: 'abort' }])
     expect([run.outcomes(), run.rows()]).toEqual([['failed'], { 1: 10, 2: 20 }])
   })
 })

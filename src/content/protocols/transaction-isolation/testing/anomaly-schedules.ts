@@ -1,5 +1,5 @@
-import type { Level } from '../definitions.ts'
-import type { Case } from './hermitage.ts'
+import type { DatabaseIsolationLevel } from '../definitions.ts'
+import type { HermitageCase } from './hermitage.ts'
 
 /**
  * Our own schedules for the anomalies of Berenson et al. 1995 and Adya 1999. The table starts as 1 => 10, 2 => 20.
@@ -110,7 +110,7 @@ const schedules: Readonly<Record<string, string>> = {
     T1 commit`,
 }
 
-const abbreviations: Readonly<Record<Level, string>> = {
+const abbreviations: Readonly<Record<DatabaseIsolationLevel, string>> = {
   'read uncommitted': 'RU',
   'read committed': 'RC',
   'repeatable read': 'RR',
@@ -118,8 +118,10 @@ const abbreviations: Readonly<Record<Level, string>> = {
   serializable: 'SER',
 }
 
-/** Returns every schedule with the results that are expected at `level`. All transactions begin before the first statement. */
-export const schedulesAt = (level: Level): readonly (Case & { readonly id: string })[] =>
+/** Returns every schedule with its expected results at `level`. All transactions begin before the first statement. */
+export const getAnomalySchedules = (
+  level: DatabaseIsolationLevel,
+): readonly (HermitageCase & { readonly id: string })[] =>
   Object.entries(schedules).map(([id, text]) => {
     const steps = text
       .trim()
