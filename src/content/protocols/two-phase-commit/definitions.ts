@@ -2,15 +2,13 @@ import type { BootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import { protocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ConfigOf, Decision as DecisionOf, EventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
-// ---------------------------------------------------------------- what servers say
-
-/** The coordinator asks a bank whether it can do its part, and has it promise that it will. */
+/** Phase 1: the coordinator asks a participant to vote on its part of a transaction. */
 interface Prepare {
   readonly type: 'prepare'
   readonly txn: number
-  /** What the bank's account gains; negative: what it pays. */
+  /** The amount to add to the account. Negative for the payer. */
   readonly change: number
-  /** Who takes part: nobody else can say how it ended. */
+  /** The participants. They are the only banks that can know the outcome. */
   readonly banks: readonly NodeId[]
 }
 
@@ -20,141 +18,130 @@ interface Vote {
   readonly yes: boolean
 }
 
-/** Of the coordinator, or of another bank that knows how it ended. */
-interface Verdict {
+/** Phase 2: commit or abort. Sent by the coordinator, or by a participant that knows the outcome. */
+interface GlobalDecision {
   readonly type: 'verdict'
   readonly txn: number
   readonly commit: boolean
 }
 
-/** A bank has committed: the coordinator need not tell it again. */
-interface Done {
+/** Acknowledges a commit, so that the coordinator stops resending it. */
+interface Ack {
   readonly type: 'done'
   readonly txn: number
 }
 
-/** A bank in doubt asks how it ended. */
+/** An in-doubt participant's request for the outcome of a transaction. */
 interface Inquiry {
   readonly type: 'inquiry'
   readonly txn: number
 }
 
-export type CommitMessage = Prepare | Vote | Verdict | Done | Inquiry
+export type TwoPhaseCommitMessage = Prepare | Vote | GlobalDecision | Ack | Inquiry
 
-// ---------------------------------------------------------------- what a server knows
+/** One bank's part of a transfer. `change` is negative for the payer. */
 
-/**
- * The first of the servers coordinates, the others are banks with one account each. Presumed abort (Mohan, Lindsay & Obermarck 1986):
- * what the coordinator has no record of has not been committed.
- */
-
-export interface Part {
+export interface TransferLeg {
   readonly bank: NodeId
   readonly change: number
 }
 
-/** A transfer that a client has asked for. */
+/** A transfer that a client requested. */
 interface Transfer {
-  /** The operation's id. */
+  /** The operation id. */
   readonly id: string
   readonly client: NodeId
-  readonly parts: readonly Part[]
+  readonly legs: readonly TransferLeg[]
 }
 
-export interface Commit extends Transfer {
-  /** The banks that have not confirmed it. */
-  readonly unconfirmed: readonly NodeId[]
+export interface CommitRecord extends Transfer {
+  /** The participants that have not acknowledged the commit. */
+  readonly unackedBanks: readonly NodeId[]
 }
 
-/** A bank's part in a transaction that is over. */
-interface Outcome {
+/** A participant's record of a finished transaction. */
+interface OutcomeRecord {
   readonly change: number
   readonly committed: boolean
 }
 
-export interface Disk {
-  /**
-   * A coordinator's: the number of the last transaction that it has begun, and all that were committed, by their numbers. The number is
-   * written with the next commit.
-   */
-  readonly begun: number
-  readonly commits: Readonly<Record<number, Commit>>
-  /** A bank's: its account, what it has promised to do once it is told, and what became of each transaction. */
+export interface TwoPhaseCommitDisk {
+  /** Coordinator state: the last transaction number used (persisted lazily) and the commit records by number. */
+  readonly lastTxn: number
+  readonly commits: Readonly<Record<number, CommitRecord>>
+  /** Participant state: the account balance, the prepared transaction, and the outcomes by transaction number. */
   readonly balance: number
-  readonly promised: Promised | null
-  readonly outcomes: Readonly<Record<number, Outcome>>
+  readonly prepared: PreparedRecord | null
+  readonly outcomes: Readonly<Record<number, OutcomeRecord>>
 }
 
-interface Promised {
-  /** When it voted yes, on its own clock. */
+interface PreparedRecord {
+  /** The local time of the yes vote. */
   readonly since: Micros
   readonly txn: number
   readonly change: number
-  /** The other banks that take part. */
+  /** The other participants. */
   readonly others: readonly NodeId[]
 }
 
-export interface Voting extends Transfer {
+export interface VotingRound extends Transfer {
   readonly txn: number
-  readonly yes: readonly NodeId[]
+  readonly yesVoters: readonly NodeId[]
 }
 
-export interface Server {
+export interface TwoPhaseCommitServer {
   readonly self: NodeId
   readonly members: readonly NodeId[]
-  readonly disk: Disk
-  /** A coordinator's: the transaction that is voted on, and the transfers that wait for it to be over. */
-  readonly voting: Voting | null
+  readonly disk: TwoPhaseCommitDisk
+  /** Coordinator state: the transaction in phase 1. Further transfers wait in `queue`. */
+  readonly voting: VotingRound | null
   readonly queue: readonly Transfer[]
-  /** A bank's: who waits to read the locked account. */
-  readonly readers: readonly Reader[]
+  /** Participant state: the reads that are waiting for the account's lock. */
+  readonly blockedReaders: readonly BlockedReader[]
 }
 
-export interface Reader {
+export interface BlockedReader {
   readonly id: string
   readonly client: NodeId
 }
 
 /**
- * A coordinator that comes back goes on with the next hundred, so that it gives no number twice and need not write down each: presumed
- * abort forces nothing to disk before the votes (Mohan, Lindsay & Obermarck 1986, §3).
+ * A restarted coordinator skips to the next block of transaction numbers. It thus never reuses a number, although
+ * presumed abort forces nothing to disk before the votes (Mohan, Lindsay & Obermarck 1986, §3).
  */
-const NUMBERS_AT_ONCE = 100
+const TXN_BLOCK_SIZE = 100
 
-export const nextNumbers = (begun: number): number => (Math.floor(begun / NUMBERS_AT_ONCE) + 1) * NUMBERS_AT_ONCE
+export const nextTxnBlock = (lastTxn: number): number => (Math.floor(lastTxn / TXN_BLOCK_SIZE) + 1) * TXN_BLOCK_SIZE
 
-/** The numbers up to `begun` since it last did so. */
-export function numbersInUse(begun: number): readonly number[] {
-  const first = nextNumbers(begun) - NUMBERS_AT_ONCE + 1
-  return Array.from({ length: Math.max(0, begun - first + 1) }, (_, place) => first + place)
+/** Returns the transaction numbers from the start of the current block up to `lastTxn`. */
+export function getTxnsInBlock(lastTxn: number): readonly number[] {
+  const first = nextTxnBlock(lastTxn) - TXN_BLOCK_SIZE + 1
+  return Array.from({ length: Math.max(0, lastTxn - first + 1) }, (_, i) => first + i)
 }
 
-/** What each account begins with. */
 const OPENING_BALANCE = 1000
 
-export function boot({ self, members, disk: left }: BootInfo<never>): Server {
+export function initTwoPhaseCommitServer({ self, members, disk: stored }: BootInfo<never>): TwoPhaseCommitServer {
   const isBank = members[0] !== self
-  const disk = (left as Disk | undefined) ?? {
-    begun: 0,
+  const disk = (stored as TwoPhaseCommitDisk | undefined) ?? {
+    lastTxn: 0,
     commits: {},
     balance: isBank ? OPENING_BALANCE : 0,
-    promised: null,
+    prepared: null,
     outcomes: {},
   }
-  return { self, members, disk, voting: null, queue: [], readers: [] }
+  return { self, members, disk, voting: null, queue: [], blockedReaders: [] }
 }
 
-export const coordinatorOf = ({ members, self }: Server): NodeId => members[0] ?? self
+export const getCoordinator = ({ members, self }: TwoPhaseCommitServer): NodeId => members[0] ?? self
 
-export const banksOf = ({ members }: Server): readonly NodeId[] => members.slice(1)
-
-// ---------------------------------------------------------------- what can be set, and what is told
+export const getParticipants = ({ members }: TwoPhaseCommitServer): readonly NodeId[] => members.slice(1)
 
 const duration = { kind: 'number', min: 1, max: 60_000, unit: 'ms' } as const
 const bernstein = 'Bernstein, Hadzilacos & Goodman 1987, Concurrency Control and Recovery in Database Systems, §7.4'
 
-export const twoPhaseCommit = protocolSpec({
-  types: {} as { state: Server; messages: CommitMessage },
+export const twoPhaseCommitSpec = protocolSpec({
+  types: {} as { state: TwoPhaseCommitServer; messages: TwoPhaseCommitMessage },
   timers: ['votes', 'resend', 'doubt'],
   settings: {
     voteTimeoutMs: {
@@ -200,7 +187,7 @@ export const twoPhaseCommit = protocolSpec({
     },
   },
   sentences: {
-    // The coordinator
+    // Coordinator
     asks: 'A client asks for it, so {node} asks {payer} and {payee} whether they can move {amount}: T{txn}.',
     commits: 'All {votes} banks have voted yes, so {node} commits T{txn}.',
     abortsRefused: '{bank} votes no, so {node} aborts T{txn}.',
@@ -209,7 +196,7 @@ export const twoPhaseCommit = protocolSpec({
     comesBack:
       '{node} is back and reads its log. Commits on record: {commits}. What else was under way will never be committed.',
 
-    // A bank
+    // Participant
     promises:
       '{coordinator} asks, and {node} can: it votes yes on T{txn}. From now on its account is locked, and the decision is no longer its own.',
     promisesLightly: '{coordinator} asks, and {node} can: it votes yes on T{txn}. From now on its account is locked.',
@@ -228,19 +215,23 @@ export const twoPhaseCommit = protocolSpec({
   },
 })
 
-export type Config = ConfigOf<typeof twoPhaseCommit>
-export type Event = EventOf<typeof twoPhaseCommit>
+export type Config = ConfigOf<typeof twoPhaseCommitSpec>
+export type Event = EventOf<typeof twoPhaseCommitSpec>
 export type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type Decision = DecisionOf<Server>
+export type Decision = DecisionOf<TwoPhaseCommitServer>
 
-/** Of the records only a new commit is written at once: what banks have confirmed can wait for the next one. */
-export function persistent({ disk: old }: Server, { disk }: Partial<Server>, { rules }: Config): Disk | undefined {
+/** Returns the state to force to disk, if any. Acks and most transaction numbers wait for the next commit record. */
+export function getTwoPhaseCommitDisk(
+  { disk: old }: TwoPhaseCommitServer,
+  { disk }: Partial<TwoPhaseCommitServer>,
+  { rules }: Config,
+): TwoPhaseCommitDisk | undefined {
   if (!disk) return undefined
   if (disk.commits !== old.commits) {
-    const isVerdict = old.commits[disk.begun] === undefined && disk.commits[disk.begun] !== undefined
-    return isVerdict && rules['verdict-is-durable'] ? disk : undefined
+    const isNewCommit = old.commits[disk.lastTxn] === undefined && disk.commits[disk.lastTxn] !== undefined
+    return isNewCommit && rules['verdict-is-durable'] ? disk : undefined
   }
-  if (disk.begun !== old.begun) return disk.begun % NUMBERS_AT_ONCE === 0 ? disk : undefined
-  const isVote = disk.promised !== null && old.promised === null
+  if (disk.lastTxn !== old.lastTxn) return disk.lastTxn % TXN_BLOCK_SIZE === 0 ? disk : undefined
+  const isVote = disk.prepared !== null && old.prepared === null
   return isVote && !rules['vote-is-durable'] ? undefined : disk
 }

@@ -4,13 +4,13 @@ import { testRulesAreNecessary } from '../testing/safety-rule-suite.ts'
 import { testFaultTolerance } from '../testing/fault-tolerance-suite.ts'
 import type { FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
-import type { Server } from './definitions.ts'
+import type { TwoPhaseCommitServer } from './definitions.ts'
 
 const FAULTS_UNTIL_MS = 4000
 const BANKS = ['n2', 'n3', 'n4', 'n5']
 
-/** Three people move money between four banks. */
-const storms: FaultTestOptions = {
+/** Three clients transfer money between four banks. */
+const options: FaultTestOptions = {
   protocol,
   overrides: () => ({
     nodes: 1 + BANKS.length,
@@ -32,7 +32,7 @@ const storms: FaultTestOptions = {
       key,
       value: 10 + i,
     })),
-    // Whoever has stopped for want of disk is started again.
+    // Restart every server at the end, including any that crashed on a full disk.
     script: ['n1', ...BANKS].flatMap((node): Intervention[] => [
       { atMs: FAULTS_UNTIL_MS, do: 'crash', node },
       { atMs: FAULTS_UNTIL_MS, do: 'restart', node },
@@ -40,17 +40,17 @@ const storms: FaultTestOptions = {
   }),
 }
 
-testFaultTolerance('atomic: nothing half done, no money made or lost, and in the end nobody in doubt', {
-  ...storms,
+testFaultTolerance('transfers are atomic, money is conserved, and no bank stays in doubt', {
+  ...options,
   assertRun(run) {
-    const banks = run.world.nodes.filter(({ state: now }) => BANKS.includes(now.id))
-    const inDoubt = banks.filter(({ state: now }) => (now.context as Server).disk.promised !== null)
+    const banks = run.world.nodes.filter(({ state }) => BANKS.includes(state.id))
+    const inDoubt = banks.filter(({ state }) => (state.context as TwoPhaseCommitServer).disk.prepared !== null)
     expect([run.getMetric('total'), inDoubt]).toEqual([4000, []])
   },
   minAverages: { 'transfers committed': [10, (run) => run.getMetric('committed')] },
 })
 
-testRulesAreNecessary(storms, {
+testRulesAreNecessary(options, {
   'yes-is-binding': { seed: 1, checkId: 'all-or-nothing' },
   'vote-is-durable': { seed: 3, checkId: 'all-or-nothing' },
   'verdict-is-durable': { seed: 48, checkId: 'all-or-nothing' },

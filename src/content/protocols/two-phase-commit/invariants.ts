@@ -1,48 +1,56 @@
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Invariant, Metric, Micros, NodeId } from '../../../core/engine/protocol.ts'
-import type { Server } from './definitions.ts'
+import type { TwoPhaseCommitServer } from './definitions.ts'
 
-/** The state of one transfer, including everything that the servers have forgotten since. */
-interface Sides {
+/** A global view of one transfer, including outcomes that the servers have since lost. */
+interface TransferState {
   readonly txn: number
   readonly banks: readonly NodeId[]
   /** The coordinator, once it has committed the transfer and answered OK. */
-  readonly answeredBy?: NodeId
+  readonly ackedBy?: NodeId
   readonly committed: readonly NodeId[]
   readonly aborted: readonly NodeId[]
   /** Banks that committed their part and then lost it with their disk. */
   readonly lost: readonly NodeId[]
 }
 
-/** In the order in which they began. A coordinator that lost its disk can use one number for several transfers. */
-type AllSides = readonly Sides[]
+/** All transfers in start order. A coordinator that lost its disk can reuse a transaction number. */
+type Transfers = readonly TransferState[]
 
-/** Updates the transfers after a step of a server. Returns `h` itself if none has changed. */
-function follow(h: AllSides, { disk: was, voting: voted }: Server, { self, disk, voting }: Server): AllSides {
-  let all = h
-  const change = (txn: string, isOwn: (sides: Sides) => boolean, patch: (sides: Sides) => Partial<Sides>) => {
-    const index = all.findLastIndex((sides) => sides.txn === Number(txn) && isOwn(sides))
-    const sides = all[index]
-    if (sides) all = all.with(index, { ...sides, ...patch(sides) })
+/** Updates the transfers after a server's step. Returns the same array if none changed. */
+function trackTransfers(
+  state: Transfers,
+  { disk: oldDisk, voting: oldVoting }: TwoPhaseCommitServer,
+  { self, disk, voting }: TwoPhaseCommitServer,
+): Transfers {
+  let transfers = state
+  const update = (
+    txn: string,
+    matches: (transfer: TransferState) => boolean,
+    patch: (transfer: TransferState) => Partial<TransferState>,
+  ) => {
+    const index = transfers.findLastIndex((transfer) => transfer.txn === Number(txn) && matches(transfer))
+    const transfer = transfers[index]
+    if (transfer) transfers = transfers.with(index, { ...transfer, ...patch(transfer) })
   }
-  for (const txn of addedKeys(was.commits, disk.commits))
-    change(
+  for (const txn of addedKeys(oldDisk.commits, disk.commits))
+    update(
       txn,
       () => true,
-      () => ({ answeredBy: self }),
+      () => ({ ackedBy: self }),
     )
-  for (const txn of addedKeys(was.outcomes, disk.outcomes)) {
-    const end = disk.outcomes[Number(txn)]?.committed ? 'committed' : 'aborted'
-    change(
+  for (const txn of addedKeys(oldDisk.outcomes, disk.outcomes)) {
+    const outcome = disk.outcomes[Number(txn)]?.committed ? 'committed' : 'aborted'
+    update(
       txn,
       ({ banks }) => banks.includes(self),
-      (sides) => ({ [end]: [...sides[end], self] }),
+      (transfer) => ({ [outcome]: [...transfer[outcome], self] }),
     )
   }
-  for (const txn of addedKeys(disk.outcomes, was.outcomes)) {
+  for (const txn of addedKeys(disk.outcomes, oldDisk.outcomes)) {
     // A bank that still has its vote on disk will commit its part again.
-    const isPrepared = disk.promised?.txn === Number(txn)
-    change(
+    const isPrepared = disk.prepared?.txn === Number(txn)
+    update(
       txn,
       ({ committed }) => committed.includes(self),
       ({ committed, lost }) => ({
@@ -51,41 +59,44 @@ function follow(h: AllSides, { disk: was, voting: voted }: Server, { self, disk,
       }),
     )
   }
-  if (!voting || voting.txn === voted?.txn) return all
-  const banks = voting.parts.map(({ bank }) => bank)
-  return [...all, { txn: voting.txn, banks, committed: [], aborted: [], lost: [] }]
+  if (!voting || voting.txn === oldVoting?.txn) return transfers
+  const banks = voting.legs.map(({ bank }) => bank)
+  return [...transfers, { txn: voting.txn, banks, committed: [], aborted: [], lost: [] }]
 }
 
 const addedKeys = (before: object, after: object): readonly string[] =>
   before === after ? [] : Object.keys(after).filter((key) => !(key in before))
 
-/** Violated if a bank has aborted or lost a transfer that another server has `done`. Open while a bank has not applied a commit. */
-const keeps = (
+/**
+ * Creates an invariant that is violated if a bank aborts or loses a transfer for which `getCommitter` returns a server.
+ * It is undecided while some bank has yet to apply a commit.
+ */
+const atomicityInvariant = (
   id: string,
   title: string,
-  done: (sides: Sides) => NodeId | undefined,
-  did: string,
-): Invariant<AllSides, Server> => ({
+  getCommitter: (transfer: TransferState) => NodeId | undefined,
+  verb: string,
+): Invariant<Transfers, TwoPhaseCommitServer> => ({
   id,
   title,
   start: () => [],
-  step(h, _event, before, after) {
-    const all = follow(h, before.context, after.context)
-    if (all === h) return { state: h }
-    for (const [index, sides] of all.entries()) {
-      const { txn, lost, aborted } = sides
-      const [by, against] = [done(sides), lost[0] ?? aborted[0]]
-      if (sides === h[index] || by === undefined || against === undefined) continue
-      const why = `${by} has ${did} T${txn}, and ${against} has ${lost.length > 0 ? 'lost its part' : 'aborted it'}.`
-      return { state: all, violation: { why, nodes: [by, against], entries: [`T${txn}`] } }
+  step(state, _event, before, after) {
+    const transfers = trackTransfers(state, before.context, after.context)
+    if (transfers === state) return { state }
+    for (const [index, transfer] of transfers.entries()) {
+      const { txn, lost, aborted } = transfer
+      const [committer, dissenter] = [getCommitter(transfer), lost[0] ?? aborted[0]]
+      if (transfer === state[index] || committer === undefined || dissenter === undefined) continue
+      const why = `${committer} has ${verb} T${txn}, and ${dissenter} has ${lost.length > 0 ? 'lost its part' : 'aborted it'}.`
+      return { state: transfers, violation: { why, nodes: [committer, dissenter], entries: [`T${txn}`] } }
     }
-    return { state: all }
+    return { state: transfers }
   },
-  whyOpen(h) {
-    for (const { txn, answeredBy, banks, committed, aborted, lost } of h) {
-      const owing = banks.find((bank) => ![...committed, ...aborted, ...lost].includes(bank))
-      if (answeredBy !== undefined && owing !== undefined)
-        return `${answeredBy} has committed T${txn}, and ${owing} has yet to do its part.`
+  whyOpen(state) {
+    for (const { txn, ackedBy, banks, committed, aborted, lost } of state) {
+      const pending = banks.find((bank) => ![...committed, ...aborted, ...lost].includes(bank))
+      if (ackedBy !== undefined && pending !== undefined)
+        return `${ackedBy} has committed T${txn}, and ${pending} has yet to do its part.`
     }
     return undefined
   },
@@ -93,78 +104,81 @@ const keeps = (
 
 export const invariants = [
   // Atomic commitment: no two banks end a transaction differently.
-  keeps(
+  atomicityInvariant(
     'all-or-nothing',
     'A transfer happens on both sides or on neither',
     ({ committed }) => committed[0],
     'committed',
   ),
-  // Durability: a client is told OK as soon as the coordinator has committed, and may rely on it.
-  keeps('acked-transfers-survive', 'Acknowledged transfers survive', ({ answeredBy }) => answeredBy, 'answered OK to'),
+  // Durability: the client gets an OK as soon as the coordinator commits, and may rely on it.
+  atomicityInvariant(
+    'acked-transfers-survive',
+    'Acknowledged transfers survive',
+    ({ ackedBy }) => ackedBy,
+    'answered OK to',
+  ),
 ]
 
-// ---------------------------------------------------------------- measures
-
-/** All the money there is. While a transfer is under way it is less by what one bank has paid and the other not yet got. */
-const total: Metric<Readonly<Record<NodeId, number>>, Server> = {
+/** The sum of all balances. It deviates temporarily while only one bank has applied a transfer. */
+const totalMoney: Metric<Readonly<Record<NodeId, number>>, TwoPhaseCommitServer> = {
   id: 'total',
   title: 'Money in all banks',
   unit: 'money',
   start: (nodes) => Object.fromEntries(nodes.map(({ id, context }) => [id, context.disk.balance])),
-  step(h, _event, _before, after) {
+  step(state, _event, _before, after) {
     const { balance } = after.context.disk
-    return h[after.id] === balance ? h : { ...h, [after.id]: balance }
+    return state[after.id] === balance ? state : { ...state, [after.id]: balance }
   },
-  value: (h) => Object.values(h).reduce((sum, balance) => sum + balance, 0),
+  value: (state) => Object.values(state).reduce((sum, balance) => sum + balance, 0),
 }
 
-interface Doubts {
+interface LockTimes {
   readonly since: Readonly<Record<NodeId, Micros>>
   readonly longest: Micros
 }
 
-/** The longest time for which a bank’s account was locked, in ms: from its yes until it knew the verdict, or until now. */
-const blockedMs: Metric<Doubts, Server> = {
+/** The longest time that an account was locked: from a yes vote until the decision arrived, or until now. */
+const longestBlockedMs: Metric<LockTimes, TwoPhaseCommitServer> = {
   id: 'blockedMs',
   title: 'Longest time that an account was locked',
   unit: 'ms',
   start: () => ({ since: {}, longest: 0 }),
-  step(h, { at }, _before, after) {
-    const since = h.since[after.id]
-    const isLocked = after.context.disk.promised !== null
-    if (isLocked === (since !== undefined)) return h
-    if (isLocked) return { ...h, since: { ...h.since, [after.id]: at } }
-    const { [after.id]: _, ...others } = h.since
-    return { since: others, longest: Math.max(h.longest, at - (since ?? at)) }
+  step(state, { at }, _before, after) {
+    const since = state.since[after.id]
+    const isLocked = after.context.disk.prepared !== null
+    if (isLocked === (since !== undefined)) return state
+    if (isLocked) return { ...state, since: { ...state.since, [after.id]: at } }
+    const { [after.id]: _, ...others } = state.since
+    return { since: others, longest: Math.max(state.longest, at - (since ?? at)) }
   },
   value: ({ since, longest }, at) =>
-    microsToMs(Object.values(since).reduce((most, from) => Math.max(most, at - from), longest)),
+    microsToMs(Object.values(since).reduce((max, from) => Math.max(max, at - from), longest)),
 }
 
-interface Ended {
+interface OutcomeCounts {
   readonly committed: number
   readonly aborted: number
 }
 
-const NONE: Ended = { committed: 0, aborted: 0 }
+const NO_OUTCOMES: OutcomeCounts = { committed: 0, aborted: 0 }
 
-const counted = (id: keyof Ended, title: string): Metric<Ended, Server> => ({
+const outcomeMetric = (id: keyof OutcomeCounts, title: string): Metric<OutcomeCounts, TwoPhaseCommitServer> => ({
   id,
   title,
   unit: 'transactions',
-  start: () => NONE,
-  step(h, _event, before, after) {
-    const voted = before.context.voting?.txn
+  start: () => NO_OUTCOMES,
+  step(state, _event, before, after) {
+    const txn = before.context.voting?.txn
     const { disk, voting } = after.context
-    if (voted === undefined || voted === voting?.txn) return h
-    return disk.commits[voted] ? { ...h, committed: h.committed + 1 } : { ...h, aborted: h.aborted + 1 }
+    if (txn === undefined || txn === voting?.txn) return state
+    return disk.commits[txn] ? { ...state, committed: state.committed + 1 } : { ...state, aborted: state.aborted + 1 }
   },
-  value: (h) => h[id],
+  value: (state) => state[id],
 })
 
-export const measures = [
-  total,
-  blockedMs,
-  counted('committed', 'Transfers committed'),
-  counted('aborted', 'Transfers aborted'),
+export const metrics = [
+  totalMoney,
+  longestBlockedMs,
+  outcomeMetric('committed', 'Transfers committed'),
+  outcomeMetric('aborted', 'Transfers aborted'),
 ]

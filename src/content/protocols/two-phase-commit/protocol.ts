@@ -1,14 +1,15 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { invariants, measures } from './invariants.ts'
+import { invariants, metrics } from './invariants.ts'
 import * as rules from './rules.ts'
-import { boot, persistent, twoPhaseCommit } from './definitions.ts'
-import { label, marks, view } from './view.ts'
+import { initTwoPhaseCommitServer, getTwoPhaseCommitDisk, twoPhaseCommitSpec } from './definitions.ts'
+import { label, visuals, view } from './view.ts'
 
 /**
- * Two-phase commit with presumed abort: Gray, "Notes on Data Base Operating Systems", 1978; Mohan, Lindsay & Obermarck, "Transaction
- * Management in the R* Distributed Database Management System", 1986. The first server coordinates, the others are banks.
+ * Two-phase commit with presumed abort (Gray, "Notes on Data Base Operating Systems", 1978; Mohan, Lindsay & Obermarck,
+ * "Transaction Management in the R* Distributed Database Management System", 1986). The first server is the
+ * coordinator, and the others are banks.
  */
-export const protocol = defineProtocol(twoPhaseCommit, rules, {
+export const protocol = defineProtocol(twoPhaseCommitSpec, rules, {
   id: 'two-phase-commit',
   version: 3,
   title: 'Two-phase commit',
@@ -33,23 +34,23 @@ export const protocol = defineProtocol(twoPhaseCommit, rules, {
     },
   ],
   invariants,
-  metrics: measures,
+  metrics,
   optionalChecks: [{ check: 'falls-silent' }],
   view,
   label,
-  visuals: marks,
-  // Each account is at one bank: nobody holds a copy of anything.
+  visuals,
+  // Each account exists at exactly one bank.
   replicates: false,
-  start: boot,
-  persistent,
+  start: initTwoPhaseCommitServer,
+  persistent: getTwoPhaseCommitDisk,
   chart: {
     initial: 'booting',
     states: {
       booting: {
         on: {
           start: [
-            { guard: 'isCoordinator', target: 'coordinator', actions: 'open' },
-            { guard: 'isInDoubt', target: 'bank.inDoubt', actions: 'comeBackInDoubt' },
+            { guard: 'isCoordinator', target: 'coordinator', actions: 'recoverCoordinator' },
+            { guard: 'isInDoubt', target: 'bank.inDoubt', actions: 'recoverInDoubt' },
             { target: 'bank' },
           ],
         },
@@ -57,42 +58,48 @@ export const protocol = defineProtocol(twoPhaseCommit, rules, {
       coordinator: {
         initial: 'idle',
         on: {
-          request: { actions: 'take' },
-          done: { actions: 'confirm' },
-          inquiry: { actions: 'answer' },
-          resendTimeout: { actions: 'tellAgain' },
+          request: { actions: 'enqueueTransfer' },
+          done: { actions: 'handleAck' },
+          inquiry: { actions: 'handleInquiry' },
+          resendTimeout: { actions: 'handleResendTimeout' },
         },
         states: {
-          idle: { always: { guard: 'hasNext', target: 'voting', actions: 'begin' } },
+          idle: { always: { guard: 'hasQueuedTransfer', target: 'voting', actions: 'startVoting' } },
           voting: {
             on: {
               vote: [
-                { guard: 'isRefusal', target: 'idle', actions: 'abortRefused' },
-                { guard: 'isLastYes', target: 'idle', actions: 'commit' },
-                { guard: 'isOfThis', actions: 'countYes' },
+                { guard: 'isNoVote', target: 'idle', actions: 'abortOnNoVote' },
+                { guard: 'isLastYesVote', target: 'idle', actions: 'decideCommit' },
+                { guard: 'isCurrentVote', actions: 'recordYesVote' },
               ],
-              votesTimeout: { target: 'idle', actions: 'abortUnanswered' },
+              votesTimeout: { target: 'idle', actions: 'abortOnTimeout' },
             },
           },
         },
       },
       bank: {
         initial: 'free',
-        on: { inquiry: { actions: 'help' } },
+        on: { inquiry: { actions: 'handlePeerInquiry' } },
         states: {
           free: {
             on: {
-              prepare: [{ guard: 'canPromise', target: 'inDoubt', actions: 'promise' }, { actions: 'refuse' }],
-              verdict: { actions: 'hearTooLate' },
-              request: { actions: 'serve' },
+              prepare: [{ guard: 'canVoteYes', target: 'inDoubt', actions: 'voteYes' }, { actions: 'voteNo' }],
+              verdict: { actions: 'handleLateDecision' },
+              request: { actions: 'serveRead' },
             },
           },
           inDoubt: {
             on: {
-              prepare: { actions: 'refuse' },
-              verdict: [{ guard: 'isAwaited', target: 'free', actions: 'obey' }, { actions: 'hearTooLate' }],
-              doubtTimeout: [{ guard: 'mayGiveUp', target: 'free', actions: 'giveUp' }, { actions: 'wonder' }],
-              request: { actions: 'keepWaiting' },
+              prepare: { actions: 'voteNo' },
+              verdict: [
+                { guard: 'isForPreparedTxn', target: 'free', actions: 'handleDecision' },
+                { actions: 'handleLateDecision' },
+              ],
+              doubtTimeout: [
+                { guard: 'canAbortUnilaterally', target: 'free', actions: 'abortUnilaterally' },
+                { actions: 'handleInDoubtTimeout' },
+              ],
+              request: { actions: 'blockRead' },
             },
           },
         },
