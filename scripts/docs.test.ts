@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { marked, type Token } from 'marked'
 import { describe, expect, test } from 'vitest'
-import { getProtocolFolder, protocolIds, protocolOf } from '../src/content/protocol-registry.ts'
+import { getProtocolFolder, protocolIds, loadProtocolFor } from '../src/content/protocol-registry.ts'
 import { interventionKinds } from '../src/core/engine/interventions.ts'
 import { applyVariant, parseScenario } from '../src/core/engine/parse-scenario.ts'
 import { scenarioSchema } from '../src/core/engine/scenario.ts'
@@ -166,7 +166,7 @@ test.each(['docs/scenario-format.md', 'docs/program-api.md'])(
     const scenarios = examples.filter((example) => 'v' in example).map(parseScenario)
     expect(scenarios).not.toEqual([])
     for (const scenario of scenarios) {
-      const protocol = await protocolOf(scenario)
+      const protocol = await loadProtocolFor(scenario)
       for (const each of [scenario, ...(scenario.variants ?? []).map(({ id }) => applyVariant(scenario, id))]) {
         expect(finish(each, protocol).judged.filter(({ met }) => !met)).toEqual([])
       }
@@ -177,5 +177,5 @@ test.each(['docs/scenario-format.md', 'docs/program-api.md'])(
 test('the example programs in docs/program-api.md load', async () => {
   const programs = codeBlocks('docs/program-api.md', 'js')
   expect(programs).not.toEqual([])
-  for (const text of programs) await expect(protocolOf(toProgramFields(text))).resolves.toBeDefined()
+  for (const text of programs) await expect(loadProtocolFor(toProgramFields(text))).resolves.toBeDefined()
 })

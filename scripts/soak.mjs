@@ -99,10 +99,13 @@ const turns = [
   {
     name: 'storms over all protocols, 500 seeds each',
     go: (firstSeed) =>
-      unit(['faults.test.ts', 'inserting.test.ts', 'src/content/protocols.test.ts', 'src/content/healthy.test.ts'], {
-        SEEDS: '500',
-        FIRST_SEED: `${firstSeed}`,
-      }),
+      unit(
+        ['faults.test.ts', 'inserting.test.ts', 'src/content/protocols.test.ts', 'src/content/false-positives.test.ts'],
+        {
+          SEEDS: '500',
+          FIRST_SEED: `${firstSeed}`,
+        },
+      ),
   },
   {
     name: 'what scenarios say of many runs, over all of these, and 200 seeds of each that is mended',
@@ -114,7 +117,7 @@ const turns = [
   },
   {
     name: 'a way to break every rule, and a plainer way to every goal',
-    go: (firstSeed) => unit(['src/content/search.test.ts'], { SEARCH: 'all', FIRST_SEED: `${firstSeed}` }),
+    go: (firstSeed) => unit(['src/content/fault-search.test.ts'], { SEARCH: 'all', FIRST_SEED: `${firstSeed}` }),
   },
   {
     name: 'what the page says after 4,000 acts of learners',

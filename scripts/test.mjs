@@ -24,7 +24,7 @@ const longest = [
   'src/features/book/interactive/lab-link.test.ts',
   'src/features/runs/compare/verdict.test.ts',
   'src/features/share/foreign.test.ts',
-  'src/content/switches.test.ts',
+  'src/content/knobs-and-rules.test.ts',
   'src/core/checkers/sequential/check.random.test.ts',
   'src/view-model/essay/book.{played,numbers}*.test.ts',
   'src/content/protocols/*/arithmetic.test.ts',

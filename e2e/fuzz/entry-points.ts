@@ -22,7 +22,7 @@ import {
   splitShivizRuns,
 } from '../../src/core/history-formats/read-shiviz.ts'
 import { parseShivizPattern } from '../../src/core/history-formats/shiviz-pattern.ts'
-import { loadProtocol, protocolOf, protocolIds } from '../../src/content/protocol-registry.ts'
+import { loadProtocol, loadProtocolFor, protocolIds } from '../../src/content/protocol-registry.ts'
 import { readLecture } from '../../src/runtime/lecture/lecture.ts'
 import { Writer } from '../../src/runtime/share-link/range-coder.ts'
 import { codeJson, type LinkDocument } from '../../src/runtime/share-link/document.ts'
@@ -186,7 +186,7 @@ const linkDoor: EntryPoint = {
     await breathe()
     for (const part of lecture.parts.slice(0, 3)) {
       const { scenario, words } = await playedIn(part)
-      const run = Run.create(scenario, await protocolOf(scenario), words)
+      const run = Run.create(scenario, await loadProtocolFor(scenario), words)
       await breathe()
       if (part.run !== undefined) await look(await openShared(part.run), breathe)
       else run.timeline.advanceTo(1000)
@@ -355,7 +355,7 @@ export const entryPoints: Readonly<Record<string, EntryPoint>> = {
       await breathe()
       if ('problem' in read) return read.problem.message
       const { scenario } = read
-      const hint = hintIn(text, scenario, await protocolOf(scenario))
+      const hint = hintIn(text, scenario, await loadProtocolFor(scenario))
       return hint?.message ?? 'read'
     },
   },

@@ -4,7 +4,7 @@ import type { Scenario } from '../../src/core/engine/scenario.ts'
 import { writeEdnHistory } from '../../src/core/history-formats/write-edn.ts'
 import { writeJsonHistory } from '../../src/core/history-formats/write-json.ts'
 import { writeShiViz } from '../../src/view-model/scene/shiviz.ts'
-import { protocolOf } from '../../src/content/protocol-registry.ts'
+import { loadProtocolFor } from '../../src/content/protocol-registry.ts'
 import corpus from '../../src/runtime/share-link/corpus.json' with { type: 'json' }
 import parcels from '../../src/runtime/share-link/parcels.json' with { type: 'json' }
 import traces from '../../src/runtime/share-link/traces.json' with { type: 'json' }
@@ -113,7 +113,7 @@ const stacked = `=== one ===\n${govector}\n=== two ===\n${govector}`
 
 async function recorded(id: string): Promise<readonly string[]> {
   const scenario = await loadScenario(id)
-  const protocol = await protocolOf(scenario)
+  const protocol = await loadProtocolFor(scenario)
   const { timeline, plan } = Run.create({ ...scenario, endMs: Math.min(scenario.endMs, 6000) }, protocol)
   timeline.advanceTo(plan.endsAt)
   const history = buildRunHistory(timeline.worldAt(timeline.frontier).operations, protocol)

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { toProgramFields } from '../core/engine/user-program.ts'
 import { challenges } from '../content/challenges/registry.ts'
 import type { Challenge } from '../content/challenges/challenge.ts'
-import { protocolOf } from '../content/protocol-registry.ts'
+import { loadProtocolFor } from '../content/protocol-registry.ts'
 import { RUNS, tryRun } from '../runtime/challenge-grading/grade.ts'
 import { shortestFailure } from '../view-model/narration/workshop/failure.ts'
 import { describeUndecided } from '../view-model/narration/workshop/undecided.ts'
@@ -51,7 +51,7 @@ async function main(args: readonly string[]): Promise<ExitStatus> {
 }
 
 async function judgeFile(file: string, rung: Challenge, runs: number, isBrief: boolean): Promise<ExitStatus> {
-  const protocol = await protocolOf(toProgramFields(textOf(file)))
+  const protocol = await loadProtocolFor(toProgramFields(textOf(file)))
   const trials = Array.from({ length: runs }, (_, i) => tryRun(rung, protocol, i + 1))
   const failed = trials.find(({ holds }) => holds === false)
   const open = trials.filter(({ holds }) => holds === null).length

@@ -1,11 +1,11 @@
 import { existsSync, readFileSync, statSync } from 'node:fs'
-import { loadScenario, nearestTo, scenarioIds } from '../content/scenario-registry.ts'
+import { loadScenario, findNearestScenarioId, scenarioIds } from '../content/scenario-registry.ts'
 import { inputLimits } from '../core/engine/input-limits.ts'
 import type { Protocol } from '../core/engine/protocol.ts'
 import { applyVariant, parseScenario } from '../core/engine/parse-scenario.ts'
 import type { Scenario } from '../core/engine/scenario.ts'
 import { parseJsonSource } from '../core/history-formats/json-scanner.ts'
-import { protocolOf } from '../content/protocol-registry.ts'
+import { loadProtocolFor } from '../content/protocol-registry.ts'
 import { openLink, type Made } from '../runtime/share-link/share.ts'
 import { nearestText, UsageError } from './command.ts'
 
@@ -34,15 +34,15 @@ export async function openSubject(name: string, variant?: string): Promise<Subje
     isPreset,
     ...(variant !== undefined && { variant: variantId(origin, variant) }),
     scenario: variant === undefined ? origin : applyVariant(origin, variant),
-    protocol: await protocolOf(origin),
+    protocol: await loadProtocolFor(origin),
     isEdited: false,
   }
 }
 
 async function openLinked(text: string, variant?: string): Promise<Subject> {
   if (variant !== undefined) throw new UsageError('--variant: a link names its variant itself')
-  const run = await openLink(text, { ids, loadScenario, protocolOf })
-  return { ...run, protocol: await protocolOf(run.scenario) }
+  const run = await openLink(text, { ids, loadScenario, protocolOf: loadProtocolFor })
+  return { ...run, protocol: await loadProtocolFor(run.scenario) }
 }
 
 /** In the scenario's own spelling. */
@@ -57,7 +57,7 @@ function variantId(origin: Scenario, typed: string): string {
 
 function readFile(name: string): unknown {
   if (existsSync(name)) return readJsonFile(name, 'a scenario', inputLimits.workFileBytes)
-  const near = nearestTo(name)
+  const near = findNearestScenarioId(name)
   const remedy = near === undefined ? `There are the scenarios ${ids.join(', ')}` : `Did you mean ${near}?`
   throw new UsageError(`'${name}' is no scenario, file or link. ${remedy}`)
 }

@@ -13,7 +13,7 @@ import {
   boundedTextSchema,
   integerRangeSchema,
 } from '../core/engine/schema.ts'
-import { protocolOf } from '../content/protocol-registry.ts'
+import { loadProtocolFor } from '../content/protocol-registry.ts'
 import { BROKE, HELD, merge, namesOf, UNDECIDED } from '../runtime/batch/outcome.ts'
 import { typedIn, UsageError, type ExitStatus } from './command.ts'
 import { readJsonFile } from './open-input.ts'
@@ -89,7 +89,7 @@ export async function join(args: readonly string[]): Promise<ExitStatus> {
   if (!first) throw new UsageError(`Found no file; expected all parts of a sweep.\n\n${usage}`)
   refuseOdd(parts, first)
   const job = { ...first.job, scenario: inFile(first.name, () => parseScenario(first.job.scenario)) }
-  const protocol = await protocolOf(job.scenario)
+  const protocol = await loadProtocolFor(job.scenario)
   if (String(first.program) !== String(programOf(protocol))) {
     throw new UsageError(
       `'${first.name}' was played by another version of Faultline; join the parts with that one, or play them again.`,

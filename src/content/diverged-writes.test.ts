@@ -14,7 +14,7 @@ import { loadScenario } from './scenario-registry.ts'
 
 const CHECK = 'acked-writes-survive'
 
-async function survival(scenario: Scenario) {
+async function getDurabilityVerdict(scenario: Scenario) {
   const { verdicts } = finish(scenario, await loadProtocol(scenario.protocol))
   return verdicts.find(({ check }) => check === CHECK)!
 }
@@ -45,7 +45,7 @@ const splitBrain = (script: readonly Intervention[], endMs = 7000): Scenario =>
     endMs,
   })
 
-function atEnd(scenario: Scenario) {
+function createFinishedRun(scenario: Scenario) {
   const run = Run.create(scenario, primaryBackup)
   run.timeline.advanceTo(run.plan.endsAt)
   return { run, moment: run.timeline.momentAt(run.plan.endsAt) }
@@ -54,16 +54,16 @@ function atEnd(scenario: Scenario) {
 describe('acknowledged writes on diverged replicas', () => {
   const healed = splitBrain([partition, { atMs: 7000, do: 'heal' }], 9000)
 
-  test('exactly the writes that healing loses are at risk, and the verdict is open', async () => {
-    const [open, lost] = [await survival(splitBrain([partition])), await survival(healed)]
-    expect([open.holds, lost.holds]).toEqual([null, false])
-    expect(open.why).toMatch(/^39 of 98 acknowledged writes are at risk\./)
-    expect(open.evidence.operations).toEqual(lost.evidence.operations)
+  test('the verdict is undecided, and exactly the writes that healing loses are at risk', async () => {
+    const [undecided, lost] = [await getDurabilityVerdict(splitBrain([partition])), await getDurabilityVerdict(healed)]
+    expect([undecided.holds, lost.holds]).toEqual([null, false])
+    expect(undecided.why).toMatch(/^39 of 98 acknowledged writes are at risk\./)
+    expect(undecided.evidence.operations).toEqual(lost.evidence.operations)
   })
 
-  test('the verdict is open if the recovery is too long to simulate', async () => {
+  test('the verdict is undecided if the recovery is too long to simulate', async () => {
     // Frequent heartbeats use up the steps before the write can cross the slow links.
-    const { holds, why } = await survival(
+    const { holds, why } = await getDurabilityVerdict(
       clusterScenario(primaryBackup, {
         nodes: 25,
         knobs: { ack: 'async', failover: 'manual', heartbeatMs: 1 },
@@ -81,52 +81,55 @@ describe('acknowledged writes on diverged replicas', () => {
   test.each<readonly [string, readonly Intervention[]]>([
     ['paused', [...minority.map((node) => ({ atMs: 5500, do: 'pause', node }) as const), { atMs: 5600, do: 'heal' }]],
     ['reconnected just before the end', [{ atMs: 6999, do: 'heal' }]],
-  ])('the verdict is open if the other side is %s', async (_name, script) => {
-    expect(await survival(splitBrain([partition, ...script]))).toMatchObject({ holds: null, isAtRisk: true })
-  })
-
-  test('the verdict is open if the links are cut in one direction', async () => {
-    const heal = { atMs: 5500, do: 'heal' } as const
-    const cuts = ['n1', 'n2', 'n3'].flatMap((to) => minority.map((from) => cutLinkAt(5500, from, to, true)))
-    expect(await survival(splitBrain([partition, heal, ...cuts]))).toMatchObject({
+  ])('the verdict is undecided if the minority side is %s', async (_name, script) => {
+    expect(await getDurabilityVerdict(splitBrain([partition, ...script]))).toMatchObject({
       holds: null,
       isAtRisk: true,
     })
   })
 
-  test('the verdict does not hold if the other side has crashed', async () => {
-    const crashes = minority.map((node) => ({ atMs: 5500, do: 'crash', node }) as const)
-    expect((await survival(splitBrain([partition, ...crashes]))).holds).not.toBe(true)
+  test('the verdict is undecided if the links are cut in one direction', async () => {
+    const heal = { atMs: 5500, do: 'heal' } as const
+    const cuts = ['n1', 'n2', 'n3'].flatMap((to) => minority.map((from) => cutLinkAt(5500, from, to, true)))
+    expect(await getDurabilityVerdict(splitBrain([partition, heal, ...cuts]))).toMatchObject({
+      holds: null,
+      isAtRisk: true,
+    })
   })
 
-  test('batch runs, goals, the list of requests and comparisons agree', () => {
+  test('the check does not pass if the minority side has crashed', async () => {
+    const crashes = minority.map((node) => ({ atMs: 5500, do: 'crash', node }) as const)
+    expect((await getDurabilityVerdict(splitBrain([partition, ...crashes]))).holds).not.toBe(true)
+  })
+
+  test('batch runs, goals, the request list and run comparison all report at-risk writes', () => {
     const scenario = splitBrain([partition], 9000)
     expect(finish(scenario, primaryBackup).notYet).toMatchObject({ ackedLost: 0 })
-    const { run, moment } = atEnd(scenario)
-    expect(ledgerOf(run, moment).filter(({ fate }) => fate === 'atRisk')).toHaveLength(39)
+    const { run, moment } = createFinishedRun(scenario)
+    expect(ledgerOf(run, moment).filter(({ fate: risk }) => risk === 'atRisk')).toHaveLength(39)
     expect(triedAt(run, moment, scenario, { expect: [{ measure: 'ackedLost', max: 0 }] })).toMatchObject({
       state: 'missed',
       lacks: [{ is: 'atRisk' }],
     })
-    expect(verdictsOf({ run, moment }, atEnd(healed))?.[0].text).toMatch(/at risk/)
+    expect(verdictsOf({ run, moment }, createFinishedRun(healed))?.[0].text).toMatch(/at risk/)
   })
 
-  test('two databases that healing does not merge', async () => {
-    const story = await loadScenario('H2')
-    const script = story.script.filter((line) => line.do !== 'op')
-    expect((await survival({ ...story, script })).why).toMatch(
+  test('writes are at risk if the servers have split into separate clusters', async () => {
+    const scenario = await loadScenario('H2')
+    const script = scenario.script.filter((intervention) => intervention.do !== 'op')
+    expect((await getDurabilityVerdict({ ...scenario, script })).why).toMatch(
       /at risk\. The servers have split into separate clusters/,
     )
   })
 
-  test('last write wins, with a clock that is ahead on the other side', async () => {
+  test('a last-write-wins write is at risk if the other side has a faster clock', async () => {
     const scenario = clusterScenario(await loadProtocol('register'), {
       nodes: 4,
       clients: 2,
       workload: [writeOp(200, 1, { client: 'c1', to: 'n1' }), writeOp(900, 2, { client: 'c2', to: 'n3' })],
       script: [{ atMs: 0, do: 'skew', node: 'n1', offsetMs: 5000 }, partitionAt(100, 'n1 n2 c1', 'n3 n4 c2')],
     })
-    expect(await survival(scenario)).toMatchObject({ holds: null, evidence: { operations: ['c2@900'] } })
+    expect(await getDurabilityVerdict(scenario)).toMatchObject({ holds: null, evidence: { operations: ['c2@900'] } })
   })
 
   const slowLinks = ['n1', 'n2'].flatMap((from) =>
@@ -145,14 +148,14 @@ describe('acknowledged writes on diverged replicas', () => {
       endMs: 6000,
       ...settings,
     })
-    expect(await survival(scenario)).toMatchObject({ isAtRisk: true, evidence: { operations: ['c2@900'] } })
+    expect(await getDurabilityVerdict(scenario)).toMatchObject({ isAtRisk: true, evidence: { operations: ['c2@900'] } })
   })
 
   test.each([
     ['after-answer', 2, ['c2@1500']],
     ['after-answer', 1, undefined],
     ['none', 2, undefined],
-  ])('quorums with read repair %s, after %i writes on the other side', async (repair, count, atRisk) => {
+  ])('at-risk writes with quorum read repair %s, after %i writes on the other side', async (repair, count, atRisk) => {
     const earlier = [200, 500].slice(0, count).map((atMs) => writeOp(atMs, atMs, { client: 'c1', to: 'n1' }))
     const scenario = clusterScenario(await loadProtocol('quorum'), {
       nodes: 4,
@@ -162,7 +165,7 @@ describe('acknowledged writes on diverged replicas', () => {
       script: [partitionAt(100, 'n1 n2 c1', 'n3 n4 c2')],
       endMs: 4000,
     })
-    const { holds, evidence } = await survival(scenario)
+    const { holds, evidence } = await getDurabilityVerdict(scenario)
     expect([holds, evidence.operations]).toEqual([atRisk ? null : true, atRisk])
   })
 })
@@ -178,7 +181,7 @@ test.each<readonly [string, Scenario['knobs']]>([
   for (let seed = 1; seed <= Number(process.env['SEEDS'] ?? 3); seed++) {
     const sides = seed % 2 === 0 ? ['n1 n2 c1', 'n3 n4 n5 c2'] : ['n1 n2 n3 c1', 'n4 n5 c2']
     const scenario = createRandomScenario(protocol, seed, () => ({ nodes: 5, knobs, faults: 0, network: {} }))
-    const { isAtRisk, why } = await survival({ ...scenario, script: [partitionAt(600, ...sides)] })
+    const { isAtRisk, why } = await getDurabilityVerdict({ ...scenario, script: [partitionAt(600, ...sides)] })
     expect(isAtRisk, `seed ${seed}: ${why}`).toBeUndefined()
   }
 })
@@ -186,7 +189,7 @@ test.each<readonly [string, Scenario['knobs']]>([
 test.each([
   [['wipe', 'wipe', 'wipe'], 'n1, n2 and n3 were wiped'],
   [['crash', 'remove', 'wipe'], 'n1 crashed, n2 was removed and n3 was wiped'],
-] as const)('a loss by %j names each fault', async (faults, text) => {
+] as const)('the explanation of a write lost to %j names each fault', async (faults, text) => {
   const scenario = clusterScenario(primaryBackup, {
     workload: [writeOp(600, 1)],
     script: [
@@ -194,10 +197,10 @@ test.each([
       ...faults.map((fault, i) => ({ atMs: 1500, do: fault, node: `n${i + 1}` })),
     ],
   })
-  expect((await survival(scenario)).why).toContain(`went when ${text} at 1500 ms.`)
+  expect((await getDurabilityVerdict(scenario)).why).toContain(`went when ${text} at 1500 ms.`)
 })
 
-test('a loss by the removal of a role names the removal', async () => {
+test('the explanation of a write lost by removing @leader names the removed server', async () => {
   const scenario = clusterScenario(primaryBackup, {
     workload: [writeOp(600, 1)],
     script: [
@@ -206,5 +209,5 @@ test('a loss by the removal of a role names the removal', async () => {
       { atMs: 1500, do: 'remove', node: '@leader' },
     ],
   })
-  expect((await survival(scenario)).why).toContain('n1 was removed at 1500 ms.')
+  expect((await getDurabilityVerdict(scenario)).why).toContain('n1 was removed at 1500 ms.')
 })

@@ -13,11 +13,11 @@ test.each<readonly [string, string, Partial<Scenario>]>([
   ['raft', 'election', {}],
   ['primary-backup', 'detect', { knobs: { failover: 'automatic' }, script: promotions }],
   ['swarm', 'silence', { knobs: { withoutOrders: 'elect' } }],
-])('%s: a running server that is not the leader always has its %s timer running', async (id, timer, change) => {
+])('%s: every running non-leader has its %s timer set', async (id, timer, overrides) => {
   const protocol = await loadProtocol(id)
   for (let seed = 1; seed <= 8; seed++) {
     const plan = createPlan(
-      createRandomScenario(protocol, seed, () => ({ nodes: 3, ...change })),
+      createRandomScenario(protocol, seed, () => ({ nodes: 3, ...overrides })),
       protocol,
     )
     const simulation = new Simulation(plan)
@@ -26,15 +26,15 @@ test.each<readonly [string, string, Partial<Scenario>]>([
       const waitingForever = simulation
         .world()
         .nodes.filter(
-          ({ state: now, client, timers, deferredCount: waiting }) =>
+          ({ state, client, timers, deferredCount }) =>
             !client &&
-            now.up === 'up' &&
-            waiting === 0 &&
-            protocol.view(now).kind !== 'leader' &&
+            state.up === 'up' &&
+            deferredCount === 0 &&
+            protocol.view(state).kind !== 'leader' &&
             !timers.some(({ name }) => name === timer),
         )
       expect(
-        waitingForever.map(({ state: now }) => now.id),
+        waitingForever.map(({ state }) => state.id),
         `seed ${seed} at ${at} µs`,
       ).toEqual([])
     }

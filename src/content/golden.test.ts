@@ -12,8 +12,8 @@ import { Run } from '../runtime/run.ts'
 import { measuresAt, verdictsAt } from '../runtime/verdicts.ts'
 
 /**
- * What each scenario tells and how it ends, as text: who changes a protocol or the engine sees here what that changes. It is
- * accepted by `UPDATE_GOLDEN=1 npx vitest run src/content/golden.test.ts`.
+ * Golden transcripts of every scenario, which show the effect of a change to a protocol or the engine. To accept
+ * changes, run `UPDATE_GOLDEN=1 npx vitest run src/content/golden.test.ts`.
  */
 
 const folder = new URL('./scenarios/golden/', import.meta.url)
@@ -32,8 +32,8 @@ const runs = await Promise.all(
 )
 
 describe.each(runs.flat())('%s', (name, scenario, protocol) => {
-  it('goes as it went', () => {
-    const text = transcript(Run.create(scenario, protocol))
+  it('matches the golden transcript', () => {
+    const text = buildTranscript(Run.create(scenario, protocol))
     const file = new URL(`${name.toLowerCase()}.txt`, folder)
     if (process.env['UPDATE_GOLDEN']) {
       mkdirSync(folder, { recursive: true })
@@ -43,11 +43,11 @@ describe.each(runs.flat())('%s', (name, scenario, protocol) => {
   })
 })
 
-/** Of one kind of sentence, so many are told one by one until the script does something; then the last, and how many came between. */
-const ONE_BY_ONE = 5
+/** The maximum number of notes of one kind printed between two interventions. Later ones collapse into the last. */
+const MAX_REPEATS = 5
 
-/** What the script does and what servers have to tell, then what is to be said of the whole run. */
-function transcript(run: Run): string {
+/** Formats a run's interventions and server notes, followed by its verdicts and metrics. */
+function buildTranscript(run: Run): string {
   const { timeline, plan } = run
   timeline.advanceTo(plan.endsAt)
   const { frontier, trace } = timeline
@@ -57,51 +57,53 @@ function transcript(run: Run): string {
   return [
     `${plan.scenario.title} · seed ${plan.seed} · ${trace.length} events · ${timeline.checksum()}`,
     '',
-    ...story(run),
+    ...formatEventLog(run),
     '',
-    ...alike(verdicts),
+    ...formatGrouped(verdicts),
     '',
-    ...alike(Object.entries(measuresAt(run, frontier))),
+    ...formatGrouped(Object.entries(measuresAt(run, frontier))),
     '',
   ].join('\n')
 }
 
-/** What is the same of several is said once; but two measures may be equal by chance. */
-const alike = (said: readonly (readonly [name: string, what: string | number | null])[]): readonly string[] =>
+/** Prints names with the same value on one line. Non-zero numbers stay separate, as they may be equal by chance. */
+const formatGrouped = (
+  entries: readonly (readonly [name: string, what: string | number | null])[],
+): readonly string[] =>
   Array.from(
-    groupBy(said, ([name, what]) => (typeof what === 'number' && what !== 0 ? name : what)),
-    ([, those]) => `${those.map(([name]) => name).join(', ')}: ${those[0]?.[1]}`,
+    groupBy(entries, ([name, value]) => (typeof value === 'number' && value !== 0 ? name : value)),
+    ([, group]) => `${group.map(([name]) => name).join(', ')}: ${group[0]?.[1]}`,
   )
 
-function story({ plan, timeline: { trace } }: Run): readonly string[] {
+function formatEventLog({ plan, timeline: { trace } }: Run): readonly string[] {
   const clients = new Set(plan.nodes.filter(({ client }) => client).map(({ id }) => id))
-  let acts = 0
+  let interventions = 0
   const lines = trace.flatMap((event) => {
-    const what = told(event, plan, clients)
-    if (what === undefined) return []
-    const kind = event.kind === 'note' ? `${event.note} after ${acts}` : `${++acts}`
-    return [{ kind, at: String(microsToMs(event.at)).padStart(9), what }]
+    const text = formatEvent(event, plan, clients)
+    if (text === undefined) return []
+    const kind = event.kind === 'note' ? `${event.note} after ${interventions}` : `${++interventions}`
+    return [{ kind, at: String(microsToMs(event.at)).padStart(9), text }]
   })
-  const retold = new Map<unknown, string | undefined>()
-  for (const those of groupBy(lines, ({ kind }) => kind).values()) {
-    const between = those.slice(ONE_BY_ONE, -1)
-    if (between.length === 0) continue
-    for (const line of between) retold.set(line, undefined)
-    // Whatever changes in what is left out changes its sum.
-    const sum = (hashId(between.map(({ at, what }) => at + what).join()) >>> 0).toString(36)
-    const last = those.at(-1)
-    retold.set(last, `${last?.at}  [${between.length} more like it: ${sum}] ${last?.what}`)
+  const replacements = new Map<unknown, string | undefined>()
+  for (const group of groupBy(lines, ({ kind }) => kind).values()) {
+    const omitted = group.slice(MAX_REPEATS, -1)
+    if (omitted.length === 0) continue
+    for (const line of omitted) replacements.set(line, undefined)
+    // The hash detects changes in the omitted lines.
+    const hash = (hashId(omitted.map(({ at, text }) => at + text).join()) >>> 0).toString(36)
+    const last = group.at(-1)
+    replacements.set(last, `${last?.at}  [${omitted.length} more like it: ${hash}] ${last?.text}`)
   }
-  return lines.flatMap((line) => (retold.has(line) ? (retold.get(line) ?? []) : `${line.at}  ${line.what}`))
+  return lines.flatMap((line) => (replacements.has(line) ? (replacements.get(line) ?? []) : `${line.at}  ${line.text}`))
 }
 
-function told(event: TraceEvent, plan: Plan, clients: ReadonlySet<string>): string | undefined {
+function formatEvent(event: TraceEvent, plan: Plan, clients: ReadonlySet<string>): string | undefined {
   if (event.kind === 'script') {
-    const { atMs: _, do: act, ...fields } = plan.script[event.line] ?? { atMs: 0, do: '?' }
+    const { atMs: _, do: kind, ...fields } = plan.script[event.line] ?? { atMs: 0, do: '?' }
     const reason = event.applied ? '' : `, which did not apply: ${event.reason}`
-    return `* ${act} ${JSON.stringify(fields)}${reason}`
+    return `* ${kind} ${JSON.stringify(fields)}${reason}`
   }
   if (event.kind !== 'note' || event.tier === 'routine' || clients.has(event.node)) return undefined
-  const words = plan.protocol.noteTemplates[event.note] ?? event.note
-  return words.replaceAll(/\{(\w+)\}/g, (_, name: string) => String({ node: event.node, ...event.values }[name]))
+  const template = plan.protocol.noteTemplates[event.note] ?? event.note
+  return template.replaceAll(/\{(\w+)\}/g, (_, name: string) => String({ node: event.node, ...event.values }[name]))
 }

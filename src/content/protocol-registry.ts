@@ -3,7 +3,7 @@ import { ScenarioError, formatValue } from '../core/engine/errors.ts'
 import { PROGRAM_PROTOCOL_ID } from '../core/engine/user-program.ts'
 import type { Scenario } from '../core/engine/scenario.ts'
 
-/** Finds every protocol. Adding one means adding its folder; nothing lists them. Apart from the scenarios, which no worker needs. */
+/** Discovers the protocols by folder. Separate from the scenario registry, which workers do not need. */
 
 const protocols = import.meta.glob<Protocol>('./protocols/*/protocol.ts', { import: 'protocol' })
 
@@ -13,50 +13,54 @@ const idsByFile = import.meta.glob<string>('./protocols/*/protocol.ts', {
   eager: true,
 })
 
-const protocolFiles = filesById(Object.entries(idsByFile))
+const protocolFiles = indexFilesById(Object.entries(idsByFile))
 
 export const protocolIds: readonly string[] = [...protocolFiles.keys()].sort()
 
 /** Returns the name of a protocol's folder in `src/content/protocols`, which may differ from its id. */
 export const getProtocolFolder = (id: string): string | undefined => protocolFiles.get(id)?.split('/')[2]
 
-/** Throws a `ScenarioError` that lists the protocols there are. Ids are case-insensitive. */
+/** Loads a protocol by its case-insensitive id. Throws a `ScenarioError` listing the valid ids if it is unknown. */
 export async function loadProtocol(id: string): Promise<Protocol> {
   const load = protocols[protocolFiles.get(id.toLowerCase()) ?? '']
-  if (load === undefined) throw unknown('protocol', id, protocolIds)
+  if (load === undefined) throw createUnknownIdError('protocol', id, protocolIds)
   return load()
 }
 
 /**
- * The protocol of any scenario: one that is built in, or the one that its program is. The interpreter is loaded for a program only, and
- * the same text gives the same object. Throws a `ProgramError` for a program that cannot be read, else a `ScenarioError`.
+ * Loads a scenario's protocol: a built-in one, or one compiled from the scenario's program. The interpreter is loaded
+ * lazily, and the same program text yields the same object. Throws a `ProgramError` if the program does not parse, and
+ * a `ScenarioError` for other invalid input.
  */
-export async function protocolOf({ protocol, program }: Pick<Scenario, 'protocol' | 'program'>): Promise<Protocol> {
-  const isNamed = protocol.toLowerCase() === PROGRAM_PROTOCOL_ID
+export async function loadProtocolFor({
+  protocol,
+  program,
+}: Pick<Scenario, 'protocol' | 'program'>): Promise<Protocol> {
+  const isProgram = protocol.toLowerCase() === PROGRAM_PROTOCOL_ID
   if (program === undefined) {
-    if (isNamed) throw new ScenarioError('program', 'nothing', 'an object { v, text }')
+    if (isProgram) throw new ScenarioError('program', 'nothing', 'an object { v, text }')
     return loadProtocol(protocol)
   }
-  if (!isNamed)
+  if (!isProgram)
     throw new ScenarioError('protocol', formatValue(protocol), `"${PROGRAM_PROTOCOL_ID}", as the scenario holds one`)
-  const { loadProgram: openProgram } = await import('../core/sandbox/load-program.ts')
-  return openProgram(program.text)
+  const { loadProgram } = await import('../core/sandbox/load-program.ts')
+  return loadProgram(program.text)
 }
 
 let titles: Promise<ReadonlyMap<string, string>> | undefined
 
-/** What people call each of them, by its id. Loads them all. */
-export function protocolTitles(): Promise<ReadonlyMap<string, string>> {
-  const titled = async (id: string) => [id, (await loadProtocol(id)).title] as const
-  titles ??= Promise.all(protocolIds.map(titled)).then((entries) => new Map(entries))
+/** Loads every protocol and returns the display titles by protocol id. */
+export function loadProtocolTitles(): Promise<ReadonlyMap<string, string>> {
+  const loadEntry = async (id: string) => [id, (await loadProtocol(id)).title] as const
+  titles ??= Promise.all(protocolIds.map(loadEntry)).then((entries) => new Map(entries))
   return titles
 }
 
-export const unknown = (what: string, id: string, known: readonly string[]): ScenarioError =>
-  new ScenarioError(what, formatValue(id), `one of ${known.join(', ')}`)
+export const createUnknownIdError = (kind: string, id: string, knownIds: readonly string[]): ScenarioError =>
+  new ScenarioError(kind, formatValue(id), `one of ${knownIds.join(', ')}`)
 
-/** Two files with one id: which of them a link means would be anybody's guess. */
-export function filesById(pairs: readonly (readonly [file: string, id: string])[]): ReadonlyMap<string, string> {
+/** Maps lower-case ids to file paths. Throws on a duplicate id, which would make links ambiguous. */
+export function indexFilesById(pairs: readonly (readonly [file: string, id: string])[]): ReadonlyMap<string, string> {
   const files = new Map<string, string>()
   for (const [file, id] of pairs) {
     const name = id.toLowerCase()

@@ -13,7 +13,7 @@ import { createRandomScenario } from './protocols/testing/random-faults.ts'
 import { knobName } from '../view-model/scene/intervention-labels.ts'
 import { isPlain } from '../view-model/scene/requests.ts'
 
-/** What every protocol must do, by being in its folder. That its switches switch something: see `switches.test.ts`. */
+/** Contract tests that run for every protocol. */
 
 const protocols = await Promise.all(protocolIds.map(loadProtocol))
 
@@ -22,48 +22,48 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
     expect(await loadProtocol(id)).toBe(protocol)
   })
 
-  it('whom a request names is asked, unless clients choose by themselves', () => {
-    const asks = protocol.operations.filter((operation) => operation.by === 'client' && isPlain(operation))
+  it('a client sends to the requested server unless it picks servers itself', () => {
+    const clientOps = protocol.operations.filter((operation) => operation.by === 'client' && isPlain(operation))
     const settings = Object.entries(protocol.knobs).flatMap(([name, knob]) =>
       knob.kind === 'choice' ? knob.choices.map((choice) => ({ [name]: choice })) : [],
     )
-    const wrong = [{}, ...settings].filter((knobs) => {
-      const plans = asks.flatMap(({ op }) =>
+    const mismatches = [{}, ...settings].filter((knobs) => {
+      const plans = clientOps.flatMap(({ op }) =>
         ['n1', 'n2', 'n3'].map((to) => {
           const workload = [{ atMs: 50, client: 'c1', op, key: 'n1', value: 1, to }]
           return createPlan(clusterScenario(protocol, { clients: 1, knobs, workload, endMs: 51 }), protocol)
         }),
       )
       const [first] = plans
-      const areObeyed = plans.every((plan) => askedIn(plan).join() === plan.workload[0]?.to)
-      return first && areObeyed === (protocol.clientsPickServer?.(first.config) ?? false)
+      const usesGivenServer = plans.every((plan) => getRecipients(plan).join() === plan.workload[0]?.to)
+      return first && usesGivenServer === (protocol.clientsPickServer?.(first.config) ?? false)
     })
-    expect(wrong).toEqual([])
+    expect(mismatches).toEqual([])
   })
 
-  it('a setting that somebody changes is told by its name, without what there is to choose from', () => {
-    const told = Object.values(protocol.knobs).map((knob) => ({ knob, name: knobName(knob) }))
-    const isTold = ({ knob, name }: (typeof told)[number]) =>
+  it('every knob has a short name that does not list its choices', () => {
+    const knobNames = Object.values(protocol.knobs).map((knob) => ({ knob, name: knobName(knob) }))
+    const isValidName = ({ knob, name }: (typeof knobNames)[number]) =>
       name !== '' &&
       name.length <= 80 &&
-      // What one may choose stands after the name, if at all.
+      // The label may list the choices after the name, but the name must not include them.
       (knob.kind !== 'choice' || knob.choices.every((choice) => !name.includes(`(${choice})`)))
-    expect(told.filter((each) => !isTold(each)).map(({ name }) => name)).toEqual([])
+    expect(knobNames.filter((entry) => !isValidName(entry)).map(({ name }) => name)).toEqual([])
   })
 
-  it.each([1, 2])('seed %i: checkpoint and replay give what a straight run gives', (seed) => {
+  it.each([1, 2])('seed %i: replaying from a checkpoint matches an uninterrupted run', (seed) => {
     const plan = createPlan(createRandomScenario(protocol, seed), protocol)
-    const { reducers: folds } = createCheckerSuite(protocol)
-    const timeline = new Timeline(plan, folds)
+    const { reducers } = createCheckerSuite(protocol)
+    const timeline = new Timeline(plan, reducers)
     timeline.advanceTo(plan.endsAt)
-    for (const share of [0.9, 0.15, 0.6, 0.61, 0.3]) {
-      const at = Math.round(plan.endsAt * share)
-      const straight = new Simulation(plan, { reducers: folds })
+    for (const fraction of [0.9, 0.15, 0.6, 0.61, 0.3]) {
+      const at = Math.round(plan.endsAt * fraction)
+      const straight = new Simulation(plan, { reducers })
       straight.runTo(at)
       const moment = timeline.momentAt(at)
       expect(timeline.worldAt(moment)).toEqual(straight.world())
-      expect(folds.map((fold) => timeline.reducerStateAt(fold, moment))).toEqual(
-        folds.map((fold) => straight.getReducerState(fold)),
+      expect(reducers.map((reducer) => timeline.reducerStateAt(reducer, moment))).toEqual(
+        reducers.map((reducer) => straight.getReducerState(reducer)),
       )
     }
     const forked = timeline.fork(Math.round(plan.endsAt / 2), plan.script)
@@ -72,59 +72,59 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
     expect(forked.checksum()).toBe(timeline.checksum())
   })
 
-  it('what its nodes are and show is aligned, named, and survives a round trip through JSON', () => {
+  it('node states and visuals are well formed and survive a JSON round trip', () => {
     const counts = [1, 2].flatMap((seed) => {
       const simulation = new Simulation(createPlan(createRandomScenario(protocol, seed), protocol))
       return Array.from({ length: 16 }, (_, i) => {
         simulation.runTo(250_000 * (i + 1))
-        return simulation.world().nodes.map(({ state: now, disk }) => {
-          const state = { context: now.context, disk: disk ?? null }
+        return simulation.world().nodes.map(({ state: nodeState, disk }) => {
+          const state = { context: nodeState.context, disk: disk ?? null }
           expect(JSON.parse(JSON.stringify(state))).toStrictEqual(state)
-          return marksOn(protocol, now)
+          return checkVisuals(protocol, nodeState)
         })
       }).flat()
     })
     expect(counts.some((count) => count > 0)).toBe(true)
   })
 
-  it('every note has words, and gives what its words ask for', () => {
-    const lacking = new Set<string>()
+  it('every note has a template and supplies all its placeholders', () => {
+    const missing = new Set<string>()
     for (let seed = 1; seed <= 10; seed++) {
       const trace: TraceEvent[] = []
       const plan = createPlan(createRandomScenario(protocol, seed), protocol)
       new Simulation(plan, { trace }).runTo(plan.endsAt)
       for (const event of trace) {
         if (event.kind !== 'note' || engineNotes.some((note) => note === event.note)) continue
-        const asked = [...(protocol.noteTemplates[event.note] ?? '{words}').matchAll(/\{(\w+)\}/g)].map(
+        const placeholders = [...(protocol.noteTemplates[event.note] ?? '{words}').matchAll(/\{(\w+)\}/g)].map(
           ([, name]) => name ?? '',
         )
         const known = ['node', ...Object.keys(event.values)]
-        for (const name of asked) if (!known.includes(name)) lacking.add(`${event.note}: ${name}`)
+        for (const name of placeholders) if (!known.includes(name)) missing.add(`${event.note}: ${name}`)
       }
     }
-    expect([...lacking]).toEqual([])
+    expect([...missing]).toEqual([])
   })
 })
 
-/** To whom the client has sent something. */
-function askedIn(plan: Plan): readonly string[] {
+/** Returns the nodes to which client c1 sent messages. */
+function getRecipients(plan: Plan): readonly string[] {
   const trace: TraceEvent[] = []
   new Simulation(plan, { trace }).runTo(plan.endsAt)
   return trace.flatMap((event) => (event.kind === 'send' && event.node === 'c1' ? event.birth.to : []))
 }
 
-/** How many there are; of things one a column. */
-function marksOn(protocol: Protocol, now: NodeState): number {
-  const marks = protocol.visuals?.(now) ?? []
-  const keys = marks.map(({ key }) => key)
+/** Asserts that a node's visuals have unique keys and at most one item per column. Returns their number. */
+function checkVisuals(protocol: Protocol, state: NodeState): number {
+  const visuals = protocol.visuals?.(state) ?? []
+  const keys = visuals.map(({ key }) => key)
   expect(new Set(keys).size).toBe(keys.length)
-  for (const { name, items: things } of getNodeCollections(protocol, now)) {
-    const columns = things.map(({ at }) => at).filter((at) => at !== undefined)
+  for (const { name, items } of getNodeCollections(protocol, state)) {
+    const columns = items.map(({ at }) => at).filter((at) => at !== undefined)
     expect(new Set(columns).size).toBe(columns.length)
     expect([name, ...columns]).not.toContain('')
     const indexes = columns.filter((at) => typeof at === 'number')
     expect(indexes).toEqual(indexes.toSorted((a, b) => a - b))
   }
-  expect(JSON.parse(JSON.stringify(marks))).toStrictEqual(marks)
-  return marks.length
+  expect(JSON.parse(JSON.stringify(visuals))).toStrictEqual(visuals)
+  return visuals.length
 }

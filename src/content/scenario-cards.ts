@@ -1,7 +1,7 @@
 import { scenarioIds } from './scenario-registry.ts'
 import type { Scenario } from '../core/engine/scenario.ts'
 
-/** What a library says of each scenario. It loads with the library, not with the page. */
+/** The scenario metadata shown in the library. Loaded with the library, not at startup. */
 
 export interface ScenarioCard
   extends
@@ -9,11 +9,11 @@ export interface ScenarioCard
     Partial<NonNullable<Scenario['card']>>,
     Partial<Pick<NonNullable<Scenario['lesson']>, 'textbook' | 'principle'>> {
   readonly hasGoal: boolean
-  /** It compares many of its runs with a formula or a published number. */
+  /** Whether the scenario compares a batch of runs with a formula or a published result. */
   readonly hasPublished: boolean
-  /** Their titles. */
+  /** The titles of the scenario's sources. */
   readonly sources: readonly string[]
-  /** What is done in its script or in those of its variants. */
+  /** The intervention kinds used in the scripts of the scenario and its variants. */
   readonly acts: readonly string[]
   readonly variants: readonly { readonly id: string; readonly title: string }[]
 }
@@ -26,6 +26,6 @@ const files = import.meta.glob<ScenarioCard>(['./scenarios/*.ts', '!./scenarios/
 
 export const scenarioCards: ReadonlyMap<string, ScenarioCard> = new Map(
   Object.values(files)
-    .map((shelved) => [shelved.id, shelved] as const)
+    .map((card) => [card.id, card] as const)
     .toSorted(([a], [b]) => scenarioIds.indexOf(a) - scenarioIds.indexOf(b)),
 )

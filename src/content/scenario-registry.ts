@@ -1,42 +1,42 @@
 import { findClosestMatch } from '../lib/closest-match.ts'
 import type { Scenario } from '../core/engine/scenario.ts'
-import { filesById, unknown } from './protocol-registry.ts'
+import { indexFilesById, createUnknownIdError } from './protocol-registry.ts'
 
-/** Finds every scenario. Adding one means adding its file; nothing lists them. */
+/** Discovers the scenarios by file name. To add a scenario, add its file. */
 
 const scenarios = import.meta.glob<Scenario>(['./scenarios/*.ts', '!./scenarios/*.test.ts'], {
   import: 'scenario',
 })
 
-/** `./scenarios/e3-write-concern.ts` holds E3. So the page can name scenarios before it has loaded anything of them. */
-const scenarioFiles = filesById(Object.keys(scenarios).map((file) => [file, file.split(/[/-]/)[2] ?? file]))
+/** File paths by scenario id. The id is taken from the file name (`e3-…` is E3), so nothing has to be loaded. */
+const scenarioFiles = indexFilesById(Object.keys(scenarios).map((file) => [file, file.split(/[/-]/)[2] ?? file]))
 
-/** By letter, then number: what `scenario-cards.ts` says of each is not there at once. */
+/** All scenario ids, sorted by letter and then number. Unlike `scenario-cards.ts`, available without loading. */
 export const scenarioIds: readonly string[] = [...scenarioFiles.keys()]
   .map((id) => id.toUpperCase())
-  .toSorted((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1))
+  .toSorted((a, b) => (getSortKey(a) < getSortKey(b) ? -1 : 1))
 
-/** Throws a `ScenarioError` that lists the scenarios there are. Ids are case-insensitive. */
+/** Loads a scenario by its case-insensitive id. Throws a `ScenarioError` listing the valid ids if it is unknown. */
 export async function loadScenario(id: string): Promise<Scenario> {
   const load = scenarios[scenarioFiles.get(id.toLowerCase()) ?? '']
-  if (load === undefined) throw unknown('scenario', id, scenarioIds)
+  if (load === undefined) throw createUnknownIdError('scenario', id, scenarioIds)
   return load()
 }
 
-/** The scenario that is most likely meant by an id that none has: E6 for E7. */
-export function nearestTo(id: string): string | undefined {
-  const numberOf = (each: string) => Number(each.slice(1))
-  const ofChapter = scenarioIds
-    .filter((each) => each.startsWith(id.charAt(0).toUpperCase()))
+/** Suggests an existing scenario id for an unknown one, such as E6 for E7. */
+export function findNearestScenarioId(id: string): string | undefined {
+  const numberOf = (scenarioId: string) => Number(scenarioId.slice(1))
+  const sameChapter = scenarioIds
+    .filter((other) => other.startsWith(id.charAt(0).toUpperCase()))
     .toSorted((a, b) => Math.abs(numberOf(a) - numberOf(id)) - Math.abs(numberOf(b) - numberOf(id)))
   return (
-    findClosestMatch(id, ofChapter) ??
-    (/^\w\d+$/.test(id) ? ofChapter[0] : undefined) ??
+    findClosestMatch(id, sameChapter) ??
+    (/^\w\d+$/.test(id) ? sameChapter[0] : undefined) ??
     findClosestMatch(id, scenarioIds)
   )
 }
 
-/** A2 stands before A10. */
-function orderOf(id: string): string {
+/** Pads the digits in an id so that A2 sorts before A10. */
+function getSortKey(id: string): string {
   return id.replace(/\d+/g, (digits) => digits.padStart(6, '0'))
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest'
 import { loadScenario, scenarioIds } from './scenario-registry.ts'
 import { loadDefaultScenario } from './default-scenario.ts'
-import { filesById, loadProtocol } from './protocol-registry.ts'
+import { indexFilesById, loadProtocol } from './protocol-registry.ts'
 import { checkBatchExpectations } from '../core/checkers/expectations.ts'
 import { playDone } from '../runtime/exercise-grading/grade.ts'
 import type { Protocol } from '../core/engine/protocol.ts'
@@ -11,65 +11,65 @@ import type { Expectation, Scenario, Stop } from '../core/engine/scenario.ts'
 import { Simulation } from '../core/engine/simulation.ts'
 import type { TraceEvent } from '../core/engine/trace.ts'
 import { seedsFrom, sampleSeeds } from './protocols/testing/seeds.ts'
-import { finish as play, priceOf } from '../runtime/verdicts.ts'
+import { finish as runToEnd, priceOf } from '../runtime/verdicts.ts'
 
-/** What every scenario must do, by being a file: break as it says, be mended as it says, and show what that costs. */
+/** Contract tests for every scenario: it fails as documented, its fix works, and the fix has a visible cost. */
 
 vi.setConfig({ testTimeout: 120_000 })
 
-describe('the catalogue', () => {
-  it('refuses an id that is used twice, in whatever letters', () => {
+describe('scenario and protocol registries', () => {
+  it('rejects duplicate ids, ignoring case', () => {
     expect(() =>
-      filesById([
+      indexFilesById([
         ['a.ts', 'E1'],
         ['b.ts', 'e1'],
       ]),
     ).toThrow('The id e1 is used twice: in a.ts and in b.ts')
   })
 
-  it('finds ids in whatever letters, and says what there is when there is none', async () => {
+  it('looks up ids case-insensitively and lists the valid ones for an unknown id', async () => {
     expect((await loadScenario('e3')).id).toBe('E3')
     expect((await loadProtocol('RAFT')).id).toBe('raft')
     await expect(loadScenario('E99')).rejects.toThrow(/^scenario: found "E99"; expected one of .*E3/)
     await expect(loadProtocol('zab')).rejects.toThrow(/^protocol: found "zab"; expected one of .*raft/)
   })
 
-  it('lists by letter, then number', () => {
+  it('sorts scenario ids by letter, then number', () => {
     const padded = (id: string): string => id.replace(/\d+/, (digits) => digits.padStart(4, '0'))
     expect(scenarioIds).toEqual(scenarioIds.toSorted((a, b) => (padded(a) < padded(b) ? -1 : 1)))
   })
 
-  it('gives what the page opens on a name of its own: the library has the whole scenario', async () => {
+  it("gives the start page's variant a different title from the full scenario", async () => {
     const { scenario } = await loadDefaultScenario()
     expect(applyVariant(scenario, 'opening').title).not.toBe(scenario.title)
   })
 
-  it('names each scenario by its file', async () => {
+  it("derives each scenario's id from its file name", async () => {
     for (const id of scenarioIds) expect((await loadScenario(id)).id).toBe(id)
   })
 })
 
-it.each(scenarioIds)('%s: what it gives a server on its disk is on its disk', async (id) => {
+it.each(scenarioIds)("%s: each server's initial disk matches the disk in its state", async (id) => {
   const scenario = await loadScenario(id)
   const { nodes } = new Simulation(createPlan(scenario, await loadProtocol(scenario.protocol))).world()
-  const given = nodes.flatMap(({ state: now, disk }) => {
-    const memory = (now.context as { readonly disk?: unknown } | null)?.disk
-    return disk === undefined || memory === undefined ? [] : [{ node: now.id, memory, disk }]
+  const disks = nodes.flatMap(({ state, disk }) => {
+    const memory = (state.context as { readonly disk?: unknown } | null)?.disk
+    return disk === undefined || memory === undefined ? [] : [{ node: state.id, memory, disk }]
   })
-  expect(given).toEqual(given.map(({ node, disk }) => ({ node, memory: disk, disk })))
+  expect(disks).toEqual(disks.map(({ node, disk }) => ({ node, memory: disk, disk })))
 })
 
-type Ended = Omit<ReturnType<typeof play>, 'plan' | 'world'>
-const ended = new Map<string, Ended>()
+type RunResult = Omit<ReturnType<typeof runToEnd>, 'plan' | 'world'>
+const resultCache = new Map<string, RunResult>()
 
-/** Each run is played once, whoever asks about its end. */
-function finish(scenario: Scenario, protocol: Protocol, seed = scenario.seed): Ended {
-  const run = JSON.stringify({ ...scenario, seed })
-  const known = ended.get(run)
-  if (known !== undefined) return known
-  const { plan: _, world: __, ...end } = play(scenario, protocol, seed)
-  ended.set(run, end)
-  return end
+/** Runs a scenario to the end, memoized so that tests share the result. */
+function runCached(scenario: Scenario, protocol: Protocol, seed = scenario.seed): RunResult {
+  const key = JSON.stringify({ ...scenario, seed })
+  const cached = resultCache.get(key)
+  if (cached !== undefined) return cached
+  const { plan: _, world: __, ...result } = runToEnd(scenario, protocol, seed)
+  resultCache.set(key, result)
+  return result
 }
 
 interface Case {
@@ -84,7 +84,7 @@ const cases = await Promise.all(
   }),
 )
 
-/** Each scenario as it is and as each of its variants. */
+/** Every scenario, unchanged and with each of its variants applied. */
 const runs = cases.flatMap(([id, { scenario, protocol }]) => [
   [`${id} as it is`, { scenario, protocol }] as const,
   ...(scenario.variants ?? []).map((variant) => {
@@ -94,25 +94,25 @@ const runs = cases.flatMap(([id, { scenario, protocol }]) => [
 ])
 
 describe.each(runs)('%s', (_name, { scenario, protocol }) => {
-  it('comes out as it says', () => {
-    expect(finish(scenario, protocol).judged.filter(({ met }) => !met)).toEqual([])
+  it('meets its expectations', () => {
+    expect(runCached(scenario, protocol).judged.filter(({ met }) => !met)).toEqual([])
   })
 
-  it('expects something', () => {
+  it('has at least one expectation', () => {
     expect(scenario.expect).not.toEqual([])
   })
 
-  it('comes out over many seeds as it says', () => {
+  it('meets its multi-seed expectations', () => {
     const expected = scenario.expect.filter(({ over }) => over !== undefined)
-    const judged = expected.flatMap((each) => {
-      const seeds = sampleSeeds(each.over?.seeds ?? 0, scenario.seed)
-      const results = seeds.map((seed) => finish(scenario, protocol, seed))
-      return checkBatchExpectations([ofSome(each, results)], results)
+    const checked = expected.flatMap((expectation) => {
+      const seeds = sampleSeeds(expectation.over?.seeds ?? 0, scenario.seed)
+      const results = seeds.map((seed) => runCached(scenario, protocol, seed))
+      return checkBatchExpectations([widenForSample(expectation, results)], results)
     })
-    expect(judged.filter(({ met }) => !met)).toEqual([])
+    expect(checked.filter(({ met }) => !met)).toEqual([])
   })
 
-  it('has a script that applies, reaches its stops, and asks questions with one right answer', () => {
+  it('applies its whole script, reaches its stops, and has one right answer per quiz', () => {
     const trace: TraceEvent[] = []
     new Simulation(createPlan(scenario, protocol), { trace }).runTo(scenario.endMs * 1000)
     expect(trace.filter((event) => event.kind === 'script' && !event.applied)).toEqual([])
@@ -125,22 +125,22 @@ describe.each(runs)('%s', (_name, { scenario, protocol }) => {
   })
 })
 
-/** Of fewer runs than it speaks of, a share or a mean may be three standard deviations off. */
-function ofSome(expectation: Expectation, results: readonly Ended[]): Expectation {
+/** Widens an expected fraction or mean by three standard deviations if fewer seeds ran than it specifies. */
+function widenForSample(expectation: Expectation, results: readonly RunResult[]): Expectation {
   const { over } = expectation
   if (over === undefined || results.length >= over.seeds) return expectation
-  const around = ([least, most]: readonly [number, number], deviationAt: (end: number) => number) =>
-    [least - 3 * deviationAt(least), most + 3 * deviationAt(most)] as const
-  const ofShare = (share: number) => Math.sqrt((share * (1 - share)) / results.length)
-  const values = 'measure' in expectation ? results.map((each) => each.measures[expectation.measure] ?? 0) : []
+  const widen = ([min, max]: readonly [number, number], deviationAt: (bound: number) => number) =>
+    [min - 3 * deviationAt(min), max + 3 * deviationAt(max)] as const
+  const fractionDeviation = (fraction: number) => Math.sqrt((fraction * (1 - fraction)) / results.length)
+  const values = 'measure' in expectation ? results.map((result) => result.measures[expectation.measure] ?? 0) : []
   const mean = values.reduce((sum, value) => sum + value, 0) / values.length
-  const ofMean = () => Math.sqrt(values.reduce((sum, value) => sum + (value - mean) ** 2, 0)) / values.length
+  const meanDeviation = () => Math.sqrt(values.reduce((sum, value) => sum + (value - mean) ** 2, 0)) / values.length
   return {
     ...expectation,
     over: {
       ...over,
-      ...(over.share && { share: around(over.share, ofShare) }),
-      ...(over.mean && { mean: around(over.mean, ofMean) }),
+      ...(over.share && { share: widen(over.share, fractionDeviation) }),
+      ...(over.mean && { mean: widen(over.mean, meanDeviation) }),
     },
   }
 }
@@ -157,7 +157,7 @@ describe.each(cases)('%s', (_id, { scenario, protocol }) => {
   const attempt = ({ script, knobs = {}, rulesOff = [] }: Scenario) =>
     reached && playDone({ script, knobs, rulesOff }, { told: scenario, goal: reached }, protocol).state
 
-  it('has a goal that can be judged, with a hint and a solution that reaches it; doing nothing does not, nor letting nothing happen', () => {
+  it('has a goal that its solution reaches and its original or an empty script does not', () => {
     const parts = [goal, reached, hint, solution]
     expect(parts.every((part) => part !== undefined) || parts.every((part) => part === undefined)).toBe(true)
     if (solution === undefined) return
@@ -166,38 +166,42 @@ describe.each(cases)('%s', (_id, { scenario, protocol }) => {
     expect(attempt({ ...scenario, script: [] })).not.toBe('reached')
   })
 
-  // The cure of logs that are read by their clocks is to read them otherwise: view-model/scene/logs/merged-log.test.ts.
-  it.skipIf(scenario.logs)('has the fix first, which leaves script, workload and seed alone', () => {
+  // Log scenarios are fixed by ordering the merged log differently, which the merged log's own tests cover.
+  it.skipIf(scenario.logs)('has `fixed` as its first variant, with the same script, workload and seed', () => {
     expect(variants[0]?.id).toBe('fixed')
     expect(
       Object.keys(variants[0]?.patch ?? {}).filter((field) => ['script', 'workload', 'seed'].includes(field)),
     ).toEqual([])
   })
 
-  it('has a price that can be seen', () => {
+  it('has a fix with a visible cost', () => {
     for (const variant of variants.filter(({ id, price }) => id === 'fixed' || price !== undefined)) {
-      const measures = finish(applyVariant(scenario, variant.id), protocol).measures
-      const price = priceOf(variant, protocol, finish(scenario, protocol).measures, measures) ?? { words: '' }
-      const isSeen =
-        'words' in price
-          ? price.words !== ''
-          : price.broken !== null && price.fixed !== null && price.broken !== price.fixed
-      expect([variant.id, price, isSeen]).toEqual([variant.id, price, true])
+      const measures = runCached(applyVariant(scenario, variant.id), protocol).measures
+      const cost = priceOf(variant, protocol, runCached(scenario, protocol).measures, measures) ?? { words: '' }
+      const isVisible =
+        'words' in cost ? cost.words !== '' : cost.broken !== null && cost.fixed !== null && cost.broken !== cost.fixed
+      expect([variant.id, cost, isVisible]).toEqual([variant.id, cost, true])
     }
   })
 
   it.skipIf(scenario.logs)(
-    'stays mended over many seeds, on which it breaks without the fix',
+    'stays fixed over several seeds, and fails on at least one without the fix',
     () => {
       const seeds = seedsFrom(scenario.seed, 5)
       const fixed = applyVariant(scenario, 'fixed')
-      const safe = fixed.expect.flatMap((each) => ('check' in each && each.holds ? [each.check] : []))
-      const violatedBy = (which: Scenario, seed: number) =>
-        finish(which, protocol, seed).verdicts.filter(({ check, holds }) => safe.includes(check) && holds === false)
+      const safeChecks = fixed.expect.flatMap((expectation) =>
+        'check' in expectation && expectation.holds ? [expectation.check] : [],
+      )
+      const violatedBy = (variant: Scenario, seed: number) =>
+        runCached(variant, protocol, seed).verdicts.filter(
+          ({ check, holds }) => safeChecks.includes(check) && holds === false,
+        )
       expect(seeds.flatMap((seed) => violatedBy(fixed, seed))).toEqual([])
-      const isAbout = scenario.expect.some((each) => 'check' in each && !each.holds && safe.includes(each.check))
-      // One that breaks is enough: most do at the first.
-      expect(seeds.some((seed) => violatedBy(scenario, seed).length > 0)).toBe(isAbout)
+      const expectsViolation = scenario.expect.some(
+        (expectation) => 'check' in expectation && !expectation.holds && safeChecks.includes(expectation.check),
+      )
+      // One failing seed is enough, and it is usually the first.
+      expect(seeds.some((seed) => violatedBy(scenario, seed).length > 0)).toBe(expectsViolation)
     },
     120_000 + 1000 * seedsFrom(0, 5).length,
   )

@@ -9,7 +9,7 @@ import { protocol as primaryBackup } from '../content/protocols/primary-backup/p
 import { protocol as raft } from '../content/protocols/raft/protocol.ts'
 import { protocol as swarm } from '../content/protocols/drone-swarm/protocol.ts'
 import { clusterScenario, readOp, writeOp } from '../content/protocols/testing/scenario-builders.ts'
-import { protocolOf } from '../content/protocol-registry.ts'
+import { loadProtocolFor } from '../content/protocol-registry.ts'
 import { namesOf } from './batch/outcome.ts'
 import { momentAt } from './player/session.ts'
 import { Run } from './run.ts'
@@ -20,7 +20,7 @@ import { finish, verdictsAt } from './verdicts.ts'
 const asking = (check: string) => ({ checks: { also: [check], patienceMs: 1000 } })
 
 async function verdictOf(check: string, scenario: Scenario) {
-  const { verdicts } = finish({ ...scenario, ...asking(check) }, await protocolOf(scenario))
+  const { verdicts } = finish({ ...scenario, ...asking(check) }, await loadProtocolFor(scenario))
   return verdicts.find((each) => each.check === check)
 }
 
@@ -343,7 +343,7 @@ describe('a program in a scenario', () => {
     ['somebody-leads', serving('write', '1', 1), /no field “role”/],
   ])('%s is undecided without usable data', async (check, scenario, why) => {
     const asked = check === 'linearizable' ? scenario : { ...scenario, ...asking(check) }
-    const verdict = finish(asked, await protocolOf(scenario)).verdicts.find((each) => each.check === check)
+    const verdict = finish(asked, await loadProtocolFor(scenario)).verdicts.find((each) => each.check === check)
     expect(verdict).toMatchObject({ holds: null, lacksData: true })
     expect(verdict?.why).toMatch(why)
   })

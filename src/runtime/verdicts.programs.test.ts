@@ -3,7 +3,7 @@ import type { OpSpec } from '../core/engine/scenario.ts'
 import { toProgramFields } from '../core/engine/user-program.ts'
 import { protocol as raft } from '../content/protocols/raft/protocol.ts'
 import { clusterScenario } from '../content/protocols/testing/scenario-builders.ts'
-import { protocolOf } from '../content/protocol-registry.ts'
+import { loadProtocolFor } from '../content/protocol-registry.ts'
 import { finish } from './verdicts.ts'
 
 /** Runs a program on one server. A request is an operation and its value. */
@@ -16,7 +16,7 @@ async function verdictsOf(text: string, ...requests: readonly (readonly [string,
     ...(value !== undefined && { value }),
   }))
   const scenario = clusterScenario(raft, toProgramFields(text), { nodes: 1, workload, endMs: 2000 })
-  const { verdicts } = finish(scenario, await protocolOf(scenario))
+  const { verdicts } = finish(scenario, await loadProtocolFor(scenario))
   return {
     broken: verdicts.filter(({ holds }) => holds === false).map(({ check }) => check),
     of: (check: string) => verdicts.find((each) => each.check === check),

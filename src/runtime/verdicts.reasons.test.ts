@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../content/scenario-registry.ts'
 import type { Verdict } from '../core/checkers/verdict.ts'
-import { loadProtocol, protocolOf } from '../content/protocol-registry.ts'
+import { loadProtocol, loadProtocolFor } from '../content/protocol-registry.ts'
 import { openLink } from './share-link/share.ts'
 import { Run } from './run.ts'
 import { verdictsAt } from './verdicts.ts'
 
 /** What is said of a promise, and why, is true of the run: in runs as people have looked at them. */
 async function saidOf(link: string, second?: number): Promise<(check: string) => Verdict | undefined> {
-  const { scenario } = await openLink(link, { ids: scenarioIds, loadScenario, protocolOf })
+  const { scenario } = await openLink(link, { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor })
   return said(Run.create(scenario, await loadProtocol(scenario.protocol)), second)
 }
 

@@ -5,7 +5,7 @@ import type { Scenario } from '../../core/engine/scenario.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import { createCheckerSuite } from '../../core/checkers/checker-suite.ts'
 import solution from '../../content/challenges/11-crash-recovery/solution.js?raw'
-import { protocolOf } from '../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { milliseconds } from './clock.ts'
 import { cluster, raft } from './raft.ts'
 import type { Row } from './table.ts'
@@ -45,7 +45,7 @@ async function* rowsOf(load: string, played: Scenario): AsyncGenerator<Row> {
   let [builtIn, own] = [0, 0]
   for (let round = 0; round < rounds; round++) {
     const asProgram = { ...played, knobs: {}, ...toProgramFields(`${solution}// ${load} ${round}`) }
-    own = Math.max(own, speedOf(asProgram, await protocolOf(asProgram)))
+    own = Math.max(own, speedOf(asProgram, await loadProtocolFor(asProgram)))
     for (let i = 0; i < rounds; i++) builtIn = Math.max(builtIn, speedOf(played, raft))
   }
   yield { what: `${load}: built in`, value: builtIn, unit: 'events/s' }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { inputLimits } from '../engine/input-limits.ts'
 import { getHandlerLine, ProgramError } from '../engine/user-program.ts'
 import { parseScenario } from '../engine/parse-scenario.ts'
-import { protocolIds, protocolOf } from '../../content/protocol-registry.ts'
+import { protocolIds, loadProtocolFor } from '../../content/protocol-registry.ts'
 import { loadProgram } from './load-program.ts'
 import { runProgram, createProgramScenario } from './testing/run-program.ts'
 
@@ -118,9 +118,13 @@ describe('error messages for common mistakes', () => {
 describe('a scenario with a program', () => {
   test('loads one protocol per program text, outside the built-in registry', async () => {
     expect(protocolIds).not.toContain('program')
-    expect(await protocolOf(createProgramScenario('// one'))).toBe(await protocolOf(createProgramScenario('// one')))
-    await expect(protocolOf({ protocol: 'program' })).rejects.toThrow('program: found nothing')
-    await expect(protocolOf({ ...createProgramScenario(''), protocol: 'raft' })).rejects.toThrow('expected "program"')
+    expect(await loadProtocolFor(createProgramScenario('// one'))).toBe(
+      await loadProtocolFor(createProgramScenario('// one')),
+    )
+    await expect(loadProtocolFor({ protocol: 'program' })).rejects.toThrow('program: found nothing')
+    await expect(loadProtocolFor({ ...createProgramScenario(''), protocol: 'raft' })).rejects.toThrow(
+      'expected "program"',
+    )
   })
 
   test('rejects oversized text, an unknown version and a variant that changes the program', () => {

@@ -1,7 +1,7 @@
 import { expose } from 'comlink'
 import { LimitExceededError } from '../../core/engine/errors.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import { protocolOf } from '../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { playDone, type Done, type Exercise } from '../../runtime/exercise-grading/grade.ts'
 import { outcomeUnder, type Outcome } from '../../runtime/batch/outcome.ts'
 import { extendedBudget } from '../../core/engine/budget.ts'
@@ -41,7 +41,7 @@ const givenUp = new Map<number, Failure>()
 async function play(batch: Batch, from: number, every: number): Promise<Played> {
   const { scenarios, firstSeed, seeds, stepsMost = extendedBudget.maxSteps } = batch
   const budget = { ...extendedBudget, maxSteps: stepsMost }
-  const protocol = await protocolOf(scenarios[0] ?? { protocol: '' })
+  const protocol = await loadProtocolFor(scenarios[0] ?? { protocol: '' })
   const outcomes: Outcome[][] = scenarios.map(() => [])
   const failures: Failure[] = []
   const begunAt = performance.now()
@@ -64,7 +64,7 @@ async function play(batch: Batch, from: number, every: number): Promise<Played> 
 }
 
 /** What was handed in to an exercise. */
-const playOne = async (done: Done, exercise: Exercise) => playDone(done, exercise, await protocolOf(exercise.told))
+const playOne = async (done: Done, exercise: Exercise) => playDone(done, exercise, await loadProtocolFor(exercise.told))
 
 const player = { play, playOne }
 export type RunPlayer = typeof player

@@ -2,7 +2,7 @@ import { useEffect, useRef, type ReactNode } from 'react'
 import { covers } from '../../view-model/essay/covers.ts'
 import { EssayError } from '../../view-model/essay/error.ts'
 import type { Essay } from '../../view-model/essay/essay.ts'
-import { protocolOf } from '../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { others } from '../../ui/state/time-slicing.ts'
 import { packedIn } from '../../ui/browser/inlined-asset.ts'
 import { expectPart } from '../../ui/browser/prerender-handoff.ts'
@@ -74,7 +74,7 @@ function Alive({ cast, lab, children }: { cast: FigureData; lab: string; childre
   const box = useRef<HTMLDivElement>(null)
   useTheme()
   useEffect(() => {
-    if (box.current) return hydrateFigures(box.current, cast, { lab, protocolOf })
+    if (box.current) return hydrateFigures(box.current, cast, { lab, protocolOf: loadProtocolFor })
   }, [cast, lab])
   return <div ref={box}>{children}</div>
 }

@@ -1,6 +1,6 @@
 import { expose } from 'comlink'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import { protocolOf } from '../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import type { Exercise } from '../../runtime/exercise-grading/grade.ts'
 import { search, type Progress, type SearchRequest } from '../../runtime/fault-search/search.ts'
 import { findSimplestSolution } from '../../runtime/fault-search/goal-solver.ts'
@@ -25,7 +25,7 @@ function seldom(tell: Tell): Tell {
 const SHORTER_MS = 1400
 
 async function breakIt(quest: SearchRequest, library: readonly Scenario[], seed: number, tell: Tell) {
-  const protocol = await protocolOf(quest.scenario)
+  const protocol = await loadProtocolFor(quest.scenario)
   const told = seldom(tell)
   let foundAt = Infinity
   const onProgress = (progress: Progress) => {
@@ -39,7 +39,7 @@ async function breakIt(quest: SearchRequest, library: readonly Scenario[], seed:
 const WAY_SECONDS = 2
 
 async function reach(exercise: Exercise, seed: number, tell: Tell) {
-  const protocol = await protocolOf(exercise.told)
+  const protocol = await loadProtocolFor(exercise.told)
   return findSimplestSolution(exercise, protocol, { seed, seconds: WAY_SECONDS, onProgress: seldom(tell) })
 }
 

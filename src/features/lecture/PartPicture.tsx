@@ -1,6 +1,6 @@
 import { Suspense, use } from 'react'
 import { ScenarioError } from '../../core/engine/errors.ts'
-import { protocolOf } from '../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import type { Part } from '../../runtime/lecture/lecture.ts'
 import { inBackground, record, createRun } from '../../ui/state/time-slicing.ts'
 import { ScenarioPicture, Small } from '../library/thumbnails/Picture.tsx'
@@ -44,7 +44,7 @@ function drawnOf(part: Part): Promise<Thumbnail | undefined> {
 async function draw(part: Part): Promise<Thumbnail | undefined> {
   const { scenario } = await playedIn(part)
   try {
-    const run = createRun(scenario, await protocolOf(scenario))
+    const run = createRun(scenario, await loadProtocolFor(scenario))
     await record(run)
     const { thumbnailOf } = await import('../library/thumbnails/draw.ts')
     return thumbnailOf(run)

@@ -3,7 +3,7 @@ import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import { ScenarioError, formatValue } from '../../core/engine/errors.ts'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import { protocolOf } from '../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import type { Part } from '../../runtime/lecture/lecture.ts'
 import { LinkError } from '../../runtime/share-link/error.ts'
 import { openLink } from '../../runtime/share-link/share.ts'
@@ -39,7 +39,7 @@ async function aboutPart(part: Part, signal?: AbortSignal): Promise<About> {
   const isWhole = from === 1 && to === Infinity
   let asking = scenario.stops ?? []
   if (!isWhole || words) {
-    const run = createRun(scenario, await protocolOf(scenario), words)
+    const run = createRun(scenario, await loadProtocolFor(scenario), words)
     // The order of the stops is known only once the run has been simulated.
     if (!isWhole) await record(run, () => signal?.throwIfAborted())
     asking = isWhole
@@ -69,7 +69,7 @@ export async function playedIn({ scenario: id = '', variant, run }: Part): Promi
     const origin = await loadScenario(id)
     return { id, scenario: variant === undefined ? origin : applyVariant(origin, variant) }
   }
-  const catalog = { ids: scenarioIds, loadScenario, protocolOf }
+  const catalog = { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor }
   const { origin, isPreset, scenario, told: words } = await openLink(run, catalog)
   return { ...(isPreset && { id: origin.id }), scenario, words }
 }

@@ -9,7 +9,7 @@ import { marksOf } from './completion.ts'
 import { ScenarioPicture } from './thumbnails/Picture.tsx'
 import { strings } from './strings.ts'
 import { loadScenario } from '../../content/scenario-registry.ts'
-import { protocolTitles } from '../../content/protocol-registry.ts'
+import { loadProtocolTitles } from '../../content/protocol-registry.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { Sources } from '../lesson/Sources.tsx'
 import { faultsIn } from '../lesson/fault-names.ts'
@@ -150,7 +150,7 @@ function Details({ card }: { card: ScenarioCard }) {
       {needs.length > 0 && <Fact title={strings.needs()}>{needs.map(titleOf).join(', ')}</Fact>}
       <Fact title={strings.terms()}>{terms.map(translate).join(', ')}</Fact>
       <Fact title={strings.faults()}>{faultsIn(card.acts).join(', ')}</Fact>
-      <Fact title={strings.protocol()}>{translate(use(protocolTitles()).get(card.protocol) ?? '')}</Fact>
+      <Fact title={strings.protocol()}>{translate(use(loadProtocolTitles()).get(card.protocol) ?? '')}</Fact>
       {taught.length > 0 && (
         <Fact title={strings.topics()}>
           <ul>

@@ -5,7 +5,11 @@ import { strings } from './strings.ts'
 
 /** What an address asks for by id. What there is not is told, with what comes nearest; the page then opens as far as it can without it. */
 export async function openAsked(id: string, variant?: string): Promise<Workspace> {
-  const { loadScenario, nearestTo, scenarioIds } = await import('../../content/scenario-registry.ts')
+  const {
+    loadScenario,
+    findNearestScenarioId: nearestTo,
+    scenarioIds,
+  } = await import('../../content/scenario-registry.ts')
   if (scenarioIds.every((each) => each.toLowerCase() !== id.toLowerCase())) {
     const near = nearestTo(id)
     if (near === undefined) say(strings.noScenario({ id }))

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import { loadProtocol, protocolOf } from '../../content/protocol-registry.ts'
+import { loadProtocol, loadProtocolFor } from '../../content/protocol-registry.ts'
 import { gradeLink, playDone } from '../../runtime/exercise-grading/grade.ts'
 import { decodeLecture } from '../../runtime/share-link/lecture.ts'
 import { makeLink, openLink } from '../../runtime/share-link/share.ts'
@@ -9,7 +9,7 @@ import { addressBytesMax } from './code.ts'
 import { linkOfPart } from './shorter.ts'
 import { fresh } from '../scenario-editor/begin.ts'
 
-const catalog = { ids: scenarioIds, loadScenario, protocolOf }
+const catalog = { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor }
 const safeMode = await loadScenario('E3')
 const protocol = await loadProtocol(safeMode.protocol)
 const fits = (link: string) => 'https://course.example/faultline/'.length + link.length <= addressBytesMax

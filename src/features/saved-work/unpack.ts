@@ -1,6 +1,6 @@
 import { withDeletedServers } from '../../core/engine/deleted-servers.ts'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
-import { protocolOf } from '../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
 import { LimitExceededError, formatChoices, ScenarioError } from '../../core/engine/errors.ts'
 import { withoutStops } from '../../core/engine/parse-scenario.ts'
@@ -37,7 +37,7 @@ export async function openText(content: string, file: string): Promise<Workspace
     return { ...work, ...(read.name !== undefined && { kept: { name: read.name } }) }
   }
   return at(file, '', async () => {
-    const protocol = await protocolOf(read)
+    const protocol = await loadProtocolFor(read)
     refuseUnknownNames(read, protocol)
     const run = createRun(read, protocol, withoutStops(read))
     await playThrough(run)
@@ -73,7 +73,7 @@ export async function openWork(file: WorkFile, name: string, isOwn = false): Pro
 async function originOf(from: Origin) {
   const isPreset = typeof from === 'string'
   const origin = isPreset ? await loadScenario(from) : from
-  const protocol = await protocolOf(origin)
+  const protocol = await loadProtocolFor(origin)
   if (!isPreset) refuseUnknownNames(origin, protocol)
   return { origin: isPreset ? origin : withDeletedServers(origin, protocol), isPreset, protocol }
 }
@@ -101,7 +101,7 @@ async function entryOf(saved: SavedRun, place: number, own: Protocol, task: Task
   const { scenario, told: words } = await scenarioOf(saved)
   const from = source === undefined ? undefined : await originOf(source)
   const { id } = from?.protocol ?? own
-  const protocol = await protocolOf(scenario)
+  const protocol = await loadProtocolFor(scenario)
   if (protocol.id !== id) throw new ScenarioError('plays.protocol', `"${protocol.id}"`, formatChoices([id]))
   const run = createRun(scenario, protocol, words, isOwn ? extendedBudget : defaultBudget)
   await playThrough(run, task).catch((error: unknown) => {
@@ -126,11 +126,11 @@ async function entryOf(saved: SavedRun, place: number, own: Protocol, task: Task
 const getReachableEnd = ({ timeline, plan }: Run): number =>
   timeline.hasChecksum ? plan.endsAt : Math.max(0, timeline.frontier.at - 1)
 
-const catalog = { ids: scenarioIds, loadScenario, protocolOf }
+const catalog = { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor }
 
 async function scenarioOf({ plays }: SavedRun): Promise<{ scenario: Scenario; told: Scenario }> {
   if (typeof plays === 'string') return openLink(plays, catalog)
-  const scenario = withDeletedServers(plays, await protocolOf(plays))
+  const scenario = withDeletedServers(plays, await loadProtocolFor(plays))
   return { scenario, told: withoutStops(scenario) }
 }
 

@@ -1,4 +1,4 @@
-import { loadProtocol, protocolOf } from '../../content/protocol-registry.ts'
+import { loadProtocol, loadProtocolFor } from '../../content/protocol-registry.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { isSame } from '../../runtime/share-link/edits.ts'
@@ -102,7 +102,7 @@ async function draftOf(kept: unknown): Promise<Draft | undefined> {
   if (!isRecord(kept)) return undefined
   try {
     const given = parseScenario(kept['scenario'])
-    const protocol = await protocolOf(given)
+    const protocol = await loadProtocolFor(given)
     const scenario = withDeletedServers(given, protocol)
     createPlan(scenario, protocol)
     const text = typeof kept['text'] === 'string' ? kept['text'] : null

@@ -8,7 +8,7 @@ import { wordsFor, useDraft, type Draft, begin } from './draft.ts'
 import { done, refuse, useBuilding } from './state.ts'
 import { strings } from './strings.ts'
 import { workOf } from '../../ui/state/custom-workspace.ts'
-import { protocolOf } from '../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { readText } from './text/read.ts'
 
 const played = new WeakSet<Scenario>()
@@ -74,7 +74,7 @@ async function read(text: string): Promise<void> {
   })
   if (!present()) return
   const found = await readText(text)
-  const protocol = 'scenario' in found ? await protocolOf(found.scenario) : undefined
+  const protocol = 'scenario' in found ? await loadProtocolFor(found.scenario) : undefined
   const now = present()
   if (!now) return
   if ('problem' in found) begin({ ...now, problem: found.problem })

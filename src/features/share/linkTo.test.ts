@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import { withoutCaptions } from '../../core/engine/parse-scenario.ts'
-import { protocolOf } from '../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { openLink } from '../../runtime/share-link/share.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
 import { Run } from '../../runtime/run.ts'
@@ -13,7 +13,7 @@ test('what is shown can be named before it has been played, and then nothing is 
   const work = await openPreset('E3')
   const { timeline } = work.player.run()
   const played = timeline.frontier.at
-  const opened = await openLink(await linkAtOnce(work), { ids: scenarioIds, loadScenario, protocolOf })
+  const opened = await openLink(await linkAtOnce(work), { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor })
   expect(opened).toMatchObject({ isPreset: true, scenario: { id: 'E3' } })
   expect(opened.shared).toBeUndefined()
   expect(timeline.frontier.at).toBe(played)

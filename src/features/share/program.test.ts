@@ -5,7 +5,7 @@ import { inputLimits } from '../../core/engine/input-limits.ts'
 import { toProgramFields } from '../../core/engine/user-program.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { createProgramScenario } from '../../core/sandbox/testing/run-program.ts'
-import { protocolOf } from '../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { gradeLink, playDone } from '../../runtime/exercise-grading/grade.ts'
 import { makeLink } from '../../runtime/share-link/share.ts'
 import { finish } from '../../runtime/verdicts.ts'
@@ -26,7 +26,7 @@ const scenario = createProgramScenario(text, {
   nodes: 2,
   script: [{ atMs: 50, do: 'cut', from: 'n1', to: 'n2', type: 'news' }],
 })
-const protocol = await protocolOf(scenario)
+const protocol = await loadProtocolFor(scenario)
 const { checksum } = finish(scenario, protocol)
 const linkOf = (run: Scenario) =>
   makeLink({ origin: run, isPreset: false, scenario: run, protocolVersion: protocol.version, checksum }, protocol)
@@ -52,7 +52,7 @@ test('as the editor’s text, where a mistake in it is told with the program’s
 
 test('handed in to an exercise, unless it is another program than the one that was given', async () => {
   const exercise = { told: scenario, goal: { expect: [] } }
-  const catalog = { ids: scenarioIds, loadScenario, protocolOf }
+  const catalog = { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor }
   const judge = (run: Scenario) =>
     gradeLink(linkOf(run), exercise, catalog, async (done, by) => playDone(done, by, protocol))
   const done = { ...scenario, script: [] }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { toProgramFields } from '../../core/engine/user-program.ts'
-import { protocolOf } from '../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { Run } from '../../runtime/run.ts'
 import { blank } from './blank.ts'
 import { deedsIn, lineBehind, nextAt, senderOf, timesOf } from './lines.ts'
@@ -23,7 +23,7 @@ async function played(): Promise<Run> {
     ...toProgramFields(text),
     workload: workload.map((each, i) => (i === 1 ? { ...each, op: 'read' } : { ...each, op: 'write', value: i })),
   }
-  const run = Run.create(scenario, await protocolOf(scenario))
+  const run = Run.create(scenario, await loadProtocolFor(scenario))
   run.timeline.advanceTo(run.plan.endsAt)
   return run
 }

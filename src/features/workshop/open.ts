@@ -7,7 +7,7 @@ import type { Scenario } from '../../core/engine/scenario.ts'
 import { omit } from '../../lib/omit.ts'
 import { challenges } from '../../content/challenges/registry.ts'
 import type { Challenge } from '../../content/challenges/challenge.ts'
-import { protocolOf } from '../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
 import type { Run } from '../../runtime/run.ts'
 import { rungOf, settingOf } from '../../runtime/challenge-grading/base-scenario.ts'
@@ -25,7 +25,7 @@ import { strings } from './strings.ts'
 
 /** `at`: left out, its `beginningOf`. */
 export async function played(scenario: Scenario, at?: Micros, signal?: AbortSignal): Promise<Workspace> {
-  const protocol = await protocolOf(scenario)
+  const protocol = await loadProtocolFor(scenario)
   refuseUnserved(scenario, protocol)
   const work = await (signal ? quietly(scenario, protocol, signal) : workOf(scenario, protocol))
   work.player.seek(at ?? beginningOf(work.player.run()))

@@ -4,7 +4,7 @@ import { inputLimits } from '../../core/engine/input-limits.ts'
 import { parseScenario } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import type { Challenge } from '../../content/challenges/challenge.ts'
-import { protocolOf } from '../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { linksIn } from '../../runtime/share-link/find.ts'
 import { openLink } from '../../runtime/share-link/share.ts'
 import { rungOf } from '../../runtime/challenge-grading/base-scenario.ts'
@@ -58,7 +58,7 @@ async function judged(rung: Challenge, text: string): Promise<Partial<HandIn>> {
   const trials = await tryAll(rung, text, new AbortController().signal)
   const shown = trials.find((trial) => trial?.broken) ?? trials.find((trial) => !trial?.holds) ?? trials[0]
   const failure = shown?.broken && (await ask((judge) => judge.tell(shown)))
-  const undecided = shown?.holds === null ? describeUndecided(trials, await protocolOf(shown.scenario)) : []
+  const undecided = shown?.holds === null ? describeUndecided(trials, await loadProtocolFor(shown.scenario)) : []
   const result = [`${tallyOf(trials)}.`, ...(failure ? [failure.headline] : undecided)].join(' ')
   return { held: heldIn(trials), result, ...(shown && { run: shown.scenario }) }
 }
@@ -73,7 +73,11 @@ export function takeLinks(rung: Challenge, text: string): number {
   const links = linksIn(text)
   for (const { link, beside } of links) {
     take({ rung, key: link, name: beside || strings.noName() }, async () => {
-      const { scenario, handedIn } = await openLink(link, { ids: scenarioIds, loadScenario, protocolOf })
+      const { scenario, handedIn } = await openLink(link, {
+        ids: scenarioIds,
+        loadScenario,
+        protocolOf: loadProtocolFor,
+      })
       return { ...handedIn, text: programIn(scenario, rung) }
     })
   }

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import { toProgramFields } from '../../core/engine/user-program.ts'
 import { runProgram } from '../../core/sandbox/testing/run-program.ts'
-import { protocolOf } from '../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { inPlace } from './substitute-program.ts'
 
 const ladder = new URL('../../content/challenges/', import.meta.url)
@@ -12,7 +12,8 @@ const solutions = () =>
     .filter((name) => /^\d/.test(name))
     .map((name) => readFileSync(new URL(`${name}/solution.js`, ladder), 'utf8'))
 
-const serving = (op: string) => protocolOf(toProgramFields(`serve('${op}', () => {})\nevery('silence', 500, () => {})`))
+const serving = (op: string) =>
+  loadProtocolFor(toProgramFields(`serve('${op}', () => {})\nevery('silence', 500, () => {})`))
 
 /** With the full table of the ladder: see `content/challenges/registry.test.ts`. */
 it.runIf(process.env['LADDER'] === 'all')(
@@ -21,7 +22,7 @@ it.runIf(process.env['LADDER'] === 'all')(
   async () => {
     const scenarios = await Promise.all(scenarioIds.map((id) => loadScenario(id)))
     for (const text of solutions()) {
-      const protocol = await protocolOf(toProgramFields(text))
+      const protocol = await loadProtocolFor(toProgramFields(text))
       for (const given of scenarios) {
         const { scenario } = inPlace(given, protocol, text.includes("'silence'") ? 'silence' : undefined) ?? {}
         const { errors: mistakes = [] } = scenario ? await runProgram(text, scenario) : {}

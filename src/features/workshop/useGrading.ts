@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import { toProgramFields } from '../../core/engine/user-program.ts'
 import type { Challenge } from '../../content/challenges/challenge.ts'
-import { protocolOf } from '../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import type { Run } from '../../runtime/run.ts'
 import type { Failure } from '../../view-model/narration/workshop/failure.ts'
 import { describeUndecided } from '../../view-model/narration/workshop/undecided.ts'
@@ -66,7 +66,7 @@ export function useHeadStart(rung: Challenge | undefined, typed: string, judged:
 
 async function judge(rung: Challenge, text: string, signal: AbortSignal, learn: (more: Partial<Judging>) => void) {
   let isShortened = false
-  const protocol = await protocolOf(toProgramFields(text))
+  const protocol = await loadProtocolFor(toProgramFields(text))
   await tryAll(rung, text, signal, async (trials) => {
     learn({ trials, undecided: describeUndecided(trials, protocol) })
     // The first by number, whichever worker is quicker: the same program is told the same story.

@@ -5,7 +5,7 @@ import { getReadabilityReducer } from '../../core/engine/program-readability.ts'
 import { toProgramFields } from '../../core/engine/user-program.ts'
 import type { Challenge, StoryId } from '../../content/challenges/challenge.ts'
 import { challenges } from '../../content/challenges/registry.ts'
-import { protocolOf } from '../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { tryRun, tryStories, type Trial } from './grade.ts'
 
 const read = (path: string) => readFileSync(join(import.meta.dirname, path), 'utf8')
@@ -29,7 +29,7 @@ const edited = (text: string, changes: readonly Change[]): string =>
 /** A short run. By default, it has one test case and the ending. */
 async function grade(number: number, text: string, stories: readonly StoryId[] = ['busy']): Promise<Trial> {
   const challenge = challengeAt(number)
-  return tryStories(challenge, await protocolOf(toProgramFields(text)), 1, [...stories, challenge.ending])
+  return tryStories(challenge, await loadProtocolFor(toProgramFields(text)), 1, [...stories, challenge.ending])
 }
 
 const LOG = 'sure-entries-agree'
@@ -245,7 +245,7 @@ test('a stale read is not blamed on a retry that is stored twice but applied onc
 
 describe('a program without an election does not pass', () => {
   const withTerm = (term: string) =>
-    protocolOf(
+    loadProtocolFor(
       toProgramFields(`
         state = { role: 'follower', term: '', seen: {}, tick: 0 }
         on('hello', (_, from) => { state.seen[from] = state.tick })
@@ -278,7 +278,7 @@ test('a run that is stopped because of too many responses does not pass', async 
 })
 
 test('a checker that throws is undecided', async () => {
-  const protocol = await protocolOf(toProgramFields(solutions[8] ?? ''))
+  const protocol = await loadProtocolFor(toProgramFields(solutions[8] ?? ''))
   const readability = { ...getReadabilityReducer(protocol), whyUnreadable: () => expect.unreachable() }
   const { holds, verdicts } = tryRun(challengeAt(8), Object.assign({}, protocol, { readability }), 1)
   expect(holds).toBeNull()

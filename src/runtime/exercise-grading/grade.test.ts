@@ -2,14 +2,14 @@ import { describe, expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import type { GoalSpec, Scenario } from '../../core/engine/scenario.ts'
 import { createPlan } from '../../core/engine/plan.ts'
-import { loadProtocol, protocolOf } from '../../content/protocol-registry.ts'
+import { loadProtocol, loadProtocolFor } from '../../content/protocol-registry.ts'
 import { handIn } from '../share-link/link.ts'
 import { encodeLecture } from '../share-link/lecture.ts'
 import { makeLink } from '../share-link/share.ts'
 import { finish } from '../verdicts.ts'
 import { gradeLink, playDone, type Exercise, type Judgement } from './grade.ts'
 
-const catalog = { ids: scenarioIds, loadScenario, protocolOf }
+const catalog = { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor }
 const origin = await loadScenario('E3')
 const protocol = await loadProtocol(origin.protocol)
 const told = createPlan(origin, protocol).scenario

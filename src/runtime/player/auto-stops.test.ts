@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
-import { loadProtocol, protocolOf } from '../../content/protocol-registry.ts'
+import { loadProtocol, loadProtocolFor } from '../../content/protocol-registry.ts'
 import { makeLink, openLink } from '../share-link/share.ts'
 import { Run } from '../run.ts'
 import { createPlayer, type Player } from './player.ts'
@@ -57,7 +57,7 @@ test('whoever opens the link of such a run is led to the same moments', async ()
     },
     protocol,
   )
-  const { scenario, told } = await openLink(link, { ids: scenarioIds, loadScenario, protocolOf })
+  const { scenario, told } = await openLink(link, { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor })
   const player = createPlayer({ run: Run.create(scenario, protocol, told), at: 5_060_000 })
   expect(clicked(player, 1)).toEqual(withoutS1)
 })

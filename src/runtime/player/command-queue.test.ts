@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { defaultBudget } from '../../core/engine/budget.ts'
 import { createScheduler, Interrupted } from '../../core/engine/cooperative-scheduler.ts'
 import { createProgramScenario } from '../../core/sandbox/testing/run-program.ts'
-import { protocolOf } from '../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { Run } from '../run.ts'
 import { createPlayer } from './player.ts'
 
@@ -18,7 +18,7 @@ async function onAPage(name: string) {
     afterPause: () => {},
     retry: (attempt, stopped) => waiting.push({ attempt, stopped }),
   })
-  const run = Run.create(scenario, await protocolOf(scenario), undefined, { ...defaultBudget, scheduler })
+  const run = Run.create(scenario, await loadProtocolFor(scenario), undefined, { ...defaultBudget, scheduler })
   const wait = () => {
     let turns = 1
     while (!scheduler.attempt(waiting[0]!.attempt)) turns++

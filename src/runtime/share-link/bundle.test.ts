@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
-import { protocolOf } from '../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { seal, unseal } from './envelope.ts'
 import { LinkError } from './error.ts'
 import { decodeLecture } from './lecture.ts'
@@ -10,7 +10,7 @@ import { packParcel } from './bundle.ts'
 import corpus from './parcels.json' with { type: 'json' }
 import { openLink } from './share.ts'
 
-const catalog = { ids: scenarioIds, loadScenario, protocolOf }
+const catalog = { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor }
 const { runs, lectures } = corpus
 
 /** Links that have been given away. They say for ever what they said: entries are added, never changed and never removed. */

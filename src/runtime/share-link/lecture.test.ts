@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import type { Scenario, Stop } from '../../core/engine/scenario.ts'
-import { loadProtocol, protocolOf } from '../../content/protocol-registry.ts'
+import { loadProtocol, loadProtocolFor } from '../../content/protocol-registry.ts'
 import type { Lecture } from '../lecture/lecture.ts'
 import { forAudience, decodeLecture, encodeLecture } from './lecture.ts'
 import { encodeLink } from './link.ts'
 import { makeLink, openLink } from './share.ts'
 
-const catalog = { ids: scenarioIds, loadScenario, protocolOf }
+const catalog = { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor }
 const origin = await loadScenario('E3')
 const protocol = await loadProtocol(origin.protocol)
 const stops = origin.stops ?? []

@@ -76,7 +76,7 @@ const catalog = () => import('../../content/scenario-registry.ts')
 const roster = () => import('../../content/protocol-registry.ts')
 
 export async function openPreset(id: string, variant?: string): Promise<Workspace> {
-  const [{ loadScenario }, { protocolOf }] = await Promise.all([catalog(), roster()])
+  const [{ loadScenario }, { loadProtocolFor: protocolOf }] = await Promise.all([catalog(), roster()])
   const origin = await loadScenario(id)
   return presetOf(origin, await protocolOf(origin), variant)
 }
@@ -115,11 +115,9 @@ async function vet({ origin, isPreset, scenario, told }: OpenedRun, protocol: Pr
 
 /** Paused at the moment that the link names. Throws a `LinkError` in words, and has changed nothing then. */
 export async function openShared(text: string, task?: Task): Promise<Workspace> {
-  const [{ openLink, bringsWords }, { scenarioIds, loadScenario }, { protocolOf }] = await Promise.all([
-    linking(),
-    catalog(),
-    roster(),
-  ])
+  const [{ openLink, bringsWords }, { scenarioIds, loadScenario }, { loadProtocolFor: protocolOf }] = await Promise.all(
+    [linking(), catalog(), roster()],
+  )
   const opened = await openLink(text, { ids: scenarioIds, loadScenario, protocolOf })
   const { origin, isPreset, variant, scenario, moment, shared } = opened
   const protocol = await protocolOf(scenario)

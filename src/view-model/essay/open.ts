@@ -2,7 +2,7 @@ import { loadScenario } from '../../content/scenario-registry.ts'
 import { inputLimits } from '../../core/engine/input-limits.ts'
 import { LimitExceededError, ScenarioError } from '../../core/engine/errors.ts'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
-import { protocolOf } from '../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { chapters } from './chapters.ts'
 import { EssayError, inFigure } from './error.ts'
 import type { Essay } from './essay.ts'
@@ -42,7 +42,7 @@ export async function openEssay(markdown: string, pause?: Pause): Promise<Essay>
 /** Throws a `ScenarioError` that lists the scenarios there are. */
 export async function groundOf({ scenario }: Figure): Promise<Ground> {
   const origin = await loadScenario(scenario)
-  return { origin, protocol: await protocolOf(origin) }
+  return { origin, protocol: await loadProtocolFor(origin) }
 }
 
 /** All that is played for one essay shares one budget. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import { loadProtocol, protocolOf } from '../../content/protocol-registry.ts'
+import { loadProtocol, loadProtocolFor } from '../../content/protocol-registry.ts'
 import { changeAt } from './counterfactual/change.ts'
 import { makeLink, openLink } from '../../runtime/share-link/share.ts'
 import { Run } from '../../runtime/run.ts'
@@ -11,7 +11,7 @@ import { captionAt } from './caption.ts'
 /** What is said of runs that somebody has acted upon. */
 
 async function runOf(link: string): Promise<Run> {
-  const { scenario, told } = await openLink(link, { ids: scenarioIds, loadScenario, protocolOf })
+  const { scenario, told } = await openLink(link, { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor })
   return Run.create(scenario, await loadProtocol(scenario.protocol), told)
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
-import { loadProtocol, protocolOf } from '../../content/protocol-registry.ts'
+import { loadProtocol, loadProtocolFor } from '../../content/protocol-registry.ts'
 import { breakStory, storiesOf, storyOf } from './counterfactual/testing/stories.ts'
 import { actsText } from './counterfactual/testing/trial.ts'
 import { Witness } from './counterfactual/testing/witness.ts'
@@ -88,7 +88,11 @@ describe('caption and verdicts say what is so, whoever did what', () => {
   })
 
   test.each(Object.entries(pinned))('%s: %s', async (link) => {
-    const { scenario, told, moment } = await openLink(link, { ids: scenarioIds, loadScenario, protocolOf })
+    const { scenario, told, moment } = await openLink(link, {
+      ids: scenarioIds,
+      loadScenario,
+      protocolOf: loadProtocolFor,
+    })
     const run = Run.create(scenario, await loadProtocol(scenario.protocol), told)
     run.timeline.advanceTo(run.plan.endsAt)
     const witness = new Witness(run.plan.scenario, run.plan.protocol)

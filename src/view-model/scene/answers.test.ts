@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { loadScenario } from '../../content/scenario-registry.ts'
 import { msToMicros } from '../../core/engine/protocol.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import { protocolOf } from '../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { Run } from '../../runtime/run.ts'
 import { answersOf } from './answers.ts'
 import { partingOf } from './links.ts'
@@ -11,7 +11,7 @@ import { onStage } from './visibility.ts'
 
 async function played(id: string, change: Partial<Scenario>, atMs?: number) {
   const { beats: _, ...scenario } = { ...(await loadScenario(id)), ...change }
-  const { plan, timeline } = Run.create(scenario, await protocolOf(scenario))
+  const { plan, timeline } = Run.create(scenario, await loadProtocolFor(scenario))
   const at = msToMicros(atMs ?? scenario.endMs)
   timeline.advanceTo(at)
   const world = timeline.worldAt(timeline.momentAt(at))

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { loadScenario } from '../../../content/scenario-registry.ts'
 import { readEssay } from '../../../view-model/essay/parser/read-essay.ts'
-import { protocolOf } from '../../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { ALONE_MS, REST_MS, FigureController } from './FigureController.ts'
 import { BETWEEN_SHOWINGS_MS, SHOWINGS } from './autoplay.ts'
 
@@ -34,7 +34,7 @@ async function inSight(runs: 'live' | 'whole', isStill = false) {
   if (!figure) throw new Error('The chapter has a figure')
   const running = new FigureController(figure, {
     origin: await loadScenario('E3'),
-    protocolOf,
+    protocolOf: loadProtocolFor,
     isStill: () => isStill,
     onChange: () => {},
     fail: (error) => expect.unreachable(String(error)),

@@ -4,7 +4,7 @@ import { isSameRun } from '../../../core/engine/user-edits.ts'
 import { chapters } from '../../../view-model/essay/chapters.ts'
 import { readEssay } from '../../../view-model/essay/parser/read-essay.ts'
 import { scenarioOf } from '../../../view-model/essay/figure-scenario.ts'
-import { protocolOf } from '../../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { bringsWords, openLink, saysOnly } from '../../../runtime/share-link/share.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
 import { Run } from '../../../runtime/run.ts'
@@ -19,11 +19,11 @@ test.each(chapters)(
     for (const figure of figures) {
       const origin = await loadScenario(figure.scenario)
       const scenario = scenarioOf(figure, origin)
-      const protocol = await protocolOf(scenario)
+      const protocol = await loadProtocolFor(scenario)
       const player = createPlayer({ run: Run.create(scenario, protocol), at: AT_US })
       player.act(...(Object.values(figure.acts)[0] ?? []))
       const link = await linkAtOnce({ origin, isPreset: true, protocol, player })
-      const opened = await openLink(link, { ids: scenarioIds, loadScenario, protocolOf })
+      const opened = await openLink(link, { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor })
       expect({
         name: figure.name,
         at: opened.moment?.at,

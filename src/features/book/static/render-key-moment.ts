@@ -5,7 +5,7 @@ import type { Figure } from '../../../view-model/essay/figure.ts'
 import { momentOf, scenarioOf } from '../../../view-model/essay/figure-scenario.ts'
 import { sentenceAt } from '../../../view-model/essay/sentence.ts'
 import { settle, warmUp } from '../../../view-model/essay/key-moment.ts'
-import { protocolOf } from '../../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import type { Box } from '../../../view-model/scene/layout/sizes.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
 import { Run } from '../../../runtime/run.ts'
@@ -16,7 +16,7 @@ import { stillSizes, type KeyMoment } from '../components/FigureBox.tsx'
 export async function tellingOf(figure: Figure, origin: Scenario, { sections }: Essay): Promise<KeyMoment> {
   const scenario = scenarioOf(figure, origin)
   const player = createPlayer({
-    run: Run.create(scenario, await protocolOf(scenario)),
+    run: Run.create(scenario, await loadProtocolFor(scenario)),
     at: momentOf(figure, scenario),
   })
   if (figure.runs === 'live') {

@@ -1,7 +1,7 @@
 import { challenges } from '../../../content/challenges/registry.ts'
 import type { Challenge } from '../../../content/challenges/challenge.ts'
 import { settingOf } from '../../../runtime/challenge-grading/base-scenario.ts'
-import { protocolOf } from '../../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { translate } from '../../../lib/i18n.ts'
 import { workOf } from '../../../ui/state/custom-workspace.ts'
@@ -34,6 +34,6 @@ export const ChallengePicker = () => (
 
 async function add(rung: Challenge): Promise<void> {
   const setting = settingOf(rung, rung.begin)
-  const run = await linkTo(await workOf(setting, await protocolOf(setting)))
+  const run = await linkTo(await workOf(setting, await loadProtocolFor(setting)))
   addPart(await learn({ run, minutes: rung.minutes }), translate(rung.title))
 }

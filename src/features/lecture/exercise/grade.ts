@@ -1,5 +1,5 @@
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
-import { protocolOf } from '../../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { gradeLink, type Exercise, type Judgement } from '../../../runtime/exercise-grading/grade.ts'
 import { hirePlayer } from '../../batch/worker-pool.ts'
 import { strings } from './strings.ts'
@@ -7,7 +7,7 @@ import { listOf } from '../../../view-model/scene/display-names.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { whyNot } from '../../lesson/attempt.ts'
 
-const catalog = { ids: scenarioIds, loadScenario, protocolOf }
+const catalog = { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor }
 
 /** No run that a page would open takes as long. */
 const LONGEST_MS = 30_000

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
-import { loadProtocol, protocolOf } from '../../../content/protocol-registry.ts'
+import { loadProtocol, loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { gradeLink, playDone } from '../../../runtime/exercise-grading/grade.ts'
 import type { Part } from '../../../runtime/lecture/lecture.ts'
 import { forAudience, decodeLecture, encodeLecture } from '../../../runtime/share-link/lecture.ts'
@@ -12,7 +12,7 @@ import { openPart, openStory } from '../open-part.ts'
 
 const origin = await loadScenario('E3')
 const protocol = await loadProtocol(origin.protocol)
-const catalog = { ids: scenarioIds, loadScenario, protocolOf }
+const catalog = { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor }
 const shared = { protocolVersion: protocol.version, checksum: 'AAAA' }
 const linkOf = (changes: object, isPreset = true) =>
   makeLink({ origin, isPreset, scenario: { ...origin, ...changes }, ...shared }, protocol)

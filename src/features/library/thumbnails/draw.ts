@@ -3,7 +3,7 @@ import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
 import { Run } from '../../../runtime/run.ts'
 import { thumbnail, type Thumbnail } from './thumbnail.ts'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
-import { protocolOf } from '../../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 
 /**
  * The stage of a run that was played to its end, at its first question: small, without words, and without what would give the answer
@@ -29,7 +29,7 @@ export async function thumbnails(): Promise<Readonly<Record<string, Thumbnail>>>
   const drawn: Record<string, Thumbnail> = {}
   for (const id of scenarioIds) {
     const scenario = await loadScenario(id)
-    const run = Run.create(scenario, await protocolOf(scenario))
+    const run = Run.create(scenario, await loadProtocolFor(scenario))
     run.timeline.advanceTo(run.plan.endsAt)
     drawn[id] = await thumbnailOf(run)
   }

@@ -1,5 +1,5 @@
 import { Suspense, use, useMemo } from 'react'
-import { protocolTitles } from '../../../content/protocol-registry.ts'
+import { loadProtocolTitles } from '../../../content/protocol-registry.ts'
 import type { Protocol } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
@@ -98,7 +98,7 @@ function Others({ shown }: { shown: Scenario }) {
 }
 
 const AllProtocols = ({ protocol }: { protocol: Protocol }) => (
-  <ProtocolChoice protocol={protocol} titles={use(protocolTitles())} />
+  <ProtocolChoice protocol={protocol} titles={use(loadProtocolTitles())} />
 )
 
 function ProtocolChoice({ protocol, titles }: { protocol: Protocol; titles: ReadonlyMap<string, string> }) {

@@ -1,5 +1,5 @@
 import type { Node } from 'jsonc-parser'
-import { protocolOf } from '../../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { assertXmlSafeText } from '../../../core/engine/xml-safe-text.ts'
 import { ScenarioError } from '../../../core/engine/errors.ts'
 import { createPlan } from '../../../core/engine/plan.ts'
@@ -46,7 +46,7 @@ export async function readText(
 async function scenarioOf(value: unknown, root: Node): Promise<Scenario> {
   assertXmlSafeText(value)
   const scenario = parseScenario(value)
-  const protocol = await protocolOf(scenario)
+  const protocol = await loadProtocolFor(scenario)
   createPlan(scenario, protocol)
   refuseUnknownNames(scenario, protocol)
   const { lesson, variants = [] } = scenario

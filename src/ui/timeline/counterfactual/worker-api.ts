@@ -1,4 +1,4 @@
-import { protocolOf } from '../../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { getUserEditsUpTo } from '../../../core/engine/user-edits.ts'
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { Scenario, Stop } from '../../../core/engine/scenario.ts'
@@ -16,7 +16,7 @@ export const twin = {
   run: undefined as Run | undefined,
 
   async begin(scenario: Scenario, told: Scenario): Promise<void> {
-    this.run = Run.create(scenario, await protocolOf(scenario), told, extendedBudget)
+    this.run = Run.create(scenario, await loadProtocolFor(scenario), told, extendedBudget)
   },
 
   /** Null: nobody has acted by then. */

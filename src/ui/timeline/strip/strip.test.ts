@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 import { loadScenario } from '../../../content/scenario-registry.ts'
 import type { StripSpec } from '../../../view-model/essay/figure.ts'
-import { protocolOf } from '../../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { Run } from '../../../runtime/run.ts'
 import { stripOf, type StripLane } from './strip.ts'
 import { lengthText } from './units.ts'
 
 async function groupsOf(id: string, spec: StripSpec) {
   const scenario = await loadScenario(id)
-  return stripOf(Run.create(scenario, await protocolOf(scenario)), spec).groups
+  return stripOf(Run.create(scenario, await loadProtocolFor(scenario)), spec).groups
 }
 
 const lengthsMs = (lane: StripLane | undefined) => lane?.bars.map(({ from, to }) => (to - from) / 1000)

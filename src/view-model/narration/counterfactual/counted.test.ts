@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { loadProtocol, protocolOf } from '../../../content/protocol-registry.ts'
+import { loadProtocol, loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { openLink } from '../../../runtime/share-link/share.ts'
 import { Run } from '../../../runtime/run.ts'
 import { changeAt } from './change.ts'
 
-const catalog = { ids: scenarioIds, loadScenario, protocolOf }
+const catalog = { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor }
 
 /** What a story counts is what its words speak of, in runs as somebody sent them. */
 async function toldOf(link: string, act: Intervention, ...seconds: readonly number[]) {

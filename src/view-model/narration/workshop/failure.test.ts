@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { toProgramFields } from '../../../core/engine/user-program.ts'
 import { challenges } from '../../../content/challenges/registry.ts'
 import type { Challenge, StoryId } from '../../../content/challenges/challenge.ts'
-import { protocolOf } from '../../../content/protocol-registry.ts'
+import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { tryStories } from '../../../runtime/challenge-grading/grade.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { failureOf, shortestFailure } from './failure.ts'
@@ -10,7 +10,7 @@ import { failureOf, shortestFailure } from './failure.ts'
 const rungOf = (id: string) => challenges.find((rung) => rung.id === id) as Challenge
 
 async function storyOf(id: string, text: string, story: StoryId): Promise<readonly string[]> {
-  const [rung, protocol] = [rungOf(id), await protocolOf(toProgramFields(text))]
+  const [rung, protocol] = [rungOf(id), await loadProtocolFor(toProgramFields(text))]
   const failure = shortestFailure(rung, protocol, tryStories(rung, protocol, 2, [story, rung.ending]))
   expect(failure).toBeDefined()
   return failure?.steps.map(({ what }) => translate(what)) ?? []
@@ -40,7 +40,7 @@ test('it names none where the promise breaks in any order', async () => {
 })
 
 test('nor where another order would only put the failure off', async () => {
-  const protocol = await protocolOf(toProgramFields(counter('0')))
+  const protocol = await loadProtocolFor(toProgramFields(counter('0')))
   const trial = tryStories(rungOf('visitors'), protocol, 2, ['oldNews'])
   const later = () => trial.broken && { ...trial.broken, at: Infinity }
   expect(failureOf(protocol, trial, later)?.steps.map(({ kind }) => kind)).not.toContain('overtaken')

@@ -5,20 +5,20 @@ import { finish } from '../runtime/verdicts.ts'
 import { loadProtocol, protocolIds } from './protocol-registry.ts'
 import { clusterScenario } from './protocols/testing/scenario-builders.ts'
 
-/** Three servers, of which the first ones have these disks. */
+/** Returns three servers and gives the first ones these initial disks. */
 const nodesWith = (...disks: readonly unknown[]) =>
   ['n1', 'n2', 'n3'].map((id, i) => ({ id, ...(disks[i] !== undefined && { disk: disks[i] }) }))
 
 const raftDisk = (terms: readonly number[], term = Math.max(...terms)) => ({
   term,
-  log: terms.map((each) => ({ term: each })),
+  log: terms.map((entryTerm) => ({ term: entryTerm })),
 })
 
-test.each(protocolIds)('%s rejects a disk that it cannot use', async (id) => {
+test.each(protocolIds)('%s rejects a malformed initial disk', async (id) => {
   const protocol = await loadProtocol(id)
   for (const disk of [7, 'n1', { nonsense: true }, ['nobody']]) {
-    for (const change of [{ nodes: nodesWith(disk) }, { clients: [{ id: 'c1', disk }] }])
-      expect(() => createPlan(clusterScenario(protocol, change), protocol)).toThrow(ScenarioError)
+    for (const overrides of [{ nodes: nodesWith(disk) }, { clients: [{ id: 'c1', disk }] }])
+      expect(() => createPlan(clusterScenario(protocol, overrides), protocol)).toThrow(ScenarioError)
   }
 })
 
@@ -40,38 +40,38 @@ test.each<readonly [string, readonly unknown[], RegExp]>([
   ['services', [{ asks: [['n1']] }], /asks\[0\]\[0\]: .*cannot call itself/],
   ['services', [{ ledger: 'n9' }], /ledger: found "n9"; expected a server/],
   ['services', [{ directory: 'n2', asks: [['n3']] }], /beside "directory"/],
-])('%s rejects %j', async (id, disks, error) => {
+])('%s rejects the initial disks %j', async (id, disks, error) => {
   const protocol = await loadProtocol(id)
   expect(() => createPlan(clusterScenario(protocol, { nodes: nodesWith(...disks) }), protocol)).toThrow(error)
 })
 
-describe('Log Matching is checked on the given logs', () => {
-  async function logMatching(...disks: readonly unknown[]) {
+describe('Log Matching on initial logs', () => {
+  async function checkLogMatching(...disks: readonly unknown[]) {
     const raft = await loadProtocol('raft')
     const { verdicts } = finish(clusterScenario(raft, { nodes: nodesWith(...disks), endMs: 1 }), raft)
     return verdicts.find(({ check }) => check === 'log-matching')
   }
 
-  test('an equal entry after different terms', async () => {
-    expect(await logMatching(raftDisk([1, 1, 3, 3]), raftDisk([1, 2, 2, 3]))).toMatchObject({
+  test('is violated by equal entries whose preceding entries differ in term', async () => {
+    expect(await checkLogMatching(raftDisk([1, 1, 3, 3]), raftDisk([1, 2, 2, 3]))).toMatchObject({
       holds: false,
       at: 0,
       why: 'n1 and n2 both held an entry 4 of term 3, but the entries before it were of terms 3 and 2.',
     })
   })
 
-  test('different commands with the same index and term', async () => {
-    const writing = (value: number) => ({ term: 1, log: [{ term: 1, key: 'x', value }] })
-    expect((await logMatching(writing(1), writing(2)))?.holds).toBe(false)
-    expect((await logMatching(writing(1), writing(1)))?.holds).toBe(true)
+  test('is violated by different commands with the same index and term', async () => {
+    const diskWithWrite = (value: number) => ({ term: 1, log: [{ term: 1, key: 'x', value }] })
+    expect((await checkLogMatching(diskWithWrite(1), diskWithWrite(2)))?.holds).toBe(false)
+    expect((await checkLogMatching(diskWithWrite(1), diskWithWrite(1)))?.holds).toBe(true)
   })
 
-  test('logs that only differ at their ends', async () => {
-    expect((await logMatching(raftDisk([1, 1, 3, 3]), raftDisk([1, 1, 2, 2, 2])))?.holds).toBe(true)
+  test('holds for logs that differ only in their suffixes', async () => {
+    expect((await checkLogMatching(raftDisk([1, 1, 3, 3]), raftDisk([1, 1, 2, 2, 2])))?.holds).toBe(true)
   })
 })
 
-test('the order of the members does not distinguish two Raft configurations', async () => {
+test('Raft configurations that differ only in member order are equal', async () => {
   const raft = await loadProtocol('raft')
   const diskWith = (...members: readonly string[]) => ({ term: 1, log: [{ term: 1, members }] })
   const nodes = nodesWith(diskWith('n1', 'n2', 'n3'), diskWith('n3', 'n2', 'n1'))

@@ -10,33 +10,33 @@ import { layoutOf } from '../view-model/scene/layout/layout.ts'
 import { ringLayoutOf } from '../view-model/scene/layout/ring-layout.ts'
 import { clashesOf, stages } from '../view-model/scene/layout/testing/clashes.ts'
 
-/** Wherever a story stops, and at its end, the rooms that are kept for words lie apart. What is drawn is measured in `e2e/readable.spec.ts`. */
+/** Checks the slots reserved for labels at every stop and at the end. Browser tests measure the rendered labels. */
 
-const playerOf = async (id: string): Promise<Player> => {
+const loadPlayer = async (id: string): Promise<Player> => {
   const scenario = await loadScenario(id)
   return createPlayer({ run: Run.create(scenario, await loadProtocol(scenario.protocol)), at: 0 })
 }
 
-function* stopsOf(player: Player): Generator<number> {
-  for (let before = -1; player.getState().at !== before; player.stepStop(1)) {
-    before = player.getState().at
-    yield before
+function* visitStops(player: Player): Generator<number> {
+  for (let previous = -1; player.getState().at !== previous; player.stepStop(1)) {
+    previous = player.getState().at
+    yield previous
   }
   const { endsAt } = player.run().plan
   player.seek(endsAt)
   yield endsAt
 }
 
-test.each(scenarioIds)('%s: no label lies on another at any stop, on any screen', async (id) => {
-  const player = await playerOf(id)
+test.each(scenarioIds)('%s: no labels overlap at any stop or screen size', async (id) => {
+  const player = await loadPlayer(id)
   const { nodes } = player.run().plan
-  const lay = isRing(nodes.length) ? ringLayoutOf : layoutOf
-  const sides = new Map<string, World['sides']>()
-  for (const _ of stopsOf(player)) sides.set(JSON.stringify(player.world().sides), player.world().sides)
-  const clashes = [...sides.values()].flatMap((apart) =>
+  const layOut = isRing(nodes.length) ? ringLayoutOf : layoutOf
+  const partitions = new Map<string, World['sides']>()
+  for (const _ of visitStops(player)) partitions.set(JSON.stringify(player.world().sides), player.world().sides)
+  const overlaps = [...partitions.values()].flatMap((groups) =>
     Object.entries(stages).flatMap(([screen, box]) =>
-      clashesOf(lay(filled(nodes, box), apart, box), nodes).map((clash) => `${screen}: ${clash}`),
+      clashesOf(layOut(filled(nodes, box), groups, box), nodes).map((overlap) => `${screen}: ${overlap}`),
     ),
   )
-  expect(clashes).toEqual([])
+  expect(overlaps).toEqual([])
 })

@@ -1,0 +1,162 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
+import { loadScenario, scenarioIds } from './scenario-registry.ts'
+import { countChanges, startsFault } from '../core/checkers/learner-changes.ts'
+import type { Protocol } from '../core/engine/protocol.ts'
+import { applyVariant } from '../core/engine/parse-scenario.ts'
+import type { Scenario } from '../core/engine/scenario.ts'
+import { clusterScenario } from './protocols/testing/scenario-builders.ts'
+import { loadProtocol, loadProtocolFor, protocolIds } from './protocol-registry.ts'
+import { makeLink, openLink } from '../runtime/share-link/share.ts'
+import { Run } from '../runtime/run.ts'
+import { search, type Found, type Progress, type SearchRequest } from '../runtime/fault-search/search.ts'
+import { withoutRule } from '../runtime/fault-search/suspect.ts'
+import { findSimplestSolution } from '../runtime/fault-search/goal-solver.ts'
+import { finish, verdictsAt } from '../runtime/verdicts.ts'
+import { accountOf } from '../view-model/narration/search/found.ts'
+
+/**
+ * Tests the fault search against every safety rule and goal. `npm test` replays the counterexamples recorded in
+ * `docs/safety-rules.md`. `SEARCH=all` runs the search again, as the soak test does. Add `UPDATE_GOLDEN=1` to rewrite
+ * that file, and `-t <protocol>` to select one protocol.
+ */
+
+const isFullSearch = process.env['SEARCH'] === 'all'
+const file = new URL('../../docs/safety-rules.md', import.meta.url)
+const registry = { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor }
+const library = await Promise.all(scenarioIds.map((id) => loadScenario(id)))
+const protocols = await Promise.all(protocolIds.map((id) => loadProtocol(id)))
+const rules = protocols.flatMap((protocol) => protocol.rules.map(({ id }) => [protocol.id, id, protocol] as const))
+
+const getRows = (text: string) => text.split('\n').filter((line) => line.includes('[open]'))
+const isRowOf = (id: string, rule: string) => (row: string) => new RegExp(`^\\| ${id} +\\| ${rule} +\\|`).test(row)
+
+/** Returns the checks violated at the end of a run, computed in the same way as in the UI. */
+function getViolations(scenario: Scenario, protocol: Protocol): readonly string[] {
+  const run = Run.create(scenario, protocol)
+  run.timeline.advanceTo(run.plan.endsAt)
+  return verdictsAt(run, run.timeline.momentAt(run.plan.endsAt)).flatMap(({ check, holds }) =>
+    holds === false ? [check] : [],
+  )
+}
+
+const cpuSeconds = (): number => (process.cpuUsage().user + process.cpuUsage().system) / 1e6
+
+interface TimedResult {
+  readonly found: Found
+  readonly runs: number
+  /** CPU time on one core until shrinking began. `shrinkSeconds` is the time after that. */
+  readonly seconds: number
+  readonly shrinkSeconds: number
+}
+
+class SearchTimeout extends Error {}
+
+/** Emulates the browser on two cores: searches with two seeds and returns the faster result. */
+function searchTwoSeeds(
+  request: SearchRequest,
+  protocol: Protocol,
+  scenarios: readonly Scenario[],
+  maxSeconds: number,
+): TimedResult | undefined {
+  let best: TimedResult | undefined
+  for (const seed of [0, 1]) {
+    const startSeconds = cpuSeconds()
+    let [seconds, runs] = [0, 0]
+    const onProgress = (progress: Progress) => {
+      if (progress.stage === 'shrinking') return
+      ;[seconds, runs] = [cpuSeconds() - startSeconds, progress.runs]
+      if (seconds > (best?.seconds ?? maxSeconds)) throw new SearchTimeout()
+    }
+    try {
+      const { found } = search(request, protocol, { library: scenarios, seed, onProgress })
+      if (found) best = { found, runs: runs + 1, seconds, shrinkSeconds: cpuSeconds() - startSeconds - seconds }
+    } catch (error) {
+      if (!(error instanceof SearchTimeout)) throw error
+    }
+  }
+  return best
+}
+
+function recordResult(
+  rule: string,
+  request: SearchRequest,
+  protocol: Protocol,
+  { found, runs, seconds, shrinkSeconds }: TimedResult,
+): void {
+  const { scenario } = accountOf(found, request, protocol)
+  const { checksum } = finish(scenario, protocol)
+  const link = makeLink(
+    { origin: scenario, scenario, isPreset: false, protocolVersion: protocol.version, checksum },
+    protocol,
+  )
+  const otherRulesOff = (scenario.rulesOff ?? []).filter((id) => id !== rule).join(', ')
+  const { faults } = countChanges(scenario, { ...scenario, script: [] })
+  const cells = [
+    protocol.id,
+    rule,
+    found.check,
+    faults,
+    otherRulesOff,
+    runs,
+    seconds.toFixed(1),
+    shrinkSeconds.toFixed(1),
+    `[open](http://localhost:4173/${link})`,
+  ]
+  const text = readFileSync(file, 'utf8')
+  const rows = [...getRows(text).filter((row) => !isRowOf(protocol.id, rule)(row)), `| ${cells.join(' | ')} |`]
+  const head = text.split('\n').filter((line) => !line.includes('[open]'))
+  writeFileSync(file, `${[head.join('\n').trimEnd(), ...rows.toSorted()].join('\n')}\n`)
+}
+
+describe.runIf(isFullSearch)('full search', { timeout: 3_600_000 }, () => {
+  test.each(rules)('%s: finds a violation in the default cluster without %s', (_id, rule, protocol) => {
+    const request = { scenario: clusterScenario(protocol), suspect: withoutRule(rule) }
+    const timed = searchTwoSeeds(request, protocol, library, 60)
+    expect(timed).toBeDefined()
+    if (timed && process.env['UPDATE_GOLDEN']) recordResult(rule, request, protocol, timed)
+  })
+
+  test('rediscovers nearly all rule-off violations without their faults or the library', async () => {
+    const withRulesOff = library.filter(
+      ({ rulesOff = [], expect: expected }) =>
+        rulesOff.length > 0 && expected.some((expectation) => 'check' in expectation && !expectation.holds),
+    )
+    const missed: string[] = []
+    for (const scenario of withRulesOff) {
+      const faultFree = { ...scenario, script: scenario.script.filter((intervention) => !startsFault(intervention)) }
+      const request = { scenario: faultFree, suspect: withoutRule(scenario.rulesOff?.[0] ?? '') }
+      const timed = searchTwoSeeds(request, await loadProtocol(scenario.protocol), [], 5)
+      console.log(scenario.id, timed ? `${timed.found.check} after ${timed.seconds.toFixed(1)} s` : 'not within 5 s')
+      if (!timed) missed.push(scenario.id)
+    }
+    expect(missed.length, missed.join()).toBeLessThanOrEqual(2)
+  })
+
+  test.each(library.filter(({ lesson }) => lesson?.reached))(
+    '$id: no solution to the goal has fewer faults than the authored one',
+    async (authored) => {
+      const { reached: goal = { expect: [] }, solution = [] } = authored.lesson ?? {}
+      const par = countChanges({ ...authored, script: solution }, authored).faults
+      if (par === 0) return
+      const seed = Number(process.env['FIRST_SEED'] ?? 0)
+      const { found: simpler } = findSimplestSolution(
+        { told: authored, goal: { ...goal, faultsMax: par - 1 } },
+        await loadProtocol(authored.protocol),
+        { seconds: 3, seed },
+      )
+      expect(simpler?.script, 'use this script as the solution, or tighten the goal').toBeUndefined()
+    },
+  )
+})
+
+test.each(rules)('%s: the recorded counterexample fails only without %s', async (id, rule, protocol) => {
+  const [, link = ''] = /(#[\w-]+)\)/.exec(getRows(readFileSync(file, 'utf8')).find(isRowOf(id, rule)) ?? '') ?? []
+  expect(link, `SEARCH=all UPDATE_GOLDEN=1 npx vitest run src/content/fault-search.test.ts -t '${id}:'`).not.toBe('')
+  const { origin } = await openLink(link, registry)
+  const [check] = origin.expect.flatMap((expectation) => ('check' in expectation ? [expectation.check] : []))
+  const fixed = applyVariant(origin, 'fixed')
+  expect(origin.rulesOff?.filter((ruleId) => !fixed.rulesOff?.includes(ruleId))).toEqual([rule])
+  expect(getViolations(origin, protocol)).toContain(check)
+  expect(getViolations(fixed, protocol)).not.toContain(check)
+})
