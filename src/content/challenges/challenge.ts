@@ -3,55 +3,58 @@ import type { OptionalCheckId } from '../../core/engine/optional-checks.ts'
 import type { LinkSpec } from '../../core/engine/scenario.ts'
 
 /**
- * One exercise of the workshop. A folder `challenges/<number>-<topic>/` holds `challenge.ts`, which exports `challenge: ChallengeData`, and `starter.js`.
- * Only these come with the page. Tests read the rest: `solution.js`, `right-<way>.js`, `mutants.ts` and `wrong-<mistake>.js`.
- * In texts, `this` is code.
+ * One programming challenge. Its folder, `challenges/<number>-<topic>/`, holds `challenge.ts` (which exports
+ * `challenge: ChallengeData`) and `starter.js`. Only these two are bundled. Tests read the rest: `solution.js`,
+ * `right-<approach>.js`, `mutants.ts` and `wrong-<bug>.js`. In the texts, backticks mark code.
  */
 export interface ChallengeData {
   readonly id: string
   readonly title: string
-  readonly story: string
-  /** What the program is to do, a sentence each: nothing is judged that is not said here. */
+  readonly intro: string
+  /** The requirements, one per item. The grader checks only what is listed here. */
   readonly task: readonly string[]
-  /** To be asked for one after the other: the first points the way, the last nearly gives it away. */
+  /** Hints, revealed one at a time, from a vague pointer to almost the solution. */
   readonly hints: readonly string[]
-  /** An estimate. */
+  /** The estimated time to solve the challenge. */
   readonly minutes: number
-  /** Whoever has solved the rung before it begins with that solution. */
-  readonly carriesOn: boolean
+  /** Whether students start from their own solution to the previous challenge, if they have one. */
+  readonly extendsPrevious: boolean
 
   readonly servers: number
   readonly clients: number
-  /** Of the links between servers. Those of clients lose and copy nothing by chance. */
+  /** Settings of the server-to-server links. Client links have no random loss or duplication. */
   readonly links: Pick<LinkSpec, 'delayMs' | 'lossPct' | 'duplicatePct'>
   readonly knobs: { readonly clientTimeoutMs: number; readonly clientRetries?: number }
-  readonly requests: Requests
-  /** The kinds of random faults, which come while clients are busy. */
+  readonly requests: WorkloadKind
+  /** The kinds of random faults to inject while clients send requests. */
   readonly faults: Protocol['tolerates']
-  /** Every run plays all of these, in an order of its own, and then `ending`. */
-  readonly stories: readonly StoryId[]
-  readonly ending: StoryId
+  /** The test cases. Every run plays all of them in a random order, followed by `finalCase`. */
+  readonly testCases: readonly TestCaseId[]
+  readonly finalCase: TestCaseId
 
-  /** In the order in which a failure is told. */
-  readonly promises: readonly GuaranteeId[]
-  /** Which servers must run and reach each other before an answer is owed: all, most, or most with the first among them. */
-  readonly needs: 'all' | 'most' | 'first'
-  /** So long after a fault has begun or ended, the servers may take to choose a leader, or to tell each other. */
-  readonly patienceMs: number
+  /** The guarantees to check, in the order in which violations are reported. */
+  readonly guarantees: readonly GuaranteeId[]
+  /**
+   * The servers that must be up and connected for a response to be required: `all`, a majority (`most`), or a majority
+   * that includes the first server (`first`).
+   */
+  readonly quorum: 'all' | 'most' | 'first'
+  /** The time allowed for electing a leader or propagating updates after a fault starts or ends. */
+  readonly gracePeriodMs: number
 }
 
 export interface Challenge extends ChallengeData {
-  /** From 1. */
+  /** The 1-based position in the list of challenges. */
   readonly number: number
-  /** The program to begin with: it runs, and breaks. */
-  readonly begin: string
+  /** The source of the starter program, which runs but fails the tests. */
+  readonly starter: string
 }
 
-/** What clients ask for, by Maelstrom's names; all but the first three also `read`. */
-type Requests = 'nothing' | 'echo' | 'generate' | 'write' | 'broadcast' | 'add' | 'append'
+/** The operation that clients send, named as in Maelstrom. All but the first three workloads also send `read`. */
+type WorkloadKind = 'nothing' | 'echo' | 'generate' | 'write' | 'broadcast' | 'add' | 'append'
 
-/** See `runtime/challenge-grading/cases`. */
-export type StoryId =
+/** The id of a challenge's test case in `runtime/challenge-grading/cases`. */
+export type TestCaseId =
   | 'busy'
   | 'atOnce'
   | 'blackout'
@@ -91,5 +94,5 @@ export type StoryId =
   | 'overboard'
   | 'lastCaptain'
 
-/** The ids of checks. */
+/** The id of a checker that grades a challenge. */
 export type GuaranteeId = OptionalCheckId | 'linearizable' | 'acked-writes-survive' | 'one-leader-per-term'

@@ -1,31 +1,31 @@
-import type { StoryId } from './challenge.ts'
+import type { TestCaseId } from './challenge.ts'
 
 /**
- * A wrong program, told by how it differs from a right one, so that whatever mends the right one mends it too. A rung's folder lists them in
- * `mutants.ts`, which only tests read.
+ * A deliberately wrong program, defined as edits to a correct one so that it picks up fixes to the original. Each
+ * challenge lists its mutants in `mutants.ts`, which only tests read.
  */
 export interface Mutant {
   readonly name: string
-  /** What is wrong, in a sentence. */
+  /** A one-sentence description of the bug. */
   readonly flaw: string
-  /** The story that is aimed at it. */
-  readonly story: StoryId
-  /** The file in the rung's folder that it is made of, if that is not `solution.js`. */
+  /** The test case that should catch the mutant. */
+  readonly testCase: TestCaseId
+  /** The source file in the challenge's folder. Defaults to `solution.js`. */
   readonly file?: string
-  /** One after the other. None: the file is wrong as it is. */
-  readonly changes?: readonly Change[]
+  /** Text replacements, applied in order. Omitted if the file itself contains the bug. */
+  readonly changes?: readonly Replacement[]
 }
 
-/** A text that stands in exactly one place, or one that is replaced wherever it stands. */
-type Change = readonly [text: string, by: string] | { readonly every: string; readonly by: string }
+/** A text replacement. The tuple form must match exactly once; the `every` form replaces all matches. */
+type Replacement = readonly [text: string, by: string] | { readonly every: string; readonly by: string }
 
-/** The wrong program. `original`: what its file holds. Throws if a change does not find its place. */
+/** Returns the mutant's source code. Throws if a replacement has no match or an ambiguous one. */
 export function applyMutant(original: string, { name, changes = [] }: Mutant): string {
   return changes.reduce((program, change) => {
     const [text, by] = 'by' in change ? [change.every, change.by] : change
     const parts = program.split(text)
-    const places = parts.length - 1
-    if (places === 1 || (places > 1 && 'by' in change)) return parts.join(by)
-    throw new Error(`The mistake “${name}” finds “${text}” in ${places} places: make it fit the program again.`)
+    const matches = parts.length - 1
+    if (matches === 1 || (matches > 1 && 'by' in change)) return parts.join(by)
+    throw new Error(`The mutant “${name}” finds “${text}” in ${matches} places: update it to match the program.`)
   }, original)
 }

@@ -40,7 +40,7 @@ export function Rungs({ current }: { current: Challenge | undefined }) {
 }
 
 /** What a rung is about and what it asks for. It can be folded away; hints come one by one, to those who ask. */
-export function Brief({ rung: { number, minutes, story, task, hints } }: { rung: Challenge }) {
+export function Brief({ rung: { number, minutes, intro: story, task, hints } }: { rung: Challenge }) {
   const [asked, setAsked] = useState(0)
   return (
     <details open className="shrink-0 px-4 text-15 leading-snug laptop:max-h-[48%] laptop:overflow-y-auto">

@@ -69,7 +69,7 @@ function ThisProgram(props: DeskProps) {
       return showToast({ text: strings.noProgram({ name: file.name, most: inputLimits.programChars }) })
     replaceText(props, work, read.replaceAll(/\r\n?/g, '\n'))
   }
-  const begin = desk.rung && carriedTo(desk.rung) !== undefined ? desk.rung.begin : undefined
+  const begin = desk.rung && carriedTo(desk.rung) !== undefined ? desk.rung.starter : undefined
   return (
     <Section title={strings.thisProgram()}>
       {text !== programOf(work) && <p className="mb-2 text-14">{strings.linkIsOlder()}</p>}

@@ -24,13 +24,13 @@ export const programOf = ({ origin }: Workspace): string => origin.program?.text
 export const isOnLadder = ({ key, rung }: EditingContext): boolean => key === rung?.id
 
 /** One's own solution of the rung before, where this one carries it on. */
-export const carriedTo = ({ carriesOn, number }: Challenge): string | undefined =>
+export const carriedTo = ({ extendsPrevious: carriesOn, number }: Challenge): string | undefined =>
   carriesOn ? sheetAt(challenges[number - 2]?.id ?? '')?.solution : undefined
 
 export const deskAt = (rung: Challenge): EditingContext => ({
   key: rung.id,
   rung,
-  first: carriedTo(rung) ?? rung.begin,
+  first: carriedTo(rung) ?? rung.starter,
 })
 
 const desks = new WeakMap<Player, EditingContext>()
@@ -66,7 +66,7 @@ function recognised(work: Workspace): EditingContext {
   if (!rung) return { key: freshKey(), rung, first }
   const own = deskAt(rung)
   // In a lecture, the program to begin with stands for whatever one has made of it.
-  const isOwn = (first === own.first && !sheetAt(own.key)) || (first === rung.begin && isPart(work))
+  const isOwn = (first === own.first && !sheetAt(own.key)) || (first === rung.starter && isPart(work))
   return isOwn ? own : { key: freshKey(), rung, first }
 }
 
@@ -88,7 +88,7 @@ export function write(desk: EditingContext, work: Workspace, change: Partial<Sto
 export function writeOver(desk: EditingContext, work: Workspace, text: string): void {
   const sheet = sheetAt(desk.key)
   const others = [...useSheets.getState().all.values()].filter(({ key }) => key !== desk.key)
-  const known = [text, desk.rung?.begin, ...others.map((other) => other.text)]
+  const known = [text, desk.rung?.starter, ...others.map((other) => other.text)]
   if (sheet && !known.includes(sheet.text)) {
     const { title } = sheet
     const scenario = sheet.scenario ?? (desk.rung ? settingOf(desk.rung, sheet.played) : work.origin)

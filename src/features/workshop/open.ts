@@ -80,7 +80,7 @@ export const withProgram = (scenario: Scenario, text: string): Scenario => ({
   ...omit(scenario, 'stops', 'beats', 'lesson', 'variants', 'card', 'model'),
   ...toProgramFields(text),
   title: rungOf(scenario)?.title ?? scenario.title,
-  question: rungOf(scenario)?.story.replaceAll('`', '') ?? strings.question(),
+  question: rungOf(scenario)?.intro.replaceAll('`', '') ?? strings.question(),
   expect: [],
 })
 
@@ -117,7 +117,7 @@ export async function openRung(rung: Challenge): Promise<Workspace> {
   const desk = deskAt(rung)
   const work = await firstRun(rung, sheetAt(desk.key)?.played ?? desk.first).catch((error: unknown) => {
     if (!(error instanceof ScenarioError)) throw error
-    return firstRun(rung, rung.begin)
+    return firstRun(rung, rung.starter)
   })
   return seat(work, desk)
 }

@@ -34,7 +34,7 @@ const checks: Readonly<Record<GuaranteeId, (given: OptionalCheckerContext, rung:
   'acked-writes-survive': ({ suite }) => noneLost(suite),
   'one-leader-per-term': ({ suite }) => invariantOf(suite, 'one-leader-per-term') ?? withoutRoleAndTerm,
   // With a fixed leader, the task does not ask for a commit count.
-  'sure-entries-agree': (given, { needs }) =>
+  'sure-entries-agree': (given, { quorum: needs }) =>
     needs === 'first' && !getReadabilityReducer(given.suite.protocol)?.hasCommitCount
       ? undefined
       : optionalCheckers['sure-entries-agree'](given),
@@ -44,13 +44,13 @@ const checks: Readonly<Record<GuaranteeId, (given: OptionalCheckerContext, rung:
 export function verdictsOf(rung: Challenge, suite: CheckerSuite, plan: Plan, facts: CheckInput): readonly Verdict[] {
   const given = {
     suite,
-    stable: getStableIntervals(plan, msToMicros(rung.patienceMs)),
+    stable: getStableIntervals(plan, msToMicros(rung.gracePeriodMs)),
     requests: { change: rung.requests, read: 'read' },
-    availability: { ops: [rung.requests, 'read'], needs: rung.needs, inARow: inARowOf(rung) },
+    availability: { ops: [rung.requests, 'read'], needs: rung.quorum, inARow: inARowOf(rung) },
   }
   const judge = (check: Checker | undefined) =>
     check ? [checkSafely(check, () => requireReadableData(check).check(facts))] : []
-  const promised = rung.promises.flatMap((id) => judge(checks[id](given, rung)))
+  const promised = rung.guarantees.flatMap((id) => judge(checks[id](given, rung)))
   const isMisread = promised.some(({ check, holds }) => check === 'linearizable' && holds === false)
   // These two go by what the program holds. They only explain a wrong answer, and only by a copy that they have seen.
   const causes = isMisread ? [noneLost(suite), createDuplicateEffectsChecker(suite.duplicates)].flatMap(judge) : []

@@ -21,7 +21,8 @@ const GREETINGS = ['good morning', 'is it raining', 'who is there', 'tea for two
 const AGAIN_MS = 150
 
 /** So many requests in a row must go unanswered before a program is blamed: one, where nothing but the program can be the cause. */
-export const inARowOf = ({ patienceMs, needs }: Challenge): number => (patienceMs > 0 ? 3 : needs === 'all' ? 1 : 2)
+export const inARowOf = ({ gracePeriodMs: patienceMs, quorum: needs }: Challenge): number =>
+  patienceMs > 0 ? 3 : needs === 'all' ? 1 : 2
 
 /** The clients of a run. What they say is drawn, so that no program can know an answer without having kept it. */
 export class Clients {
@@ -95,7 +96,7 @@ export class Clients {
    */
   insist(attempt: () => boolean): boolean {
     const { director, rung } = this
-    const dueMs = Math.max(director.nextMs, director.disturbedMs) + rung.patienceMs
+    const dueMs = Math.max(director.nextMs, director.disturbedMs) + rung.gracePeriodMs
     for (let owed = 0; owed < inARowOf(rung);) {
       if (director.nextMs >= dueMs) owed++
       if (attempt()) return true

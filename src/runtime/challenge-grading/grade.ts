@@ -5,7 +5,7 @@ import { ScenarioError } from '../../core/engine/errors.ts'
 import { createPlan } from '../../core/engine/plan.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
-import type { Challenge, StoryId } from '../../content/challenges/challenge.ts'
+import type { Challenge, TestCaseId } from '../../content/challenges/challenge.ts'
 import { factsAtEnd } from '../check-input.ts'
 import { Clients } from './clients.ts'
 import { AdaptiveNemesis, Flooded } from './adaptive-nemesis.ts'
@@ -28,7 +28,7 @@ export interface Trial {
   /** The broken promise that is told first. */
   readonly broken?: Verdict
   /** The stories that were begun. A run ends with the first after which a promise is broken. */
-  readonly stories: readonly StoryId[]
+  readonly stories: readonly TestCaseId[]
   /** Steps of the engine. */
   readonly steps: number
 }
@@ -45,12 +45,12 @@ function trialOf(played: Omit<Trial, 'holds' | 'broken'>): Trial {
  */
 export function tryRun(rung: Challenge, protocol: Protocol, run: number): Trial {
   const dice = createKeyedRng(run, 'order/')
-  const order = rung.stories.toSorted((a, b) => dice.fraction(a) - dice.fraction(b))
-  return tryStories(rung, protocol, run, [...order, rung.ending])
+  const order = rung.testCases.toSorted((a, b) => dice.fraction(a) - dice.fraction(b))
+  return tryStories(rung, protocol, run, [...order, rung.finalCase])
 }
 
 /** These stories, one after the other. */
-export function tryStories(rung: Challenge, protocol: Protocol, seed: number, order: readonly StoryId[]): Trial {
+export function tryStories(rung: Challenge, protocol: Protocol, seed: number, order: readonly TestCaseId[]): Trial {
   const setting = { ...settingOf(rung, protocol.source?.text ?? ''), seed }
   const unserved = unservedBy(protocol, rung)
   if (unserved) return trialOf({ scenario: setting, verdicts: [unserved], stories: [], steps: 0 })
@@ -60,7 +60,7 @@ export function tryStories(rung: Challenge, protocol: Protocol, seed: number, or
   const draw = () => createKeyedRng(seed, `${draws++}/`)
   const servers = new Servers(director, rung, protocol, draw)
   const troupe = { rung, protocol, director, draw, servers, clients: new Clients(director, rung, draw) }
-  const begun: StoryId[] = []
+  const begun: TestCaseId[] = []
   const played = () => ({ scenario: scenarioOf(setting, director), stories: begun, steps: director.steps })
   const verdicts = () => {
     const plan = director.soFar

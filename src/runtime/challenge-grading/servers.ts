@@ -35,7 +35,7 @@ export class Servers {
 
   /** Whether the rung has elections, and the program shows who leads: before it has started, it shows nothing. */
   get elect(): boolean {
-    return this.rung.promises.includes('one-leader-per-term') && this.views().some(({ kind }) => kind !== 'other')
+    return this.rung.guarantees.includes('one-leader-per-term') && this.views().some(({ kind }) => kind !== 'other')
   }
 
   views(among = this.ids): readonly (View & { readonly id: NodeId })[] {
@@ -53,7 +53,7 @@ export class Servers {
 
   /** Whom of these a client does best to ask. */
   toAsk(among = this.ids): NodeId {
-    if (this.rung.needs === 'first') return this.ids[0] as NodeId
+    if (this.rung.quorum === 'first') return this.ids[0] as NodeId
     return this.leader(among) ?? this.draw().pick('server', among)
   }
 
@@ -119,7 +119,7 @@ export class Servers {
   crown(node: NodeId, voters: readonly [NodeId, ...NodeId[]]): NodeId {
     const group = [node, ...voters]
     if (!this.stand(node, voters) && this.elect)
-      this.director.until(() => this.leader(group) !== undefined, this.rung.patienceMs)
+      this.director.until(() => this.leader(group) !== undefined, this.rung.gracePeriodMs)
     return this.leader(group) ?? node
   }
 
@@ -138,6 +138,6 @@ export class Servers {
       if (this.leader() === undefined) this.ring(this.draw().pick('ring', this.ids))
       if (director.until(isSettled, this.leader() === undefined ? ROUND_MS + 15 : BEAT_MS)) return
     }
-    director.until(isSettled, this.rung.patienceMs + microsToMs(MIN_LEADER_TENURE) + 1)
+    director.until(isSettled, this.rung.gracePeriodMs + microsToMs(MIN_LEADER_TENURE) + 1)
   }
 }

@@ -57,7 +57,7 @@ function alone(
   if (last === undefined || stories.length === 1) return undefined
   // What an ending finds, an earlier story has done.
   const orders =
-    last === rung.ending
+    last === rung.finalCase
       ? [[last], ...stories.slice(0, -1).map((story) => [story, last])]
       : Array.from({ length: SEEDS_ALONE }, () => [last])
   for (const [i, order] of orders.entries()) {

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { getReadabilityReducer } from '../../core/engine/program-readability.ts'
 import { toProgramFields } from '../../core/engine/user-program.ts'
-import type { Challenge, StoryId } from '../../content/challenges/challenge.ts'
+import type { Challenge, TestCaseId } from '../../content/challenges/challenge.ts'
 import { challenges } from '../../content/challenges/registry.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { tryRun, tryStories, type Trial } from './grade.ts'
@@ -27,9 +27,9 @@ const edited = (text: string, changes: readonly Change[]): string =>
   }, text)
 
 /** A short run. By default, it has one test case and the ending. */
-async function grade(number: number, text: string, stories: readonly StoryId[] = ['busy']): Promise<Trial> {
+async function grade(number: number, text: string, stories: readonly TestCaseId[] = ['busy']): Promise<Trial> {
   const challenge = challengeAt(number)
-  return tryStories(challenge, await loadProtocolFor(toProgramFields(text)), 1, [...stories, challenge.ending])
+  return tryStories(challenge, await loadProtocolFor(toProgramFields(text)), 1, [...stories, challenge.finalCase])
 }
 
 const LOG = 'sure-entries-agree'

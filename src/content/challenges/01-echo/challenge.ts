@@ -4,8 +4,8 @@ export const challenge: ChallengeData = {
   id: 'echo',
   title: 'Say it back',
   minutes: 5,
-  carriesOn: false,
-  story:
+  extendsPrevious: false,
+  intro:
     'Ana calls a server to see whether the line works, and so does Ben. The server is a computer that runs your program, and each caller wants to hear their own words.',
   task: [
     'Answer every `echo` with what the caller said. The `request` is an object, and their words are in its field `value`.',
@@ -22,10 +22,10 @@ export const challenge: ChallengeData = {
   knobs: { clientTimeoutMs: 400 },
   requests: 'echo',
   faults: [],
-  stories: ['busy', 'atOnce'],
-  ending: 'everybodyAsked',
+  testCases: ['busy', 'atOnce'],
+  finalCase: 'everybodyAsked',
 
-  promises: ['answers-say-what-was-asked', 'enough-answered'],
-  needs: 'all',
-  patienceMs: 0,
+  guarantees: ['answers-say-what-was-asked', 'enough-answered'],
+  quorum: 'all',
+  gracePeriodMs: 0,
 }

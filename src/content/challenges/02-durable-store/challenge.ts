@@ -4,8 +4,8 @@ export const challenge: ChallengeData = {
   id: 'notebook',
   title: 'The notebook',
   minutes: 10,
-  carriesOn: false,
-  story:
+  extendsPrevious: false,
+  intro:
     'Ana and Ben note prices with a server, and then somebody trips over its cable: it crashes, and starts again. Whoever asks for a price afterwards should still get it.',
   task: [
     'A `write` notes `request.value` under `request.key`. A `read` answers with what was last noted under its key, or with nothing.',
@@ -23,10 +23,10 @@ export const challenge: ChallengeData = {
   knobs: { clientTimeoutMs: 400 },
   requests: 'write',
   faults: ['crash'],
-  stories: ['busy', 'blackout'],
-  ending: 'everybodyAsked',
+  testCases: ['busy', 'blackout'],
+  finalCase: 'everybodyAsked',
 
-  promises: ['linearizable', 'enough-answered'],
-  needs: 'all',
-  patienceMs: 0,
+  guarantees: ['linearizable', 'enough-answered'],
+  quorum: 'all',
+  gracePeriodMs: 0,
 }

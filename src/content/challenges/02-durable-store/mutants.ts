@@ -3,14 +3,14 @@ import type { Mutant } from '../mutant.ts'
 export const mutants: readonly Mutant[] = [
   {
     name: 'begin',
-    flaw: 'Its notes are only in its head.',
-    story: 'blackout',
+    flaw: 'Keeps its data only in memory.',
+    testCase: 'blackout',
     file: 'starter.js',
   },
   {
     name: 'one-note',
-    flaw: 'It has one note for all keys.',
-    story: 'busy',
+    flaw: 'Stores one value for all keys.',
+    testCase: 'busy',
     changes: [{ every: 'notes[request.key]', by: 'notes.all' }],
   },
 ]

@@ -4,8 +4,8 @@ export const challenge: ChallengeData = {
   id: 'cloakroom',
   title: 'The cloakroom',
   minutes: 10,
-  carriesOn: false,
-  story:
+  extendsPrevious: false,
+  intro:
     'Three doors hand out tickets for coats. Each door is a server with its own copy of your program and its own `disk`, and they cannot always hear each other. No two coats may ever get the same ticket.',
   task: [
     'Answer every `generate` with a ticket that nobody has had before: a number or a text.',
@@ -23,10 +23,10 @@ export const challenge: ChallengeData = {
   knobs: { clientTimeoutMs: 400 },
   requests: 'generate',
   faults: ['crash', 'partition'],
-  stories: ['busy', 'atOnce', 'blackout'],
-  ending: 'everybodyAsked',
+  testCases: ['busy', 'atOnce', 'blackout'],
+  finalCase: 'everybodyAsked',
 
-  promises: ['answers-differ', 'enough-answered'],
-  needs: 'all',
-  patienceMs: 0,
+  guarantees: ['answers-differ', 'enough-answered'],
+  quorum: 'all',
+  gracePeriodMs: 0,
 }

@@ -4,8 +4,8 @@ export const challenge: ChallengeData = {
   id: 'news',
   title: 'Tell everybody',
   minutes: 10,
-  carriesOn: false,
-  story:
+  extendsPrevious: false,
+  intro:
     'Ben tells one of five servers that his bus is late, and Ana asks another one. Servers share no memory: one knows only what it was told in a message, and a message holds only what its sender put in. Today no message is lost.',
   task: [
     'A `broadcast` brings one server a piece of news, `request.value`. Within three seconds every server knows it.',
@@ -24,10 +24,10 @@ export const challenge: ChallengeData = {
   knobs: { clientTimeoutMs: 400 },
   requests: 'broadcast',
   faults: [],
-  stories: ['busy', 'atOnce'],
-  ending: 'everybodyAsked',
+  testCases: ['busy', 'atOnce'],
+  finalCase: 'everybodyAsked',
 
-  promises: ['all-know-in-the-end', 'falls-silent', 'enough-answered'],
-  needs: 'all',
-  patienceMs: 3000,
+  guarantees: ['all-know-in-the-end', 'falls-silent', 'enough-answered'],
+  quorum: 'all',
+  gracePeriodMs: 3000,
 }

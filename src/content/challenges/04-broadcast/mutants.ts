@@ -3,14 +3,14 @@ import type { Mutant } from '../mutant.ts'
 export const mutants: readonly Mutant[] = [
   {
     name: 'begin',
-    flaw: 'No server tells another.',
-    story: 'atOnce',
+    flaw: 'Never forwards a message.',
+    testCase: 'atOnce',
     file: 'starter.js',
   },
   {
     name: 'for-ever',
-    flaw: 'Everybody tells everybody, for ever.',
-    story: 'busy',
+    flaw: 'Rebroadcasts every message forever.',
+    testCase: 'busy',
     file: 'wrong-for-ever.js',
   },
 ]

@@ -4,8 +4,8 @@ export const challenge: ChallengeData = {
   id: 'storm',
   title: 'Tell everybody, in a storm',
   minutes: 25,
-  carriesOn: true,
-  story:
+  extendsPrevious: true,
+  intro:
     'The same five servers, in a storm: one message in ten is blown away, lines are cut for as long as the storm likes, and servers crash. A sender is never told that its message was lost. When the storm is over, all should know what was said meanwhile.',
   task: [
     'Within three seconds after the last fault is mended, every server knows all news that was confirmed.',
@@ -24,10 +24,10 @@ export const challenge: ChallengeData = {
   knobs: { clientTimeoutMs: 400 },
   requests: 'broadcast',
   faults: ['crash', 'partition'],
-  stories: ['busy', 'aloneAndForgetful', 'longCut', 'lateReceipt'],
-  ending: 'everybodyAsked',
+  testCases: ['busy', 'aloneAndForgetful', 'longCut', 'lateReceipt'],
+  finalCase: 'everybodyAsked',
 
-  promises: ['all-know-in-the-end', 'enough-answered'],
-  needs: 'all',
-  patienceMs: 3000,
+  guarantees: ['all-know-in-the-end', 'enough-answered'],
+  quorum: 'all',
+  gracePeriodMs: 3000,
 }

@@ -3,14 +3,14 @@ import type { Mutant } from '../mutant.ts'
 export const mutants: readonly Mutant[] = [
   {
     name: 'begin',
-    flaw: 'It says each thing once.',
-    story: 'longCut',
+    flaw: 'Never retransmits.',
+    testCase: 'longCut',
     file: 'starter.js',
   },
   {
     name: 'forgets-whom-to-tell',
-    flaw: 'Whom it has yet to tell is only in its head.',
-    story: 'aloneAndForgetful',
+    flaw: 'Keeps unacknowledged messages only in memory.',
+    testCase: 'aloneAndForgetful',
     changes: [
       ['untold: {},', ''],
       ['holds(', 'state = { untold: {} }\nholds('],
@@ -19,8 +19,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'gives-up',
-    flaw: 'After eight seconds it stops repeating what was not confirmed.',
-    story: 'longCut',
+    flaw: 'Stops retransmitting after eight seconds.',
+    testCase: 'longCut',
     changes: [
       ['disk.known[news.id] = news', 'disk.known[news.id] = news\ndisk.heardAt = Date.now()'],
       ['100, () => {', '100, () => {\nif (Date.now() - disk.heardAt > 8000) disk.untold = {}'],
@@ -28,8 +28,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'confirms-all',
-    flaw: 'It takes any confirmation for one of all that it has to tell.',
-    story: 'lateReceipt',
+    flaw: 'Treats one acknowledgement as covering all pending messages.',
+    testCase: 'lateReceipt',
     changes: [['!ids.includes(id)', 'false']],
   },
 ]

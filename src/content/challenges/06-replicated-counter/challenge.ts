@@ -4,8 +4,8 @@ export const challenge: ChallengeData = {
   id: 'visitors',
   title: 'How many came?',
   minutes: 20,
-  carriesOn: false,
-  story:
+  extendsPrevious: false,
+  intro:
     'A fair has three gates, and each counts its visitors. The line between them swallows some messages, delivers others twice or late, and now and then a gate crashes. In the evening all three must say the same number, and the right one.',
   task: [
     'An `add` tells one gate that `request.value` more visitors came. A `read` answers with the number of all visitors, at all gates.',
@@ -24,10 +24,10 @@ export const challenge: ChallengeData = {
   knobs: { clientTimeoutMs: 400 },
   requests: 'add',
   faults: ['crash', 'partition'],
-  stories: ['busy', 'atOnce', 'aloneAndForgetful', 'longCut', 'oldNews', 'lateReceipt'],
-  ending: 'everybodyAsked',
+  testCases: ['busy', 'atOnce', 'aloneAndForgetful', 'longCut', 'oldNews', 'lateReceipt'],
+  finalCase: 'everybodyAsked',
 
-  promises: ['counts-add-up', 'enough-answered'],
-  needs: 'all',
-  patienceMs: 3000,
+  guarantees: ['counts-add-up', 'enough-answered'],
+  quorum: 'all',
+  gracePeriodMs: 3000,
 }

@@ -3,20 +3,20 @@ import type { Mutant } from '../mutant.ts'
 export const mutants: readonly Mutant[] = [
   {
     name: 'begin',
-    flaw: 'Each gate knows only of its own visitors.',
-    story: 'atOnce',
+    flaw: 'Counts only local increments.',
+    testCase: 'atOnce',
     file: 'starter.js',
   },
   {
     name: 'tells-each-add',
-    flaw: 'When a message is lost or comes twice, so do the visitors.',
-    story: 'longCut',
+    flaw: 'Sends increments, so a lost or duplicated message corrupts the count.',
+    testCase: 'longCut',
     file: 'wrong-tells-each-add.js',
   },
   {
     name: 'takes-an-old-total',
-    flaw: 'An old total that comes late stays for ever.',
-    story: 'oldNews',
+    flaw: 'Overwrites a count with a stale one that arrives late.',
+    testCase: 'oldNews',
     file: 'wrong-takes-an-old-total.js',
   },
 ]

@@ -4,8 +4,8 @@ export const challenge: ChallengeData = {
   id: 'two-of-three',
   title: 'Two of three',
   minutes: 45,
-  carriesOn: false,
-  story:
+  extendsPrevious: false,
+  intro:
     'Three servers keep the price of tea, and often one of them is out of reach. Once Ana has been told the new price, Ben must not be told the old one, whichever server he asks.',
   task: [
     'A `read` answers with the latest `write` of its key, and never with an older one than anybody was told before. Of a key that nobody has written it answers with nothing.',
@@ -25,7 +25,7 @@ export const challenge: ChallengeData = {
   knobs: { clientTimeoutMs: 400 },
   requests: 'write',
   faults: ['crash', 'partition', 'slowLink'],
-  stories: [
+  testCases: [
     'busy',
     'missedWrites',
     'halfWritten',
@@ -40,9 +40,9 @@ export const challenge: ChallengeData = {
     'othersRemember',
     'blackout',
   ],
-  ending: 'everybodyAsked',
+  finalCase: 'everybodyAsked',
 
-  promises: ['linearizable', 'enough-answered'],
-  needs: 'most',
-  patienceMs: 0,
+  guarantees: ['linearizable', 'enough-answered'],
+  quorum: 'most',
+  gracePeriodMs: 0,
 }

@@ -3,14 +3,14 @@ import type { Mutant } from '../mutant.ts'
 export const mutants: readonly Mutant[] = [
   {
     name: 'begin',
-    flaw: 'A server answers from its own copy.',
-    story: 'missedWrites',
+    flaw: 'Reads only its local replica.',
+    testCase: 'missedWrites',
     file: 'starter.js',
   },
   {
     name: 'copies-in-state',
-    flaw: 'What other servers tell it is only in its head.',
-    story: 'othersRemember',
+    flaw: 'Keeps replicated values only in memory.',
+    testCase: 'othersRemember',
     changes: [
       [
         '{ asked: {} }',
@@ -24,14 +24,14 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'reader-keeps-nothing',
-    flaw: 'A reader counts itself among those that have the price, and does not keep it.',
-    story: 'halfWritten',
+    flaw: 'Counts itself in the write-back quorum without storing the value.',
+    testCase: 'halfWritten',
     changes: [['keep(task.price)', "if (request.op === 'write') keep(task.price)"]],
   },
   {
     name: 'keeps-the-last-to-arrive',
-    flaw: 'Whatever arrives last is kept.',
-    story: 'lateCopy',
+    flaw: 'Stores the last value to arrive, ignoring versions.',
+    testCase: 'lateCopy',
     changes: [
       [' && isNewer(price, disk.prices[price.key])', ''],
       ['task.heard[me] = disk.prices[task.request.key] ?? null', ''],
@@ -39,8 +39,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'no-write-back',
-    flaw: 'A read answers with the newest that it has heard of, and leaves it where it was.',
-    story: 'halfWritten',
+    flaw: 'Skips the write-back phase of a read.',
+    testCase: 'halfWritten',
     changes: [
       [
         'task.kept = [me]',
@@ -51,26 +51,26 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'equal-versions',
-    flaw: 'Two servers may give their writes the same version.',
-    story: 'twoWriters',
+    flaw: 'Does not break ties between equal versions from two servers.',
+    testCase: 'twoWriters',
     changes: [[' || (a.n === b.n && a.by > b.by)', '']],
   },
   {
     name: 'one-version-twice',
     flaw: 'Two writes at one server may get the same version.',
-    story: 'twoAtOneServer',
+    testCase: 'twoAtOneServer',
     changes: [['task.heard[me] = disk.prices[task.request.key] ?? null', '']],
   },
   {
     name: 'any-answer-counts',
-    flaw: 'Requests are kept by their key, so a late answer to one counts for the next.',
-    story: 'lateAnswers',
+    flaw: 'Tracks requests by key, so a late response counts for the next request.',
+    testCase: 'lateAnswers',
     changes: [{ every: 'request.id', by: 'request.key' }],
   },
   {
     name: 'time-as-version',
-    flaw: 'The time of day is the version.',
-    story: 'missedWrites',
+    flaw: 'Uses the wall clock as the version.',
+    testCase: 'missedWrites',
     changes: [
       ['(newest?.n ?? 0) + 1', 'Date.now()'],
       ['task.heard[me] = disk.prices[task.request.key] ?? null', ''],
@@ -78,8 +78,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'equal-numbers-agree',
-    flaw: 'A read passes nothing on if two have the same number, though from different writers.',
-    story: 'twoHalves',
+    flaw: 'Skips the write-back if the version numbers match but the writers differ.',
+    testCase: 'twoHalves',
     changes: [
       [
         'task.kept = [me]',
@@ -89,8 +89,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'writer-keeps-it-last',
-    flaw: 'A writer keeps its price only at the end, so its next write may get the same version.',
-    story: 'twoAtOneServer',
+    flaw: 'Stores its own write last, so its next write may get the same version.',
+    testCase: 'twoAtOneServer',
     changes: [
       ['keep(task.price)', ''],
       ['  reply(\n', 'keep(task.price)\nreply('],
@@ -98,8 +98,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'numbers-in-state',
-    flaw: 'It numbers its questions, and begins at 1 again after a crash.',
-    story: 'answersAfterCrash',
+    flaw: 'Reuses request numbers after a crash.',
+    testCase: 'answersAfterCrash',
     changes: [
       ['asked: {} }', 'asked: {}, count: 0 }'],
       ['const ask = (request) => {', 'const ask = (request) => {\nstate.count++'],
@@ -108,14 +108,14 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'read-gives-a-version',
-    flaw: 'A read passes on what it has found with a new version, as a write does.',
-    story: 'slowReaders',
+    flaw: 'Increments the version in the write-back of a read.',
+    testCase: 'slowReaders',
     changes: [[': newest\n', ': newest && { ...newest, n: newest.n + 1, by: me }\n']],
   },
   {
     name: 'read-tells-its-own',
-    flaw: 'A read answers with what its server has by then, and not with what it has passed on.',
-    story: 'writeDuringRead',
+    flaw: 'Returns its latest local value instead of the one that it wrote back.',
+    testCase: 'writeDuringRead',
     changes: [['task.price?.value', 'disk.prices[task.request.key]?.value']],
   },
 ]

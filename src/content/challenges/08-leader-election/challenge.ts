@@ -4,8 +4,8 @@ export const challenge: ChallengeData = {
   id: 'captain',
   title: 'One captain',
   minutes: 45,
-  carriesOn: false,
-  story:
+  extendsPrevious: false,
+  intro:
     'Three servers need one to decide. Captains are counted in terms, and two captains of the same term would steer the ship apart.',
   task: [
     "A leader must have `state.role = 'leader'` and a number in `disk.term` or `state.term`. Give both fields a value at the top of the program. No term has two leaders.",
@@ -25,10 +25,10 @@ export const challenge: ChallengeData = {
   knobs: { clientTimeoutMs: 400 },
   requests: 'nothing',
   faults: ['crash', 'partition', 'pause', 'slowLink'],
-  stories: ['busy', 'rivals', 'together', 'oldLeader', 'lateVotes'],
-  ending: 'lastCaptain',
+  testCases: ['busy', 'rivals', 'together', 'oldLeader', 'lateVotes'],
+  finalCase: 'lastCaptain',
 
-  promises: ['one-leader-per-term', 'nobody-leads-alone', 'somebody-leads'],
-  needs: 'most',
-  patienceMs: 3000,
+  guarantees: ['one-leader-per-term', 'nobody-leads-alone', 'somebody-leads'],
+  quorum: 'most',
+  gracePeriodMs: 3000,
 }

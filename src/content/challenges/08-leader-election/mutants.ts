@@ -3,26 +3,26 @@ import type { Mutant } from '../mutant.ts'
 export const mutants: readonly Mutant[] = [
   {
     name: 'begin',
-    flaw: 'A server makes itself captain without asking anybody.',
-    story: 'together',
+    flaw: 'Becomes leader without an election.',
+    testCase: 'together',
     file: 'starter.js',
   },
   {
     name: 'counts-old-votes',
-    flaw: 'A vote counts, whichever term it was given for.',
-    story: 'lateVotes',
+    flaw: 'Counts votes from earlier terms.',
+    testCase: 'lateVotes',
     changes: [[' || term !== disk.term', '']],
   },
   {
     name: 'forgets-own-vote',
-    flaw: 'A candidate counts its own vote, and still has one to give.',
-    story: 'together',
+    flaw: 'Votes for another candidate after voting for itself.',
+    testCase: 'together',
     changes: [['disk.votedFor = me', 'disk.votedFor = null']],
   },
   {
     name: 'vote-in-state',
-    flaw: 'Its vote is only in its head.',
-    story: 'rivals',
+    flaw: 'Keeps its vote only in memory.',
+    testCase: 'rivals',
     changes: [
       [', votedFor: null', ''],
       ['state = { ', 'state = { votedFor: null, '],
@@ -31,8 +31,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'own-vote-in-state',
-    flaw: 'Its vote for itself is only in its head.',
-    story: 'rivals',
+    flaw: 'Keeps its vote for itself only in memory.',
+    testCase: 'rivals',
     changes: [
       ['disk.votedFor = me', 'disk.votedFor = null\nstate.stoodFor = disk.term'],
       ['disk.votedFor = from', 'if (state.stoodFor === term) return\ndisk.votedFor = from'],

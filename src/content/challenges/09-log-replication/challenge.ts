@@ -4,8 +4,8 @@ export const challenge: ChallengeData = {
   id: 'logbook',
   title: 'The captain’s log',
   minutes: 45,
-  carriesOn: false,
-  story:
+  extendsPrevious: false,
+  intro:
     'The captain, S1, writes down what Ana and Ben ask for, in one order, and the two mates copy it. If the captain goes overboard with its log, what was confirmed must be in another one.',
   task: [
     'A `read` answers with the latest `write` of its key.',
@@ -26,10 +26,10 @@ export const challenge: ChallengeData = {
   knobs: { clientTimeoutMs: 600 },
   requests: 'write',
   faults: ['crash', 'partition', 'slowLink'],
-  stories: ['busy', 'mateAway', 'captainTrips', 'overtaken', 'blackout'],
-  ending: 'overboard',
+  testCases: ['busy', 'mateAway', 'captainTrips', 'overtaken', 'blackout'],
+  finalCase: 'overboard',
 
-  promises: [
+  guarantees: [
     'acked-writes-survive',
     'seen-writes-survive',
     'linearizable',
@@ -37,6 +37,6 @@ export const challenge: ChallengeData = {
     'copies-catch-up',
     'enough-answered',
   ],
-  needs: 'first',
-  patienceMs: 3000,
+  quorum: 'first',
+  gracePeriodMs: 3000,
 }

@@ -4,8 +4,8 @@ export const challenge: ChallengeData = {
   id: 'who-leads',
   title: 'Who may lead?',
   minutes: 90,
-  carriesOn: false,
-  story:
+  extendsPrevious: false,
+  intro:
     'Five servers choose their captain and copy its log. When the captain is cut off, the others choose a new one, and it must not be one who slept through the last orders.',
   task: [
     'A `read` answers with the latest `write` of its key, whoever leads.',
@@ -26,7 +26,7 @@ export const challenge: ChallengeData = {
   knobs: { clientTimeoutMs: 700 },
   requests: 'write',
   faults: ['partition', 'pause', 'slowLink'],
-  stories: [
+  testCases: [
     'busy',
     'rivals',
     'together',
@@ -40,9 +40,9 @@ export const challenge: ChallengeData = {
     'overtaken',
     'figure8',
   ],
-  ending: 'allAgree',
+  finalCase: 'allAgree',
 
-  promises: ['linearizable', 'one-leader-per-term', 'sure-entries-agree', 'copies-catch-up', 'enough-answered'],
-  needs: 'most',
-  patienceMs: 3000,
+  guarantees: ['linearizable', 'one-leader-per-term', 'sure-entries-agree', 'copies-catch-up', 'enough-answered'],
+  quorum: 'most',
+  gracePeriodMs: 3000,
 }

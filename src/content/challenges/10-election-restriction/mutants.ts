@@ -3,14 +3,14 @@ import type { Mutant } from '../mutant.ts'
 export const mutants: readonly Mutant[] = [
   {
     name: 'begin',
-    flaw: 'A server that has missed writes may come to lead.',
-    story: 'laggard',
+    flaw: 'A server that is missing committed entries can become leader.',
+    testCase: 'laggard',
     file: 'starter.js',
   },
   {
     name: 'crosses-out-too-much',
-    flaw: 'A late message cuts the log back to what it knew.',
-    story: 'overtaken',
+    flaw: 'A delayed message truncates newer entries.',
+    testCase: 'overtaken',
     changes: [
       [
         'entries.forEach((entry, i) => {\n    // Only what differs is crossed out, and all that follows it.\n    if (state.log[from + i]?.term !== entry.term)\n      state.log = [...state.log.slice(0, from + i), entry]\n  })',
@@ -20,14 +20,14 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'figure-8',
-    flaw: 'It counts the copies of entries of older terms, too (Raft’s Figure 8).',
-    story: 'figure8',
+    flaw: 'Commits entries of earlier terms by counting replicas (Raft’s Figure 8).',
+    testCase: 'figure8',
     changes: [['if (state.log[onMost - 1]?.term !== state.term) return', '']],
   },
   {
     name: 'longest-log-wins',
-    flaw: 'The longer log wins, however old it is.',
-    story: 'deposed',
+    flaw: 'Compares logs by length only, ignoring the last term.',
+    testCase: 'deposed',
     changes: [
       ['if (last < lastTerm()) return', ''],
       ['last === lastTerm() && ', ''],
@@ -35,8 +35,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'reads-alone',
-    flaw: 'A leader answers reads by itself, though it may be deposed.',
-    story: 'deposed',
+    flaw: 'The leader serves reads locally, although it may have been deposed.',
+    testCase: 'deposed',
     changes: [
       [
         "serve('read', take)",
@@ -46,8 +46,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'votes-for-anybody',
-    flaw: 'It votes for whoever asks first.',
-    story: 'laggard',
+    flaw: 'Grants its vote without comparing logs.',
+    testCase: 'laggard',
     changes: [
       ['if (last < lastTerm()) return', ''],
       ['if (last === lastTerm() && length < state.log.length) return', ''],
@@ -55,14 +55,14 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'votes-for-an-old-term',
-    flaw: 'It gives its vote of the present term to a candidate of an older one.',
-    story: 'lateRequest',
+    flaw: 'Grants its vote to a candidate from a stale term.',
+    testCase: 'lateRequest',
     changes: [['if (term < state.term) return\n  if (state.votedFor', 'if (state.votedFor']],
   },
   {
     name: 'keeps-its-votes',
-    flaw: 'A candidate that stands again keeps the votes that it has.',
-    story: 'lateVotes',
+    flaw: 'Carries votes over to its next election.',
+    testCase: 'lateVotes',
     changes: [
       ['state.votes = [me]', ''],
       ["state.role = 'candidate'", "if (state.role !== 'candidate') state.votes = [me]\nstate.role = 'candidate'"],
@@ -71,13 +71,13 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'counts-a-vote-twice',
     flaw: 'A vote that arrives twice counts twice.',
-    story: 'together',
+    testCase: 'together',
     changes: [['if (!state.votes.includes(from)) ', '']],
   },
   {
     name: 'compares-what-is-sure',
-    flaw: 'Voters compare how much they know to be sure, and not how much they hold.',
-    story: 'laggard',
+    flaw: 'Voters compare commit indexes instead of log lengths.',
+    testCase: 'laggard',
     changes: [
       ['length: state.log.length', 'length: state.done'],
       ['length < state.log.length', 'length < state.done'],
@@ -85,14 +85,14 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'any-entry-of-its-term',
-    flaw: 'It counts copies of older entries as soon as it has one of its own term, copied or not.',
-    story: 'figure8',
+    flaw: 'Commits older entries once it has an entry of its own term, even an unreplicated one.',
+    testCase: 'figure8',
     changes: [['state.log[onMost - 1]?.term !==', 'lastTerm() !==']],
   },
   {
     name: 'read-sees-later',
-    flaw: 'A read tells of a write that stands after it, and is not sure yet.',
-    story: 'lateConfirmation',
+    flaw: 'A read returns a later write that is not committed yet.',
+    testCase: 'lateConfirmation',
     changes: [['state.log.slice(0, place)', 'state.log']],
   },
 ]

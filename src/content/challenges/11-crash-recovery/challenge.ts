@@ -4,8 +4,8 @@ export const challenge: ChallengeData = {
   id: 'power',
   title: 'The power fails',
   minutes: 45,
-  carriesOn: true,
-  story:
+  extendsPrevious: true,
+  intro:
     'A storm takes the power of the whole harbour, and single servers trip at the worst moments. When the lights are on again, every confirmed order is still there.',
   task: [
     'All that held for “Who may lead?” still holds, including the rules for `role`, `term` and `holds`.',
@@ -22,7 +22,7 @@ export const challenge: ChallengeData = {
   knobs: { clientTimeoutMs: 700 },
   requests: 'write',
   faults: ['crash', 'partition', 'pause', 'slowLink'],
-  stories: [
+  testCases: [
     'busy',
     'rivals',
     'together',
@@ -37,9 +37,9 @@ export const challenge: ChallengeData = {
     'figure8',
     'blackout',
   ],
-  ending: 'allAgree',
+  finalCase: 'allAgree',
 
-  promises: ['linearizable', 'one-leader-per-term', 'sure-entries-agree', 'copies-catch-up', 'enough-answered'],
-  needs: 'most',
-  patienceMs: 3000,
+  guarantees: ['linearizable', 'one-leader-per-term', 'sure-entries-agree', 'copies-catch-up', 'enough-answered'],
+  quorum: 'most',
+  gracePeriodMs: 3000,
 }

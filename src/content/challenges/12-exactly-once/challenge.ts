@@ -4,8 +4,8 @@ export const challenge: ChallengeData = {
   id: 'orders',
   title: 'Each order once',
   minutes: 40,
-  carriesOn: true,
-  story:
+  extendsPrevious: true,
+  intro:
     'Ana orders tea, hears nothing, and orders again. The shop has one list of orders, the same on every server, and sends her one packet.',
   task: [
     'An `append` puts `request.value` at the end of the list under `request.key`. A `read` answers with that whole list.',
@@ -24,7 +24,7 @@ export const challenge: ChallengeData = {
   knobs: { clientTimeoutMs: 500, clientRetries: 1 },
   requests: 'append',
   faults: ['crash', 'partition', 'pause', 'slowLink'],
-  stories: [
+  testCases: [
     'busy',
     'rivals',
     'together',
@@ -40,9 +40,9 @@ export const challenge: ChallengeData = {
     'askedAgain',
     'lateOrder',
   ],
-  ending: 'allAgree',
+  finalCase: 'allAgree',
 
-  promises: ['linearizable', 'one-leader-per-term', 'sure-entries-agree', 'copies-catch-up', 'enough-answered'],
-  needs: 'most',
-  patienceMs: 3000,
+  guarantees: ['linearizable', 'one-leader-per-term', 'sure-entries-agree', 'copies-catch-up', 'enough-answered'],
+  quorum: 'most',
+  gracePeriodMs: 3000,
 }

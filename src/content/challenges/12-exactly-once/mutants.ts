@@ -3,14 +3,14 @@ import type { Mutant } from '../mutant.ts'
 export const mutants: readonly Mutant[] = [
   {
     name: 'begin',
-    flaw: 'An order that is asked for again is done again.',
-    story: 'lateOrder',
+    flaw: 'Applies a retried request again.',
+    testCase: 'lateOrder',
     file: 'starter.js',
   },
   {
     name: 'answers-too-soon',
-    flaw: 'A request that it has already is answered, sure or not.',
-    story: 'deposed',
+    flaw: 'Responds to a retry before its entry is committed.',
+    testCase: 'deposed',
     changes: [
       [
         '{\n    // It has its place already: answered again, or soon.\n    if (place < state.done) answer(place)\n    return\n  }',
@@ -20,8 +20,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'never-answers-again',
-    flaw: 'A request that it has already is not answered.',
-    story: 'lateOrder',
+    flaw: 'Never responds to a retry.',
+    testCase: 'lateOrder',
     changes: [
       [
         'const place = disk.log.findIndex(({ id }) => id === request.id)\n  if (place >= 0) {\n    // It has its place already: answered again, or soon.\n    if (place < state.done) answer(place)\n    return\n  }',
@@ -31,8 +31,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'seen-in-state',
-    flaw: 'What it has seen is only in its head.',
-    story: 'lateOrder',
+    flaw: 'Keeps its deduplication table only in memory.',
+    testCase: 'lateOrder',
     changes: [
       ['done: 0 }', 'done: 0, seen: {} }'],
       ['disk.log.findIndex(({ id }) => id === request.id)', 'state.seen[request.id]'],
@@ -42,8 +42,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'seen-by-the-leader',
-    flaw: 'Only the server that took an order knows that it has seen it.',
-    story: 'askedAgain',
+    flaw: 'Does not replicate its deduplication table.',
+    testCase: 'askedAgain',
     changes: [
       ['log: [] }', 'log: [], seen: {} }'],
       ['disk.log.findIndex(({ id }) => id === request.id)', 'disk.seen[request.id] ?? -1'],
@@ -52,8 +52,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'seen-and-crossed-out',
-    flaw: 'An order that was crossed out still counts as seen.',
-    story: 'staleTail',
+    flaw: 'Treats a truncated request as already applied.',
+    testCase: 'staleTail',
     changes: [
       ['log: [] }', 'log: [], seen: {} }'],
       [
@@ -65,14 +65,14 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'read-again-tells-nothing',
-    flaw: 'A read that is asked for again is answered as an order is, with nothing.',
-    story: 'lateOrder',
+    flaw: 'Responds to a retried read without a value.',
+    testCase: 'lateOrder',
     changes: [['answer(place)\n', 'reply(request)\n']],
   },
   {
     name: 'stamps-anew',
-    flaw: 'A new leader gives its own term to all that it does not know to be sure. Followers cross that out, and get it back entry by entry. (Sent in one message, as the solution does, it would do no harm.)',
-    story: 'overtaken',
+    flaw: 'A new leader rewrites the term of entries past its commit index. Followers truncate them and receive them again one by one. (Sent in one message, as the solution does, it would do no harm.)',
+    testCase: 'overtaken',
     file: 'right-as-in-the-paper.js',
     changes: [
       [
@@ -83,8 +83,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'match-from-next',
-    flaw: 'A leader takes any confirmation for one of the entry that it would send next.',
-    story: 'lateConfirmation',
+    flaw: 'Sets matchIndex from nextIndex instead of from the acknowledgement.',
+    testCase: 'lateConfirmation',
     file: 'right-as-in-the-paper.js',
     changes: [['if (match <= state', 'match = Math.min(disk.log.length, state.nextIndex[from])\nif (match <= state']],
   },

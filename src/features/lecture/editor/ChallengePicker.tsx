@@ -33,7 +33,7 @@ export const ChallengePicker = () => (
 )
 
 async function add(rung: Challenge): Promise<void> {
-  const setting = settingOf(rung, rung.begin)
+  const setting = settingOf(rung, rung.starter)
   const run = await linkTo(await workOf(setting, await loadProtocolFor(setting)))
   addPart(await learn({ run, minutes: rung.minutes }), translate(rung.title))
 }

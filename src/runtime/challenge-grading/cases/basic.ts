@@ -132,9 +132,10 @@ export const everybodyAsked: TestCase = (troupe) => {
   const keys = rung.requests === 'write' ? KEYS : KEYS.slice(0, 1)
   clients.hearAll()
   if (!servers.ids.every((to) => keys.every((key) => learnsAll(troupe, to, key)))) return
-  if (!servers.ids.every((to) => write(troupe, clients.key(), [to])) || !rung.promises.includes('falls-silent')) return
+  if (!servers.ids.every((to) => write(troupe, clients.key(), [to])) || !rung.guarantees.includes('falls-silent'))
+    return
   // Long enough for those who speak seldom.
-  director.wait(2 * rung.patienceMs + SILENCE_MS)
+  director.wait(2 * rung.gracePeriodMs + SILENCE_MS)
 }
 
 /** A server is asked until it knows all, or the checks can blame the program. */

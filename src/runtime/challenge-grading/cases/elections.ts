@@ -114,7 +114,7 @@ export const lastCaptain: TestCase = (troupe) => {
 /** Until one of them has led alone for a while, or the checks can blame the program. */
 function awaitSteady({ director, servers, rung }: TestContext, group: readonly NodeId[]): void {
   const steadyMs = microsToMs(MIN_LEADER_TENURE) + 5
-  const endMs = director.nextMs + rung.patienceMs + steadyMs
+  const endMs = director.nextMs + rung.gracePeriodMs + steadyMs
   const leaders = () => servers.views(group).flatMap(({ kind, id }) => (kind === 'leader' ? [id] : []))
   while (director.nowMs < endMs && director.until(() => leaders().length === 1, endMs - director.nowMs)) {
     const [leader] = leaders()

@@ -1,4 +1,4 @@
-import type { StoryId } from '../../../content/challenges/challenge.ts'
+import type { TestCaseId } from '../../../content/challenges/challenge.ts'
 import { lastCaptain, lateRequest, lateVotes, oldLeader, rivals, together } from './elections.ts'
 import { aloneAndForgetful, atOnce, blackout, busy, everybodyAsked, lateReceipt, longCut, oldNews } from './basic.ts'
 import { allAgree, captainTrips, mateAway, overboard, overtaken } from './logs.ts'
@@ -27,7 +27,7 @@ import {
   staleTail,
 } from './leader-change.ts'
 
-export const stories: Readonly<Record<StoryId, TestCase>> = {
+export const stories: Readonly<Record<TestCaseId, TestCase>> = {
   busy,
   atOnce,
   blackout,

@@ -84,5 +84,5 @@ export function catchUp({ director, protocol, rung }: TestContext): void {
       operations.filter(({ outcome }) => outcome === 'ok'),
     )
     return others.every((log) => isSameList(log, first))
-  }, rung.patienceMs + 5)
+  }, rung.gracePeriodMs + 5)
 }

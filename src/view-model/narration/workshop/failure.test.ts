@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { toProgramFields } from '../../../core/engine/user-program.ts'
 import { challenges } from '../../../content/challenges/registry.ts'
-import type { Challenge, StoryId } from '../../../content/challenges/challenge.ts'
+import type { Challenge, TestCaseId } from '../../../content/challenges/challenge.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { tryStories } from '../../../runtime/challenge-grading/grade.ts'
 import { translate } from '../../../lib/i18n.ts'
@@ -9,9 +9,9 @@ import { failureOf, shortestFailure } from './failure.ts'
 
 const rungOf = (id: string) => challenges.find((rung) => rung.id === id) as Challenge
 
-async function storyOf(id: string, text: string, story: StoryId): Promise<readonly string[]> {
+async function storyOf(id: string, text: string, story: TestCaseId): Promise<readonly string[]> {
   const [rung, protocol] = [rungOf(id), await loadProtocolFor(toProgramFields(text))]
-  const failure = shortestFailure(rung, protocol, tryStories(rung, protocol, 2, [story, rung.ending]))
+  const failure = shortestFailure(rung, protocol, tryStories(rung, protocol, 2, [story, rung.finalCase]))
   expect(failure).toBeDefined()
   return failure?.steps.map(({ what }) => translate(what)) ?? []
 }
