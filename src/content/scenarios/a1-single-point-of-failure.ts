@@ -1,7 +1,7 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-/** Four drones on the right lose whoever is on the left. */
-const cut: Scenario['script'] = [
+/** A partition that separates four drones from the command centre and the other two drones. */
+const partition: Scenario['script'] = [
   {
     atMs: 5100,
     do: 'partition',
@@ -167,7 +167,7 @@ export const scenario: Scenario = {
       title: 'The same, but HQ is cut off with two drones',
       patch: {
         knobs: { withoutOrders: 'elect', acks: true },
-        script: cut,
+        script: partition,
         stops: [
           {
             when: 5822,
@@ -195,7 +195,7 @@ export const scenario: Scenario = {
       title: 'No election: without orders each drone carries on by itself',
       patch: {
         knobs: { withoutOrders: 'carry on' },
-        script: cut,
+        script: partition,
         stops: [
           {
             when: 7100,

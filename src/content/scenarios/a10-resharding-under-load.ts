@@ -1,7 +1,7 @@
 import type { OpSpec, Scenario } from '../../core/engine/scenario.ts'
 
 const END_MS = 19_000
-/** When each opens: twice as many every ten seconds. */
+/** Shop names with their opening times in ms. The number of open shops doubles every ten seconds. */
 const shops = [
   ['tea', 0],
   ['books', 0],
@@ -19,16 +19,15 @@ const shops = [
   ['seeds', 18_074],
 ] as const
 
-/** Each sends two requests a second, not all at one moment. */
-const requestsOf = (key: string, fromMs: number, place: number, untilMs: number): OpSpec => ({
-  atMs: fromMs + 20 + ((place * 190) % 500),
+const shopRequests = (key: string, fromMs: number, index: number, untilMs: number): OpSpec => ({
+  atMs: fromMs + 20 + ((index * 190) % 500),
   every: 500,
   untilMs,
   node: 'box1',
   op: 'job',
   key,
 })
-const reader = (untilMs: number): OpSpec => ({
+const periodicReads = (untilMs: number): OpSpec => ({
   atMs: 500,
   every: 500,
   untilMs,
@@ -90,8 +89,8 @@ export const scenario: Scenario = {
   endMs: END_MS,
   pace: 600,
   workload: [
-    ...shops.map(([key, opensMs], place) => requestsOf(key, opensMs, place, END_MS - 500)),
-    reader(END_MS - 500),
+    ...shops.map(([key, opensMs], index) => shopRequests(key, opensMs, index, END_MS - 500)),
+    periodicReads(END_MS - 500),
   ],
   script: [],
   stops: [
@@ -173,10 +172,10 @@ export const scenario: Scenario = {
         workload: [
           ...shops
             .slice(0, 12)
-            .map(([key], place) =>
-              place < 4 ? requestsOf(key, 0, place, 15_500) : requestsOf(key, 5000, place, 9000),
+            .map(([key], index) =>
+              index < 4 ? shopRequests(key, 0, index, 15_500) : shopRequests(key, 5000, index, 9000),
             ),
-          reader(15_500),
+          periodicReads(15_500),
         ],
         script: [
           { atMs: 5, do: 'crash', node: 'box2' },

@@ -2,7 +2,7 @@ import type { OpSpec, Scenario } from '../../core/engine/scenario.ts'
 
 const server = { workMs: 100, varies: true }
 const tenants = ['bakery', 'school', 'clinic', 'garage']
-const jobsOf = (key: string): OpSpec => ({
+const tenantJobs = (key: string): OpSpec => ({
   poissonPerSecond: 8,
   untilMs: 30_000,
   node: 'door',
@@ -53,7 +53,7 @@ export const scenario: Scenario = {
   seed: 1,
   endMs: 32_000,
   pace: 500,
-  workload: tenants.map(jobsOf),
+  workload: tenants.map(tenantJobs),
   script: [],
   stops: [
     {

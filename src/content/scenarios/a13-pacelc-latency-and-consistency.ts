@@ -1,6 +1,6 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-const cable: Scenario['script'][number] = {
+const cableCut: Scenario['script'][number] = {
   atMs: 4005,
   do: 'partition',
   sides: [
@@ -64,7 +64,7 @@ export const scenario: Scenario = {
     { atMs: 100, every: 500, client: 'c1', op: 'write', key: 'x' },
     { atMs: 350, every: 500, client: 'c2', op: 'read', key: 'x' },
   ],
-  script: [cable],
+  script: [cableCut],
   stops: [
     {
       when: 860,

@@ -1,13 +1,13 @@
 import type { NetworkSpec, NodeSpec, Scenario } from '../../core/engine/scenario.ts'
 
 const app: NodeSpec['disk'] = { asks: [['db1', 'db2'], ['licences']] }
-const asked: readonly NodeSpec[] = [
+const services: readonly NodeSpec[] = [
   { id: 'app1', name: 'App 1', at: [0.33, 0.28], disk: app },
   { id: 'app2', name: 'App 2', at: [0.33, 0.72], disk: app },
   { id: 'licences', name: 'Licences', at: [0.62, 0.84], disk: {} },
   { id: 'db1', name: 'Database 1', at: [0.62, 0.16], disk: { asks: [['storage']] } },
 ]
-const lines: NonNullable<NetworkSpec['topology']> = [
+const links: NonNullable<NetworkSpec['topology']> = [
   ['c1', 'app1'],
   ['c1', 'app2'],
   ['app1', 'db1'],
@@ -44,12 +44,12 @@ export const scenario: Scenario = {
   protocol: 'services',
   knobs: { clientTimeoutMs: 800, clientRetries: 1 },
   nodes: [
-    ...asked,
+    ...services,
     { id: 'db2', name: 'Database 2', at: [0.62, 0.5], disk: { asks: [['storage']] } },
     { id: 'storage', name: 'Storage', at: [0.88, 0.33], disk: {} },
   ],
   clients: [{ id: 'c1', name: 'Ana', at: [0.1, 0.5], disk: ['app1', 'app2'] }],
-  network: { delayMs: [5, 5], clientDelayMs: [5, 5], topology: [...lines, ['db2', 'storage']] },
+  network: { delayMs: [5, 5], clientDelayMs: [5, 5], topology: [...links, ['db2', 'storage']] },
   seed: 1,
   endMs: 19_000,
   pace: 1000,
@@ -123,12 +123,12 @@ export const scenario: Scenario = {
       title: 'Each database has storage of its own',
       patch: {
         nodes: [
-          ...asked,
+          ...services,
           { id: 'db2', name: 'Database 2', at: [0.62, 0.5], disk: { asks: [['storage2']] } },
           { id: 'storage', name: 'Storage', at: [0.88, 0.16], disk: {} },
           { id: 'storage2', name: 'Storage 2', at: [0.88, 0.5], disk: {} },
         ],
-        network: { topology: [...lines, ['db2', 'storage2']] },
+        network: { topology: [...links, ['db2', 'storage2']] },
         stops: [
           {
             when: 16_000,

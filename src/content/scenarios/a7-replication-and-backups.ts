@@ -1,15 +1,15 @@
 import type { OpSpec, Scenario } from '../../core/engine/scenario.ts'
 
-const writing: readonly OpSpec[] = [
+const writes: readonly OpSpec[] = [
   { atMs: 100, every: 200, untilMs: 5000, client: 'c1', op: 'write', key: 'thesis' },
   { atMs: 5100, client: 'c2', op: 'write', key: 'thesis', value: 'deleted' },
 ]
-const oneDiskDies: Scenario['script'] = [
+const diskFailure: Scenario['script'] = [
   { atMs: 2505, do: 'crash', node: 'n2' },
   { atMs: 3105, do: 'wipe', node: 'n2' },
   { atMs: 3105, do: 'restart', node: 'n2' },
 ]
-const flood: Scenario['script'] = ['n1', 'n2', 'n3'].map((node) => ({ atMs: 4105, do: 'wipe', node }))
+const wipeAll: Scenario['script'] = ['n1', 'n2', 'n3'].map((node) => ({ atMs: 4105, do: 'wipe', node }))
 
 export const scenario: Scenario = {
   v: 1,
@@ -47,8 +47,8 @@ export const scenario: Scenario = {
   seed: 1,
   endMs: 7500,
   pace: 400,
-  workload: [...writing, { atMs: 5600, client: 'c1', op: 'recover', key: 'thesis' }],
-  script: oneDiskDies,
+  workload: [...writes, { atMs: 5600, client: 'c1', op: 'recover', key: 'thesis' }],
+  script: diskFailure,
   stops: [
     {
       when: 5103,
@@ -91,7 +91,7 @@ export const scenario: Scenario = {
       may: { break: ['acked-writes-survive'] },
     },
     hint: 'A disk that dies alone is filled again by the others. When is there nobody to fill it?',
-    solution: [...oneDiskDies, ...flood],
+    solution: [...diskFailure, ...wipeAll],
     notes:
       'Ask who in the room has only copies: a folder that syncs to three machines deletes on three machines. At GitLab a tired administrator removed the directory of the wrong database server in January 2017. The copy had been emptied just before, the nightly backups had long been failing without a word, and what saved them was a snapshot that somebody had taken by hand six hours earlier. So show “A snapshot too late” as well: if you keep only the latest one, the mistake is soon in it.',
   },
@@ -128,7 +128,7 @@ export const scenario: Scenario = {
       title: 'A snapshot too late',
       patch: {
         knobs: { snapshotEveryMs: 2000 },
-        workload: [...writing, { atMs: 6500, client: 'c1', op: 'recover', key: 'thesis' }],
+        workload: [...writes, { atMs: 6500, client: 'c1', op: 'recover', key: 'thesis' }],
         stops: [
           {
             when: 6610,
@@ -143,7 +143,7 @@ export const scenario: Scenario = {
       title: 'All three in one cellar',
       patch: {
         knobs: { snapshotEveryMs: 2000 },
-        script: [...oneDiskDies, ...flood],
+        script: [...diskFailure, ...wipeAll],
         stops: [
           {
             when: 4110,
@@ -159,7 +159,7 @@ export const scenario: Scenario = {
       patch: {
         knobs: { snapshotEveryMs: 2000, unpackMs: 1000, clientTimeoutMs: 2000 },
         workload: [
-          ...writing,
+          ...writes,
           { atMs: 5600, client: 'c1', op: 'recover', key: 'thesis' },
           { atMs: 5200, every: 200, untilMs: 7000, client: 'c2', op: 'write', key: 'notes' },
         ],

@@ -1,7 +1,7 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-/** Clockwise, from the top: neighbours stand side by side. */
-const places: readonly [number, number][] = [
+/** Server positions, clockwise from the top, so that consecutive servers are drawn next to each other. */
+const positions: readonly [number, number][] = [
   [0.5, 0.1],
   [0.73, 0.18],
   [0.85, 0.39],
@@ -39,7 +39,7 @@ export const scenario: Scenario = {
   },
   protocol: 'partitioned-store',
   knobs: { partitions: 9, kSafety: 2 },
-  nodes: places.map((at, i) => ({ id: `n${i + 1}`, at })),
+  nodes: positions.map((at, i) => ({ id: `n${i + 1}`, at })),
   clients: [{ id: 'c1', name: 'Ana', at: [0.5, 0.45] }],
   network: { delayMs: [10, 10], clientDelayMs: [2, 2] },
   seed: 1,

@@ -1,6 +1,6 @@
 import type { NodeSpec, Scenario } from '../../core/engine/scenario.ts'
 
-const places: readonly Pick<NodeSpec, 'at' | 'upright'>[] = [
+const positions: readonly Pick<NodeSpec, 'at' | 'upright'>[] = [
   { at: [0.42, 0.14], upright: [0.6, 0.16] },
   { at: [0.64, 0.16], upright: [0.6, 0.5] },
   { at: [0.86, 0.24], upright: [0.6, 0.84] },
@@ -8,17 +8,17 @@ const places: readonly Pick<NodeSpec, 'at' | 'upright'>[] = [
   { at: [0.64, 0.84], upright: [0.86, 0.5] },
   { at: [0.86, 0.76], upright: [0.86, 0.84] },
 ]
-const ids = places.map((_, i) => `w${i + 1}`)
+const ids = positions.map((_, i) => `w${i + 1}`)
 const workers = (workMs: number): readonly NodeSpec[] =>
-  places.map((place, i) => ({ id: `w${i + 1}`, name: `Worker ${i + 1}`, ...place, disk: { workMs } }))
-const boss: NodeSpec = {
+  positions.map((position, i) => ({ id: `w${i + 1}`, name: `Worker ${i + 1}`, ...position, disk: { workMs } }))
+const coordinator: NodeSpec = {
   id: 'boss',
   name: 'Boss',
   at: [0.28, 0.5],
   upright: [0.34, 0.5],
   disk: { asks: ids.map((id) => [id]), rounds: 20, workMs: 0 },
 }
-const lines = ids.map((id): [string, string] => ['boss', id])
+const links = ids.map((id): [string, string] => ['boss', id])
 
 export const scenario: Scenario = {
   v: 1,
@@ -44,9 +44,9 @@ export const scenario: Scenario = {
   },
   protocol: 'services',
   knobs: { callTimeoutMs: 60_000, clientTimeoutMs: 60_000 },
-  nodes: [boss, ...workers(10)],
+  nodes: [coordinator, ...workers(10)],
   clients: [{ id: 'c1', name: 'Ana', at: [0.08, 0.5], upright: [0.1, 0.5], disk: ['boss'] }],
-  network: { delayMs: [5, 5], clientDelayMs: [5, 5], topology: [['c1', 'boss'], ...lines] },
+  network: { delayMs: [5, 5], clientDelayMs: [5, 5], topology: [['c1', 'boss'], ...links] },
   seed: 1,
   endMs: 1200,
   pace: 15,
@@ -112,7 +112,7 @@ export const scenario: Scenario = {
       patch: {
         endMs: 2500,
         pace: 60,
-        nodes: [boss, ...workers(100)],
+        nodes: [coordinator, ...workers(100)],
         stops: [
           {
             when: 2250,

@@ -7,53 +7,51 @@ import { finish, priceOf } from '../../runtime/verdicts.ts'
 import { scenario as h1 } from './h1-cap-theorem.ts'
 import { scenario as h2 } from './h2-partition-detection.ts'
 
-/** Checks the claims that the scenarios make about consistency against availability. */
-
 const seeds = Array.from({ length: 20 }, (_, i) => i + 1)
-const finished = (scenario: Scenario, seed = scenario.seed) => finish(scenario, protocol, seed)
+const simulate = (scenario: Scenario, seed = scenario.seed) => finish(scenario, protocol, seed)
 
-function judged(scenario: Scenario, seed?: number) {
-  const { verdicts, measures } = finished(scenario, seed)
+function capOutcome(scenario: Scenario, seed?: number) {
+  const { verdicts, measures } = simulate(scenario, seed)
   return [verdicts.find(({ check }) => check === 'linearizable')?.holds, measures['leastAnsweredShare']]
 }
 
 describe('H1', () => {
-  const refuse = applyVariant(h1, 'fixed')
+  const refusing = applyVariant(h1, 'fixed')
 
-  test('with delays that vary: answered or correct, never both (seeds 1 to 20)', () => {
+  test('is available or linearizable but never both, with random delays (seeds 1 to 20)', () => {
     const network = { delayMs: [5, 15] as [number, number], clientDelayMs: [1, 3] as [number, number] }
     for (const seed of seeds) {
-      expect(judged({ ...h1, network }, seed), `seed ${seed}`).toEqual([false, 1])
-      expect(judged({ ...refuse, network }, seed), `seed ${seed}`).toEqual([true, 0])
+      expect(capOutcome({ ...h1, network }, seed), `seed ${seed}`).toEqual([false, 1])
+      expect(capOutcome({ ...refusing, network }, seed), `seed ${seed}`).toEqual([true, 0])
     }
   })
 
-  test('without a cut both are had in both settings, as long as messages are quicker than the timer', () => {
+  test('is available and linearizable without a partition if delays are below the timeout', () => {
     const network = { delayMs: [5, 15] as [number, number], clientDelayMs: [1, 3] as [number, number] }
     for (const variant of ['whole', 'whole-refuse'])
       for (const seed of seeds)
-        expect(judged({ ...applyVariant(h1, variant), network }, seed), `seed ${seed}`).toEqual([true, 1])
+        expect(capOutcome({ ...applyVariant(h1, variant), network }, seed), `seed ${seed}`).toEqual([true, 1])
   })
 
-  test('a network slower than the timer is a cut to whoever asks', () => {
+  test('treats a network slower than the timeout as a partition', () => {
     const network = { delayMs: [60, 60] as [number, number] }
-    expect(judged({ ...applyVariant(h1, 'whole-refuse'), network })[1]).toBe(0)
+    expect(capOutcome({ ...applyVariant(h1, 'whole-refuse'), network })[1]).toBe(0)
   })
 
-  test('refusing costs C’s side only: everybody else is answered', () => {
-    const outcomes = finished(refuse).world.operations.map(({ client, outcome }) => `${client} ${outcome}`)
+  test('refuses only the requests on C’s side of the partition', () => {
+    const outcomes = simulate(refusing).world.operations.map(({ client, outcome }) => `${client} ${outcome}`)
     expect(new Set(outcomes)).toEqual(new Set(['c1 ok', 'c2 ok', 'c3 failed']))
   })
 
-  test('C answers when its timer runs out: 100 ms and two short ways after the question', () => {
-    const reads = finished(h1).world.operations.filter(({ client }) => client === 'c3')
+  test('responds from C after the 100 ms timeout plus one client round trip', () => {
+    const reads = simulate(h1).world.operations.filter(({ client }) => client === 'c3')
     expect(reads.map(({ calledAt, returnedAt = NaN }) => (returnedAt - calledAt) / 1000)).toEqual([104, 104])
   })
 
-  test('the price', () => {
+  test('reports the lost availability as the cost of the fix', () => {
     const [fixed] = h1.variants ?? []
-    const [broken, mended] = [finished(h1).measures, finished(refuse).measures]
-    expect(fixed && priceOf(fixed, protocol, broken, mended)).toEqual({
+    const [broken, repaired] = [simulate(h1).measures, simulate(refusing).measures]
+    expect(fixed && priceOf(fixed, protocol, broken, repaired)).toEqual({
       name: 'leastAnsweredShare',
       unit: 'share',
       broken: 1,
@@ -65,7 +63,7 @@ describe('H1', () => {
 describe('H2', () => {
   const fixed = applyVariant(h2, 'fixed')
 
-  /** Ana asks for so many seats on her side, and Ben for so many on his, all after the cut. */
+  /** Returns H2 with `ana` and `ben` seat orders on the two sides, all during the partition. */
   const demand = (ana: number, ben: number): Scenario => ({
     ...h2,
     endMs: 14_000,
@@ -81,36 +79,38 @@ describe('H2', () => {
     [8, 8],
     [12, 3],
     [12, 12],
-  ])('two databases of ten seats, %i and %i wanted: each sells what it has', (ana, ben) => {
+  ])('sells up to ten seats on each side when the sides get %i and %i orders', (ana, ben) => {
     const { measures, verdicts } = finish(demand(ana, ben), store)
     const sold = [Math.min(10, ana), Math.min(10, ben)] as const
-    // Both begin with the same seat.
+    // Both sides start selling from the same seat.
     expect([measures['ok'], measures['oversold']]).toEqual([sold[0] + sold[1], Math.min(...sold)])
     expect(verdicts.find(({ check }) => check === 'one-database')?.holds).toBe(false)
   })
 
-  test('with detection on no delay makes two of them (seeds 1 to 20)', () => {
+  test('never oversells with partition detection on, for random delays (seeds 1 to 20)', () => {
     const network = { delayMs: [50, 250] as [number, number], clientDelayMs: [10, 90] as [number, number] }
     const soldTwice = (scenario: Scenario) =>
       seeds.filter((seed) => (finish({ ...scenario, network }, store, seed).measures['oversold'] ?? 0) > 0)
     expect([soldTwice(h2), soldTwice(fixed)]).toEqual([seeds, []])
   })
 
-  test('the longest cut that does no harm ends before the failure timer', () => {
-    const harm = (untilMs: number) => {
-      const script = h2.script.map((line) => (line.do === 'heal' ? { ...line, atMs: untilMs } : line))
+  test('does not oversell if the partition heals before the failure timeout', () => {
+    const oversoldAfter = (untilMs: number) => {
+      const script = h2.script.map((intervention) =>
+        intervention.do === 'heal' ? { ...intervention, atMs: untilMs } : intervention,
+      )
       return finish({ ...h2, script }, store).measures['oversold']
     }
-    expect([harm(1305), harm(2005), harm(2455), harm(3005)]).toEqual([0, 0, 0, 7])
+    expect([oversoldAfter(1305), oversoldAfter(2005), oversoldAfter(2455), oversoldAfter(3005)]).toEqual([0, 0, 0, 7])
   })
 
-  test('one crash of two stops all with detection on, none with it off', () => {
-    const stopsAll = (scenario: Scenario) =>
+  test('can stop both servers after one crash only if partition detection is on', () => {
+    const fatalCrashes = (scenario: Scenario) =>
       ['n1', 'n2'].filter((node) => {
         const script = [{ atMs: 1205, do: 'crash' as const, node }]
         const { nodes } = finish({ ...scenario, script }, store).world
-        return nodes.every(({ state: now }) => !now.leaf.path.startsWith('serving'))
+        return nodes.every(({ state }) => !state.leaf.path.startsWith('serving'))
       })
-    expect([stopsAll(h2), stopsAll(fixed)]).toEqual([[], ['n1']])
+    expect([fatalCrashes(h2), fatalCrashes(fixed)]).toEqual([[], ['n1']])
   })
 })

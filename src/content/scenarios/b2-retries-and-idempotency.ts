@@ -1,7 +1,7 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-/** This answer and no other: where the request never arrives, none is lost. */
-const answerLost: Scenario['script'][number] = {
+/** Drops only the response sent at 110 ms, so that no later one is dropped if the first request never arrives. */
+const dropResponse: Scenario['script'][number] = {
   atMs: 110.001,
   do: 'drop',
   from: 'n1',
@@ -12,7 +12,7 @@ const answerLost: Scenario['script'][number] = {
 
 const pay = (atMs: number) => ({ atMs, client: 'c1', op: 'charge', key: 'ana', value: 100 })
 
-/** Between the charge and the second attempt. */
+/** A server restart between the charge and the retry. */
 const restart: Scenario['script'] = [
   { atMs: 505, do: 'crash', node: 'n1' },
   { atMs: 705, do: 'restart', node: 'n1' },
@@ -62,7 +62,7 @@ export const scenario: Scenario = {
   endMs: 2500,
   pace: 60,
   workload: [pay(100)],
-  script: [answerLost],
+  script: [dropResponse],
   stops: [
     {
       when: 1095,
@@ -117,7 +117,7 @@ export const scenario: Scenario = {
     solution: [
       { atMs: 50, do: 'set', rule: 'keys', on: true },
       { atMs: 50, do: 'set', knob: 'keepKeyMs', value: 900 },
-      answerLost,
+      dropResponse,
     ],
     notes:
       'Show the variant in which the request is lost beside the told run: up to the second attempt Ana’s side is the same, message for message; repeating is right in one and wrong in the other. So the answer cannot come from the app: the bank has to recognise the repetition. For that the key must be stored in the same step as the charge (switch that rule off and crash the bank in between), the app must keep the key over a crash of its own, and the bank must keep it for longer than anybody keeps trying. A counter that works through a log has the same problem: how far it is and what it has counted must be one write. If they are two, a crash in between counts a line twice, or never. Counting the whole log again at night fixes that, but not a line that was sent twice under two keys. A quick count that a batch job later corrects is the idea of the Lambda architecture.',
@@ -196,7 +196,7 @@ export const scenario: Scenario = {
     {
       id: 'restart',
       title: 'With a key, and the bank starts again in between',
-      patch: { rulesOff: [], script: [answerLost, ...restart], stops: null },
+      patch: { rulesOff: [], script: [dropResponse, ...restart], stops: null },
       expect: [
         { check: 'no-duplicate-effects', holds: true },
         { measure: 'charges', min: 1, max: 1 },
@@ -208,7 +208,7 @@ export const scenario: Scenario = {
       title: 'The key is only in the bank’s memory',
       patch: {
         rulesOff: ['key-with-charge'],
-        script: [answerLost, ...restart],
+        script: [dropResponse, ...restart],
         stops: [
           {
             when: 705,

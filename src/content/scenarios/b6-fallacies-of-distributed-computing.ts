@@ -1,18 +1,18 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-const ways = { from: 'c1', to: 'n1' } as const
+const link = { from: 'c1', to: 'n1' } as const
 
-/** One wrong belief after the other: each has its purchase. */
+/** The faults for each fallacy in turn, timed so that every fallacy hits a different purchase. */
 const faults: Scenario['script'] = [
   { atMs: 1020.001, do: 'drop', from: 'n1', to: 'c1', type: 'response', sentAtMs: 1020 },
-  { atMs: 4950, do: 'slowLink', ...ways, delayMs: 300 },
+  { atMs: 4950, do: 'slowLink', ...link, delayMs: 300 },
   { atMs: 7000, do: 'heal' },
-  { atMs: 8950, do: 'bandwidth', ...ways, kbps: 1 },
+  { atMs: 8950, do: 'bandwidth', ...link, kbps: 1 },
   { atMs: 12_500, do: 'heal' },
-  { atMs: 12_990, do: 'tamper', ...ways, type: 'charge', nth: 1, patch: { amount: 1000 } },
-  { atMs: 16_980, do: 'tamper', ...ways, type: 'charge', nth: 1, patch: { key: null } },
+  { atMs: 12_990, do: 'tamper', ...link, type: 'charge', nth: 1, patch: { amount: 1000 } },
+  { atMs: 16_980, do: 'tamper', ...link, type: 'charge', nth: 1, patch: { key: null } },
   { atMs: 16_990, do: 'drop', from: 'n1', to: 'c1', nth: 1 },
-  { atMs: 20_900, do: 'cut', ...ways },
+  { atMs: 20_900, do: 'cut', ...link },
 ]
 
 export const scenario: Scenario = {

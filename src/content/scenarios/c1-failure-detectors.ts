@@ -1,6 +1,6 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-/** Between two rounds of heartbeats: the last one of each came at 5,000. */
+/** The faults start between two rounds of heartbeats. The last round is at 5,000 ms. */
 const script: Scenario['script'] = [
   { atMs: 5100, do: 'crash', node: 'w1' },
   { atMs: 5100, do: 'cut', from: 'w2', to: 'monitor' },

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-/** Right after a heartbeat: the next one is due at 1,200. */
+/** A crash right after a heartbeat. The next heartbeat is due at 1,200 ms. */
 const crash: Scenario['script'][number] = { atMs: 1050, do: 'crash', node: 'C' }
 
 export const scenario: Scenario = {

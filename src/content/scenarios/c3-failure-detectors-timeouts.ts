@@ -1,6 +1,6 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-const asleep: Scenario['script'] = [
+const pause: Scenario['script'] = [
   { atMs: 10_105, do: 'pause', node: 'n2' },
   { atMs: 16_105, do: 'resume', node: 'n2' },
 ]
@@ -45,7 +45,7 @@ export const scenario: Scenario = {
   seed: 1,
   endMs: 40_000,
   pace: 1000,
-  script: [...asleep, { atMs: 30_105, do: 'crash', node: 'n3' }],
+  script: [...pause, { atMs: 30_105, do: 'crash', node: 'n3' }],
   stops: [
     {
       when: 15_000,
@@ -103,7 +103,7 @@ export const scenario: Scenario = {
     hint: 'The clock starts with the last message, not with the crash. How much of a second can pass between the two?',
     solution: [
       { atMs: 5, do: 'set', knob: 'timeoutMs', value: 6150 },
-      ...asleep,
+      ...pause,
       { atMs: 30_990, do: 'crash', node: 'n3' },
     ],
     notes:

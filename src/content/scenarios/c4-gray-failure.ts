@@ -1,6 +1,6 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-const deaf: Scenario['script'] = ['n2', 'n3', 'c1'].map((from) => ({
+const inboundFaults: Scenario['script'] = ['n2', 'n3', 'c1'].map((from) => ({
   atMs: 5105,
   do: 'cut',
   from,
@@ -50,7 +50,7 @@ export const scenario: Scenario = {
   endMs: 14_000,
   pace: 500,
   workload: [{ atMs: 100, every: 500, client: 'c1', op: 'write', key: 'x' }],
-  script: deaf,
+  script: inboundFaults,
   stops: [
     {
       when: 6010,
@@ -90,7 +90,7 @@ export const scenario: Scenario = {
     hint: 'A new leader helps only those who can reach it.',
     solution: [
       { atMs: 50, do: 'set', knob: 'stepDownMs', value: 1000 },
-      ...deaf,
+      ...inboundFaults,
       { atMs: 5200, do: 'cut', from: 'c1', to: 'n2' },
     ],
     notes:

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-const places: readonly [number, number][] = [
+const positions: readonly [number, number][] = [
   [0.5, 0.12],
   [0.76, 0.25],
   [0.82, 0.54],
@@ -9,7 +9,7 @@ const places: readonly [number, number][] = [
   [0.18, 0.54],
   [0.24, 0.25],
 ]
-const died: Scenario['script'] = [{ atMs: 6005, do: 'crash', node: 'n2' }]
+const crash: Scenario['script'] = [{ atMs: 6005, do: 'crash', node: 'n2' }]
 
 export const scenario: Scenario = {
   v: 1,
@@ -35,13 +35,13 @@ export const scenario: Scenario = {
   },
   protocol: 'swim',
   rulesOff: ['suspect-first'],
-  nodes: places.map((at, i) => ({ id: `n${i + 1}`, at })),
+  nodes: positions.map((at, i) => ({ id: `n${i + 1}`, at })),
   clients: 0,
   network: { delayMs: [10, 10], lossPct: 20 },
   seed: 83,
   endMs: 12_000,
   pace: 400,
-  script: died,
+  script: crash,
   stops: [
     {
       when: { note: 'buries' },
@@ -95,7 +95,7 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'A server that answers, but always too late, is as good as dead.',
-    solution: [{ atMs: 5, do: 'slow', node: 'n3', delayMs: 200 }, ...died],
+    solution: [{ atMs: 5, do: 'slow', node: 'n3', delayMs: 200 }, ...crash],
     notes:
       'First ask how a thousand servers should watch each other: if each watches all, that is a million messages a second. Here it is two for each, however many there are, and news reaches all within a few rounds. Then show the false death. With the fix the same messages are lost, and there is as much suspicion as before, but nobody is buried alive, since three seconds are enough to hear of it and to object. The price is that a dead server counts as a member for as long. HashiCorp’s Consul watches its members in this way.',
   },

@@ -1,9 +1,8 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-/** At which hour each server is off. */
-const hours = [3, 9, 14, 20, 6, 14, 11]
-const off = (all: readonly number[]): Scenario['script'] =>
-  all
+const outageHours = [3, 9, 14, 20, 6, 14, 11]
+const outages = (startHours: readonly number[]): Scenario['script'] =>
+  startHours
     .flatMap((hour, i): Scenario['script'] => [
       { atMs: hour * 1000 + 5, do: 'pause', node: `n${i + 1}` },
       { atMs: hour * 1000 + 1005, do: 'resume', node: `n${i + 1}` },
@@ -34,14 +33,14 @@ export const scenario: Scenario = {
   },
   protocol: 'quorum',
   knobs: { coordination: 'client', clientTimeoutMs: 400, readQuorum: 2, writeQuorum: 6 },
-  nodes: hours.map((_, i) => ({ id: `n${i + 1}` })),
+  nodes: outageHours.map((_, i) => ({ id: `n${i + 1}` })),
   clients: [{ id: 'c1', name: 'Ana' }],
   network: { delayMs: [10, 10], clientDelayMs: [2, 2] },
   seed: 1,
   endMs: 25_000,
   pace: 1000,
   workload: [{ atMs: 50, every: 100, untilMs: 24_000, client: 'c1', op: 'write', key: 'x' }],
-  script: off(hours),
+  script: outages(outageHours),
   stops: [
     {
       when: 13_900,
@@ -91,7 +90,7 @@ export const scenario: Scenario = {
       may: { move: ['pause', 'resume'] },
     },
     hint: 'Drag the hour of S3 or S6 to a time that nobody else has.',
-    solution: off([3, 9, 14, 20, 6, 17, 11]),
+    solution: outages([3, 9, 14, 20, 6, 17, 11]),
     notes:
       'Begin with the birthdays of the room, if it has more than 23 people. Then the servers: expect to hear that a clash is rare, since each is off for only 4 % of the day. With ten servers it is 89 days of a hundred. Add the parts between them, and the more pieces there are, the more unforeseen meetings. So plan hours off together, one after the other, as the goal does; or be able to do without two.',
   },
@@ -117,7 +116,7 @@ export const scenario: Scenario = {
       id: 'drawn',
       title: 'Each at any minute: another day in every run',
       patch: {
-        script: hours.flatMap((_, i) => [
+        script: outageHours.flatMap((_, i) => [
           { atMs: 0, withinMs: 23_000, do: 'pause', node: `n${i + 1}` },
           { atMs: 1000, withinMs: 23_000, do: 'resume', node: `n${i + 1}` },
         ]),

@@ -1,7 +1,7 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-/** Each disk dies twice, one every two seconds, and is replaced by an empty one at once. */
-const deaths: Scenario['script'] = ['n1', 'n2', 'n3', 'n1', 'n2', 'n3'].map((node, i) => ({
+/** One disk failure every two seconds, twice per server. An empty disk replaces the failed one at once. */
+const diskFailures: Scenario['script'] = ['n1', 'n2', 'n3', 'n1', 'n2', 'n3'].map((node, i) => ({
   atMs: 2105 + 2000 * i,
   do: 'wipe',
   node,
@@ -54,7 +54,7 @@ export const scenario: Scenario = {
     { atMs: 1000, every: 1000, untilMs: 8500, client: 'c2', op: 'read', key: 'photo' },
     { atMs: 14_000, client: 'c1', op: 'read', key: 'photo' },
   ],
-  script: deaths,
+  script: diskFailures,
   stops: [
     {
       when: 8060,
@@ -95,7 +95,7 @@ export const scenario: Scenario = {
       may: { ask: ['read'] },
     },
     hint: 'The report’s last visit was at 8 s. Before which death must somebody look again?',
-    solution: [...deaths, { atMs: 9000, do: 'op', client: 'c1', op: 'read', key: 'photo' } as const].toSorted(
+    solution: [...diskFailures, { atMs: 9000, do: 'op', client: 'c1', op: 'read', key: 'photo' } as const].toSorted(
       (a, b) => a.atMs - b.atMs,
     ),
     notes:

@@ -1,12 +1,12 @@
 import type { NodeSpec, OpSpec, Scenario } from '../../core/engine/scenario.ts'
 
-/** A working week of 40 hours. */
+/** The simulated duration of a 40-hour working week. */
 const WEEK_MS = 1000
-const hours = (count: number): number => (count / 40) * WEEK_MS
+const hoursToMs = (count: number): number => (count / 40) * WEEK_MS
 const WEEKS = 45
-/** Each of its servers needs the operator once a week. */
-const careFor = (rack: number, servers: number, fromWeek: number): OpSpec => ({
-  // Not all racks at one moment.
+/** Returns the maintenance workload of a rack: each of its servers needs the operator once a week. */
+const maintenance = (rack: number, servers: number, fromWeek: number): OpSpec => ({
+  // Staggered, so that the racks do not all call at once.
   atMs: fromWeek * WEEK_MS + 1 + 10 * rack,
   every: WEEK_MS / servers,
   untilMs: WEEKS * WEEK_MS,
@@ -15,17 +15,17 @@ const careFor = (rack: number, servers: number, fromWeek: number): OpSpec => ({
   key: 'care',
 })
 
-const places: readonly [number, number][] = [
+const positions: readonly [number, number][] = [
   [0.3, 0.16],
   [0.56, 0.12],
   [0.82, 0.16],
   [0.3, 0.74],
   [0.82, 0.74],
 ]
-const racks = places.map((at, i) => ({ id: `r${i + 1}`, name: `Rack ${i + 1}`, at }))
+const racks = positions.map((at, i) => ({ id: `r${i + 1}`, name: `Rack ${i + 1}`, at }))
 
-const operatedBy = (minutes: number): readonly NodeSpec[] => [
-  { id: 'op', name: 'Operator', at: [0.56, 0.44], disk: { workMs: hours(minutes / 60) } },
+const nodesWithRepairTime = (minutes: number): readonly NodeSpec[] => [
+  { id: 'op', name: 'Operator', at: [0.56, 0.44], disk: { workMs: hoursToMs(minutes / 60) } },
   ...racks.map((rack) => ({ ...rack, disk: { asks: [['op']], workMs: 0 } })),
 ]
 
@@ -59,7 +59,7 @@ export const scenario: Scenario = {
   },
   protocol: 'services',
   knobs: { queueMax: 1000, clientTimeoutMs: WEEK_MS, callTimeoutMs: 10 * WEEK_MS },
-  nodes: operatedBy(20),
+  nodes: nodesWithRepairTime(20),
   clients: [{ id: 'c1', name: 'Ana', at: [0.1, 0.44], disk: ['op'] }],
   network: {
     delayMs: [0, 0],
@@ -70,8 +70,8 @@ export const scenario: Scenario = {
   endMs: WEEKS * WEEK_MS,
   pace: 2500,
   workload: [
-    ...[1, 2, 3, 4].map((rack) => careFor(rack, 25, 0)),
-    careFor(5, 25, 12),
+    ...[1, 2, 3, 4].map((rack) => maintenance(rack, 25, 0)),
+    maintenance(5, 25, 12),
     ...[10, 25, 40].map((week) => ({ atMs: week * WEEK_MS, client: 'c1', op: 'mend', key: 'my server' })),
   ],
   script: [],
@@ -134,7 +134,7 @@ export const scenario: Scenario = {
       id: 'fixed',
       title: 'Replaced from an image, in two minutes',
       patch: {
-        nodes: operatedBy(2),
+        nodes: nodesWithRepairTime(2),
         stops: [
           {
             when: 41_000,

@@ -11,40 +11,38 @@ import { scenario as f1 } from './f1-raft-leader-election.ts'
 import { scenario as f2 } from './f2-raft-log-replication.ts'
 import { scenario as f3 } from './f3-raft-commit-rule.ts'
 
-/** Checks the claims that the scenarios make about consensus. */
-
-const finished = (scenario: Scenario) => finish(scenario, protocol)
+const simulate = (scenario: Scenario) => finish(scenario, protocol)
 const holds = (scenario: Scenario, check: string) =>
-  finished(scenario).verdicts.find((verdict) => verdict.check === check)?.holds
+  simulate(scenario).verdicts.find((verdict) => verdict.check === check)?.holds
 
-/** Each server's log as `value·term`. */
-const logsOf = (scenario: Scenario): Record<string, string> =>
+/** Returns each server's final log, with entries formatted as `value·term`. */
+const finalLogs = (scenario: Scenario): Record<string, string> =>
   Object.fromEntries(
-    finished(scenario)
+    simulate(scenario)
       .world.nodes.filter(({ client }) => !client)
-      .map(({ state: now }) => {
-        const entries = chunkedSlice((now.context as RaftServer).log)
-        return [now.id, entries.map(({ term, command }) => `${String(command?.value ?? '–')}·${term}`).join(' ')]
+      .map(({ state }) => {
+        const entries = chunkedSlice((state.context as RaftServer).log)
+        return [state.id, entries.map(({ term, command }) => `${String(command?.value ?? '–')}·${term}`).join(' ')]
       }),
   )
 
-const notesOf = (scenario: Scenario, note: string) =>
+const findNotes = (scenario: Scenario, note: string) =>
   runTestScenario(scenario, protocol)
     .events('note')
     .filter((event) => event.note === note)
     .map(({ at, node }) => [at / 1000, node])
 
 describe('F1', () => {
-  test('identical timeouts elect nobody, however the delays vary, as long as it is by less than a message takes', () => {
+  test('elects no leader with identical timeouts if the jitter is below the message delay', () => {
     for (let seed = 1; seed <= 20; seed++) {
       const varied = { ...f1, seed, network: { delayMs: [8, 12] as [number, number] }, endMs: 6000 }
-      expect(finished(varied).measures['leaderlessMs'], `seed ${seed}`).toBeGreaterThan(4900)
+      expect(simulate(varied).measures['leaderlessMs'], `seed ${seed}`).toBeGreaterThan(4900)
     }
   })
 
-  test('the four stand at the same instant, and again', () => {
-    const stood = notesOf(f1, 'electionStarted')
-    expect(stood.slice(0, 5)).toEqual([
+  test('starts four elections at the same instant, then repeats', () => {
+    const elections = findNotes(f1, 'electionStarted')
+    expect(elections.slice(0, 5)).toEqual([
       [1090, 'n1'],
       [1090, 'n2'],
       [1090, 'n3'],
@@ -60,60 +58,60 @@ describe('F2', () => {
   test.each([
     ['broken', f2],
     ['fixed', fixed],
-  ])('%s: in the end all logs are equal, without x and y', (_name, scenario) => {
+  ])('%s: all logs end up equal, without x and y', (_name, scenario) => {
     const log = '–·1 a·1 b·1 c·1 –·2'
-    expect(logsOf(scenario)).toEqual({ n1: log, n2: log, n3: log })
+    expect(finalLogs(scenario)).toEqual({ n1: log, n2: log, n3: log })
   })
 
-  test('n1 hears of the newer term first, and erases at the first conflicting append', () => {
-    expect(notesOf(fixed, 'steppedDown')).toEqual([[800, 'n1']])
-    expect(notesOf(fixed, 'conflictErased')).toEqual([[833, 'n1']])
+  test('n1 steps down first, then truncates its log at the first conflicting append', () => {
+    expect(findNotes(fixed, 'steppedDown')).toEqual([[800, 'n1']])
+    expect(findNotes(fixed, 'conflictErased')).toEqual([[833, 'n1']])
   })
 
-  test('the solution of the task: without a no-op and without writes, n1 keeps x and y', () => {
+  test('exercise solution: n1 keeps x and y if there is no no-op and no new write', () => {
     const solved = { ...f2, script: f2.lesson?.solution ?? [], endMs: 12_000 }
-    expect(logsOf(solved)).toEqual({ n1: 'a·1 b·1 c·1 x·1 y·1', n2: 'a·1 b·1 c·1', n3: 'a·1 b·1 c·1' })
+    expect(finalLogs(solved)).toEqual({ n1: 'a·1 b·1 c·1 x·1 y·1', n2: 'a·1 b·1 c·1', n3: 'a·1 b·1 c·1' })
   })
 })
 
 describe('F3', () => {
   const fixed = applyVariant(f3, 'fixed')
 
-  test('broken: x is overwritten by y; fixed: x stays, y goes', () => {
-    expect(logsOf(f3)).toMatchObject({ n2: 'w·1 y·3', n3: 'w·1 y·3' })
-    expect(logsOf(fixed)).toMatchObject({ n2: '–·1 w·1 –·2 x·2 –·4 –·6', n3: '–·1 w·1 –·2 x·2 –·4 –·6' })
+  test('overwrites x with y without the commit rule, and keeps x with it', () => {
+    expect(finalLogs(f3)).toMatchObject({ n2: 'w·1 y·3', n3: 'w·1 y·3' })
+    expect(finalLogs(fixed)).toMatchObject({ n2: '–·1 w·1 –·2 x·2 –·4 –·6', n3: '–·1 w·1 –·2 x·2 –·4 –·6' })
   })
 
-  test('with five servers the fix holds too', () => {
+  test('violates no guarantee with five servers and all rules on', () => {
     const five = { ...applyVariant(f3, 'five'), rulesOff: [] }
     expect(
-      finished(five)
+      simulate(five)
         .verdicts.filter((verdict) => verdict.holds === false)
         .map(({ check }) => check),
     ).toEqual([])
   })
 
-  test('the solution of the task: x is erased, and no promise is broken', () => {
+  test('exercise solution: x is truncated without violating safety', () => {
     const solved = { ...f3, script: f3.lesson?.solution ?? [] }
-    expect(logsOf(solved)['n2']).not.toContain('x')
-    expect(finished(solved).measures).toMatchObject({ ackedLost: 0, unknown: 1 })
+    expect(finalLogs(solved)['n2']).not.toContain('x')
+    expect(simulate(solved).measures).toMatchObject({ ackedLost: 0, unknown: 1 })
     expect(holds(solved, 'state-machine-safety')).toBe(true)
   })
 
-  /** Every line of the script up to 8 ms earlier or later. */
-  const shaken = (scenario: Scenario, seed: number): Scenario => ({
+  /** Shifts every intervention by up to 8 ms in either direction. */
+  const withJitter = (scenario: Scenario, seed: number): Scenario => ({
     ...scenario,
-    script: scenario.script.map((line, i) => ({
-      ...line,
-      atMs: line.atMs + pickRandom(seed / 1000, `line ${i}`, [-8, -6, -4, -2, 0, 2, 4, 6, 8]),
+    script: scenario.script.map((intervention, i) => ({
+      ...intervention,
+      atMs: intervention.atMs + pickRandom(seed / 1000, `line ${i}`, [-8, -6, -4, -2, 0, 2, 4, 6, 8]),
     })),
   })
 
-  test('with the script shaken (seeds 1 to 40) the rules hold, and without them a third of the runs break', () => {
+  test('with a jittered script, is always safe with the rules and often unsafe without', () => {
     const seeds = Array.from({ length: 40 }, (_, i) => i + 1)
-    const safe = (scenario: Scenario) =>
-      seeds.filter((seed) => holds(shaken(scenario, seed), 'state-machine-safety')).length
-    expect(safe(fixed)).toBe(40)
-    expect(safe(f3)).toBeLessThan(30)
+    const countSafeRuns = (scenario: Scenario) =>
+      seeds.filter((seed) => holds(withJitter(scenario, seed), 'state-machine-safety')).length
+    expect(countSafeRuns(fixed)).toBe(40)
+    expect(countSafeRuns(f3)).toBeLessThan(30)
   })
 })

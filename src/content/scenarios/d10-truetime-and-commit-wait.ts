@@ -1,9 +1,9 @@
 import type { OpSpec, Scenario } from '../../core/engine/scenario.ts'
 
-const ahead = (node: string, offsetMs: number) => ({ atMs: 50, do: 'skew', node, offsetMs }) as const
+const skew = (node: string, offsetMs: number) => ({ atMs: 50, do: 'skew', node, offsetMs }) as const
 
-/** Ana asks for the second as soon as the first is OK. */
-const writes = (value: string, to: string): OpSpec => ({
+/** Returns a write by Ana. Her two writes share a start time, so the second is sent once the first is OK. */
+const write = (value: string, to: string): OpSpec => ({
   atMs: 1005,
   client: 'c1',
   op: 'write',
@@ -44,8 +44,8 @@ export const scenario: Scenario = {
   seed: 1,
   endMs: 3500,
   pace: 120,
-  workload: [writes('first', 'n1'), writes('second', 'n2')],
-  script: [ahead('n1', 250)],
+  workload: [write('first', 'n1'), write('second', 'n2')],
+  script: [skew('n1', 250)],
   stops: [
     {
       when: 1010,
@@ -86,7 +86,7 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'Only one of the two clocks is wrong here.',
-    solution: [{ atMs: 5, do: 'set', knob: 'waitOutMs', value: 270 }, ahead('n1', 250)],
+    solution: [{ atMs: 5, do: 'set', knob: 'waitOutMs', value: 270 }, skew('n1', 250)],
     notes:
       'Ask what a clock should show, if not the time: an interval in which the time surely lies. That is all that TrueTime adds. Then let them compute the wait: one clock may be 250 ms fast and the other 250 ms slow, so it is twice the error (variant). This is why Google pays for atomic clocks: with an error of 7 ms nobody notices the wait. What is bought is that the stamps follow real time, without any message between the servers. Lamport’s numbers cannot give that.',
   },
@@ -122,7 +122,7 @@ export const scenario: Scenario = {
       title: 'One clock fast, one slow: once the error is not enough',
       patch: {
         knobs: { waitOutMs: 250 },
-        script: [ahead('n1', 250), ahead('n2', -250)],
+        script: [skew('n1', 250), skew('n2', -250)],
         stops: [
           {
             when: { note: 'saysOkAndDrops' },
@@ -137,7 +137,7 @@ export const scenario: Scenario = {
       title: 'Clocks that are wrong by 7 ms at most',
       patch: {
         knobs: { waitOutMs: 14 },
-        script: [ahead('n1', 7), ahead('n2', -7)],
+        script: [skew('n1', 7), skew('n2', -7)],
         stops: [
           {
             when: 1060,

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-const fast: Scenario['script'][number] = { atMs: 50.5, do: 'skew', node: 'S1', offsetMs: 5000 }
+const fastClock: Scenario['script'][number] = { atMs: 50.5, do: 'skew', node: 'S1', offsetMs: 5000 }
 
 export const scenario: Scenario = {
   v: 1,
@@ -51,7 +51,7 @@ export const scenario: Scenario = {
     { atMs: 300, client: 'c1', op: 'write', key: 'x', value: 'old', to: 'S1' },
     { atMs: 2300, client: 'c1', op: 'write', key: 'x', value: 'new', to: 'S2' },
   ],
-  script: [fast],
+  script: [fastClock],
   stops: [
     {
       when: 2322,

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-const fast: Scenario['script'][number] = { atMs: 50.5, do: 'skew', node: 'S1', offsetMs: 5000 }
+const fastClock: Scenario['script'][number] = { atMs: 50.5, do: 'skew', node: 'S1', offsetMs: 5000 }
 
 export const scenario: Scenario = {
   v: 1,
@@ -46,7 +46,7 @@ export const scenario: Scenario = {
     { atMs: 2000, every: 500, untilMs: 7000, client: 'c1', op: 'write', key: 'row', to: 'S2' },
     { atMs: 2250, every: 500, untilMs: 7000, client: 'c1', op: 'read', key: 'row', to: 'S2' },
   ],
-  script: [fast],
+  script: [fastClock],
   stops: [
     {
       when: 2035,

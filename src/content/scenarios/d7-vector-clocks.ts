@@ -13,7 +13,7 @@ const script: Scenario['script'] = [
   { atMs: 2500.5, do: 'heal' },
 ]
 
-const written: Scenario['workload'] = [
+const writes: Scenario['workload'] = [
   { atMs: 800, client: 'c1', op: 'write', key: 'cart', value: 'tea', to: 'S1' },
   { atMs: 1500, client: 'c2', op: 'write', key: 'cart', value: 'milk', to: 'S2' },
 ]
@@ -68,7 +68,7 @@ export const scenario: Scenario = {
   endMs: 6500,
   pace: 300,
   workload: [
-    ...written,
+    ...writes,
     { atMs: 4300, client: 'c1', op: 'read', key: 'cart', to: 'S1' },
     { atMs: 4400, client: 'c2', op: 'read', key: 'cart', to: 'S2' },
   ],
@@ -174,7 +174,7 @@ export const scenario: Scenario = {
       patch: {
         knobs: { order: 'version vector' },
         workload: [
-          ...written,
+          ...writes,
           { atMs: 4300, client: 'c1', op: 'read', key: 'cart', to: 'S1' },
           { atMs: 4800, client: 'c1', op: 'write', key: 'cart', value: 'tea, milk', to: 'S1' },
           { atMs: 5600, client: 'c2', op: 'read', key: 'cart', to: 'S2' },
@@ -213,7 +213,7 @@ export const scenario: Scenario = {
       patch: {
         knobs: { order: 'version vector', after: 'nothing' },
         workload: [
-          ...written,
+          ...writes,
           { atMs: 4300, client: 'c1', op: 'read', key: 'cart', to: 'S1' },
           { atMs: 4800, client: 'c1', op: 'write', key: 'cart', value: 'tea, milk', to: 'S1' },
           { atMs: 5600, client: 'c2', op: 'read', key: 'cart', to: 'S2' },

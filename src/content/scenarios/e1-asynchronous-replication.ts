@@ -1,6 +1,6 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-/** A write each 10 ms from three people in turn: none of them has to wait for the others. */
+/** One write every 10 ms, spread over three clients so that no write waits for the previous one. */
 const writes = ['c1', 'c2', 'c3'].map((client, i) => ({
   atMs: 10 * i,
   every: 30,

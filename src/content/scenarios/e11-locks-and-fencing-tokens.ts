@@ -1,16 +1,18 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-const slept = (from: number, to: number): Scenario['script'] => [
-  { atMs: from, do: 'pause', node: 'c1' },
-  { atMs: to, do: 'resume', node: 'c1' },
+const pauseAna = (fromMs: number, untilMs: number): Scenario['script'] => [
+  { atMs: fromMs, do: 'pause', node: 'c1' },
+  { atMs: untilMs, do: 'resume', node: 'c1' },
 ]
 
-/** One packet on its way for 15 s: nobody sleeps. */
-const held: Scenario['script'] = [{ atMs: 1011, do: 'hold', from: 'c1', to: 'n2', type: 'store', forMs: 15_000 }]
+/** Delays Ana's write in the network for 15 s, instead of pausing her process. */
+const delayedWrite: Scenario['script'] = [
+  { atMs: 1011, do: 'hold', from: 'c1', to: 'n2', type: 'store', forMs: 15_000 },
+]
 
 /**
- * Ana is lent the lock at 45 ms, looks at her lease at 1,005 and would write at 1,025. It runs out at 10,045; Ben writes at 11,145;
- * Ana’s write arrives at 16,051.
+ * Timeline: Ana gets the lock at 45 ms, checks her lease at 1,005 ms and is about to write at 1,025 ms. The lease
+ * expires at 10,045 ms, Ben writes at 11,145 ms, and Ana's write arrives at 16,051 ms.
  */
 export const scenario: Scenario = {
   v: 1,
@@ -60,7 +62,7 @@ export const scenario: Scenario = {
     { atMs: 2005, client: 'c2', op: 'edit', key: 'file', value: 'Ben' },
     { atMs: 18_005, client: 'c2', op: 'read', key: 'file' },
   ],
-  script: slept(1011, 16_011),
+  script: pauseAna(1011, 16_011),
   stops: [
     {
       when: { note: 'ranOut' },
@@ -109,7 +111,7 @@ export const scenario: Scenario = {
       may: { change: ['pause', 'resume'], break: ['one-writer-at-once'] },
     },
     hint: 'What a pause does to Ana, the network can do to her packet.',
-    solution: held,
+    solution: delayedWrite,
     notes:
       'Ask what a second check would help: then pause after the second check. With a pause of 5 s all is well, which is how such a bug survives every test. The token must go with the first access, the read as well: see the run in which it does not. Storage that cannot compare tokens cannot be protected; what helps then is to write only if nothing has changed.',
   },
@@ -149,7 +151,7 @@ export const scenario: Scenario = {
         { measure: 'ackedLost', max: 0 },
         { measure: 'refusedWrites', min: 1, max: 1 },
         { measure: 'failed', min: 1, max: 1 },
-        // Nobody can keep two clients from believing in the lock at once.
+        // Fencing cannot prevent two clients from believing that they hold the lock at the same time.
         { measure: 'holdersAtOnce', min: 2, max: 2 },
       ],
       price: { measure: 'refusedWrites', says: 'Ana’s write is refused, so 1 of 3 requests fails, not 0.' },
@@ -158,7 +160,7 @@ export const scenario: Scenario = {
       id: 'held',
       title: 'Nobody sleeps: one packet is late',
       patch: {
-        script: held,
+        script: delayedWrite,
         stops: [
           {
             when: { note: 'wroteStale' },
@@ -175,7 +177,7 @@ export const scenario: Scenario = {
     {
       id: 'held-fenced',
       title: 'The late packet, and storage that compares',
-      patch: { rulesOff: [], script: held, stops: null },
+      patch: { rulesOff: [], script: delayedWrite, stops: null },
       expect: [
         { check: 'acked-writes-survive', holds: true },
         { measure: 'ackedLost', max: 0 },
@@ -187,7 +189,7 @@ export const scenario: Scenario = {
       title: 'Compared on writes only: Ana wakes between Ben’s read and his write',
       patch: {
         rulesOff: ['reads-carry-token'],
-        script: slept(1011, 10_511),
+        script: pauseAna(1011, 10_511),
         stops: [
           {
             when: 10_511,
@@ -209,7 +211,7 @@ export const scenario: Scenario = {
     {
       id: 'short',
       title: 'A pause of five seconds, and all is well',
-      patch: { script: slept(1011, 6011), stops: null },
+      patch: { script: pauseAna(1011, 6011), stops: null },
       expect: [
         { check: 'acked-writes-survive', holds: true },
         { check: 'no-lost-update', holds: true },

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-const cutInTwo: Scenario['script'] = [
+const partition: Scenario['script'] = [
   {
     atMs: 1050,
     do: 'partition',
@@ -12,8 +12,8 @@ const cutInTwo: Scenario['script'] = [
   { atMs: 4050, do: 'heal' },
 ]
 
-/** Ana always asks S1. Ben asks S4, which sends him on while it knows a primary. */
-const asks = (client: string, to: string, atMs: number) => ({
+/** Returns a client's periodic requests. Ana uses S1. Ben uses S4, which redirects him if it knows a primary. */
+const requests = (client: string, to: string, atMs: number) => ({
   atMs,
   every: 100,
   untilMs: 5000,
@@ -76,8 +76,8 @@ export const scenario: Scenario = {
   seed: 2,
   endMs: 7000,
   pace: 300,
-  workload: [asks('c1', 'n1', 0), asks('c2', 'n4', 50)],
-  script: cutInTwo,
+  workload: [requests('c1', 'n1', 0), requests('c2', 'n4', 50)],
+  script: partition,
   stops: [
     {
       when: 1405,
@@ -128,9 +128,9 @@ export const scenario: Scenario = {
     hint: 'Three of five are needed. During the cut one side has exactly three. Rules are among the tabs beside the stage.',
     solution: [
       { atMs: 5, do: 'set', rule: 'majority-to-promote', on: true },
-      ...cutInTwo.slice(0, 1),
+      ...partition.slice(0, 1),
       { atMs: 1405, do: 'crash', node: 'n1' },
-      ...cutInTwo.slice(1),
+      ...partition.slice(1),
     ],
     notes:
       'Ask first what two servers of five should do, and let them defend it: they are healthy, they agree, and Ben is waiting. Then ask what they know of the other three. With the rule on they ask for votes again and again and never get a third; that is the right answer, not a bug. Count over those you can see, and two sides can both count to a majority; count over all members, and two majorities share at least one, who votes once.',
@@ -206,7 +206,7 @@ export const scenario: Scenario = {
       title: 'Only the primary dies: the others vote',
       patch: {
         rulesOff: [],
-        workload: [asks('c1', 'n3', 0), asks('c2', 'n4', 50)],
+        workload: [requests('c1', 'n3', 0), requests('c2', 'n4', 50)],
         script: [{ atMs: 1055, do: 'crash', node: 'n1' }],
         stops: [
           {

@@ -1,7 +1,7 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-/** The primary is overloaded for a while. If another server leads by then, it is slow for longer: its cache is cold. */
-const busy: Scenario['script'] = [
+/** Overloads the primary briefly. If a failover happens, the new primary is slow for longer (cold cache). */
+const overload: Scenario['script'] = [
   { atMs: 5105, do: 'slow', node: 'n1', delayMs: 600 },
   { atMs: 6500, do: 'slow', node: '@leader', delayMs: 600 },
   { atMs: 6600, do: 'slow', node: 'n1', delayMs: 0 },
@@ -56,7 +56,7 @@ export const scenario: Scenario = {
   endMs: 24_000,
   pace: 500,
   workload: [{ atMs: 100, every: 500, untilMs: 14_000, client: 'c1', op: 'write', key: 'x' }],
-  script: busy,
+  script: overload,
   stops: [
     {
       when: 5660,
@@ -98,7 +98,7 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'How long was S1 silent at most?',
-    solution: [{ atMs: 50, do: 'set', knob: 'failover', value: 'manual' }, ...busy],
+    solution: [{ atMs: 50, do: 'set', knob: 'failover', value: 'manual' }, ...overload],
     notes:
       'GitHub’s own conclusion was to take the automatic failover away from the databases: a person decides. Ask what that costs, and when: at night, when a machine really dies. A middle way is to move the work only to a server whose cache is warm, and to ask first why the old one is silent. The next day the same cluster went further: see “Out of date and in charge”.',
   },

@@ -1,18 +1,18 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-/** S3 goes on hearing that S1 lives, but no row reaches it any more. */
-const notReplicating = { atMs: 1500, do: 'cut', from: 'n1', to: 'n3', oneWay: true, type: 'ship' } as const
+/** Stops replication to S3, which still receives heartbeats from S1. */
+const stopReplication = { atMs: 1500, do: 'cut', from: 'n1', to: 'n3', oneWay: true, type: 'ship' } as const
 
-const cutOff: Scenario['script'] = [
-  notReplicating,
+const primaryIsolated: Scenario['script'] = [
+  stopReplication,
   { atMs: 4205, do: 'cut', from: 'n1', to: 'n2' },
   { atMs: 4205, do: 'cut', from: 'n1', to: 'n3' },
   { atMs: 5505, do: 'op', op: 'promote', node: 'n3' },
   { atMs: 13_505, do: 'heal', all: true },
 ]
 
-const down: Scenario['script'] = [
-  notReplicating,
+const primaryDown: Scenario['script'] = [
+  stopReplication,
   { atMs: 4205, do: 'crash', node: 'n2' },
   { atMs: 4505, do: 'crash', node: 'n1' },
   { atMs: 13_505, do: 'heal', all: true },
@@ -73,7 +73,7 @@ export const scenario: Scenario = {
     { atMs: 12_000, client: 'c1', op: 'read', key: '102', to: 'n3' },
     { atMs: 17_000, client: 'c1', op: 'read', key: '103', to: 'n3' },
   ],
-  script: down,
+  script: primaryDown,
   stops: [
     {
       when: { note: 'tookOver' },
@@ -139,7 +139,7 @@ export const scenario: Scenario = {
       may: { break: ['linearizable', 'sequential', 'read-your-writes'] },
     },
     hint: 'An id is given twice when S3 lacks the first row and then creates a second. How many it lacks is settled; how many it creates is not.',
-    solution: [...down, { atMs: 9005, do: 'cut', from: 'c2', to: 'n3' }],
+    solution: [...primaryDown, { atMs: 9005, do: 'cut', from: 'c2', to: 'n3' }],
     notes:
       'The number to predict is the smaller of two: how many rows S3 lacks, and how many it creates while it leads. Here three and five. Let the room say what else keeps ids outside the database: caches, links in mails, other services, search indexes. In the incident a majority rule had been configured, and yet two elections ran at once; operators switched the out-of-date server off after seven minutes, and with it all access to the database.',
   },
@@ -193,7 +193,7 @@ export const scenario: Scenario = {
       patch: {
         rulesOff: ['up-to-date-log-wins'],
         knobs: { stepDownMs: 1000 },
-        script: cutOff,
+        script: primaryIsolated,
         stops: [
           {
             when: { note: 'elected' },
@@ -216,7 +216,7 @@ export const scenario: Scenario = {
       patch: {
         rulesOff: [],
         knobs: { stepDownMs: 1000 },
-        script: cutOff,
+        script: primaryIsolated,
         stops: [
           {
             when: { note: 'refusesBehind' },

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-const thirdDies = { atMs: 417, do: 'crash', node: 'n3' } as const
+const crashThird = { atMs: 417, do: 'crash', node: 'n3' } as const
 
 export const scenario: Scenario = {
   v: 1,
@@ -45,7 +45,7 @@ export const scenario: Scenario = {
     { atMs: 100, every: 100, untilMs: 1500, client: 'c1', op: 'write', key: 'x', to: 'n1' },
     { atMs: 160, every: 100, untilMs: 1500, client: 'c1', op: 'read', key: 'x', to: 'n5' },
   ],
-  script: [thirdDies],
+  script: [crashThird],
   stops: [
     {
       when: 424,
@@ -105,7 +105,7 @@ export const scenario: Scenario = {
     hint: 'A tail that is cut off from the others, but not from Ana, is replaced and does not know it. One rule keeps it silent.',
     solution: [
       { atMs: 5, do: 'set', rule: 'tail-has-lease', on: false },
-      thirdDies,
+      crashThird,
       { atMs: 1050, do: 'partition', sides: [['m', 'n1', 'n2', 'n4'], ['n5']] },
     ],
     notes:

@@ -5,7 +5,7 @@ const script: Scenario['script'] = [
   { atMs: 981, do: 'crash', node: 'n5' },
 ]
 
-/** Five servers are there, n5 leads and dies right after a heartbeat: the four others heard it at the same moment. */
+/** The leader n5 crashes right after a heartbeat, which the four followers received at the same instant. */
 export const scenario: Scenario = {
   v: 1,
   id: 'F1',

@@ -16,8 +16,9 @@ const script: Scenario['script'] = [
 ]
 
 /**
- * n3 misses b and c. n1 is cut off with its clients and alone takes x and y. n2 wins with n3 and brings it up to date; when the cut
- * heals, n1 meets a log that goes on differently. The election timeouts are long, so that nobody stands but who is told to.
+ * Timeline: n3 misses b and c. The leader n1 is partitioned with its clients and appends x and y alone. n2 is elected
+ * with n3's vote and brings n3 up to date. When the partition heals, n1's log conflicts with theirs. The election
+ * timeouts are long, so only the script starts elections.
  */
 export const scenario: Scenario = {
   v: 1,

@@ -27,8 +27,9 @@ const script: Scenario['script'] = [
 ]
 
 /**
- * Figure 8 with three servers. Term 2: n1 takes x and is cut off. Term 3: n3 takes y and is cut off. Term 4: n1 copies x to n2, which
- * makes two of three, and dies. Term 5: n3 stands. The election timeouts are long, so that nobody stands but who is told to.
+ * Figure 8 of the Raft paper with three servers. Term 2: n1 appends x and is isolated. Term 3: n3 appends y and is
+ * isolated. Term 4: n1 replicates x to n2, which makes a majority, and crashes. Term 5: n3 starts an election. The
+ * election timeouts are long, so only the script starts elections.
  */
 export const scenario: Scenario = {
   v: 1,
@@ -118,7 +119,9 @@ export const scenario: Scenario = {
       may: { move: ['crash'] },
     },
     hint: 'S1 counts the second copy of x at 660 ms and answers at once. What was never promised may go.',
-    solution: script.map((line) => (line.do === 'crash' ? { ...line, atMs: 655 } : line)),
+    solution: script.map((intervention) =>
+      intervention.do === 'crash' ? { ...intervention, atMs: 655 } : intervention,
+    ),
     notes:
       'In the fixed run the answer to S3 is different: the last entry of S2 is the no-op of term 4. Without a no-op the old entry may wait for ever in a quiet cluster, so the rule about counting needs the no-op to get anywhere.',
   },

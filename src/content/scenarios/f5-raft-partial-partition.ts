@@ -1,12 +1,12 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
 const others = ['n1', 'n3', 'n4', 'n5']
-/** Every link that does not touch S2. */
+/** Cuts every link except those to and from S2. */
 const cuts: Scenario['script'] = others.flatMap((from, i) =>
   others.slice(i + 1).map((to) => ({ atMs: 1005, do: 'cut', from, to }) as const),
 )
-/** So that S1 leads in every run. */
-const firstToStand = { atMs: 10, do: 'timeout', node: 'n1', timer: 'election' } as const
+/** Makes S1 start the first election, so that it is the leader with every seed. */
+const firstElection = { atMs: 10, do: 'timeout', node: 'n1', timer: 'election' } as const
 
 export const scenario: Scenario = {
   v: 1,
@@ -51,7 +51,7 @@ export const scenario: Scenario = {
   endMs: 8000,
   pace: 400,
   workload: [{ atMs: 600, every: 100, untilMs: 7500, client: 'c1', op: 'write', key: 'x' }],
-  script: [firstToStand, ...cuts],
+  script: [firstElection, ...cuts],
   stops: [
     {
       when: 1225,
@@ -94,7 +94,7 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'Who keeps S2 from voting? Wait until the links are broken.',
-    solution: [firstToStand, ...cuts, { atMs: 2505, do: 'crash', node: 'n1' }],
+    solution: [firstElection, ...cuts, { atMs: 2505, do: 'crash', node: 'n1' }],
     notes:
       'The goal surprises people: the cure is to kill a healthy server. Ask afterwards what S1 could have noticed by itself: that most of its heartbeats stay without an answer. That is CheckQuorum. PreVote keeps a server with a bad link from disturbing a leader that works; here it protects one that does not. The two belong together.',
   },

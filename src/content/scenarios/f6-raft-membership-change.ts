@@ -1,8 +1,8 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-/** All five begin with the same first entry: the list of three. */
+/** The initial disk of all five servers. Its one log entry holds the three-member configuration. */
 const disk = { term: 1, log: [{ term: 1, members: ['S1', 'S2', 'S3'] }] }
-const all = 'S1 S2 S3 S4 S5'
+const allMembers = 'S1 S2 S3 S4 S5'
 
 const script: Scenario['script'] = [
   { atMs: 400, do: 'timeout', node: 'S3', timer: 'election' },
@@ -14,7 +14,7 @@ const script: Scenario['script'] = [
       ['S3', 'S4', 'S5', 'c2'],
     ],
   },
-  { atMs: 1005, do: 'op', node: 'S3', op: 'reconfigure', value: all },
+  { atMs: 1005, do: 'op', node: 'S3', op: 'reconfigure', value: allMembers },
   { atMs: 1055, do: 'crash', node: 'S3' },
   { atMs: 1065, do: 'restart', node: 'S3' },
   { atMs: 1470, do: 'timeout', node: 'S2', timer: 'election' },
@@ -22,7 +22,7 @@ const script: Scenario['script'] = [
   { atMs: 2000, do: 'heal' },
   { atMs: 2200, do: 'crash', node: 'S2' },
   { atMs: 2210, do: 'restart', node: 'S2' },
-  { atMs: 3000, do: 'op', node: '@leader', op: 'reconfigure', value: all },
+  { atMs: 3000, do: 'op', node: '@leader', op: 'reconfigure', value: allMembers },
 ]
 
 export const scenario: Scenario = {

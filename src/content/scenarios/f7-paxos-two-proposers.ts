@@ -1,8 +1,8 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-/** S2 alone hears both. */
+/** Cuts the link between the two proposers, so that only S2 receives messages from both. */
 const cut: Scenario['script'][number] = { atMs: 50, do: 'cut', from: 'n1', to: 'n3' }
-const wants = (atMs: number, client: string, value: string, to: string) => ({
+const proposal = (atMs: number, client: string, value: string, to: string) => ({
   atMs,
   client,
   op: 'propose',
@@ -47,7 +47,7 @@ export const scenario: Scenario = {
   seed: 1,
   endMs: 800,
   pace: 12,
-  workload: [wants(100, 'c1', 'red', 'n1'), wants(300, 'c2', 'blue', 'n3')],
+  workload: [proposal(100, 'c1', 'red', 'n1'), proposal(300, 'c2', 'blue', 'n3')],
   script: [cut],
   stops: [
     {
@@ -122,7 +122,7 @@ export const scenario: Scenario = {
         rulesOff: [],
         knobs: { retryMs: [30, 30] },
         script: [],
-        workload: [wants(100, 'c1', 'red', 'n1'), wants(110, 'c2', 'blue', 'n3')],
+        workload: [proposal(100, 'c1', 'red', 'n1'), proposal(110, 'c2', 'blue', 'n3')],
         stops: [
           {
             when: 400,

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-const lost: Scenario['script'][number] = {
+const messageLoss: Scenario['script'][number] = {
   atMs: 1005,
   do: 'drop',
   from: 'n1',
@@ -41,7 +41,7 @@ export const scenario: Scenario = {
   endMs: 3000,
   pace: 60,
   workload: [{ atMs: 1005, client: 'c1', op: 'add', key: 'news', value: 'rain', to: 'n1' }],
-  script: [lost],
+  script: [messageLoss],
   stops: [
     {
       when: 1079,
@@ -77,7 +77,7 @@ export const scenario: Scenario = {
       may: { break: ['acked-writes-survive'] },
     },
     hint: 'For some milliseconds only one server knows it. A crash alone spares its disk.',
-    solution: [lost, { atMs: 1050, do: 'wipe', node: 'n1' }],
+    solution: [messageLoss, { atMs: 1050, do: 'wipe', node: 'n1' }],
     notes:
       'Ask who has learnt of something important by chance, a week late. With the fix everybody who hears the news passes it on, and repeats it until the other has confirmed. That looks cheap, because no master is busy with it. It is the reverse: 37 messages instead of 6. What it buys is certainty, and that no single machine is needed for it.',
   },

@@ -1,7 +1,7 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-/** How far the replicas are from a client, in ms one way. */
-const distances = (client: string, ms: readonly number[]) =>
+/** Returns the links from a client to the replicas, with the given one-way delays in ms. */
+const clientLinks = (client: string, ms: readonly number[]) =>
   ms.map((delay, i) => ({
     from: client,
     to: `n${i + 1}`,
@@ -12,7 +12,7 @@ const distances = (client: string, ms: readonly number[]) =>
 const slow = (to: string, atMs: number, delayMs: number) =>
   ({ atMs, do: 'slowLink', from: 'c1', to, type: 'put', oneWay: true, delayMs }) as const
 
-/** Ana's x = 2 is late at S2 and later at S3; then S2 dies, and both go on. */
+/** Ana's write x = 2 reaches S2 late and S3 even later. Then S2 crashes while both clients continue. */
 const script: Scenario['script'] = [
   slow('n2', 905, 200),
   slow('n3', 905, 400),
@@ -72,7 +72,7 @@ export const scenario: Scenario = {
     { id: 'c1', name: 'Ana', at: [0.22, 0.8], upright: [0.3, 0.88] },
     { id: 'c2', name: 'Ben', at: [0.76, 0.8], upright: [0.7, 0.88] },
   ],
-  network: { links: [...distances('c1', [10, 15, 25]), ...distances('c2', [10, 6, 2])] },
+  network: { links: [...clientLinks('c1', [10, 15, 25]), ...clientLinks('c2', [10, 6, 2])] },
   seed: 1,
   endMs: 2800,
   pace: 60,

@@ -1,12 +1,12 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-/** 300 ms more on one way, for what is sent in that time. */
+/** Adds 300 ms of delay in one direction to the messages sent between `atMs` and `untilMs`. */
 const slow = (from: string, to: string, atMs: number, untilMs: number): Scenario['script'] => [
   { atMs, do: 'slowLink', from, to, oneWay: true, delayMs: 300 },
   { atMs: untilMs, do: 'slowLink', from, to, oneWay: true, delayMs: 0 },
 ]
 
-/** Ana's x = 2 reaches S1 only; S3 is far from Ben now, and S1 from Chi. */
+/** Ana's write x = 2 reaches only S1 at first. Then Ben's link to S3 and Chi's link to S1 are slow. */
 const script: Scenario['script'] = [
   { atMs: 905, do: 'hold', from: 'c1', to: 'n2', type: 'put', forMs: 600 },
   { atMs: 905, do: 'hold', from: 'c1', to: 'n3', type: 'put', forMs: 600 },
@@ -60,7 +60,7 @@ export const scenario: Scenario = {
     { id: 'c2', name: 'Ben', at: [0.15, 0.82], upright: [0.14, 0.9] },
     { id: 'c3', name: 'Chi', at: [0.85, 0.82], upright: [0.86, 0.9] },
   ],
-  // Ben hears S2 first: that he takes the newer answer, not the first, matters here.
+  // S2's response reaches Ben first, which shows that he takes the newest value and not the first.
   network: { clientDelayMs: [10, 10], links: [{ from: 'c2', to: 'n2', both: true, delayMs: [8, 8] }] },
   seed: 1,
   endMs: 3000,

@@ -1,6 +1,7 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-const cut = (here: string[], there: string[]) => ({ atMs: 1005, do: 'partition', sides: [here, there] }) as const
+const partition = (sideA: string[], sideB: string[]) =>
+  ({ atMs: 1005, do: 'partition', sides: [sideA, sideB] }) as const
 const heal = { atMs: 3005, do: 'heal' } as const
 
 export const scenario: Scenario = {
@@ -47,7 +48,7 @@ export const scenario: Scenario = {
     { atMs: 1505, client: 'c2', op: 'write', key: 'x', value: 'Ben', to: 'n3' },
     { atMs: 1805, client: 'c1', op: 'write', key: 'x', value: 'Ana', to: 'n1' },
   ],
-  script: [cut(['n1', 'n2', 'c1'], ['n3', 'n4', 'n5', 'c2']), heal],
+  script: [partition(['n1', 'n2', 'c1'], ['n3', 'n4', 'n5', 'c2']), heal],
   stops: [
     {
       when: 1806,
@@ -87,7 +88,7 @@ export const scenario: Scenario = {
       may: { alter: ['partition'] },
     },
     hint: 'On how many servers can a side with one server store anything?',
-    solution: [cut(['n1', 'c1'], ['n2', 'n3', 'n4', 'n5', 'c2']), heal],
+    solution: [partition(['n1', 'c1'], ['n2', 'n3', 'n4', 'n5', 'c2']), heal],
     notes:
       'Write R + W > N on the board and ask what N is here. The formula is right; it speaks of the same N servers for everybody. As soon as others may stand in, N counts them too, and the proof is gone. Amazon chose this for shopping baskets: an addition that has to be merged later is better than one that was refused. Ask for things where it would not be.',
   },

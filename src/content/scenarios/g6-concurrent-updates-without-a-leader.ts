@@ -1,15 +1,14 @@
 import type { OpSpec, Scenario } from '../../core/engine/scenario.ts'
 
-const people = ['c1', 'c2', 'c3', 'c4', 'c5']
-const EACH = 20
-/** Everybody invites twenty guests: 1 to 20, 21 to 40 and so on. */
-const invitations = people.flatMap((client, c) =>
-  Array.from({ length: EACH }, (_, i): OpSpec => ({
+const clientIds = ['c1', 'c2', 'c3', 'c4', 'c5']
+const GUESTS_PER_CLIENT = 20
+const invitations = clientIds.flatMap((client, c) =>
+  Array.from({ length: GUESTS_PER_CLIENT }, (_, i): OpSpec => ({
     atMs: 100 + 50 * i + 3 * c,
     client,
     op: 'add',
     key: 'guests',
-    value: c * EACH + i + 1,
+    value: c * GUESTS_PER_CLIENT + i + 1,
   })),
 )
 

@@ -11,21 +11,21 @@ const script: Scenario['script'] = [
   { atMs: 3005, do: 'heal' },
 ]
 
-const people: [client: string, to: string][] = [
+const clientServers: [client: string, to: string][] = [
   ['c1', 'n1'],
   ['c2', 'n2'],
   ['c3', 'n3'],
 ]
 
-/** Five each, all while the three are cut off from each other; in the end everybody reads the sum. */
-const likes = people.flatMap(([client, to], i) => [
+/** Each client adds five likes during the three-way partition, and reads the total at the end. */
+const likes = clientServers.flatMap(([client, to], i) => [
   { atMs: 1105 + 20 * i, every: 300, untilMs: 2600, client, to, op: 'increment', key: 'likes', value: 1 },
   { atMs: 5305 + 20 * i, client, to, op: 'count', key: 'likes' },
 ])
 
-/** An account of 100, put in by three people, from which two that cannot hear each other take 80. */
+/** Three clients deposit 100 in total. Two then withdraw 80 each, on different sides of the partition. */
 const withdrawals = [
-  ...people.map(([client, to], i) => ({
+  ...clientServers.map(([client, to], i) => ({
     atMs: 105 + 20 * i,
     client,
     to,
@@ -87,7 +87,7 @@ export const scenario: Scenario = {
   network: {
     delayMs: [10, 10],
     clientDelayMs: [2, 2],
-    topology: [['n1', 'n2'], ['n2', 'n3'], ['n1', 'n3'], ...people],
+    topology: [['n1', 'n2'], ['n2', 'n3'], ['n1', 'n3'], ...clientServers],
   },
   seed: 1,
   endMs: 6000,
@@ -277,7 +277,7 @@ export const scenario: Scenario = {
           { atMs: 1505, client: 'c1', to: 'n1', op: 'remove', key: 'cart', value: 'milk' },
           { atMs: 1705, client: 'c2', to: 'n2', op: 'add', key: 'cart', value: 'milk' },
           { atMs: 1905, client: 'c3', to: 'n3', op: 'add', key: 'cart', value: 'tea' },
-          ...people.map(([client, to], i) => ({
+          ...clientServers.map(([client, to], i) => ({
             atMs: 5305 + 20 * i,
             client,
             to,

@@ -1,9 +1,9 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-const cutOff = (atMs: number, here: string[], there: string[]) =>
-  ({ atMs, do: 'partition', sides: [here, there] }) as const
+const partition = (atMs: number, sideA: string[], sideB: string[]) =>
+  ({ atMs, do: 'partition', sides: [sideA, sideB] }) as const
 
-/** Chi's requests stand in the script: she may move to another server. */
+/** Returns Chi's reads as interventions rather than as workload, so that they can be sent to another server. */
 const chiReads = (to: string): Scenario['script'] => [
   { atMs: 1500, do: 'op', client: 'c3', op: 'read', key: 'x', to },
   { atMs: 1905, do: 'op', client: 'c3', op: 'read', key: 'x', to },
@@ -67,7 +67,7 @@ export const scenario: Scenario = {
     { atMs: 1305, client: 'c2', op: 'read', key: 'x' },
     { atMs: 2905, client: 'c2', op: 'read', key: 'x' },
   ],
-  script: [cutOff(1050, ['n1', 'n2', 'c1', 'c2'], ['n3', 'c3']), ...chiReads('n3'), { atMs: 2550, do: 'heal' }],
+  script: [partition(1050, ['n1', 'n2', 'c1', 'c2'], ['n3', 'c3']), ...chiReads('n3'), { atMs: 2550, do: 'heal' }],
   stops: [
     {
       when: 1502,
@@ -127,7 +127,7 @@ export const scenario: Scenario = {
       may: { alter: ['partition', 'read'] },
     },
     hint: 'C cannot reach A and B. Could Chi? She stands in the script twice: in the sides of the cut, and in whom she asks.',
-    solution: [cutOff(1050, ['n1', 'n2', 'c1', 'c2', 'c3'], ['n3']), ...chiReads('n2'), { atMs: 2550, do: 'heal' }],
+    solution: [partition(1050, ['n1', 'n2', 'c1', 'c2', 'c3'], ['n3']), ...chiReads('n2'), { atMs: 2550, do: 'heal' }],
     notes:
       'It is not “pick two of three”: without a cut both settings give both properties, and within a cut the choice is made for each request. The majority side loses nothing by refusing; only C’s side does. The theorem’s availability is strict: every server that runs must answer. A service whose users can reach the majority may be up all the time (see the task), and one whose users are cut off from everything is down whatever the switch says.',
   },
@@ -190,7 +190,7 @@ export const scenario: Scenario = {
       title: 'Both sides write: one OK is forgotten',
       patch: {
         script: [
-          cutOff(1050, ['n1', 'n2', 'c1', 'c2'], ['n3', 'c3']),
+          partition(1050, ['n1', 'n2', 'c1', 'c2'], ['n3', 'c3']),
           { atMs: 1405, do: 'op', client: 'c3', op: 'write', key: 'x', value: 2, to: 'n3' },
           { atMs: 1705, do: 'op', client: 'c3', op: 'write', key: 'x', value: 3, to: 'n3' },
           { atMs: 2005, do: 'op', client: 'c1', op: 'write', key: 'x', value: 4, to: 'n1' },

@@ -1,11 +1,11 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-const cut = (atMs: number, untilMs: number): Scenario['script'] => [
+const partition = (atMs: number, untilMs: number): Scenario['script'] => [
   { atMs, do: 'partition', sides: [['n1', 'c1'], ['n2', 'c2']] }, // prettier-ignore
   { atMs: untilMs, do: 'heal' },
 ]
 
-/** The operator lets A live and has B begin anew. */
+/** The operator keeps A, and makes B discard its data and rejoin. */
 const discardB: Scenario['script'][number] = { atMs: 7505, do: 'op', node: 'n2', op: 'rejoin' }
 
 const orders = (client: string, value: string, to: string, firstMs: number, count: number) =>
@@ -65,7 +65,7 @@ export const scenario: Scenario = {
     ...orders('c1', 'Ana', 'n1', 3005, 7),
     ...orders('c2', 'Ben', 'n2', 3105, 8),
   ],
-  script: [...cut(1205, 6505), discardB],
+  script: [...partition(1205, 6505), discardB],
   stops: [
     {
       when: 2950,
@@ -121,7 +121,7 @@ export const scenario: Scenario = {
       may: { move: ['heal'] },
     },
     hint: 'Nothing is decided before the failure timer runs out, 1.5 s after the last sign of life. Let the cable heal before that.',
-    solution: [...cut(1205, 2005), discardB],
+    solution: [...partition(1205, 2005), discardB],
     notes:
       'Be ready for “but it has transactions”. It has, on each side, and each side is perfectly consistent with itself. Then show the fix, and after it the variant in which A simply dies: B stops as well, although nothing is cut, because from where B stands the two look the same. Sales that fall into the time before a failure is declared hang: the client sees “unknown” if it waits less long than that. A third host ends the dilemma: the side with two of three goes on.',
   },

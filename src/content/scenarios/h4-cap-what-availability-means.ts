@@ -1,12 +1,12 @@
 import type { OpSpec, Scenario } from '../../core/engine/scenario.ts'
 
 const servers = ['n1', 'n2', 'n3']
-const people = ['c1', 'c2', 'c3', 'c4', 'c5']
+const clientIds = ['c1', 'c2', 'c3', 'c4', 'c5']
 
-const cutOff = (here: string[], there: string[]) => ({ atMs: 1005, do: 'partition', sides: [here, there] }) as const
+const partition = (sideA: string[], sideB: string[]) =>
+  ({ atMs: 1005, do: 'partition', sides: [sideA, sideB] }) as const
 
-/** Four of the five read at S1, twelve times each. */
-const onTheBigSide = people.slice(0, 4).map((client, i): OpSpec => ({
+const majoritySideReads = clientIds.slice(0, 4).map((client, i): OpSpec => ({
   atMs: 1100 + 30 * i,
   every: 200,
   untilMs: 3500,
@@ -64,10 +64,10 @@ export const scenario: Scenario = {
   pace: 150,
   workload: [
     { atMs: 100, client: 'c1', op: 'write', key: 'x', value: 1, to: 'n1' },
-    ...onTheBigSide,
+    ...majoritySideReads,
     { atMs: 1500, client: 'c5', op: 'read', key: 'x', to: 'n3' },
   ],
-  script: [cutOff(['n1', 'n2'], ['n3'])],
+  script: [partition(['n1', 'n2'], ['n3'])],
   stops: [
     {
       when: 1560,
@@ -112,7 +112,7 @@ export const scenario: Scenario = {
       may: { alter: ['partition'] },
     },
     hint: 'A cut can also run between the servers and the people.',
-    solution: [cutOff(servers, people)],
+    solution: [partition(servers, clientIds)],
     notes:
       'Ask how one would write an availability of 98 % on a status page, and what Eli would say to it. The theorem’s word is yes or no, for every server that runs; an operator’s word is a share of requests. Both are right, and a sentence that mixes them is not. The goal is the other extreme: three green servers in perfect agreement, and everybody outside in the dark. A monitor inside the data centre reports 100 % then.',
   },

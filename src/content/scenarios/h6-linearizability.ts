@@ -1,6 +1,6 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-/** From here to S3, what is to be stored takes two seconds. */
+/** Delays the writes sent to S3 by two seconds. */
 const slow = {
   atMs: 2505,
   do: 'slowLink',

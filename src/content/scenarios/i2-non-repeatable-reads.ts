@@ -3,17 +3,17 @@ import type { Scenario } from '../../core/engine/scenario.ts'
 type Workload = NonNullable<Scenario['workload']>
 type Steps = NonNullable<Workload[number]['txn']>
 
-/** Ana counts the safe, then the till, then the safe once more; Ben carries two coins from the till to the safe. */
-const auditAndMove = (how: Pick<Steps[number], 'value'> = {}): Workload => [
+/** Ana reads the safe, the till and the safe again, while Ben moves two coins from the till to the safe. */
+const auditAndMove = (readOptions: Pick<Steps[number], 'value'> = {}): Workload => [
   {
     atMs: 1005,
     client: 'c1',
     op: 'txn',
     txn: [
       { do: 'begin' },
-      { do: 'read', key: 'safe', ...how },
-      { do: 'read', key: 'till', ...how, atMs: 4505 },
-      { do: 'read', key: 'safe', ...how },
+      { do: 'read', key: 'safe', ...readOptions },
+      { do: 'read', key: 'till', ...readOptions, atMs: 4505 },
+      { do: 'read', key: 'safe', ...readOptions },
       { do: 'commit' },
     ],
   },

@@ -3,18 +3,18 @@ import type { Scenario } from '../../core/engine/scenario.ts'
 type Workload = NonNullable<Scenario['workload']>
 type Steps = NonNullable<Workload[number]['txn']>
 
-/** Who finds no booking makes one. Before they look, they may do something else. */
-const books = (who: string, atMs: number, commitAtMs: number, before: Steps): Steps => [
+/** Returns a transaction that runs the steps in `before`, then books the room if it finds no booking. */
+const bookingTxn = (guest: string, atMs: number, commitAtMs: number, before: Steps): Steps => [
   { do: 'begin' },
   ...before,
   { do: 'select', value: ['=', 1] },
-  { do: 'write', key: who, value: 1, atMs, if: { step: before.length + 1, max: 0 } },
+  { do: 'write', key: guest, value: 1, atMs, if: { step: before.length + 1, max: 0 } },
   { do: 'commit', atMs: commitAtMs },
 ]
 
 const bothBook = (before: Steps): Workload => [
-  { atMs: 1005, client: 'c1', op: 'txn', txn: books('ana', 3505, 5505, before) },
-  { atMs: 1505, client: 'c2', op: 'txn', txn: books('ben', 4005, 6505, before) },
+  { atMs: 1005, client: 'c1', op: 'txn', txn: bookingTxn('ana', 3505, 5505, before) },
+  { atMs: 1505, client: 'c2', op: 'txn', txn: bookingTxn('ben', 4005, 6505, before) },
 ]
 
 const lockTheRoom: Steps = [{ do: 'read', key: 'room', value: 'for update' }]

@@ -3,14 +3,13 @@ import type { Scenario } from '../../core/engine/scenario.ts'
 type Workload = NonNullable<Scenario['workload']>
 type Steps = NonNullable<Workload[number]['txn']>
 
-/** Ana and Ben each do this, and Ben is the later one. */
-const bothLike = (...steps: Steps): Workload => [
-  { atMs: 1005, client: 'c1', op: 'txn', txn: likes(steps, 3005) },
-  { atMs: 1505, client: 'c2', op: 'txn', txn: likes(steps, 4505) },
+/** Returns a workload in which Ana and then Ben run `steps` in overlapping transactions. */
+const overlappingLikes = (...steps: Steps): Workload => [
+  { atMs: 1005, client: 'c1', op: 'txn', txn: likeTxn(steps, 3005) },
+  { atMs: 1505, client: 'c2', op: 'txn', txn: likeTxn(steps, 4505) },
 ]
 
-/** The last step is the write. */
-const likes = (steps: Steps, writeAtMs: number): Steps => [
+const likeTxn = (steps: Steps, writeAtMs: number): Steps => [
   { do: 'begin' },
   ...steps.map((step) => (step.do === 'write' ? { ...step, atMs: writeAtMs } : step)),
   { do: 'commit' },
@@ -58,7 +57,7 @@ export const scenario: Scenario = {
   seed: 1,
   endMs: 10_000,
   pace: 800,
-  workload: bothLike(read, writeOneMore),
+  workload: overlappingLikes(read, writeOneMore),
   script: [],
   stops: [
     {
@@ -164,7 +163,7 @@ export const scenario: Scenario = {
       id: 'one-statement',
       title: 'Say “one more”, not “11”',
       patch: {
-        workload: bothLike({ do: 'write', key: 'likes', value: ['+', 1] }),
+        workload: overlappingLikes({ do: 'write', key: 'likes', value: ['+', 1] }),
         stops: [
           {
             when: { note: 'writes', nth: 2 },
@@ -182,7 +181,7 @@ export const scenario: Scenario = {
       id: 'locked',
       title: 'Lock the counter when you read it',
       patch: {
-        workload: bothLike({ ...read, value: 'for update' }, writeOneMore),
+        workload: overlappingLikes({ ...read, value: 'for update' }, writeOneMore),
         stops: [
           {
             when: { note: 'waits' },

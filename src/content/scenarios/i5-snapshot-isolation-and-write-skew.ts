@@ -3,13 +3,13 @@ import type { Scenario } from '../../core/engine/scenario.ts'
 type Workload = NonNullable<Scenario['workload']>
 type Steps = NonNullable<Workload[number]['txn']>
 
-/** Ana and Ben each look who is on call, and sign themselves off if two are. Before they look, they may do something else. */
+/** Ana and Ben each run their given steps, count the doctors on call, and sign off if there are two. */
 const bothSignOff = (ana: Steps, ben: Steps): Workload => [
-  { atMs: 1005, client: 'c1', op: 'txn', txn: signsOff('ana', ana, 4005, 7005) },
-  { atMs: 1505, client: 'c2', op: 'txn', txn: signsOff('ben', ben, 4505, 8005) },
+  { atMs: 1005, client: 'c1', op: 'txn', txn: signOffTxn('ana', ana, 4005, 7005) },
+  { atMs: 1505, client: 'c2', op: 'txn', txn: signOffTxn('ben', ben, 4505, 8005) },
 ]
 
-const signsOff = (doctor: string, before: Steps, atMs: number, commitAtMs: number): Steps => [
+const signOffTxn = (doctor: string, before: Steps, atMs: number, commitAtMs: number): Steps => [
   ...before,
   { do: 'select', value: ['=', 1] },
   { do: 'write', key: doctor, value: 0, atMs, if: { step: before.length, min: 2 } },
@@ -19,7 +19,7 @@ const signsOff = (doctor: string, before: Steps, atMs: number, commitAtMs: numbe
 const begin: Steps = [{ do: 'begin' }]
 const lockBoth: Steps = ['ana', 'ben'].map((key) => ({ do: 'read', key, value: 'for update' }))
 
-/** The same, but whoever reads a row locks it, and looks at the other's. */
+/** The sign-off workload with `FOR UPDATE` reads: each doctor locks both rows and checks the other's row. */
 const bothLock: Workload = [
   {
     atMs: 1005,
@@ -48,7 +48,9 @@ const bothLock: Workload = [
 const lockRota: Steps = [...begin, { do: 'read', key: 'rota', value: 'for update' }]
 const changeRota = (by: string): Steps => [...begin, { do: 'write', key: 'rota', value: by }]
 
-const guarded: Scenario['nodes'] = [{ id: 'n1', at: [0.5, 0.52], disk: { rows: { ana: 1, ben: 1, rota: 'rota' } } }]
+const nodesWithRota: Scenario['nodes'] = [
+  { id: 'n1', at: [0.5, 0.52], disk: { rows: { ana: 1, ben: 1, rota: 'rota' } } },
+]
 
 export const scenario: Scenario = {
   v: 1,
@@ -272,7 +274,7 @@ export const scenario: Scenario = {
       id: 'guard-locked',
       title: 'A guard row, only locked: no cure',
       patch: {
-        nodes: guarded,
+        nodes: nodesWithRota,
         workload: bothSignOff(lockRota, lockRota),
         stops: [
           {
@@ -295,7 +297,7 @@ export const scenario: Scenario = {
       id: 'guard-changed',
       title: 'A guard row that is changed',
       patch: {
-        nodes: guarded,
+        nodes: nodesWithRota,
         workload: bothSignOff(changeRota('Ana'), changeRota('Ben')),
         stops: [
           {

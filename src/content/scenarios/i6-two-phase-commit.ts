@@ -1,6 +1,6 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-const lostVerdict: Scenario['script'] = [
+const lostDecision: Scenario['script'] = [
   { atMs: 1195, do: 'drop', from: 'n1', to: 'n3', type: 'verdict', nth: 1 },
   { atMs: 1305, do: 'crash', node: 'n1' },
   { atMs: 31_305, do: 'restart', node: 'n1' },
@@ -53,7 +53,7 @@ export const scenario: Scenario = {
     { atMs: 500, client: 'c1', op: 'transfer', value: 100, to: 'n1' },
     { atMs: 1000, every: 2000, client: 'c2', op: 'read', key: 'n3', to: 'n3' },
   ],
-  script: lostVerdict,
+  script: lostDecision,
   stops: [
     {
       when: 1305,

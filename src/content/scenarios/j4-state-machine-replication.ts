@@ -3,11 +3,10 @@ import type { OpSpec, Scenario } from '../../core/engine/scenario.ts'
 const calls = (op: string, ...times: readonly number[]): readonly OpSpec[] =>
   times.map((atMs) => ({ atMs, client: 'c1', op, key: 'ticket', to: 'n1' }))
 
-/** Ben asks one server, then the other. */
-const looks = (atMs: number): readonly OpSpec[] =>
+const reads = (atMs: number): readonly OpSpec[] =>
   ['n2', 'n1'].map((to, i) => ({ atMs: atMs + 500 * i, client: 'c2', op: 'read', key: 'ticket', to }))
 
-const allButTheDie = ['call-time', 'ordered-rows', 'compare-writes']
+const rulesExceptRandomness = ['call-time', 'ordered-rows', 'compare-writes']
 
 export const scenario: Scenario = {
   v: 1,
@@ -44,7 +43,7 @@ export const scenario: Scenario = {
   },
   protocol: 'partitioned-store',
   knobs: { partitions: 1, stock: 10, heartbeatMs: 400, timeoutMs: 900 },
-  rulesOff: ['seeded-random', ...allButTheDie],
+  rulesOff: ['seeded-random', ...rulesExceptRandomness],
   nodes: [
     { id: 'n1', name: 'A', at: [0.3, 0.34] },
     { id: 'n2', name: 'B', at: [0.7, 0.34] },
@@ -57,7 +56,7 @@ export const scenario: Scenario = {
   seed: 1,
   endMs: 6500,
   pace: 200,
-  workload: [...calls('roll', 505), ...looks(1505), ...calls('roll', 3005, 3505, 4005, 4505)],
+  workload: [...calls('roll', 505), ...reads(1505), ...calls('roll', 3005, 3505, 4005, 4505)],
   script: [],
   stops: [
     {
@@ -171,8 +170,8 @@ export const scenario: Scenario = {
       id: 'now',
       title: 'now() instead of a die: it goes well',
       patch: {
-        rulesOff: allButTheDie,
-        workload: [...calls('stamp', 505), ...looks(1505), ...calls('stamp', 3005, 3505, 4005, 4505)],
+        rulesOff: rulesExceptRandomness,
+        workload: [...calls('stamp', 505), ...reads(1505), ...calls('stamp', 3005, 3505, 4005, 4505)],
         stops: [
           {
             when: { note: 'runsToo' },
@@ -186,8 +185,8 @@ export const scenario: Scenario = {
       id: 'now-skewed',
       title: 'now(), and one clock is two seconds ahead',
       patch: {
-        rulesOff: allButTheDie,
-        workload: [...calls('stamp', 505), ...looks(1505), ...calls('stamp', 3005, 3505, 4005, 4505)],
+        rulesOff: rulesExceptRandomness,
+        workload: [...calls('stamp', 505), ...reads(1505), ...calls('stamp', 3005, 3505, 4005, 4505)],
         script: [{ atMs: 2505, do: 'skew', node: 'n2', offsetMs: 2000 }],
         stops: [
           {
@@ -205,9 +204,9 @@ export const scenario: Scenario = {
       id: 'limit',
       title: 'No die, no clock: LIMIT 1 after B has come back',
       patch: {
-        rulesOff: allButTheDie,
+        rulesOff: rulesExceptRandomness,
         script: [{ atMs: 1005, do: 'op', node: 'n2', op: 'rejoin' }],
-        workload: [...calls('roll', 505, 4505, 5005), ...looks(5505)],
+        workload: [...calls('roll', 505, 4505, 5005), ...reads(5505)],
         stops: [
           {
             when: 4600,

@@ -6,9 +6,9 @@ const servers = [
   { id: 'n3', at: [0.7, 0.62] },
 ] as const
 
-const power = (atMs: number, act: 'crash' | 'restart') =>
-  servers.map(({ id }) => ({ atMs, do: act, node: id }) as const)
-const powerIsBack = power(6005, 'restart')
+const power = (atMs: number, kind: 'crash' | 'restart') =>
+  servers.map(({ id }) => ({ atMs, do: kind, node: id }) as const)
+const powerRestored = power(6005, 'restart')
 
 export const scenario: Scenario = {
   v: 1,
@@ -53,7 +53,7 @@ export const scenario: Scenario = {
     { atMs: 305, every: 200, untilMs: 4950, client: 'c1', op: 'order', key: 'seat', value: 'Ana' },
     { atMs: 7005, client: 'c2', op: 'order', key: 'seat', value: 'Ben' },
   ],
-  script: [...power(4950, 'crash'), ...powerIsBack],
+  script: [...power(4950, 'crash'), ...powerRestored],
   stops: [
     {
       when: 4940,
@@ -92,7 +92,7 @@ export const scenario: Scenario = {
       may: { move: ['crash'] },
     },
     hint: 'What is in a snapshot comes back. When do the servers write one?',
-    solution: [...power(3150, 'crash'), ...powerIsBack],
+    solution: [...power(3150, 'crash'), ...powerRestored],
     notes:
       'Ask what the three servers share: a plug, a room, a version of the program, somebody with the password. Copies help only against what hits one at a time. Then ask what the log must hold. It has the calls, not what came of them: that is short, and it is enough because the same calls give the same data. One of the other runs writes the log a moment after the answer, and loses that moment. Let the room say for which data that would do: a game, a shop, a bank.',
   },

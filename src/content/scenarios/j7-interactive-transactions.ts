@@ -1,14 +1,13 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-/** One ticket more is sold for the evening. */
-const sells = (client: string, atMs: number, evening: string): NonNullable<Scenario['workload']>[number] => ({
+const sellTicket = (client: string, atMs: number, evening: string): NonNullable<Scenario['workload']>[number] => ({
   atMs,
   client,
   op: 'txn',
   txn: [{ do: 'begin' }, { do: 'write', key: evening, value: ['+', 1] }, { do: 'commit' }],
 })
 
-const lunch: Scenario['script'] = [
+const clientPause: Scenario['script'] = [
   { atMs: 2105, do: 'pause', node: 'c1' },
   { atMs: 10_105, do: 'resume', node: 'c1' },
 ]
@@ -55,12 +54,12 @@ export const scenario: Scenario = {
   endMs: 14_000,
   pace: 900,
   workload: [
-    sells('c1', 1005, 'friday'),
-    sells('c2', 2005, 'friday'),
-    sells('c3', 3005, 'friday'),
-    sells('c4', 4005, 'sunday'),
+    sellTicket('c1', 1005, 'friday'),
+    sellTicket('c2', 2005, 'friday'),
+    sellTicket('c3', 3005, 'friday'),
+    sellTicket('c4', 4005, 'sunday'),
   ],
-  script: lunch,
+  script: clientPause,
   stops: [
     {
       when: 2110,
@@ -107,7 +106,7 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'Ana gets the lock when she changes the row, not when she begins.',
-    solution: [{ atMs: 1105, do: 'hold', from: 'n1', to: 'c1', type: 'result', nth: 1, forMs: 1000 }, ...lunch],
+    solution: [{ atMs: 1105, do: 'hold', from: 'n1', to: 'c1', type: 'result', nth: 1, forMs: 1000 }, ...clientPause],
     notes:
       'Ask what else can hold one up in the middle: a program that asks “Are you sure?”, one that calls another company’s server, one that has crashed. Then ask for cures. A time limit for idle transactions is the first idea: it shortens the wait, and throws Ana’s work away (variant). PostgreSQL has such a limit, and leaves it off unless it is set. Sending the whole transaction at once leaves no middle to sleep in. Its price is in the program: nobody can look, think or ask between two steps, unless the thinking is done inside the database.',
   },

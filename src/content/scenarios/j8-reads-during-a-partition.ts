@@ -1,6 +1,6 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-const cut: Scenario['script'] = [
+const partition: Scenario['script'] = [
   {
     atMs: 1005,
     do: 'partition',
@@ -62,7 +62,7 @@ export const scenario: Scenario = {
     { atMs: 3005, client: 'c2', op: 'read', key: 'seat', to: 'n2' },
     { atMs: 3505, client: 'c2', op: 'order', key: 'seat', value: 'Ben', to: 'n2' },
   ],
-  script: [...cut],
+  script: [...partition],
   stops: [
     {
       when: 1215,
@@ -113,7 +113,7 @@ export const scenario: Scenario = {
       may: { change: ['heal'] },
     },
     hint: 'After 0.7 s of silence S1 and the others give each other up.',
-    solution: [...cut, { atMs: 1300, do: 'heal', all: true }],
+    solution: [...partition, { atMs: 1300, do: 'heal', all: true }],
     notes:
       'Ask who was wronged. Ana was never told OK, so no promise to her was broken, and the count of lost writes is 0. Chi was told something that turned out never to have been: perhaps she has printed it, paid for it or told somebody. Then compare with the goal: Chi reads the same at the same moment, and it is true. Whether a fast read was true may only be decided after it was answered. Ask where else a read is “only a read”, and what is done with the answer.',
   },

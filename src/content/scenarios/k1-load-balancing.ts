@@ -121,7 +121,7 @@ export const scenario: Scenario = {
       },
       expect: [
         { measure: 'unknown', max: 0 },
-        // What its stop says of Ana’s pages, and of those behind them.
+        // No page takes over 0.21 s and none is queued while a server is idle, as the narration says.
         { measure: 'longestWaitMs', max: 210 },
         { measure: 'besideIdlePct', max: 0 },
       ],

@@ -1,9 +1,9 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-/** They are with S15, S10, S6 and S3. */
+/** The keys to look up. They are stored on S15, S10, S6 and S3. */
 const songs = ['Summertime', 'Africa', 'Photograph', 'Yesterday']
 
-const die = (atMs: number, ...nodes: readonly string[]): Scenario['script'] =>
+const crash = (atMs: number, ...nodes: readonly string[]): Scenario['script'] =>
   nodes.map((node) => ({ atMs, do: 'crash', node }))
 
 export const scenario: Scenario = {
@@ -32,7 +32,7 @@ export const scenario: Scenario = {
   protocol: 'chord',
   knobs: { stabiliseMs: 60_000, fingersMs: 60_000, answerMs: 600, clientTimeoutMs: 10_000 },
   rulesOff: ['fingers'],
-  // Ana is told ids.
+  // The ids match the display names, because Ana's lookups return node ids.
   nodes: Array.from({ length: 16 }, (_, i) => ({ id: `S${i + 1}` })),
   clients: [{ id: 'c1', name: 'Ana' }],
   network: { delayMs: [200, 200], clientDelayMs: [100, 100] },
@@ -84,7 +84,7 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'Each peer knows the three that follow it.',
-    solution: die(700, 'S5', 'S6', 'S7'),
+    solution: crash(700, 'S5', 'S6', 'S7'),
     notes:
       'Play it with the room in a circle: first pass a question from neighbour to neighbour, then let everybody also know who stands opposite, a quarter on, and an eighth. Over all sixteen peers a search takes 7.5 steps on average the first way, and 2.7 the second. The other extreme is a map of everybody, as in K3: one step, but each change has to reach all. That is what Dynamo does. BitTorrent finds its peers by halving.',
   },
@@ -126,7 +126,7 @@ export const scenario: Scenario = {
       title: 'A peer dies, and the search goes round it',
       patch: {
         rulesOff: [],
-        script: die(300, 'S14'),
+        script: crash(300, 'S14'),
         stops: [
           {
             when: { note: 'passesOver' },
@@ -144,7 +144,7 @@ export const scenario: Scenario = {
       title: 'The same death, and each knows only one that follows it',
       patch: {
         rulesOff: ['several-successors'],
-        script: die(300, 'S14'),
+        script: crash(300, 'S14'),
         stops: [
           {
             when: { note: 'isStuck' },

@@ -1,7 +1,7 @@
 import type { NetworkSpec, NodeSpec, OpSpec, Scenario } from '../../core/engine/scenario.ts'
 
 const END_MS = 8000
-const entrance: NodeSpec = {
+const loadBalancer: NodeSpec = {
   id: 'door',
   name: 'Entrance',
   at: [0.5, 0.2],
@@ -13,7 +13,7 @@ const links: NonNullable<NetworkSpec['topology']> = [
   ['door', 's1'],
   ['door', 's2'],
 ]
-const looks = (client: string, atMs: number, every: number, key: string): OpSpec => ({
+const pageViews = (client: string, atMs: number, every: number, key: string): OpSpec => ({
   atMs,
   every,
   untilMs: END_MS - 500,
@@ -47,7 +47,7 @@ export const scenario: Scenario = {
   protocol: 'services',
   knobs: { balance: 'turns' },
   nodes: [
-    entrance,
+    loadBalancer,
     { id: 's1', name: 'S1', at: [0.3, 0.55], disk: {} },
     { id: 's2', name: 'S2', at: [0.7, 0.55], disk: {} },
   ],
@@ -62,8 +62,8 @@ export const scenario: Scenario = {
   workload: [
     { atMs: 500, client: 'c1', op: 'put', key: 'Ana’s basket', value: 'tea' },
     { atMs: 900, client: 'c2', op: 'put', key: 'Ben’s basket', value: 'bread' },
-    looks('c1', 1500, 600, 'Ana’s basket'),
-    looks('c2', 2400, 1200, 'Ben’s basket'),
+    pageViews('c1', 1500, 600, 'Ana’s basket'),
+    pageViews('c2', 2400, 1200, 'Ben’s basket'),
   ],
   script: [],
   stops: [
@@ -127,7 +127,7 @@ export const scenario: Scenario = {
       title: 'One store keeps all baskets',
       patch: {
         nodes: [
-          entrance,
+          loadBalancer,
           { id: 's1', name: 'S1', at: [0.3, 0.55], disk: { asks: [['store']] } },
           { id: 's2', name: 'S2', at: [0.7, 0.55], disk: { asks: [['store']] } },
           { id: 'store', name: 'Store', at: [0.5, 0.85], disk: {} },

@@ -1,12 +1,12 @@
 import type { OpSpec, Scenario } from '../../core/engine/scenario.ts'
 
-/** They are with S1 until S3 joins. */
-const moved = ['k9', 'k10', 'k11', 'k12']
+/** The keys that are on S1 until S3 joins. */
+const movedKeys = ['k9', 'k10', 'k11', 'k12']
 
 const joinsAt = (atMs: number) => ({ atMs, do: 'op', node: 'n1', op: 'join', key: 'n4' }) as const
 
-const asks = (client: string, atMs: number, call: Pick<OpSpec, 'op' | 'value' | 'to'>): readonly OpSpec[] =>
-  moved.map((key, i) => ({ atMs: atMs + 100 * i, client, key, ...call }))
+const requests = (client: string, atMs: number, call: Pick<OpSpec, 'op' | 'value' | 'to'>): readonly OpSpec[] =>
+  movedKeys.map((key, i) => ({ atMs: atMs + 100 * i, client, key, ...call }))
 
 export const scenario: Scenario = {
   v: 1,
@@ -54,8 +54,8 @@ export const scenario: Scenario = {
   endMs: 6000,
   pace: 200,
   workload: [
-    ...asks('c1', 2005, { op: 'write', value: 'new', to: 'n2' }),
-    ...asks('c2', 4005, { op: 'read', to: 'n4' }),
+    ...requests('c1', 2005, { op: 'write', value: 'new', to: 'n2' }),
+    ...requests('c2', 4005, { op: 'read', to: 'n4' }),
   ],
   script: [joinsAt(1005)],
   stops: [

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-const lost = { atMs: 1100, do: 'drop', from: 'n1', to: 'n3', type: 'put', nth: 1 } as const
+const droppedPut = { atMs: 1100, do: 'drop', from: 'n1', to: 'n3', type: 'put', nth: 1 } as const
 
 export const scenario: Scenario = {
   v: 1,
@@ -57,7 +57,7 @@ export const scenario: Scenario = {
     { atMs: 4300, client: 'c2', op: 'read', to: 'n1' },
     { atMs: 5200, client: 'c2', op: 'read', to: 'n3' },
   ],
-  script: [lost],
+  script: [droppedPut],
   stops: [
     {
       when: { note: 'clientAsksAgain' },
@@ -110,7 +110,7 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'Ana asks again whenever her OK does not come.',
-    solution: [lost, { atMs: 2400, do: 'drop', from: 'n3', to: 'n1', type: 'stored', nth: 1 }],
+    solution: [droppedPut, { atMs: 2400, do: 'drop', from: 'n3', to: 'n1', type: 'stored', nth: 1 }],
     notes:
       'Have the room draw the three copies before you go on. Then ask what it would take to have b only once. S1 would have to know every id that it has ever seen, and S3 would have to be told again what it missed. In the chain of E9 servers do that work. Google’s file system leaves it to whoever reads: many programs append to one file at the same time, a library skips the gaps for them, and whoever minds repetitions looks at the ids. What OK does promise is worth a look too: without the wait for all copies, S3 misses a record (variant).',
   },

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-const people = [
+const customers = [
   { name: 'Ana', at: [0.05, 0.3] },
   { name: 'Ben', at: [0.05, 0.45] },
   { name: 'Chi', at: [0.05, 0.6] },
@@ -8,8 +8,7 @@ const people = [
   { name: 'Eli', at: [0.95, 0.45] },
 ] as const
 
-/** One person after the other; then, for a while, nobody. */
-const comeAtMs = [105, 505, 905, 1305, 1705, 2105, 2505, 2905, 4505, 4905, 5305]
+const arrivalsMs = [105, 505, 905, 1305, 1705, 2105, 2505, 2905, 4505, 4905, 5305]
 
 export const scenario: Scenario = {
   v: 1,
@@ -42,17 +41,17 @@ export const scenario: Scenario = {
   protocol: 'partitioned-store',
   knobs: { partitions: 1, kSafety: 0, callMs: 100, clientTimeoutMs: 10_000 },
   nodes: [{ id: 'n1', at: [0.5, 0.2] }],
-  clients: people.map(({ name, at }, i) => ({ id: `c${i + 1}`, name, at })),
+  clients: customers.map(({ name, at }, i) => ({ id: `c${i + 1}`, name, at })),
   network: { delayMs: [50, 50], clientDelayMs: [50, 50] },
   seed: 1,
   endMs: 6600,
   pace: 250,
-  workload: comeAtMs.map((atMs, i) => ({
+  workload: arrivalsMs.map((atMs, i) => ({
     atMs,
-    client: `c${(i % people.length) + 1}`,
+    client: `c${(i % customers.length) + 1}`,
     op: 'order',
     key: 'banknote',
-    value: people[i % people.length]?.name ?? '',
+    value: customers[i % customers.length]?.name ?? '',
   })),
   script: [{ atMs: 1205, do: 'op', node: 'n1', op: 'report' }],
   stops: [

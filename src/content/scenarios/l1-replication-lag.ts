@@ -1,12 +1,12 @@
 import type { OpSpec, Scenario } from '../../core/engine/scenario.ts'
 
-const TIMES = 40
+const ROUNDS = 40
 
-/** Write, and 20 ms later read it back. With more than one server, another one is asked. */
-const test = (readAt?: string): readonly OpSpec[] =>
-  Array.from({ length: TIMES }, (_, i): readonly OpSpec[] => [
+/** Returns pairs of a write to n1 and a read 20 ms later, optionally from another server. */
+const writeThenRead = (readFrom?: string): readonly OpSpec[] =>
+  Array.from({ length: ROUNDS }, (_, i): readonly OpSpec[] => [
     { atMs: 100 + 450 * i, client: 'c1', op: 'write', key: 'x', value: i + 1, to: 'n1' },
-    { atMs: 124 + 450 * i, client: 'c1', op: 'read', key: 'x', to: readAt ?? 'n1' },
+    { atMs: 124 + 450 * i, client: 'c1', op: 'read', key: 'x', to: readFrom ?? 'n1' },
   ]).flat()
 
 export const scenario: Scenario = {
@@ -43,7 +43,7 @@ export const scenario: Scenario = {
   seed: 1,
   endMs: 20_000,
   pace: 500,
-  workload: test('n2'),
+  workload: writeThenRead('n2'),
   script: [],
   stops: [
     {
@@ -130,7 +130,7 @@ export const scenario: Scenario = {
       title: 'One server: green forty times',
       patch: {
         nodes: [{ id: 'n1', at: [0.5, 0.36] }],
-        workload: test(),
+        workload: writeThenRead(),
         stops: [{ when: 17_700, say: 'The same test with one server: forty times right.' }],
       },
       expect: [{ measure: 'staleReads', max: 0 }],

@@ -11,9 +11,9 @@ import { scenario as e3 } from './e3-write-concern.ts'
 import { scenario as e4 } from './e4-cascading-failover.ts'
 import { scenario as e5 } from './e5-failover-to-a-stale-replica.ts'
 
-/** Checks the claims that the scenarios of chapter 5 make. */
+/** Verifies the claims of the scenarios in chapter 5 (primary-backup replication). */
 
-const finished = (scenario: Scenario, seed = scenario.seed) => finish(scenario, protocol, seed)
+const simulate = (scenario: Scenario, seed = scenario.seed) => finish(scenario, protocol, seed)
 
 const jittery = (scenario: Scenario): Scenario => ({
   ...scenario,
@@ -22,18 +22,18 @@ const jittery = (scenario: Scenario): Scenario => ({
 
 const seeds = Array.from({ length: 10 }, (_, i) => i + 1)
 
-function price(scenario: Scenario): unknown {
+function fixCost(scenario: Scenario): unknown {
   const fixed = scenario.variants?.[0]
   if (!fixed) return undefined
-  const [broken, mended] = [finished(scenario), finished(applyVariant(scenario, 'fixed'))]
-  return priceOf(fixed, protocol, broken.measures, mended.measures)
+  const [broken, repaired] = [simulate(scenario), simulate(applyVariant(scenario, 'fixed'))]
+  return priceOf(fixed, protocol, broken.measures, repaired.measures)
 }
 
 describe.each([e1, e2, e3])('$id, $title', (scenario) => {
-  test('with delays that vary: broken on every seed, mended on the same seeds (1 to 10)', { timeout: 60_000 }, () => {
+  test('loses acknowledged writes unless fixed, with random delays (seeds 1 to 10)', { timeout: 60_000 }, () => {
     for (const seed of seeds) {
-      expect(finished(jittery(scenario), seed).measures['ackedLost'], `seed ${seed}`).toBeGreaterThan(0)
-      const fixed = finished(jittery(applyVariant(scenario, 'fixed')), seed)
+      expect(simulate(jittery(scenario), seed).measures['ackedLost'], `seed ${seed}`).toBeGreaterThan(0)
+      const fixed = simulate(jittery(applyVariant(scenario, 'fixed')), seed)
       expect(fixed.measures['ackedLost'], `seed ${seed}`).toBe(0)
       expect(fixed.verdicts.find(({ check }) => check === 'acked-writes-survive')?.holds, `seed ${seed}`).toBe(true)
     }
@@ -41,68 +41,68 @@ describe.each([e1, e2, e3])('$id, $title', (scenario) => {
 })
 
 describe.each([e1, e3])('$id, $title', (scenario) => {
-  test('the price: a round trip to a server that has the write too', () => {
-    expect(price(scenario)).toEqual({ name: 'ackLatencyMs', unit: 'ms', broken: 4, fixed: 24 })
+  test('the fix costs one round trip to a replica', () => {
+    expect(fixCost(scenario)).toEqual({ name: 'ackLatencyMs', unit: 'ms', broken: 4, fixed: 24 })
   })
 
-  test('the solution of the task does what the task asks for', () => {
-    const solved = finished({ ...scenario, script: scenario.lesson?.solution ?? [] })
+  test('the exercise solution loses the required number of writes', () => {
+    const solved = simulate({ ...scenario, script: scenario.lesson?.solution ?? [] })
     expect(solved.measures['ackedLost']).toBe(scenario === e1 ? 10 : 1)
   })
 })
 
 describe('E1', () => {
-  test('the standby dies: nobody hears OK until an operator reconfigures', () => {
-    const { world } = finished(applyVariant(e1, 'standby-dead'))
-    const answered = world.operations.flatMap(({ outcome, returnedAt = 0 }) =>
+  test('acknowledges no write between the standby’s crash and the reconfiguration', () => {
+    const { world } = simulate(applyVariant(e1, 'standby-dead'))
+    const ackTimesMs = world.operations.flatMap(({ outcome, returnedAt = 0 }) =>
       outcome === 'ok' ? [returnedAt / 1000] : [],
     )
-    expect(answered.filter((at) => at > 1017 && at < 2205)).toEqual([])
-    expect(answered.filter((at) => at <= 1017).length).toBeGreaterThan(90)
-    expect(answered.filter((at) => at >= 2205).length).toBeGreaterThan(100)
+    expect(ackTimesMs.filter((at) => at > 1017 && at < 2205)).toEqual([])
+    expect(ackTimesMs.filter((at) => at <= 1017).length).toBeGreaterThan(90)
+    expect(ackTimesMs.filter((at) => at >= 2205).length).toBeGreaterThan(100)
   })
 
-  test('moving the crash loses from 0 to 10 writes: what was acknowledged since the last batch', () => {
+  test('loses the 0 to 10 writes acknowledged since the last batch, depending on crash time', () => {
     const lost = (atMs: number) =>
-      finished({ ...e1, script: [{ atMs, do: 'crash', node: 'n1' }, ...e1.script.slice(1)] }).measures['ackedLost']
+      simulate({ ...e1, script: [{ atMs, do: 'crash', node: 'n1' }, ...e1.script.slice(1)] }).measures['ackedLost']
     expect([2301, 2303, 2345, 2391, 2399].map(lost)).toEqual([0, 1, 5, 9, 10])
   })
 })
 
 describe('E2', () => {
   const fixed = applyVariant(e2, 'fixed')
-  const mastersAt = (scenario: Scenario, ms: number) => {
+  const primariesAt = (scenario: Scenario, ms: number) => {
     const run = Run.create(scenario, protocol)
     run.timeline.advanceTo(run.plan.endsAt)
     const { nodes } = run.timeline.worldAt(run.timeline.momentAt(ms * 1000))
-    return nodes.flatMap(({ state: now }) => (protocol.view(now).kind === 'leader' && now.up === 'up' ? [now.id] : []))
+    return nodes.flatMap(({ state }) => (protocol.view(state).kind === 'leader' && state.up === 'up' ? [state.id] : []))
   }
 
-  test('whoever misses the master takes over: two at once, and all of Ana’s writes since the cut go', () => {
-    expect(mastersAt(e2, 3000)).toEqual(['n1', 'n5'])
-    expect(finished(e2).measures['ackedLost']).toBe(30)
+  test('has two primaries without elections, and loses Ana’s writes since the partition', () => {
+    expect(primariesAt(e2, 3000)).toEqual(['n1', 'n5'])
+    expect(simulate(e2).measures['ackedLost']).toBe(30)
   })
 
-  test('with votes of a majority of all, two of five ask again and again and never lead', () => {
+  test('a minority of two keeps asking for votes but never elects a primary', () => {
     const run = Run.create(fixed, protocol)
     run.timeline.advanceTo(run.plan.endsAt)
     const during = run.timeline.trace.filter(({ at }) => at > 1_050_000 && at < 4_050_000)
-    const asked = during.filter((event) => event.kind === 'note' && event.note === 'soundsOut')
-    expect(asked.length).toBeGreaterThanOrEqual(4)
+    const preVotes = during.filter((event) => event.kind === 'note' && event.note === 'soundsOut')
+    expect(preVotes.length).toBeGreaterThanOrEqual(4)
     expect(during.filter((event) => event.kind === 'note' && event.note === 'elected')).toEqual([])
-    expect(mastersAt(fixed, 3000)).toEqual(['n1'])
-    expect(mastersAt(fixed, 7000)).toEqual(['n1'])
+    expect(primariesAt(fixed, 3000)).toEqual(['n1'])
+    expect(primariesAt(fixed, 7000)).toEqual(['n1'])
   })
 
-  test('the price: Ben is told no, 29 times where he was told OK before', () => {
-    const { ok = 0, failed = 0, unknown = 0 } = finished(fixed).measures
+  test('the fix rejects 29 of Ben’s requests that used to succeed', () => {
+    const { ok = 0, failed = 0, unknown = 0 } = simulate(fixed).measures
     expect([ok, failed, unknown]).toEqual([69, 29, 2])
-    expect(finished(e2).measures['ok']).toBe(98)
+    expect(simulate(e2).measures['ok']).toBe(98)
   })
 })
 
 describe('E3', () => {
-  test('lost are those acknowledged from the cut to the stepping down, at ten a second', () => {
+  test('loses the writes acknowledged between the partition and the step-down', () => {
     const run = Run.create(e3, protocol)
     run.timeline.advanceTo(run.plan.endsAt)
     const steppedDown = run.timeline.trace.find((event) => event.kind === 'note' && event.note === 'steppedDown')
@@ -110,32 +110,30 @@ describe('E3', () => {
     expect(measuresAt(run, run.timeline.frontier)['ackedLost']).toBe(Math.round(10 * seconds))
   })
 
-  test('after the step-down writes fail, they are not unknown', () => {
-    const { measures } = finished(e3)
+  test('writes after the step-down fail instead of ending as unknown', () => {
+    const { measures } = simulate(e3)
     expect([measures['failed'], measures['unknown']]).toEqual([20, 0])
   })
 })
 
-describe('E3, opening: what the page opens on', () => {
+describe('E3, opening variant (the default scenario)', () => {
   const run = Run.create(applyVariant(e3, 'opening'), protocol)
   run.timeline.advanceTo(run.plan.endsAt)
   const serversAt = (ms: number) =>
-    run.timeline
-      .worldAt(run.timeline.momentAt(ms * 1000))
-      .nodes.flatMap(({ state: now, client }) => (client ? [] : [now]))
-  const facesAt = (ms: number) => serversAt(ms).map((now) => protocol.view(now))
-  const logsAt = (ms: number) => serversAt(ms).map((now) => formatCollectionItems(protocol, now, 'log'))
+    run.timeline.worldAt(run.timeline.momentAt(ms * 1000)).nodes.flatMap(({ state, client }) => (client ? [] : [state]))
+  const viewsAt = (ms: number) => serversAt(ms).map((server) => protocol.view(server))
+  const logsAt = (ms: number) => serversAt(ms).map((server) => formatCollectionItems(protocol, server, 'log'))
 
-  test('there is a leader at once, and after two seconds a write that is safe on 3 of 3', () => {
-    expect(facesAt(0).map(({ label }) => label)).toEqual(['PRIMARY E1', 'replica E1', 'replica E1'])
-    const one = ['x = 1 · epoch 1, sure']
-    expect(logsAt(2000)).toEqual([one, one, one])
+  test('starts with a primary and commits a write on all three servers within 2 s', () => {
+    expect(viewsAt(0).map(({ label }) => label)).toEqual(['PRIMARY E1', 'replica E1', 'replica E1'])
+    const firstEntry = ['x = 1 · epoch 1, sure']
+    expect(logsAt(2000)).toEqual([firstEntry, firstEntry, firstEntry])
   })
 
-  test('it stops on the question at 4 s, with the write on its way to the leader that is cut off', () => {
+  test('stops for the question at 4 s, with a write in flight to the isolated primary', () => {
     expect(run.plan.scenario.stops?.[0]?.when).toBe(4000)
-    const { inFlight: flights, sides } = run.timeline.worldAt(run.timeline.momentAt(4_000_000))
-    expect(flights.find(({ messageId: birth }) => birth.from === 'c1')?.message).toMatchObject({
+    const { inFlight, sides } = run.timeline.worldAt(run.timeline.momentAt(4_000_000))
+    expect(inFlight.find(({ messageId }) => messageId.from === 'c1')?.message).toMatchObject({
       type: 'request',
       value: 2,
     })
@@ -145,12 +143,12 @@ describe('E3, opening: what the page opens on', () => {
     ])
   })
 
-  test('S1 acknowledges alone, S2 is elected, Ben writes through it, and S1 takes x = 2 back', () => {
-    expect(facesAt(7000).map(({ label }) => label)).toEqual(['PRIMARY E1', 'PRIMARY E2', 'replica E2'])
-    const theirs = ['x = 1 · epoch 1, sure', '· epoch 2, sure', 'x = 7 · epoch 2, sure']
-    expect(logsAt(8000)).toEqual([['x = 1 · epoch 1, sure', 'x = 2 · epoch 1, open'], theirs, theirs])
-    expect(logsAt(12_000)[0]).toEqual(theirs)
-    expect(serversAt(12_000).map((now) => formatCollectionItems(protocol, now, 'rollback'))[0]).toEqual([
+  test('S1 acknowledges x = 2 alone and rolls it back after S2 is elected', () => {
+    expect(viewsAt(7000).map(({ label }) => label)).toEqual(['PRIMARY E1', 'PRIMARY E2', 'replica E2'])
+    const majorityLog = ['x = 1 · epoch 1, sure', '· epoch 2, sure', 'x = 7 · epoch 2, sure']
+    expect(logsAt(8000)).toEqual([['x = 1 · epoch 1, sure', 'x = 2 · epoch 1, open'], majorityLog, majorityLog])
+    expect(logsAt(12_000)[0]).toEqual(majorityLog)
+    expect(serversAt(12_000).map((server) => formatCollectionItems(protocol, server, 'rollback'))[0]).toEqual([
       'x = 2 · epoch 1, out',
     ])
     expect(run.fatesAt(run.timeline.frontier).get('c1@3900')?.fate).toBe('lost')
@@ -158,42 +156,42 @@ describe('E3, opening: what the page opens on', () => {
 })
 
 describe('E4', () => {
-  test('S2 is slow only where it has taken over, and the trouble lasts three times as long', () => {
-    const [broken, mended] = [e4, applyVariant(e4, 'fixed')].map((scenario) => {
+  test('S2 is slow only after a failover, which makes the outage three times as long', () => {
+    const [broken, repaired] = [e4, applyVariant(e4, 'fixed')].map((scenario) => {
       const run = Run.create(scenario, protocol)
       run.timeline.advanceTo(run.plan.endsAt)
       const { nodes } = run.timeline.worldAt(run.timeline.momentAt(8_000_000))
-      const slow = nodes.flatMap(({ state: now, slowUs }) => (slowUs > 0 ? [now.id] : []))
+      const slow = nodes.flatMap(({ state, slowUs }) => (slowUs > 0 ? [state.id] : []))
       return { slow, restoredMs: measuresAt(run, run.timeline.frontier)['timeToRestoreMs'] ?? 0 }
     })
-    expect([broken?.slow, mended?.slow]).toEqual([['n2'], []])
-    expect(broken?.restoredMs).toBeGreaterThan(3 * (mended?.restoredMs ?? 0))
+    expect([broken?.slow, repaired?.slow]).toEqual([['n2'], []])
+    expect(broken?.restoredMs).toBeGreaterThan(3 * (repaired?.restoredMs ?? 0))
   })
 })
 
 describe('E5', () => {
   const fixed = applyVariant(e5, 'fixed')
 
-  /** So many rows of Ana's that S3 lacks, so many of Ben's that it then creates, and Ana looks for all that she had. */
-  const rows = (lacks: number, creates: number): Scenario => ({
+  /** Returns E5 where S3 lacks `missing` of Ana's rows, Ben inserts `created` rows there, and Ana reads hers. */
+  const withRows = (missing: number, created: number): Scenario => ({
     ...e5,
     expect: [],
     workload: [
       { atMs: 500, client: 'c2', op: 'insert', value: 'Ben' },
-      ...Array.from({ length: lacks }, (_, i) => ({
+      ...Array.from({ length: missing }, (_, i) => ({
         atMs: 2000 + i,
         client: 'c1',
         op: 'insert',
         value: 'Ana',
       })),
-      ...Array.from({ length: creates }, (_, i) => ({
+      ...Array.from({ length: created }, (_, i) => ({
         atMs: 7500 + i,
         client: 'c2',
         op: 'insert',
         value: 'Ben',
         to: 'n3',
       })),
-      ...Array.from({ length: lacks }, (_, i) => ({
+      ...Array.from({ length: missing }, (_, i) => ({
         atMs: 10_000 + i,
         client: 'c1',
         op: 'read',
@@ -203,27 +201,30 @@ describe('E5', () => {
     ],
   })
 
-  test('ids given twice: the rows that S3 lacks or those that it creates, whichever are fewer', () => {
-    for (let lacks = 0; lacks <= 5; lacks++) {
-      for (let creates = 0; creates <= 5; creates++) {
-        const { measures } = finished(rows(lacks, creates))
-        const fewer = Math.min(lacks, creates)
-        expect([measures['idsOwnedTwice'], measures['crossUserViews']], `${lacks}, ${creates}`).toEqual([fewer, fewer])
+  test('reuses as many ids as S3 lacks or creates rows, whichever is fewer', () => {
+    for (let missing = 0; missing <= 5; missing++) {
+      for (let created = 0; created <= 5; created++) {
+        const { measures } = simulate(withRows(missing, created))
+        const fewer = Math.min(missing, created)
+        expect([measures['idsOwnedTwice'], measures['crossUserViews']], `${missing}, ${created}`).toEqual([
+          fewer,
+          fewer,
+        ])
       }
     }
   })
 
-  test('with delays that vary: broken on every seed, mended on the same seeds (1 to 20)', () => {
+  test('reuses ids unless fixed, with random delays (seeds 1 to 20)', () => {
     for (const seed of Array.from({ length: 20 }, (_, i) => i + 1)) {
       const varied = (scenario: Scenario): Scenario => ({
         ...scenario,
         network: { delayMs: [150, 250], clientDelayMs: [150, 250] },
       })
-      expect(finished(varied(e5), seed).measures, `seed ${seed}`).toMatchObject({
+      expect(simulate(varied(e5), seed).measures, `seed ${seed}`).toMatchObject({
         idsOwnedTwice: 3,
         crossUserViews: 3,
       })
-      expect(finished(varied(fixed), seed).measures, `seed ${seed}`).toMatchObject({
+      expect(simulate(varied(fixed), seed).measures, `seed ${seed}`).toMatchObject({
         idsOwnedTwice: 0,
         crossUserViews: 0,
         ackedLost: 0,
@@ -231,26 +232,26 @@ describe('E5', () => {
     }
   })
 
-  test('the price: no primary for as long as S1 and S2 are down, and none of Ben’s five rows', () => {
-    expect(price(e5)).toMatchObject({ name: 'leaderlessMs', unit: 'ms' })
-    const [broken, mended] = [finished(e5), finished(fixed)]
+  test('the fix leaves no primary while S1 and S2 are down, so Ben’s inserts fail', () => {
+    expect(fixCost(e5)).toMatchObject({ name: 'leaderlessMs', unit: 'ms' })
+    const [broken, repaired] = [simulate(e5), simulate(fixed)]
     expect(broken.measures['leaderlessMs']).toBeLessThan(2500)
-    expect(mended.measures['leaderlessMs']).toBeGreaterThan(13_505 - 4505)
-    const bens = ({ world }: typeof broken) =>
+    expect(repaired.measures['leaderlessMs']).toBeGreaterThan(13_505 - 4505)
+    const bensOperations = ({ world }: typeof broken) =>
       world.operations.filter(({ client, calledAt }) => client === 'c2' && calledAt > 7_000_000)
-    expect(bens(broken).map(({ outcome }) => outcome)).toEqual(Array(5).fill('ok'))
-    expect(bens(mended).map(({ outcome }) => outcome)).toEqual(Array(5).fill('failed'))
+    expect(bensOperations(broken).map(({ outcome }) => outcome)).toEqual(Array(5).fill('ok'))
+    expect(bensOperations(repaired).map(({ outcome }) => outcome)).toEqual(Array(5).fill('failed'))
   })
 
-  test('each rule alone is not enough', () => {
-    const twice = (scenario: Scenario, rulesOff: string[]) =>
-      finished({ ...scenario, rulesOff }).measures['idsOwnedTwice']
-    expect(twice(e5, ['majority-to-promote'])).toBe(3)
-    expect(twice(applyVariant(e5, 'logs-compared'), ['up-to-date-log-wins'])).toBe(3)
+  test('neither rule alone prevents duplicate ids', () => {
+    const duplicateIds = (scenario: Scenario, rulesOff: string[]) =>
+      simulate({ ...scenario, rulesOff }).measures['idsOwnedTwice']
+    expect(duplicateIds(e5, ['majority-to-promote'])).toBe(3)
+    expect(duplicateIds(applyVariant(e5, 'logs-compared'), ['up-to-date-log-wins'])).toBe(3)
   })
 
-  test('the solution of the task does what the task asks for', () => {
-    const { measures } = finished({ ...e5, script: e5.lesson?.solution ?? [] })
+  test('the exercise solution reuses exactly one id', () => {
+    const { measures } = simulate({ ...e5, script: e5.lesson?.solution ?? [] })
     expect(measures).toMatchObject({ idsOwnedTwice: 1, crossUserViews: 1 })
   })
 })

@@ -6,40 +6,38 @@ import { finish, priceOf } from '../../runtime/verdicts.ts'
 import { scenario as g2 } from './g2-read-and-write-quorums.ts'
 import { scenario as g3 } from './g3-quorums-and-linearizability.ts'
 
-/** Checks the claims that the scenarios make about quorums. What is true of any run of the protocol is in its own `arithmetic.test.ts`. */
-
-const finished = (scenario: Scenario, seed = scenario.seed) => finish(scenario, protocol, seed)
+const simulate = (scenario: Scenario, seed = scenario.seed) => finish(scenario, protocol, seed)
 const holds = (scenario: Scenario, check: string, seed?: number): boolean | null | undefined =>
-  finished(scenario, seed).verdicts.find((verdict) => verdict.check === check)?.holds
+  simulate(scenario, seed).verdicts.find((verdict) => verdict.check === check)?.holds
 
 const seedsUpTo = (count: number): readonly number[] => Array.from({ length: count }, (_, i) => i + 1)
 
-function price(scenario: Scenario): unknown {
+function fixCost(scenario: Scenario): unknown {
   const fixed = scenario.variants?.[0]
-  const mended = finished(applyVariant(scenario, 'fixed'))
-  return fixed && priceOf(fixed, protocol, finished(scenario).measures, mended.measures)
+  const repaired = simulate(applyVariant(scenario, 'fixed'))
+  return fixed && priceOf(fixed, protocol, simulate(scenario).measures, repaired.measures)
 }
 
 describe('G2', () => {
-  const dial = (readQuorum: number, writeQuorum: number, change: Partial<Scenario> = {}): Scenario => ({
+  const withQuorums = (readQuorum: number, writeQuorum: number, change: Partial<Scenario> = {}): Scenario => ({
     ...g2,
     ...change,
     knobs: { ...g2.knobs, readQuorum, writeQuorum },
   })
-  const all = [1, 2, 3].flatMap((r) => [1, 2, 3].map((w) => [r, w] as const))
+  const quorumPairs = [1, 2, 3].flatMap((r) => [1, 2, 3].map((w) => [r, w] as const))
 
-  test.each(all)('R = %i, W = %i: old values if R + W ≤ 3, and only then', (r, w) => {
-    const stale = finished(dial(r, w)).measures['staleReads'] ?? NaN
+  test.each(quorumPairs)('R = %i, W = %i: reads stale values if and only if R + W ≤ 3', (r, w) => {
+    const stale = simulate(withQuorums(r, w)).measures['staleReads'] ?? NaN
     expect(stale > 0).toBe(r + w <= 3)
   })
 
-  test('with delays that vary: broken on every seed, mended on the same seeds (1 to 20)', () => {
+  test('reads stale values with R = W = 1 but not R = W = 2 (random delays, seeds 1 to 20)', () => {
     const network = { clientDelayMs: [2, 15] as [number, number] }
     const links = g2.network?.links?.filter(({ from, to }) => from === 'c2' && to === 'n3') ?? []
     for (const seed of seedsUpTo(20)) {
-      const broken = finished(dial(1, 1, { network: { ...network, links } }), seed)
+      const broken = simulate(withQuorums(1, 1, { network: { ...network, links } }), seed)
       expect(broken.measures['staleReads'], `seed ${seed}`).toBeGreaterThan(0)
-      const fixed = finished(dial(2, 2, { network: { ...network, links } }), seed)
+      const fixed = simulate(withQuorums(2, 2, { network: { ...network, links } }), seed)
       expect(fixed.measures['staleReads'], `seed ${seed}`).toBe(0)
     }
   })
@@ -48,42 +46,42 @@ describe('G2', () => {
     [1, 2],
     [2, 1],
     [3, 0],
-  ])('with R = W = %i reads and writes go on with %i dead, and no more', (quorum, tolerated) => {
-    const share = (dead: number) => {
-      const script = ['n1', 'n2', 'n3'].slice(0, dead).map((node) => ({ atMs: 505, do: 'crash', node }) as const)
-      return finished(dial(quorum, quorum, { script })).measures['availability']
+  ])('R = W = %i tolerates exactly %i crashed replicas', (quorum, tolerated) => {
+    const availability = (crashCount: number) => {
+      const script = ['n1', 'n2', 'n3'].slice(0, crashCount).map((node) => ({ atMs: 505, do: 'crash', node }) as const)
+      return simulate(withQuorums(quorum, quorum, { script })).measures['availability']
     }
-    expect(share(tolerated)).toBe(1)
-    expect(share(tolerated + 1)).toBeLessThan(1)
+    expect(availability(tolerated)).toBe(1)
+    expect(availability(tolerated + 1)).toBeLessThan(1)
   })
 
-  test('what is gained by W = 1: writes go on with two dead; what is given up: they are on one disk', () => {
+  test('W = 1 accepts writes with two replicas down, but stores only one copy', () => {
     const script = ['n2', 'n3'].map((node) => ({ atMs: 505, do: 'crash', node }) as const)
-    const { operations, nodes } = finished(dial(2, 1, { script })).world
-    const answered = operations.filter(({ outcome }) => outcome === 'ok').map(({ op }) => op.op)
-    expect(answered).toEqual(['write', 'write', 'write'])
-    expect(nodes.filter(({ client, state: now }) => !client && now.up === 'up')).toHaveLength(1)
+    const { operations, nodes } = simulate(withQuorums(2, 1, { script })).world
+    const succeeded = operations.filter(({ outcome }) => outcome === 'ok').map(({ op }) => op.op)
+    expect(succeeded).toEqual(['write', 'write', 'write'])
+    expect(nodes.filter(({ client, state }) => !client && state.up === 'up')).toHaveLength(1)
   })
 
-  test('the price: the second fastest instead of the fastest', () => {
-    expect(price(g2)).toEqual({ name: 'ackLatencyMs', unit: 'ms', broken: 20, fixed: 50 })
-    const unhindered = [1, 2, 3].map((w) => finished(dial(1, w, { script: [] })).measures['ackLatencyMs'])
-    expect(unhindered).toEqual([20, 30, 50])
+  test('a larger write quorum waits for a slower replica', () => {
+    expect(fixCost(g2)).toEqual({ name: 'ackLatencyMs', unit: 'ms', broken: 20, fixed: 50 })
+    const faultFreeMs = [1, 2, 3].map((w) => simulate(withQuorums(1, w, { script: [] })).measures['ackLatencyMs'])
+    expect(faultFreeMs).toEqual([20, 30, 50])
   })
 })
 
 describe('G3', () => {
-  test('the price: a second round trip, and as many messages again', () => {
-    expect(price(g3)).toEqual({ name: 'readLatencyMs', unit: 'ms', broken: 20, fixed: 40 })
+  test('write-back costs a second round trip per read', () => {
+    expect(fixCost(g3)).toEqual({ name: 'readLatencyMs', unit: 'ms', broken: 20, fixed: 40 })
   })
 
-  test('it is not that majorities fail to overlap: once Ana has heard OK nobody reads the old value', () => {
+  test('no read returns the old value after Ana’s write is acknowledged', () => {
     const workload = [...(g3.workload ?? []), { atMs: 1705, client: 'c3', op: 'read', key: 'x' }]
-    expect(finished({ ...g3, workload }).world.operations.at(-1)?.value).toBe(2)
+    expect(simulate({ ...g3, workload }).world.operations.at(-1)?.value).toBe(2)
   })
 
-  /** A writer ten times slower than the readers, who read one after the other; each seed another schedule. */
-  const schedule = (delayMs: [number, number], writerMs: [number, number]): Scenario => ({
+  /** Returns G3 with one writer and two alternating readers, each with the given range of random delays. */
+  const withRandomDelays = (delayMs: [number, number], writerMs: [number, number]): Scenario => ({
     ...g3,
     endMs: 2500,
     network: {
@@ -103,17 +101,17 @@ describe('G3', () => {
     script: [],
   })
 
-  const lies = (scenario: Scenario, seeds: readonly number[]): readonly number[] =>
+  const nonLinearizableSeeds = (scenario: Scenario, seeds: readonly number[]): readonly number[] =>
     seeds.filter((seed) => holds(scenario, 'linearizable', seed) === false)
 
-  test('random schedules with delays of 5 to 15 ms never show it (seeds 1 to 100)', () => {
-    expect(lies(schedule([5, 15], [5, 15]), seedsUpTo(100))).toEqual([])
+  test('stays linearizable with uniform delays of 5 to 15 ms (seeds 1 to 100)', () => {
+    expect(nonLinearizableSeeds(withRandomDelays([5, 15], [5, 15]), seedsUpTo(100))).toEqual([])
   }, 30_000)
 
-  test('with a slow writer some do, and not one of these with write-back (seeds 1 to 100)', () => {
-    const scenario = schedule([1, 100], [10, 1000])
-    const found = lies(scenario, seedsUpTo(100))
+  test('a slow writer violates linearizability unless reads write back (seeds 1 to 100)', () => {
+    const scenario = withRandomDelays([1, 100], [10, 1000])
+    const found = nonLinearizableSeeds(scenario, seedsUpTo(100))
     expect(found.length).toBeGreaterThan(10)
-    expect(lies({ ...scenario, knobs: { ...g3.knobs, repair: 'before-answer' } }, found)).toEqual([])
+    expect(nonLinearizableSeeds({ ...scenario, knobs: { ...g3.knobs, repair: 'before-answer' } }, found)).toEqual([])
   }, 30_000)
 })

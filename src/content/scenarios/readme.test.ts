@@ -6,8 +6,8 @@ const text = readFileSync(new URL('README.md', import.meta.url), 'utf8')
 const rows = text.split('\n').filter((line) => line.startsWith('|'))
 const runs = new Set(rows.flatMap((row) => [...row.matchAll(/`([^`]+)`/g)].map(([, run = '']) => run)))
 
-test.each([...runs])('%s, which the README names, is there to be played', async (run) => {
+test.each([...runs])('%s, listed in the README, exists', async (run) => {
   const [id = '', variant] = run.split(' · ')
   const { variants = [] } = await loadScenario(id)
-  expect([undefined, ...variants.map((one) => one.id)]).toContain(variant)
+  expect([undefined, ...variants.map((candidate) => candidate.id)]).toContain(variant)
 })

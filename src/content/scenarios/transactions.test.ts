@@ -7,24 +7,24 @@ import { finish } from '../../runtime/verdicts.ts'
 import { scenario as i5 } from './i5-snapshot-isolation-and-write-skew.ts'
 import { scenario as i6 } from './i6-two-phase-commit.ts'
 
-/** Checks the claims that the scenarios of chapter 9 make. */
+/** Verifies the claims of the scenarios in chapter 9 (transactions). */
 
 describe('I5', () => {
-  /** The orders in which two can do three steps each: true is Ana's. */
+  /** Returns all interleavings of Ana's and Ben's steps, given their counts. `true` marks a step of Ana's. */
   const interleavings = (ana: number, ben: number): readonly (readonly boolean[])[] => {
     if (ana + ben === 0) return [[]]
-    const next = (isAna: boolean, rest: readonly (readonly boolean[])[]) => rest.map((each) => [isAna, ...each])
+    const next = (isAna: boolean, rest: readonly (readonly boolean[])[]) => rest.map((order) => [isAna, ...order])
     return [
       ...(ana > 0 ? next(true, interleavings(ana - 1, ben)) : []),
       ...(ben > 0 ? next(false, interleavings(ana, ben - 1)) : []),
     ]
   }
 
-  /** Both begin at once; each of their steps belongs to one of the three that the order gives a place. */
-  const played = (order: readonly boolean[], level: string, scenario: typeof i5, thirds: readonly number[]) => {
-    const workload = scenario.workload?.map((spec, who): OpSpec => {
-      const times = order.flatMap((isAna, place) => (isAna === (who === 0) ? [2000 + 1000 * place] : []))
-      const txn = spec.txn?.map((step, i) => ({ ...step, atMs: times[thirds[i] ?? 0] ?? 0 }))
+  /** Runs both transactions in the given interleaving. Step `i` runs in phase `phases[i]` (0 to 2). */
+  const simulate = (order: readonly boolean[], level: string, scenario: typeof i5, phases: readonly number[]) => {
+    const workload = scenario.workload?.map((spec, clientIndex): OpSpec => {
+      const times = order.flatMap((isAna, slot) => (isAna === (clientIndex === 0) ? [2000 + 1000 * slot] : []))
+      const txn = spec.txn?.map((step, i) => ({ ...step, atMs: times[phases[i] ?? 0] ?? 0 }))
       return { ...spec, atMs: 5, ...(txn && { txn }) }
     })
     const run = { ...scenario, knobs: { ...i5.knobs, level }, ...(workload && { workload }) }
@@ -32,33 +32,33 @@ describe('I5', () => {
     return { total, aborts, waits: (waitMs ?? 0) > 0 ? 1 : 0 }
   }
 
-  const all = interleavings(3, 3)
-  /** How often the twenty interleavings end with so many on call, so many rolled back, and so many that waited. */
-  const ends = (level: string, scenario: typeof i5, thirds: readonly number[]) => {
+  const orders = interleavings(3, 3)
+  /** Counts the twenty interleavings by outcome: doctors on call, aborts and waits. */
+  const countOutcomes = (level: string, scenario: typeof i5, phases: readonly number[]) => {
     const counts: Record<string, number> = {}
-    for (const order of all) {
-      const { total, aborts, waits } = played(order, level, scenario, thirds)
+    for (const order of orders) {
+      const { total, aborts, waits } = simulate(order, level, scenario, phases)
       const name = `${total} on call, ${aborts} rolled back, ${waits} waited`
       counts[name] = (counts[name] ?? 0) + 1
     }
     return counts
   }
 
-  test('of the twenty interleavings eighteen leave nobody on call; serializable rolls one back in these, and in no other', () => {
-    expect(all).toHaveLength(20)
-    const looksWritesCommits = [0, 0, 1, 2]
-    expect(ends('snapshot', i5, looksWritesCommits)).toEqual({
+  test('18 of 20 interleavings have write skew, and serializable aborts exactly those', () => {
+    expect(orders).toHaveLength(20)
+    const stepPhases = [0, 0, 1, 2]
+    expect(countOutcomes('snapshot', i5, stepPhases)).toEqual({
       '0 on call, 0 rolled back, 0 waited': 18,
       '1 on call, 0 rolled back, 0 waited': 2,
     })
-    expect(ends('serializable', i5, looksWritesCommits)).toEqual({
+    expect(countOutcomes('serializable', i5, stepPhases)).toEqual({
       '1 on call, 1 rolled back, 0 waited': 18,
       '1 on call, 0 rolled back, 0 waited': 2,
     })
   })
 
-  test('with the rows that are read locked nobody is rolled back, and in the same eighteen one waits', () => {
-    expect(ends('read committed', applyVariant(i5, 'locks'), [0, 0, 0, 1, 2])).toEqual({
+  test('locking reads wait instead of aborting in the same 18 interleavings', () => {
+    expect(countOutcomes('read committed', applyVariant(i5, 'locks'), [0, 0, 0, 1, 2])).toEqual({
       '1 on call, 0 rolled back, 1 waited': 18,
       '1 on call, 0 rolled back, 0 waited': 2,
     })
@@ -69,37 +69,37 @@ describe('I6', () => {
   const blockedMs = (script: typeof i6.script) =>
     finish({ ...applyVariant(i6, 'fixed'), script }, protocol).measures['blockedMs']
 
-  test('blocked is from the yes to the verdict: the outage, from the vote to the crash, and one delay', () => {
+  test('a participant blocks from its yes vote until the restarted coordinator decides', () => {
     const [drop, crash, restart] = i6.script
-    if (!drop || !crash || !restart) throw new Error('I6 has another script')
+    if (!drop || !crash || !restart) throw new Error('I6 has an unexpected script')
     const votedAt = 900
-    const toldAfter = 300
+    const deliveryMs = 300
     for (const outageMs of [1000, 10_000, 30_000]) {
-      const backAt = crash.atMs + outageMs
-      expect(blockedMs([drop, crash, { ...restart, atMs: backAt }])).toBe(backAt + toldAfter - votedAt)
+      const restartMs = crash.atMs + outageMs
+      expect(blockedMs([drop, crash, { ...restart, atMs: restartMs }])).toBe(restartMs + deliveryMs - votedAt)
     }
   })
 
-  test('with both verdicts under way before the crash nobody notices it', () => {
+  test('a crash after both decisions were sent adds no blocking time', () => {
     expect(blockedMs(i6.script.slice(1))).toBe(600)
   })
 
-  test('whenever the coordinator dies, both banks end alike, and with the rule off not always', () => {
+  test('stays atomic for any coordinator crash time, unless yes votes are not binding', () => {
     const crashes = Array.from({ length: 60 }, (_, i) => 400 + 25 * i)
-    const torn = (rulesOff: readonly string[]) =>
+    const nonAtomicCrashes = (rulesOff: readonly string[]) =>
       crashes.filter((atMs) => {
         const lost = i6.script.slice(0, 1)
-        const dead = [
+        const outage = [
           { atMs, do: 'crash', node: 'n1' } as const,
           { atMs: atMs + 8000, do: 'restart', node: 'n1' } as const,
         ]
         const { verdicts } = finish(
-          { ...i6, rulesOff, script: [...lost, ...dead].toSorted((a, b) => a.atMs - b.atMs) },
+          { ...i6, rulesOff, script: [...lost, ...outage].toSorted((a, b) => a.atMs - b.atMs) },
           protocol,
         )
         return verdicts.some(({ check, holds }) => check === 'all-or-nothing' && holds === false)
       })
-    expect(torn([])).toEqual([])
-    expect(torn(['yes-is-binding']).length).toBeGreaterThan(5)
+    expect(nonAtomicCrashes([])).toEqual([])
+    expect(nonAtomicCrashes(['yes-is-binding']).length).toBeGreaterThan(5)
   })
 })

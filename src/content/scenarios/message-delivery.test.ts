@@ -9,14 +9,14 @@ import { finish } from '../../runtime/verdicts.ts'
 import { scenario as b1 } from './b1-message-loss-and-sequence-numbers.ts'
 import { scenario as b2 } from './b2-retries-and-idempotency.ts'
 
-/** Checks the claims that the scenarios of chapter 2 make. */
+/** Verifies the claims of the scenarios in chapter 2 (message loss and retries). */
 
-const finished = (scenario: Scenario, seed = scenario.seed) => finish(scenario, protocol, seed)
+const simulate = (scenario: Scenario, seed = scenario.seed) => finish(scenario, protocol, seed)
 
 const seeds = Array.from({ length: 20 }, (_, i) => i + 1)
 
-const brokenIn = (scenario: Scenario, seed?: number): readonly string[] =>
-  finished(scenario, seed)
+const violatedChecks = (scenario: Scenario, seed?: number): readonly string[] =>
+  simulate(scenario, seed)
     .verdicts.filter(({ holds }) => holds === false)
     .map(({ check }) => check)
 
@@ -26,34 +26,34 @@ describe('B1', () => {
     network: { ...scenario.network, clientDelayMs: [8, 15] },
   })
 
-  test('with delays that vary: a silent gap on every seed, none on the same seeds with numbers (1 to 20)', () => {
+  test('has a silent gap unless messages are numbered, with random delays (seeds 1 to 20)', () => {
     for (const seed of seeds) {
-      expect(brokenIn(jittery(b1), seed), `seed ${seed}`).toEqual(['no-silent-gaps'])
-      expect(brokenIn(jittery(applyVariant(b1, 'fixed')), seed), `seed ${seed}`).toEqual([])
+      expect(violatedChecks(jittery(b1), seed), `seed ${seed}`).toEqual(['no-silent-gaps'])
+      expect(violatedChecks(jittery(applyVariant(b1, 'fixed')), seed), `seed ${seed}`).toEqual([])
     }
   })
 
-  test('whichever one is lost, only a later one betrays it', () => {
+  test('detects a lost message only if a later message arrives', () => {
     const lost = (nth: number): Scenario => ({
       ...applyVariant(b1, 'numbered'),
       script: [{ atMs: 0, do: 'drop', from: 'c1', to: 'n1', nth }],
     })
-    expect([1, 2, 3].map((nth) => finished(lost(nth)).measures['gapsSeen'])).toEqual([1, 1, 0])
+    expect([1, 2, 3].map((nth) => simulate(lost(nth)).measures['gapsSeen'])).toEqual([1, 1, 0])
   })
 
-  test('the price: m3 is shown 80 ms later, the timer less the 20 ms since m2 was sent; 4 messages and 3 acks for 3', () => {
-    const [broken, fixed] = [finished(b1).measures, finished(applyVariant(b1, 'fixed')).measures]
+  test('the fix delays m3 by 80 ms and sends 7 messages instead of 3', () => {
+    const [broken, fixed] = [simulate(b1).measures, simulate(applyVariant(b1, 'fixed')).measures]
     expect([broken['lastDeliveredAtMs'], fixed['lastDeliveredAtMs']]).toEqual([50, 130])
     expect([broken['messages'], fixed['messages']]).toEqual([3, 7])
   })
 
-  test('only the first and the last reach the goal', () => {
+  test('only dropping the first and the last message reaches the goal', () => {
     const attempt = (...lost: number[]): unknown => {
       const script: Intervention[] = [
         ...lost.map((nth): Intervention => ({ atMs: 0, do: 'drop', from: 'c1', to: 'n1', nth })),
         { atMs: 5, do: 'set', rule: 'numbers', on: true },
       ]
-      const { delivered, gapsSeen } = finished({ ...b1, script }).measures
+      const { delivered, gapsSeen } = simulate({ ...b1, script }).measures
       return [delivered, gapsSeen]
     }
     expect([attempt(1, 2), attempt(2, 3), attempt(1, 3)]).toEqual([
@@ -65,24 +65,24 @@ describe('B1', () => {
 })
 
 describe('B2', () => {
-  /** The bank’s first answer is lost, whenever it is sent. */
+  /** Adds random delays and drops the bank's first response, whenever it is sent. */
   const jittery = (scenario: Scenario): Scenario => ({
     ...scenario,
     network: { ...scenario.network, clientDelayMs: [5, 300] },
     script: [{ atMs: 0, do: 'drop', from: 'n1', to: 'c1', nth: 1 }],
   })
 
-  const book = (scenario: Scenario): unknown => {
-    const { world, measures } = finished(scenario)
-    const server = world.nodes.find(({ state: now }) => now.id === 'n1')?.state.context as ChannelServer
+  const summarize = (scenario: Scenario): unknown => {
+    const { world, measures } = simulate(scenario)
+    const server = world.nodes.find(({ state }) => state.id === 'n1')?.state.context as ChannelServer
     const [{ outcome, value } = { outcome: 'open', value: null }] = world.operations
     return { charges: measures['charges'], left: 1000 - (server.disk.charged['ana'] ?? 0), outcome, value }
   }
 
-  test('with delays that vary: charged twice on every seed, once on the same seeds with a key (1 to 20)', () => {
+  test('charges twice without an idempotency key and once with it (seeds 1 to 20)', () => {
     for (const seed of seeds) {
-      expect(brokenIn(jittery(b2), seed), `seed ${seed}`).toEqual(['no-duplicate-effects'])
-      expect(brokenIn(jittery(applyVariant(b2, 'fixed')), seed), `seed ${seed}`).toEqual([])
+      expect(violatedChecks(jittery(b2), seed), `seed ${seed}`).toEqual(['no-duplicate-effects'])
+      expect(violatedChecks(jittery(applyVariant(b2, 'fixed')), seed), `seed ${seed}`).toEqual([])
     }
   })
 
@@ -96,17 +96,17 @@ describe('B2', () => {
     ['key-first', { charges: 0, left: 1000, outcome: 'ok', value: 900 }],
     ['two-keys', { charges: 2, left: 800, outcome: 'unknown', value: undefined }],
     ['expired', { charges: 2, left: 800, outcome: 'ok', value: 800 }],
-  ])('%s', (variant, told) => {
-    expect(book(variant === '' ? b2 : applyVariant(b2, variant))).toEqual(told)
+  ])('variant "%s" ends with the expected charges and outcome', (variant, expected) => {
+    expect(summarize(variant === '' ? b2 : applyVariant(b2, variant))).toEqual(expected)
   })
 
-  test('whoever drops Ana’s request loses no answer as well: the story’s own fault falls away', () => {
+  test('dropping Ana’s request cancels the authored drop of the response', () => {
     const dropped: Intervention = { atMs: 100, do: 'drop', from: 'c1', to: 'n1', nth: 1 }
-    const mine = { ...b2, script: [dropped, ...b2.script], expect: [] }
-    expect(book(mine)).toEqual({ charges: 1, left: 900, outcome: 'ok', value: 900 })
+    const edited = { ...b2, script: [dropped, ...b2.script], expect: [] }
+    expect(summarize(edited)).toEqual({ charges: 1, left: 900, outcome: 'ok', value: 900 })
   })
 
-  test('what Ana sees is the same, whether the request was lost or the answer, until she asks again', () => {
+  test('a lost request and a lost response look the same to Ana until she retries', () => {
     const seenByAna = (scenario: Scenario) => {
       const run = Run.create(scenario, protocol)
       run.timeline.advanceTo(1_109_000)

@@ -6,11 +6,9 @@ import { protocol } from '../protocols/crdt/protocol.ts'
 import { finish } from '../../runtime/verdicts.ts'
 import { scenario as g8 } from './g8-crdt-counters.ts'
 
-/** Checks the claims that the scenarios make about replicas that merge. */
-
 const seeds = Array.from({ length: 20 }, (_, i) => i + 1)
 
-const countsOf = (scenario: Scenario, seed = scenario.seed) => {
+const countRange = (scenario: Scenario, seed = scenario.seed) => {
   const { leastCount, mostCount } = finish(scenario, protocol, seed).measures
   return [leastCount, mostCount]
 }
@@ -21,8 +19,7 @@ const pairs = [
   ['n2', 'n3'],
 ] as const
 
-/** What replicas say to each other is delayed, dropped and repeated. */
-const rough = (scenario: Scenario): Scenario => ({
+const unreliable = (scenario: Scenario): Scenario => ({
   ...scenario,
   network: {
     clientDelayMs: [1, 3],
@@ -40,18 +37,18 @@ const rough = (scenario: Scenario): Scenario => ({
 describe('G8', () => {
   const fixed = applyVariant(g8, 'fixed')
 
-  test('what everybody reads in the end: 5 with one number, 15 with an entry each', () => {
-    const readBy = (scenario: Scenario) =>
+  test('all clients read 5 with a single number and 15 with one entry per replica', () => {
+    const readCounts = (scenario: Scenario) =>
       finish(scenario, protocol).world.operations.flatMap(({ op, value }) => (op.op === 'count' ? [value] : []))
-    expect([readBy(g8), readBy(fixed)]).toEqual([
+    expect([readCounts(g8), readCounts(fixed)]).toEqual([
       [5, 5, 5],
       [15, 15, 15],
     ])
   })
 
-  test('each replica counts for itself whatever it is asked: one number keeps the most, entries the sum (seeds 1 to 20)', () => {
+  test('a single number merges to the maximum, a G-counter to the sum (seeds 1 to 20)', () => {
     for (const seed of seeds) {
-      const amounts = [1, 2, 3].map((who) => pickRandom(seed / 100, `by ${who}`, [1, 2, 3, 4, 5, 6, 7, 8, 9]))
+      const amounts = [1, 2, 3].map((client) => pickRandom(seed / 100, `by ${client}`, [1, 2, 3, 4, 5, 6, 7, 8, 9]))
       const workload = amounts.map((value, i) => ({
         atMs: 1105 + i,
         client: `c${i + 1}`,
@@ -60,39 +57,43 @@ describe('G8', () => {
         key: 'likes',
         value,
       }))
-      const [most, sum] = [Math.max(...amounts), amounts.reduce((a, b) => a + b, 0)]
-      expect(countsOf({ ...g8, workload }, seed), `seed ${seed}`).toEqual([most, most])
-      expect(countsOf({ ...fixed, workload }, seed), `seed ${seed}`).toEqual([sum, sum])
+      const [max, sum] = [Math.max(...amounts), amounts.reduce((a, b) => a + b, 0)]
+      expect(countRange({ ...g8, workload }, seed), `seed ${seed}`).toEqual([max, max])
+      expect(countRange({ ...fixed, workload }, seed), `seed ${seed}`).toEqual([sum, sum])
     }
   })
 
-  test('the network may delay, drop and repeat what the replicas say (seeds 1 to 20)', () => {
+  test('converges despite delayed, dropped and duplicated messages (seeds 1 to 20)', () => {
     const twice = { ...applyVariant(g8, 'twice'), script: g8.script }
-    let wrong = 0
+    let overcounted = 0
     for (const seed of seeds) {
-      expect(countsOf(rough(fixed), seed), `seed ${seed}`).toEqual([15, 15])
-      if ((countsOf(rough(twice), seed)[1] ?? 0) > 15) wrong++
+      expect(countRange(unreliable(fixed), seed), `seed ${seed}`).toEqual([15, 15])
+      if ((countRange(unreliable(twice), seed)[1] ?? 0) > 15) overcounted++
     }
-    expect(wrong).toBeGreaterThan(10)
+    expect(overcounted).toBeGreaterThan(10)
   })
 
-  test('the price: three entries for one number, six if it goes down as well', () => {
-    const down = (fixed.workload ?? []).map((ask) =>
-      ask.op === 'count' ? { ...ask, op: 'decrement', value: 1, atMs: (ask.atMs ?? 0) - 1000 } : ask,
+  test('stores three entries per counter, or six with decrements', () => {
+    const withDecrements = (fixed.workload ?? []).map((operation) =>
+      operation.op === 'count'
+        ? { ...operation, op: 'decrement', value: 1, atMs: (operation.atMs ?? 0) - 1000 }
+        : operation,
     )
     const entries = (scenario: Scenario) => finish(scenario, protocol).measures['entriesPerCounter']
-    expect([g8, fixed, { ...fixed, workload: down }].map(entries)).toEqual([1, 3, 6])
+    expect([g8, fixed, { ...fixed, workload: withDecrements }].map(entries)).toEqual([1, 3, 6])
   })
 
-  test('the solution of the task: two give away 15 each, and nobody has given more than it saw', () => {
+  test('exercise solution: two concurrent decrements of 15 both succeed and give -15', () => {
     const solved = { ...g8, script: g8.lesson?.solution ?? [] }
-    expect(countsOf(solved)).toEqual([-15, -15])
+    expect(countRange(solved)).toEqual([-15, -15])
     expect(finish(solved, protocol).measures).toMatchObject({ failed: 0, ackedLost: 0 })
   })
 
-  test('once the first has been heard of, the second of them is refused', () => {
+  test('rejects the second decrement once the first has been replicated', () => {
     const script = g8.lesson?.solution ?? []
-    const later = script.map((line) => (line === script.at(-1) ? { ...line, atMs: 4605 } : line))
+    const later = script.map((intervention) =>
+      intervention === script.at(-1) ? { ...intervention, atMs: 4605 } : intervention,
+    )
     expect(finish({ ...g8, script: later.toSorted((a, b) => a.atMs - b.atMs) }, protocol).measures).toMatchObject({
       failed: 1,
       leastCount: 0,
