@@ -22,7 +22,7 @@ async function judged() {
   const { withVariedDelays } = await import('../src/runtime/batch/jitter.ts')
   const { protocol } = await import('../src/content/protocols/raft/protocol.ts')
   const { scenario } = await import('../src/content/scenarios/f3-raft-commit-rule.ts')
-  const { finish } = await import('../src/runtime/verdicts.ts')
+  const { runToEnd: finish } = await import('../src/runtime/verdicts.ts')
   const varied = withVariedDelays(scenario)
   return Array.from({ length: 100 }, (_, i) => finish(varied, protocol, scenario.seed + i)).map((run) => ({
     seed: run.plan.seed,
@@ -171,7 +171,7 @@ test('a dial makes a curve on which what is not over is no number, and a point o
   await manyRuns(page).getByRole('button', { name: 'Close Many runs' }).click()
   const { protocol } = await import('../src/content/protocols/raft/protocol.ts')
   const { scenario } = await import('../src/content/scenarios/f1-raft-leader-election.ts')
-  const { finish } = await import('../src/runtime/verdicts.ts')
+  const { runToEnd: finish } = await import('../src/runtime/verdicts.ts')
   const alone = finish({ ...scenario, knobs: { electionTimeoutMs: [100, 200] } }, protocol, Number(seed))
   expect(alone.measures['leaderlessMs']).toBeCloseTo(Number(value), 1)
   expect((await shared(page)).checksum).toBe(alone.checksum)

@@ -52,7 +52,7 @@ export async function momentsOf(id: string): Promise<{ stops: number[]; busiest:
 export async function presetLink(id: string, atMs: number, variant?: string): Promise<string> {
   const { applyVariant } = await import('../src/core/engine/parse-scenario.ts')
   const { encodeLink } = await import('../src/runtime/share-link/link.ts')
-  const { finish } = await import('../src/runtime/verdicts.ts')
+  const { runToEnd: finish } = await import('../src/runtime/verdicts.ts')
   const scenario = await loadPreset(id)
   const protocol = await protocolOf(scenario)
   const told = variant === undefined ? scenario : applyVariant(scenario, variant)

@@ -8,7 +8,7 @@ import { interventionKinds } from '../src/core/engine/interventions.ts'
 import { applyVariant, parseScenario } from '../src/core/engine/parse-scenario.ts'
 import { scenarioSchema } from '../src/core/engine/scenario.ts'
 import { toProgramFields } from '../src/core/engine/user-program.ts'
-import { finish } from '../src/runtime/verdicts.ts'
+import { runToEnd } from '../src/runtime/verdicts.ts'
 import { root } from './process.mjs'
 
 const sourceFolders = ['.ci', '.github', 'docs', 'e2e', 'public', 'scripts', 'src']
@@ -168,7 +168,7 @@ test.each(['docs/scenario-format.md', 'docs/program-api.md'])(
     for (const scenario of scenarios) {
       const protocol = await loadProtocolFor(scenario)
       for (const each of [scenario, ...(scenario.variants ?? []).map(({ id }) => applyVariant(scenario, id))]) {
-        expect(finish(each, protocol).judged.filter(({ met }) => !met)).toEqual([])
+        expect(runToEnd(each, protocol).expectationResults.filter(({ met }) => !met)).toEqual([])
       }
     }
   },

@@ -36,7 +36,7 @@ import { decodeTrace } from '../../src/runtime/share-link/trace.ts'
 import { openPreset, openShared, type Workspace } from '../../src/ui/state/workspace.ts'
 import { createPlan } from '../../src/core/engine/plan.ts'
 import { parseScenario } from '../../src/core/engine/parse-scenario.ts'
-import { refuseUnknownNames } from '../../src/runtime/verdicts.ts'
+import { assertKnownCheckIds } from '../../src/runtime/verdicts.ts'
 import { Run } from '../../src/runtime/run.ts'
 import { accepted, changed, changedText } from './mutate.ts'
 import type { Dice } from './rng.ts'
@@ -102,7 +102,7 @@ function scenarioOf(dice: Dice): unknown {
     const protocol = protocols.get(scenario.protocol)
     if (!protocol) throw new RangeError('unknown')
     createPlan(scenario, protocol)
-    refuseUnknownNames(scenario, protocol)
+    assertKnownCheckIds(scenario, protocol)
   })
 }
 

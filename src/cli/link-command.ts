@@ -1,6 +1,6 @@
 import { linkLengthMax, makeLink } from '../runtime/share-link/share.ts'
 import { Run } from '../runtime/run.ts'
-import { refuseUnknownNames } from '../runtime/verdicts.ts'
+import { assertKnownCheckIds } from '../runtime/verdicts.ts'
 import { complain, print, printWhole, typedIn, UsageError, type ExitStatus } from './command.ts'
 import { openSubject } from './open-input.ts'
 
@@ -28,7 +28,7 @@ export async function link(args: readonly string[]): Promise<ExitStatus> {
 /** A run that the page would not play to its end is not put into a link. */
 async function encode(name: string): Promise<void> {
   const { origin, isPreset, variant, scenario, protocol } = await openSubject(name)
-  refuseUnknownNames(scenario, protocol)
+  assertKnownCheckIds(scenario, protocol)
   const { timeline, plan } = Run.create(scenario, protocol)
   const text = makeLink(
     {

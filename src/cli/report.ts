@@ -1,10 +1,10 @@
 import type { Verdict } from '../core/checkers/verdict.ts'
 import { microsToMs, type Protocol } from '../core/engine/protocol.ts'
 import type { OperationRecord, World } from '../core/engine/world.ts'
-import type { Finished, Price } from '../runtime/verdicts.ts'
+import type { FinishedRun, VariantCost } from '../runtime/verdicts.ts'
 
 /** What `sim --json` prints of one run. Its shape is a contract: other programs read it. */
-export function reportOf(run: Finished, variant: string | undefined, price: Price | undefined) {
+export function reportOf(run: FinishedRun, variant: string | undefined, price: VariantCost | undefined) {
   const { plan, world } = run
   return {
     scenario: plan.scenario.id,

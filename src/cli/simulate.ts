@@ -9,7 +9,13 @@ import { writeShiViz } from '../view-model/scene/shiviz.ts'
 import { namesOf, outcomeOf } from '../runtime/batch/outcome.ts'
 import { tallyOf, type BatchTotals } from '../runtime/batch/totals.ts'
 import { Run } from '../runtime/run.ts'
-import { finish, getExportedHistory, priceOf, type Finished, type Price } from '../runtime/verdicts.ts'
+import {
+  runToEnd,
+  getExportedHistory,
+  getVariantCost,
+  type FinishedRun,
+  type VariantCost,
+} from '../runtime/verdicts.ts'
 import { find, withoutRules } from './find.ts'
 import { complain, oneNamed, print, printWhole, typedIn, UsageError, wholeNumber, type ExitStatus } from './command.ts'
 import { reportOf } from './report.ts'
@@ -136,9 +142,9 @@ function adjust(subject: Subject, { seed, untilMs }: Choices): Subject {
 function playOne(subject: Subject, choices: Choices): ExitStatus {
   const { trace, json, history } = choices
   const { scenario, protocol, variant } = subject
-  const run = finish(scenario, protocol, scenario.seed, getBudget(choices))
+  const run = runToEnd(scenario, protocol, scenario.seed, getBudget(choices))
   warn(subject, run)
-  const judged = subject.isEdited ? [] : run.judged
+  const judged = subject.isEdited ? [] : run.expectationResults
   const status = statusOf(judged, run.verdicts, scenario)
   if (history) {
     printWhole(exported(played(scenario, protocol, run.plan.budget), history))
@@ -168,11 +174,15 @@ function playMany({ scenario, protocol, isEdited }: Subject, choices: Choices, r
 }
 
 /** Of a variant that nobody edited: the scenario's own run beside it. */
-function price({ origin, variant, protocol, isEdited }: Subject, run: Finished, choices: Choices): Price | undefined {
+function price(
+  { origin, variant, protocol, isEdited }: Subject,
+  run: FinishedRun,
+  choices: Choices,
+): VariantCost | undefined {
   const chosen = origin.variants?.find(({ id }) => id === variant)
   if (chosen?.price === undefined || isEdited) return undefined
-  const { measures } = finish(origin, protocol, origin.seed, getBudget(choices))
-  return priceOf(chosen, protocol, measures, run.measures)
+  const { measures } = runToEnd(origin, protocol, origin.seed, getBudget(choices))
+  return getVariantCost(chosen, protocol, measures, run.measures)
 }
 
 function played(scenario: Scenario, protocol: Protocol, budget: RunBudget) {
@@ -182,7 +192,7 @@ function played(scenario: Scenario, protocol: Protocol, budget: RunBudget) {
 }
 
 /** A link from another day may play differently now: whoever opens it is told. */
-function warn({ shared, protocol }: Subject, run: Finished): void {
+function warn({ shared, protocol }: Subject, run: FinishedRun): void {
   if (!shared || shared.checksum === run.checksum) return
   const why =
     shared.protocolVersion === protocol.version
@@ -215,7 +225,7 @@ function tally(
   readonly lacking: readonly Verdict[]
 } {
   const results = Array.from({ length: runs }, (_, i) => {
-    const run = finish(scenario, protocol, scenario.seed + i, budget)
+    const run = runToEnd(scenario, protocol, scenario.seed + i, budget)
     const { verdicts, measures } = run
     return { verdicts, measures, outcome: outcomeOf(run) }
   })

@@ -5,7 +5,7 @@ import type { TraceEvent } from '../core/engine/trace.ts'
 import { timeText } from '../view-model/scene/display-names.ts'
 import { inItsUnit, narrate } from '../view-model/scene/narrate.ts'
 import { durationText } from '../view-model/scene/units.ts'
-import type { Finished, Price } from '../runtime/verdicts.ts'
+import type { FinishedRun, VariantCost } from '../runtime/verdicts.ts'
 import type { Report } from './report.ts'
 import type { BatchTotals } from '../runtime/batch/totals.ts'
 import { numberText } from '../view-model/narration/measures.ts'
@@ -17,7 +17,7 @@ import { mark, plural, section } from './table.ts'
 const lengthText = ({ endsAt, protocol }: Plan): string =>
   protocol.timeUnit === undefined ? `${numberText(endsAt / 1000)} ms` : durationText(endsAt, protocol)
 
-export function storyOf(run: Finished, report: Report): readonly string[] {
+export function storyOf(run: FinishedRun, report: Report): readonly string[] {
   const { scenario } = run.plan
   const { operations } = report
   const variant = report.variant === null ? '' : `, variant ${report.variant}`
@@ -48,7 +48,7 @@ export function storyOf(run: Finished, report: Report): readonly string[] {
 const measureRows = (measures: Readonly<Record<string, number | null>>) =>
   Object.entries(measures).map(([name, value]) => [name, value === null ? '–' : numberText(value)])
 
-function priceText(price: Price): string {
+function priceText(price: VariantCost): string {
   if ('words' in price) return price.words
   const [broken, fixed] = [price.broken, price.fixed].map((value) => (value === null ? '–' : numberText(value)))
   return `${price.name}: ${broken} → ${fixed} ${price.unit}`

@@ -3,7 +3,7 @@ import type { Intervention } from '../core/engine/interventions.ts'
 import type { Scenario } from '../core/engine/scenario.ts'
 import { triedAt } from '../runtime/exercise-grading/attempt.ts'
 import { Run } from '../runtime/run.ts'
-import { finish } from '../runtime/verdicts.ts'
+import { runToEnd } from '../runtime/verdicts.ts'
 import { verdictsOf } from '../view-model/narration/compare/verdict.ts'
 import { ledgerOf } from '../view-model/narration/ledger.ts'
 import { loadProtocol } from './protocol-registry.ts'
@@ -15,7 +15,7 @@ import { loadScenario } from './scenario-registry.ts'
 const CHECK = 'acked-writes-survive'
 
 async function getDurabilityVerdict(scenario: Scenario) {
-  const { verdicts } = finish(scenario, await loadProtocol(scenario.protocol))
+  const { verdicts } = runToEnd(scenario, await loadProtocol(scenario.protocol))
   return verdicts.find(({ check }) => check === CHECK)!
 }
 
@@ -104,7 +104,7 @@ describe('acknowledged writes on diverged replicas', () => {
 
   test('batch runs, goals, the request list and run comparison all report at-risk writes', () => {
     const scenario = splitBrain([partition], 9000)
-    expect(finish(scenario, primaryBackup).notYet).toMatchObject({ ackedLost: 0 })
+    expect(runToEnd(scenario, primaryBackup).censored).toMatchObject({ ackedLost: 0 })
     const { run, moment } = createFinishedRun(scenario)
     expect(ledgerOf(run, moment).filter(({ fate: risk }) => risk === 'atRisk')).toHaveLength(39)
     expect(triedAt(run, moment, scenario, { expect: [{ measure: 'ackedLost', max: 0 }] })).toMatchObject({

@@ -12,7 +12,7 @@ import { Run } from '../runtime/run.ts'
 import { search, type Found, type Progress, type SearchRequest } from '../runtime/fault-search/search.ts'
 import { withoutRule } from '../runtime/fault-search/suspect.ts'
 import { findSimplestSolution } from '../runtime/fault-search/goal-solver.ts'
-import { finish, verdictsAt } from '../runtime/verdicts.ts'
+import { runToEnd, verdictsAt } from '../runtime/verdicts.ts'
 import { accountOf } from '../view-model/narration/search/found.ts'
 
 /**
@@ -85,7 +85,7 @@ function recordResult(
   { found, runs, seconds, shrinkSeconds }: TimedResult,
 ): void {
   const { scenario } = accountOf(found, request, protocol)
-  const { checksum } = finish(scenario, protocol)
+  const { checksum } = runToEnd(scenario, protocol)
   const link = makeLink(
     { origin: scenario, scenario, isPreset: false, protocolVersion: protocol.version, checksum },
     protocol,

@@ -9,7 +9,7 @@ import { hashId } from '../core/engine/random.ts'
 import { applyVariant } from '../core/engine/parse-scenario.ts'
 import type { TraceEvent } from '../core/engine/trace.ts'
 import { Run } from '../runtime/run.ts'
-import { measuresAt, verdictsAt } from '../runtime/verdicts.ts'
+import { metricsAt, verdictsAt } from '../runtime/verdicts.ts'
 
 /**
  * Golden transcripts of every scenario, which show the effect of a change to a protocol or the engine. To accept
@@ -61,7 +61,7 @@ function buildTranscript(run: Run): string {
     '',
     ...formatGrouped(verdicts),
     '',
-    ...formatGrouped(Object.entries(measuresAt(run, frontier))),
+    ...formatGrouped(Object.entries(metricsAt(run, frontier))),
     '',
   ].join('\n')
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { ScenarioError } from '../core/engine/errors.ts'
 import { createPlan } from '../core/engine/plan.ts'
-import { finish } from '../runtime/verdicts.ts'
+import { runToEnd } from '../runtime/verdicts.ts'
 import { loadProtocol, protocolIds } from './protocol-registry.ts'
 import { clusterScenario } from './protocols/testing/scenario-builders.ts'
 
@@ -48,7 +48,7 @@ test.each<readonly [string, readonly unknown[], RegExp]>([
 describe('Log Matching on initial logs', () => {
   async function checkLogMatching(...disks: readonly unknown[]) {
     const raft = await loadProtocol('raft')
-    const { verdicts } = finish(clusterScenario(raft, { nodes: nodesWith(...disks), endMs: 1 }), raft)
+    const { verdicts } = runToEnd(clusterScenario(raft, { nodes: nodesWith(...disks), endMs: 1 }), raft)
     return verdicts.find(({ check }) => check === 'log-matching')
   }
 
@@ -75,6 +75,6 @@ test('Raft configurations that differ only in member order are equal', async () 
   const raft = await loadProtocol('raft')
   const diskWith = (...members: readonly string[]) => ({ term: 1, log: [{ term: 1, members }] })
   const nodes = nodesWith(diskWith('n1', 'n2', 'n3'), diskWith('n3', 'n2', 'n1'))
-  const { verdicts } = finish(clusterScenario(raft, { nodes, endMs: 1000 }), raft)
+  const { verdicts } = runToEnd(clusterScenario(raft, { nodes, endMs: 1000 }), raft)
   expect(verdicts.filter(({ holds }) => holds === false)).toEqual([])
 })

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../core/engine/interventions.ts'
 import type { Scenario } from '../core/engine/scenario.ts'
-import { finish } from '../runtime/verdicts.ts'
+import { runToEnd } from '../runtime/verdicts.ts'
 import { loadProtocol, protocolIds } from './protocol-registry.ts'
 import { clusterScenario, readOp, writeOp } from './protocols/testing/scenario-builders.ts'
 import { createRandomScenario } from './protocols/testing/random-faults.ts'
@@ -12,7 +12,7 @@ import { cutLinkAt, fireTimerAt, partitionAt } from './protocols/testing/interve
 
 async function describeVerdict(id: string, check: string, overrides: Partial<Scenario>) {
   const protocol = await loadProtocol(id)
-  const { holds, why } = finish(clusterScenario(protocol, overrides), protocol).verdicts.find(
+  const { holds, why } = runToEnd(clusterScenario(protocol, overrides), protocol).verdicts.find(
     (verdict) => verdict.check === check,
   )!
   return holds === true ? 'holds' : `${holds === null ? 'open' : 'violated'}: ${why}`

@@ -11,7 +11,7 @@ import type { Expectation, Scenario, Stop } from '../core/engine/scenario.ts'
 import { Simulation } from '../core/engine/simulation.ts'
 import type { TraceEvent } from '../core/engine/trace.ts'
 import { seedsFrom, sampleSeeds } from './protocols/testing/seeds.ts'
-import { finish as runToEnd, priceOf } from '../runtime/verdicts.ts'
+import { runToEnd, getVariantCost } from '../runtime/verdicts.ts'
 
 /** Contract tests for every scenario: it fails as documented, its fix works, and the fix has a visible cost. */
 
@@ -95,7 +95,7 @@ const runs = cases.flatMap(([id, { scenario, protocol }]) => [
 
 describe.each(runs)('%s', (_name, { scenario, protocol }) => {
   it('meets its expectations', () => {
-    expect(runCached(scenario, protocol).judged.filter(({ met }) => !met)).toEqual([])
+    expect(runCached(scenario, protocol).expectationResults.filter(({ met }) => !met)).toEqual([])
   })
 
   it('has at least one expectation', () => {
@@ -177,7 +177,7 @@ describe.each(cases)('%s', (_id, { scenario, protocol }) => {
   it('has a fix with a visible cost', () => {
     for (const variant of variants.filter(({ id, price }) => id === 'fixed' || price !== undefined)) {
       const measures = runCached(applyVariant(scenario, variant.id), protocol).measures
-      const cost = priceOf(variant, protocol, runCached(scenario, protocol).measures, measures) ?? { words: '' }
+      const cost = getVariantCost(variant, protocol, runCached(scenario, protocol).measures, measures) ?? { words: '' }
       const isVisible =
         'words' in cost ? cost.words !== '' : cost.broken !== null && cost.fixed !== null && cost.broken !== cost.fixed
       expect([variant.id, cost, isVisible]).toEqual([variant.id, cost, true])

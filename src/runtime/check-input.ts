@@ -9,15 +9,14 @@ import { withScript, type Plan } from '../core/engine/plan.ts'
 import { Simulation, type SimulationSnapshot } from '../core/engine/simulation.ts'
 import type { World } from '../core/engine/world.ts'
 
-/** A world as the checks see it. */
-export function factsOf(plan: Plan, world: World, recall: <H>(fold: Reducer<H>) => H): CheckInput {
-  const { at, nodes, operations, messagesSent, bytesSent, inFlight: flights } = world
+export function buildCheckInput(plan: Plan, world: World, stateOf: <H>(reducer: Reducer<H>) => H): CheckInput {
+  const { at, nodes, operations, messagesSent, bytesSent, inFlight } = world
   const { protocol } = plan
-  const servers = nodes.filter(({ client }) => !client).map(({ state: now }) => now)
-  const keeping = servers.filter((node) => protocol.isReplica?.(node, undefined, servers) ?? true)
-  const keeps = (id: NodeId): boolean => keeping.some((node) => node.id === id)
+  const servers = nodes.filter(({ client }) => !client).map(({ state }) => state)
+  const replicas = servers.filter((node) => protocol.isReplica?.(node, undefined, servers) ?? true)
+  const isReplica = (id: NodeId): boolean => replicas.some((node) => node.id === id)
   // A server that was added but has not joined does not count as separated.
-  const divided = dividedAt(world, (id) => keeps(id) || plan.nodes.some((node) => node.id === id))
+  const partitionedSince = getPartitionStart(world, (id) => isReplica(id) || plan.nodes.some((node) => node.id === id))
   const isServer = (id: NodeId): boolean => servers.some((node) => node.id === id)
   return {
     protocol,
@@ -26,30 +25,33 @@ export function factsOf(plan: Plan, world: World, recall: <H>(fold: Reducer<H>) 
     endsAt: plan.endsAt,
     quietUs: plan.quietUs,
     config: world.config,
-    partitionedAt: divided,
+    partitionedAt: partitionedSince,
     hasActiveFault:
-      divided !== undefined ||
+      partitionedSince !== undefined ||
       servers.some(({ up }) => up !== 'up') ||
       world.links.some(({ from, to }) => isServer(from) && isServer(to)),
-    nodes: keeping,
+    nodes: replicas,
     operations,
     messagesSent,
     bytesSent,
     inFlight: [
-      ...flights.flatMap(({ messageId: birth, message }) => (keeps(birth.to) ? [message] : [])),
-      ...nodes.flatMap(({ state: now, inbox }) => (keeps(now.id) ? inbox : [])),
+      ...inFlight.flatMap(({ messageId, message }) => (isReplica(messageId.to) ? [message] : [])),
+      ...nodes.flatMap(({ state, inbox }) => (isReplica(state.id) ? inbox : [])),
     ],
-    timers: nodes.flatMap(({ state: now, timers }) =>
-      keeps(now.id) ? timers.map(({ startedAt, dueAt }) => ({ node: now.id, startedAt, dueAt })) : [],
+    timers: nodes.flatMap(({ state, timers }) =>
+      isReplica(state.id) ? timers.map(({ startedAt, dueAt }) => ({ node: state.id, startedAt, dueAt })) : [],
     ),
-    stateOf: recall,
+    stateOf,
   }
 }
 
-/** Since when some servers cannot reach each other. */
-function dividedAt({ nodes, links, sides, partitionedAt }: World, counts: (id: NodeId) => boolean): Micros | undefined {
+/** Returns the time since which some servers have been unable to reach each other, or `undefined` if all can. */
+function getPartitionStart(
+  { nodes, links, sides, partitionedAt }: World,
+  isCounted: (id: NodeId) => boolean,
+): Micros | undefined {
   const servers = new Set(
-    nodes.filter(({ client, state: now }) => !client && counts(now.id)).map(({ state: now }) => now.id),
+    nodes.filter(({ client, state }) => !client && isCounted(state.id)).map(({ state }) => state.id),
   )
   const isSplit = sides.filter((side) => side.some((id) => servers.has(id))).length > 1
   const cuts = links.filter(({ cut, from, to }) => cut && servers.has(from) && servers.has(to))
@@ -57,68 +59,68 @@ function dividedAt({ nodes, links, sides, partitionedAt }: World, counts: (id: N
   return since.length === 0 ? undefined : Math.min(...since)
 }
 
-/** The facts at the end of a run that was played to it. */
-export function factsAtEnd(plan: Plan, suite: CheckerSuite, simulation: Simulation): CheckInput {
+export function buildFinalCheckInput(plan: Plan, suite: CheckerSuite, simulation: Simulation): CheckInput {
   return {
-    ...factsOf(plan, simulation.world(), (fold) => simulation.getReducerState(fold)),
+    ...buildCheckInput(plan, simulation.world(), (reducer) => simulation.getReducerState(reducer)),
     afterRecovery: () => checkInputAfterRecovery(plan, suite, simulation.snapshot(), plan.endsAt),
   }
 }
 
-/** Elections, catching up and rolling back are over by then, or never will be. */
-const TURNS = 4
+/** The maximum number of times that a run is extended for recovery (elections, catch-up, rollback) to finish. */
+const MAX_EXTENSIONS = 4
 
-/** Replicas that still differ get this many periods of their slowest timer or message to exchange their writes. */
-const ROUNDS = 3
+/** How many periods of the slowest timer or message replicas that still differ get to exchange their writes. */
+const SYNC_ROUNDS = 3
 
-/** The longest duration of a server's running timer or of a message in flight. */
-function slowestIn({ timers }: CheckInput, { inFlight: flights }: World): Micros {
+/** Returns the longest duration of a server's running timer or of a message in flight. */
+function getLongestDelay({ timers }: CheckInput, { inFlight }: World): Micros {
   const durations = [
     ...timers.map(({ startedAt, dueAt }) => dueAt - startedAt),
-    ...flights.flatMap(({ messageId: birth, arrivesAt, heldAt }) =>
-      heldAt === undefined ? arrivesAt - birth.sentAt : [],
+    ...inFlight.flatMap(({ messageId, arrivesAt, heldAt }) =>
+      heldAt === undefined ? arrivesAt - messageId.sentAt : [],
     ),
   ]
   return durations.reduce((a, b) => Math.max(a, b), 0)
 }
 
 /**
- * What is there once every server was restarted and the network healed at the end of a run: a write that stays away then is one that
- * nobody can bring back. `from`: the run at its end, with the memories of the suite's folds.
+ * Returns the check input after restarting all servers and healing the network at the end of a run. A write that is
+ * still missing then is lost. `finalSnapshot` must include the reducers' state.
  */
 export function checkInputAfterRecovery(
   plan: Plan,
-  { reducers: folds, copyChanges: discards }: CheckerSuite,
-  from: SimulationSnapshot,
-  over: Micros,
+  { reducers, copyChanges }: CheckerSuite,
+  finalSnapshot: SimulationSnapshot,
+  runEndsAt: Micros,
 ): CheckInput {
-  // Who compares runs plays them on past their end: there a line of the script that comes before is never carried out.
-  const endsAt = Math.max(over, from.at)
+  // A comparison may have simulated past the run's end, and an intervention before the snapshot would never run.
+  const endsAt = Math.max(runEndsAt, finalSnapshot.at)
   const heal = { atMs: microsToMs(endsAt + 1), do: 'heal', all: true } as const
   const past = plan.script.filter(({ atMs }) => msToMicros(atMs) <= endsAt)
-  // The run may have used up its budget. `lastStep` limits this simulation instead.
-  const mended = { ...withScript(plan, [...past, heal]), budget: { ...plan.budget, maxSteps: Infinity } }
-  const simulation = new Simulation(mended, { reducers: folds }, from)
-  // Nobody can stop this. Cut short, it is judged as a run that is not over: what may yet come back is not called lost.
+  // The run may have used up its step budget, so `lastStep` limits this simulation instead.
+  const recoveryPlan = { ...withScript(plan, [...past, heal]), budget: { ...plan.budget, maxSteps: Infinity } }
+  const simulation = new Simulation(recoveryPlan, { reducers }, finalSnapshot)
+  // This loop cannot be cancelled, so it has a step limit. If the limit is hit, the run is checked as unfinished, and
+  // writes that may still return are not reported as lost.
   const lastStep = simulation.steps + inputLimits.recoveryNodeSteps / plan.nodes.length
-  const playOn = (end: Micros, turns: number, atLeast = 0): CheckInput => {
+  const simulateFurther = (end: Micros, extensionsLeft: number, atLeast = 0): CheckInput => {
     const next = Math.max(atLeast, getExtendedEnd({ endsAt: end, pace: plan.pace }))
     while (simulation.steps < lastStep && simulation.step(next));
-    const isSpent = simulation.steps >= lastStep
-    if (!isSpent) simulation.runTo(next)
-    const now = { ...mended, endsAt: next }
+    const isOutOfSteps = simulation.steps >= lastStep
+    if (!isOutOfSteps) simulation.runTo(next)
+    const extendedPlan = { ...recoveryPlan, endsAt: next }
     const world = simulation.world()
-    const facts = factsOf(now, world, (fold) => simulation.getReducerState(fold))
-    if (isSpent || turns === 1) return facts
-    const changes = facts.stateOf(discards)
-    const settlesAt = Math.max(endsAt, changes.changedAt) + ROUNDS * slowestIn(facts, world)
+    const input = buildCheckInput(extendedPlan, world, (reducer) => simulation.getReducerState(reducer))
+    if (isOutOfSteps || extensionsLeft === 1) return input
+    const changes = input.stateOf(copyChanges)
+    const settlesAt = Math.max(endsAt, changes.changedAt) + SYNC_ROUNDS * getLongestDelay(input, world)
     const isWaiting =
       settlesAt > next &&
-      [...getWriteDurability(facts, discards).values()].some(
-        ({ copies, targetCopies: of }) => copies > 0 && copies < of,
+      [...getWriteDurability(input, copyChanges).values()].some(
+        ({ copies, targetCopies }) => copies > 0 && copies < targetCopies,
       )
-    if (isWaiting) return playOn(next, turns - 1, settlesAt)
-    return whyNotQuiescent(facts, changes) === undefined ? facts : playOn(next, turns - 1)
+    if (isWaiting) return simulateFurther(next, extensionsLeft - 1, settlesAt)
+    return whyNotQuiescent(input, changes) === undefined ? input : simulateFurther(next, extensionsLeft - 1)
   }
-  return playOn(endsAt, TURNS)
+  return simulateFurther(endsAt, MAX_EXTENSIONS)
 }

@@ -7,101 +7,105 @@ import { counterProtocol, counterScenario } from '../core/engine/testing/counter
 import type { World } from '../core/engine/world.ts'
 import { Run } from './run.ts'
 
-const create = (change: Partial<Scenario> = {}, protocol: Protocol = counterProtocol): Run =>
+const createRun = (change: Partial<Scenario> = {}, protocol: Protocol = counterProtocol): Run =>
   Run.create(counterScenario(change), protocol)
 
-/** Played to its end, it is this. */
-function endOf({ plan, timeline }: Run): World {
+function finalWorld({ plan, timeline }: Run): World {
   timeline.advanceTo(plan.endsAt)
   return timeline.worldAt(timeline.frontier)
 }
 
 const crash: Intervention = { atMs: 300, do: 'crash', node: 'n1' }
 const restart: Intervention = { atMs: 600, do: 'restart', node: 'n1' }
-const linesOf = (run: Run): readonly string[] => run.plan.script.map(({ atMs, do: name }) => `${atMs} ${name}`)
+const scriptSummary = (run: Run): readonly string[] => run.plan.script.map(({ atMs, do: name }) => `${atMs} ${name}`)
 
-describe('an act', () => {
-  it('at the frontier goes on with the same run', () => {
-    const run = create()
+describe('Run.intervene', () => {
+  it('continues the same trace when called at the frontier', () => {
+    const run = createRun()
     run.timeline.advanceTo(msToMicros(300))
-    const acted = run.act(run.timeline.frontier, crash)
-    expect(linesOf(acted)).toEqual(['300 crash'])
-    expect(acted.timeline.trace.slice(0, run.timeline.trace.length)).toEqual(run.timeline.trace)
-    expect(endOf(acted)).toEqual(endOf(create({ script: [crash] })))
+    const next = run.intervene(run.timeline.frontier, crash)
+    expect(scriptSummary(next)).toEqual(['300 crash'])
+    expect(next.timeline.trace.slice(0, run.timeline.trace.length)).toEqual(run.timeline.trace)
+    expect(finalWorld(next)).toEqual(finalWorld(createRun({ script: [crash] })))
   })
 
-  it('in the past keeps the lines that come later, and leaves the old run alone', () => {
-    const run = create({ script: [restart] })
-    const before = endOf(run)
-    const acted = run.act(run.timeline.momentAt(msToMicros(300)), crash)
-    expect(linesOf(acted)).toEqual(['300 crash', '600 restart'])
-    expect(endOf(acted)).toEqual(endOf(create({ script: [crash, restart] })))
-    expect([endOf(run), linesOf(run)]).toEqual([before, ['600 restart']])
+  it('keeps later interventions and leaves the original run unchanged', () => {
+    const run = createRun({ script: [restart] })
+    const before = finalWorld(run)
+    const next = run.intervene(run.timeline.momentAt(msToMicros(300)), crash)
+    expect(scriptSummary(next)).toEqual(['300 crash', '600 restart'])
+    expect(finalWorld(next)).toEqual(finalWorld(createRun({ script: [crash, restart] })))
+    expect([finalWorld(run), scriptSummary(run)]).toEqual([before, ['600 restart']])
   })
 
-  it('comes after the other lines of its instant', () => {
-    const run = create({ script: [crash] })
+  it('inserts after other interventions at the same time', () => {
+    const run = createRun({ script: [crash] })
     run.timeline.advanceTo(msToMicros(300))
-    expect(linesOf(run.act(run.timeline.frontier, { ...restart, atMs: 300 }))).toEqual(['300 crash', '300 restart'])
+    expect(scriptSummary(run.intervene(run.timeline.frontier, { ...restart, atMs: 300 }))).toEqual([
+      '300 crash',
+      '300 restart',
+    ])
   })
 
-  it('that is malformed is refused and changes nothing', () => {
-    const run = create()
-    const line = { do: 'crash', node: 'n9', atMs: 0 } as Intervention
-    expect(() => run.act(run.timeline.frontier, line)).toThrow(/n9/)
-    expect(linesOf(run)).toEqual([])
+  it('throws on an invalid intervention and changes nothing', () => {
+    const run = createRun()
+    const invalid = { do: 'crash', node: 'n9', atMs: 0 } as Intervention
+    expect(() => run.intervene(run.timeline.frontier, invalid)).toThrow(/n9/)
+    expect(scriptSummary(run)).toEqual([])
   })
 })
 
-describe('an edit', () => {
-  it('takes a line out, or moves it, and plays again from the first difference', () => {
-    const run = create({ script: [crash, restart] })
+describe('Run.edit', () => {
+  it('matches a fresh run after an intervention is removed or moved', () => {
+    const run = createRun({ script: [crash, restart] })
     run.timeline.advanceTo(msToMicros(900))
     const [first, second] = run.plan.script as [Intervention, Intervention]
-    expect(endOf(run.edit([first]))).toEqual(endOf(create({ script: [crash] })))
-    expect(endOf(run.edit([second]))).toEqual(endOf(create({ script: [restart] })))
+    expect(finalWorld(run.edit([first]))).toEqual(finalWorld(createRun({ script: [crash] })))
+    expect(finalWorld(run.edit([second]))).toEqual(finalWorld(createRun({ script: [restart] })))
     const moved = { ...first, atMs: 700 }
-    expect(endOf(run.edit([moved, second]))).toEqual(endOf(create({ script: [restart, moved] })))
+    expect(finalWorld(run.edit([moved, second]))).toEqual(finalWorld(createRun({ script: [restart, moved] })))
   })
 
-  it('may put a line before all others, long before', () => {
+  it('can insert an intervention long before all others', () => {
     const late: Intervention = { ...restart, atMs: 8500 }
-    const run = create({ script: [late], endMs: 9000 })
+    const run = createRun({ script: [late], endMs: 9000 })
     run.timeline.advanceTo(msToMicros(9000))
     const edited = run.edit([crash, ...run.plan.script])
-    expect(endOf(edited)).toEqual(endOf(create({ script: [crash, late], endMs: 9000 })))
+    expect(finalWorld(edited)).toEqual(finalWorld(createRun({ script: [crash, late], endMs: 9000 })))
   })
 
-  it('beyond the frontier plays nothing', () => {
-    const run = create({ script: [crash, restart] })
+  it('simulates nothing for a change beyond the frontier', () => {
+    const run = createRun({ script: [crash, restart] })
     run.timeline.advanceTo(msToMicros(100))
     const edited = run.edit(run.plan.script.slice(0, 1))
     expect(edited.timeline.frontier).toEqual(run.timeline.frontier)
-    expect(linesOf(edited)).toEqual(['300 crash'])
+    expect(scriptSummary(edited)).toEqual(['300 crash'])
   })
 
-  it('that changes nothing is the same run', () => {
-    const run = create({ script: [crash, restart] })
+  it('returns the same run if the script is unchanged', () => {
+    const run = createRun({ script: [crash, restart] })
     expect(run.edit([...run.plan.script])).toBe(run)
   })
 })
 
-describe('playing past the end', () => {
-  it('is the run that had the later end from the beginning, wherever the checkpoints lie', () => {
+describe('Run.extend', () => {
+  it('matches a fresh run with the later end, wherever the checkpoints are', () => {
     for (let endMs = 4000; endMs <= 8000; endMs += 400) {
-      const run = create({ endMs })
+      const run = createRun({ endMs })
       run.timeline.advanceTo(run.plan.endsAt)
       const later = run.extend()
-      const whole = create({ endMs: later.plan.scenario.endMs })
-      expect([endMs, endOf(later)]).toEqual([endMs, endOf(whole)])
+      const expected = createRun({ endMs: later.plan.scenario.endMs })
+      expect([endMs, finalWorld(later)]).toEqual([endMs, finalWorld(expected)])
     }
   })
 })
 
-describe('the fates of writes', () => {
+describe('Run.writeStatusesAt', () => {
   it('counts copies on servers, not on clients', () => {
-    const run = create()
+    const run = createRun()
     run.timeline.advanceTo(run.plan.endsAt)
-    expect([...run.fatesAt(run.timeline.frontier).values()].map(({ targetCopies: of }) => of)).toContain(3)
+    expect([...run.writeStatusesAt(run.timeline.frontier).values()].map(({ targetCopies }) => targetCopies)).toContain(
+      3,
+    )
   })
 })

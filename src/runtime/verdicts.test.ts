@@ -5,42 +5,42 @@ import type { Intervention } from '../core/engine/interventions.ts'
 import type { Scenario } from '../core/engine/scenario.ts'
 import { counterProtocol, counterScenario } from '../core/engine/testing/counter-protocol.ts'
 import { Run } from './run.ts'
-import { finish, measuresAt, priceOf, refuseUnknownNames, verdictsAt } from './verdicts.ts'
+import { runToEnd, metricsAt, getVariantCost, assertKnownCheckIds, verdictsAt } from './verdicts.ts'
 
-const create = (change: Partial<Scenario> = {}, protocol: Protocol = counterProtocol): Run =>
+const createRun = (change: Partial<Scenario> = {}, protocol: Protocol = counterProtocol): Run =>
   Run.create(counterScenario(change), protocol)
 
 const crash: Intervention = { atMs: 300, do: 'crash', node: 'n1' }
 const restart: Intervention = { atMs: 600, do: 'restart', node: 'n1' }
 
-describe('what is said of a run', () => {
-  it('is the same at the end of a recorded run and of a fast one', () => {
+describe('verdicts and metrics', () => {
+  it('are the same for a recorded run and a headless run', () => {
     const scenario = { script: [crash, restart] }
-    const run = create(scenario)
+    const run = createRun(scenario)
     run.timeline.advanceTo(run.plan.endsAt)
     const { frontier } = run.timeline
-    const fast = finish(counterScenario(scenario), counterProtocol)
-    expect(verdictsAt(run, frontier)).toEqual(fast.verdicts)
-    expect(measuresAt(run, frontier)).toEqual(fast.measures)
-    expect(run.timeline.checksum()).toBe(fast.checksum)
-    expect(run.timeline.worldAt(frontier)).toEqual(fast.world)
-    expect(fast.measures).toMatchObject({
-      ok: fast.world.operations.filter(({ outcome }) => outcome === 'ok').length,
+    const headless = runToEnd(counterScenario(scenario), counterProtocol)
+    expect(verdictsAt(run, frontier)).toEqual(headless.verdicts)
+    expect(metricsAt(run, frontier)).toEqual(headless.measures)
+    expect(run.timeline.checksum()).toBe(headless.checksum)
+    expect(run.timeline.worldAt(frontier)).toEqual(headless.world)
+    expect(headless.measures).toMatchObject({
+      ok: headless.world.operations.filter(({ outcome }) => outcome === 'ok').length,
     })
   })
 
-  it('asks nothing about copies and histories of those who keep nothing for their clients', () => {
-    const keepsNothing: Protocol = {
+  it('omit the replication and history checks for a protocol that stores no data', () => {
+    const stateless: Protocol = {
       ...counterProtocol,
       operations: counterProtocol.operations.map(({ op, label, by, takes }) => ({ op, label, by, takes })),
     }
-    const said = finish(counterScenario({}), keepsNothing)
-    expect(said.verdicts.map(({ check }) => check)).toEqual(counterProtocol.invariants.map(({ id }) => id))
-    expect(said.measures).not.toHaveProperty('ackedLost')
-    expect(finish(counterScenario({}), counterProtocol).measures).toHaveProperty('ackedLost')
+    const result = runToEnd(counterScenario({}), stateless)
+    expect(result.verdicts.map(({ check }) => check)).toEqual(counterProtocol.invariants.map(({ id }) => id))
+    expect(result.measures).not.toHaveProperty('ackedLost')
+    expect(runToEnd(counterScenario({}), counterProtocol).measures).toHaveProperty('ackedLost')
   })
 
-  it('goes back with the playhead: a violation is known from its event on', () => {
+  it('report a violation only from the moment at which it occurs', () => {
     const forgetful: Protocol = {
       ...counterProtocol,
       roles: {
@@ -52,7 +52,7 @@ describe('what is said of a run', () => {
         } as never,
       },
     }
-    const run = create({ script: [crash, restart] }, forgetful)
+    const run = createRun({ script: [crash, restart] }, forgetful)
     run.timeline.advanceTo(run.plan.endsAt)
     const verdictAt = (ms: number) =>
       verdictsAt(run, run.timeline.momentAt(msToMicros(ms))).find(({ check }) => check === 'never-falls')
@@ -63,125 +63,125 @@ describe('what is said of a run', () => {
     expect(verdictAt(299)).toMatchObject({ holds: true })
   })
 
-  it('what nothing could have broken yet is not said to hold, nor asked where it never can', () => {
+  it('mark vacuous checks as undecided, and omit checks that never apply', () => {
     const operations = [
       ...counterProtocol.operations,
       { op: 'look', label: 'Look', by: 'client', takes: [], semantics: 'read' } as const,
     ]
-    const run = create({}, { ...counterProtocol, operations })
+    const run = createRun({}, { ...counterProtocol, operations })
     run.timeline.advanceTo(run.plan.endsAt)
-    const untestedAt = (ms: number) =>
-      verdictsAt(run, run.timeline.momentAt(msToMicros(ms))).filter(({ isVacuous: isUntested }) => isUntested)
-    expect(untestedAt(0).map(({ check }) => check)).toEqual(
+    const vacuousAt = (ms: number) =>
+      verdictsAt(run, run.timeline.momentAt(msToMicros(ms))).filter(({ isVacuous }) => isVacuous)
+    expect(vacuousAt(0).map(({ check }) => check)).toEqual(
       expect.arrayContaining(['no-duplicate-effects', 'no-ghosts', 'linearizable', 'monotonic-reads']),
     )
-    const late = untestedAt(run.plan.scenario.endMs)
+    const late = vacuousAt(run.plan.scenario.endMs)
     expect(late.map(({ check }) => check)).not.toContain('no-duplicate-effects')
     expect(late.find(({ check }) => check === 'linearizable')).toMatchObject({
       holds: null,
       why: 'Nothing has been read that it could be judged by.',
     })
-    const asked = finish(counterScenario({}), counterProtocol).verdicts.map(({ check }) => check)
-    expect(asked).toContain('no-duplicate-effects')
-    expect(asked).not.toContain('linearizable')
+    const checkIds = runToEnd(counterScenario({}), counterProtocol).verdicts.map(({ check }) => check)
+    expect(checkIds).toContain('no-duplicate-effects')
+    expect(checkIds).not.toContain('linearizable')
   })
 
-  it('a check that throws says so itself; the others, the run and what came before go on', () => {
-    const cannot = (what: string) => () => {
-      throw new Error(`no ${what}`)
+  it('isolate a checker or metric that throws from the others and from the run', () => {
+    const failWith = (name: string) => () => {
+      throw new Error(`no ${name}`)
     }
-    const [rises] = counterProtocol.invariants
+    const [monotonic] = counterProtocol.invariants
     const faulty: Protocol = {
       ...counterProtocol,
       invariants: [
         ...counterProtocol.invariants,
-        { id: 'throws-at-first', title: 'At first', start: cannot('start'), step: (h: unknown) => ({ state: h }) },
+        { id: 'throws-at-first', title: 'At first', start: failWith('start'), step: (state: unknown) => ({ state }) },
         {
           id: 'throws-later',
           title: 'Later',
           start: () => 0,
-          step: (h: number, { at }) => (at < msToMicros(300) ? { state: h + 1 } : cannot('step')()),
+          step: (count: number, { at }) => (at < msToMicros(300) ? { state: count + 1 } : failWith('step')()),
         },
       ],
       metrics: [
-        { id: 'stepless', unit: 'steps', start: () => 0, step: cannot('step'), value: () => 1 },
+        { id: 'stepless', unit: 'steps', start: () => 0, step: failWith('step'), value: () => 1 },
         {
           id: 'worthless',
           unit: 'steps',
           start: () => 0,
-          step: (h: number) => h + 1,
-          value: cannot('value'),
+          step: (count: number) => count + 1,
+          value: failWith('value'),
         },
       ],
-      replica: (node) => (node.up === 'down' ? cannot('copies')() : counterProtocol.replica(node)),
+      replica: (node) => (node.up === 'down' ? failWith('copies')() : counterProtocol.replica(node)),
     }
-    const run = create({ script: [crash] }, faulty)
+    const run = createRun({ script: [crash] }, faulty)
     run.timeline.advanceTo(run.plan.endsAt)
-    const saidAt = (ms: number) => {
+    const verdictLookupAt = (ms: number) => {
       const verdicts = verdictsAt(run, run.timeline.momentAt(msToMicros(ms)))
       return (id: string) => verdicts.find(({ check }) => check === id)
     }
-    const early = saidAt(200)
+    const early = verdictLookupAt(200)
     expect(early('throws-at-first')).toMatchObject({ holds: null, why: 'It could not be judged: no start.' })
     expect(early('throws-later')).toMatchObject({ holds: true })
-    const late = saidAt(1000)
+    const late = verdictLookupAt(1000)
     expect(late('throws-later')).toMatchObject({
       title: 'Later',
       holds: null,
       why: 'It could not be judged: no step.',
     })
     expect(late('acked-writes-survive')).toMatchObject({ why: 'It could not be judged: no copies.' })
-    expect(late(rises?.id ?? '')).toMatchObject({ holds: true })
+    expect(late(monotonic?.id ?? '')).toMatchObject({ holds: true })
     const { frontier } = run.timeline
-    expect(run.fatesAt(frontier)).toEqual(new Map())
-    const sound = finish(counterScenario({ script: [crash] }), counterProtocol)
-    const { availability } = sound.measures
-    expect(measuresAt(run, frontier)).toMatchObject({ stepless: null, worthless: null, availability })
+    expect(run.writeStatusesAt(frontier)).toEqual(new Map())
+    const healthy = runToEnd(counterScenario({ script: [crash] }), counterProtocol)
+    const { availability } = healthy.measures
+    expect(metricsAt(run, frontier)).toMatchObject({ stepless: null, worthless: null, availability })
 
-    const fast = finish(counterScenario({ script: [crash] }), faulty)
-    expect(fast.verdicts).toEqual(verdictsAt(run, frontier))
-    expect(fast.checksum).toBe(sound.checksum)
+    const headless = runToEnd(counterScenario({ script: [crash] }), faulty)
+    expect(headless.verdicts).toEqual(verdictsAt(run, frontier))
+    expect(headless.checksum).toBe(healthy.checksum)
   })
 
-  it('tells the steps of one instant apart', () => {
-    const run = create()
+  it('distinguish the steps within one instant', () => {
+    const run = createRun()
     run.timeline.advanceTo(run.plan.endsAt)
-    const answered = run.timeline.trace.find(({ kind }) => kind === 'return')?.step ?? 0
-    const { at } = run.timeline.momentOfStep(answered)
-    const okAt = (step: number) => measuresAt(run, { at, step })['ok']
-    expect([okAt(answered - 1), okAt(answered), okAt(answered - 1)]).toEqual([0, 1, 0])
+    const responseStep = run.timeline.trace.find(({ kind }) => kind === 'return')?.step ?? 0
+    const { at } = run.timeline.momentOfStep(responseStep)
+    const okAt = (step: number) => metricsAt(run, { at, step })['ok']
+    expect([okAt(responseStep - 1), okAt(responseStep), okAt(responseStep - 1)]).toEqual([0, 1, 0])
   })
 
-  it('expectations of unknown checks and measures are refused with their place', () => {
-    const refuse = (change: Partial<Scenario>) => refuseUnknownNames(counterScenario(change), counterProtocol)
-    expect(() => refuse({ expect: [{ check: 'linearisable', holds: true }] })).toThrow(
+  it('reject expectations on unknown checks and metrics, with their path', () => {
+    const validate = (change: Partial<Scenario>) => assertKnownCheckIds(counterScenario(change), counterProtocol)
+    expect(() => validate({ expect: [{ check: 'linearisable', holds: true }] })).toThrow(
       /^expect\[0\]\.check: found "linearisable"; expected .*"no-duplicate-effects"/,
     )
     const variant = { id: 'fixed', title: 'Fixed', patch: {}, expect: [{ measure: 'lost' }] }
-    expect(() => refuse({ variants: [variant] })).toThrow(/^variants\[0\]\.expect\[0\]\.measure: found "lost"/)
-    expect(() => refuse({ variants: [{ ...variant, expect: [], price: { measure: 'cost' } }] })).toThrow(
+    expect(() => validate({ variants: [variant] })).toThrow(/^variants\[0\]\.expect\[0\]\.measure: found "lost"/)
+    expect(() => validate({ variants: [{ ...variant, expect: [], price: { measure: 'cost' } }] })).toThrow(
       /^variants\[0\]\.price\.measure: found "cost"/,
     )
   })
 
-  it('another seed is another run', () => {
+  it('come from a different run for a different seed', () => {
     const scenario = counterScenario({ network: { delayMs: [1, 30] } })
-    expect(finish(scenario, counterProtocol, 2).checksum).not.toBe(finish(scenario, counterProtocol, 1).checksum)
+    expect(runToEnd(scenario, counterProtocol, 2).checksum).not.toBe(runToEnd(scenario, counterProtocol, 1).checksum)
   })
 })
 
-describe('a price', () => {
-  it('is a measure of both runs, or words', () => {
+describe('getVariantCost', () => {
+  it('returns the metric of both runs, or the description of the cost', () => {
     const measure = { price: { measure: 'ackLatencyMs' } }
-    expect(priceOf(measure, counterProtocol, { ackLatencyMs: 4 }, { ackLatencyMs: 24 })).toEqual({
+    expect(getVariantCost(measure, counterProtocol, { ackLatencyMs: 4 }, { ackLatencyMs: 24 })).toEqual({
       name: 'ackLatencyMs',
       unit: 'ms',
       broken: 4,
       fixed: 24,
     })
-    expect(priceOf({ price: { words: 'Two more machines.' } }, counterProtocol, {}, {})).toEqual({
+    expect(getVariantCost({ price: { words: 'Two more machines.' } }, counterProtocol, {}, {})).toEqual({
       words: 'Two more machines.',
     })
-    expect(priceOf({}, counterProtocol, {}, {})).toBeUndefined()
+    expect(getVariantCost({}, counterProtocol, {}, {})).toBeUndefined()
   })
 })

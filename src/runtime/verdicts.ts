@@ -24,162 +24,163 @@ import type { Expectation, Scenario, Variant } from '../core/engine/scenario.ts'
 import { Simulation } from '../core/engine/simulation.ts'
 import type { Moment } from '../core/engine/timeline.ts'
 import type { World } from '../core/engine/world.ts'
-import { factsAtEnd } from './check-input.ts'
+import { buildFinalCheckInput } from './check-input.ts'
 import type { Run } from './run.ts'
 import { headlessBudget } from '../core/engine/budget.ts'
 
-/** Kept with the suite: what has been judged up to one moment need not be judged anew for the next. */
-const judges = memoizeWeak(createCheckerSet)
+/** The checkers of a suite, memoized so that incremental checkers can reuse their work between moments. */
+const cachedCheckers = memoizeWeak(createCheckerSet)
 
-/** What is said of a run up to one moment. */
+/** Returns the verdicts of all relevant checkers on the run up to `moment`. */
 export function verdictsAt(run: Run, moment: Moment): readonly Verdict[] {
-  return saidOf(run.factsAt(moment), run.suite)
+  return cachedVerdicts(run.checkInputAt(moment), run.suite)
 }
 
-/** Several views ask the same of one moment. */
-const saidOf = memoizeWeak((facts: CheckInput, suite: CheckerSuite): readonly Verdict[] => {
-  const { atPlannedEnd: ended } = facts
-  const verdicts = verdictsOf(concerned(judges(suite), facts), facts)
-  return ended && isIdleSince(ended, facts, suite) ? stillSo(verdicts, saidOf(ended, suite)) : verdicts
+/** The verdicts for a check input, memoized because several views request those of the same moment. */
+const cachedVerdicts = memoizeWeak((input: CheckInput, suite: CheckerSuite): readonly Verdict[] => {
+  const { atPlannedEnd } = input
+  const verdicts = runCheckers(filterRelevant(cachedCheckers(suite), input), input)
+  return atPlannedEnd && isIdleSince(atPlannedEnd, input, suite)
+    ? keepDecided(verdicts, cachedVerdicts(atPlannedEnd, suite))
+    : verdicts
 })
 
-/** The verdicts of the checks for which `isAsked` returns true. */
-export function askedVerdicts(
-  facts: CheckInput,
+export function getSelectedVerdicts(
+  input: CheckInput,
   suite: CheckerSuite,
-  isAsked: (check: string) => boolean,
+  isSelected: (check: string) => boolean,
 ): readonly Verdict[] {
-  const known = judges(suite)
-  const asked = { ...known, checkers: known.checkers.filter(({ id }) => isAsked(id)), metrics: [] }
-  // A write at risk is no violation, so an active fault is no reason to simulate the recovery here.
-  const input = { ...facts, hasActiveFault: false }
-  return verdictsOf(concerned(asked, input), input)
+  const all = cachedCheckers(suite)
+  const selected = { ...all, checkers: all.checkers.filter(({ id }) => isSelected(id)), metrics: [] }
+  // A write at risk is not a violation, so skip the recovery simulation that an active fault would trigger.
+  const faultFree = { ...input, hasActiveFault: false }
+  return runCheckers(filterRelevant(selected, faultFree), faultFree)
 }
 
-/** What was decided when the run ended is not open again because it is played on. */
-const stillSo = (verdicts: readonly Verdict[], before: readonly Verdict[]): readonly Verdict[] =>
+/** Keeps the verdicts decided at an earlier end, so that extending a run does not make them pending again. */
+const keepDecided = (verdicts: readonly Verdict[], before: readonly Verdict[]): readonly Verdict[] =>
   verdicts.map((verdict) => {
-    const then = before.find(({ check }) => check === verdict.check)
-    const isWaiting = verdict.holds === null && !verdict.isAtRisk && !verdict.lacksData
-    return isWaiting && then && then.holds !== null ? then : verdict
+    const earlier = before.find(({ check }) => check === verdict.check)
+    const isPending = verdict.holds === null && !verdict.isAtRisk && !verdict.lacksData
+    return isPending && earlier && earlier.holds !== null ? earlier : verdict
   })
 
-/** Nobody has asked or been told anything, and no server has other copies. */
-const isIdleSince = (ended: CheckInput, facts: CheckInput, { copyChanges: discards }: CheckerSuite): boolean =>
-  facts.stateOf(discards).changedAt <= ended.at &&
-  facts.operations.length === ended.operations.length &&
-  openIn(facts) === openIn(ended)
+/** Returns true if no operation has started or completed, and no replica's data has changed, since `ended`. */
+const isIdleSince = (ended: CheckInput, input: CheckInput, { copyChanges }: CheckerSuite): boolean =>
+  input.stateOf(copyChanges).changedAt <= ended.at &&
+  input.operations.length === ended.operations.length &&
+  countOpenOperations(input) === countOpenOperations(ended)
 
-const openIn = ({ operations }: CheckInput): number => operations.filter(({ outcome }) => outcome === 'open').length
+const countOpenOperations = ({ operations }: CheckInput): number =>
+  operations.filter(({ outcome }) => outcome === 'open').length
 
-export function measuresAt(run: Run, moment: Moment): RunResult['measures'] {
-  const facts = run.factsAt(moment)
-  return measuresOf(concerned(judges(run.suite), facts), facts)
+export function metricsAt(run: Run, moment: Moment): RunResult['measures'] {
+  const input = run.checkInputAt(moment)
+  return readMetrics(filterRelevant(cachedCheckers(run.suite), input), input)
 }
 
-/** What a measure is asked about, if not about all that clients have asked. */
-interface Asked {
+interface OperationFilter {
   readonly op?: string | undefined
   readonly client?: string
 }
 
-/** One of them; null also where there is no such measure. `op`, `client`: as if nothing else, or nobody else, had asked. */
-export function measureAt(run: Run, moment: Moment, id: string, { op, client }: Asked = {}): number | null {
-  const gauge = judges(run.suite).metrics.find((each) => each.id === id)
-  const facts = run.factsAt(moment)
-  if (!gauge) return null
-  if (op === undefined && client === undefined) return readOf(gauge, facts)
-  const operations = facts.operations.filter(
-    (each) => (op ?? each.op.op) === each.op.op && (client ?? each.client) === each.client,
+/** Returns a metric's value at `moment`, or `null` if unknown. `op` and `client` filter the operations. */
+export function metricAt(run: Run, moment: Moment, id: string, { op, client }: OperationFilter = {}): number | null {
+  const metric = cachedCheckers(run.suite).metrics.find((candidate) => candidate.id === id)
+  const input = run.checkInputAt(moment)
+  if (!metric) return null
+  if (op === undefined && client === undefined) return readMetric(metric, input)
+  const operations = input.operations.filter(
+    (operation) => (op ?? operation.op.op) === operation.op.op && (client ?? operation.client) === operation.client,
   )
-  return readOf(gauge, { ...facts, operations })
+  return readMetric(metric, { ...input, operations })
 }
 
-/** Nobody is told that ids are in order where there are no rows. Many runs are tallied by all that can be said of any. */
-function concerned({ checkers: checks, metrics: gauges, ...rest }: CheckerSet, facts: CheckInput): CheckerSet {
-  const isSaid = ({ appliesTo: concerns }: Pick<CheckerSet['metrics'][number], 'appliesTo'>): boolean =>
-    concerns === undefined || concerns(facts)
-  return { ...rest, checkers: checks.filter(isSaid), metrics: gauges.filter(isSaid) }
+/** Removes the checkers and metrics that do not apply to this run. Batch runs keep all of them. */
+function filterRelevant({ checkers, metrics, ...rest }: CheckerSet, input: CheckInput): CheckerSet {
+  const isRelevant = ({ appliesTo }: Pick<CheckerSet['metrics'][number], 'appliesTo'>): boolean =>
+    appliesTo === undefined || appliesTo(input)
+  return { ...rest, checkers: checkers.filter(isRelevant), metrics: metrics.filter(isRelevant) }
 }
 
 /**
- * Returns the clients' history of a run as far as it has been simulated, for export. If the servers started with data, the
- * initial value is unknown, because a history can state only one for all keys.
+ * Returns the clients' history as far as the run has been simulated, for export. If the servers started with data, the
+ * initial value is `'any'`, because a history can state only one initial value for all keys.
  */
 export function getExportedHistory(run: Run, faults: History['faults']): History {
-  const facts = run.factsAt(run.timeline.frontier)
-  const history = buildRunHistory(facts.operations, facts.protocol, faults)
-  return facts.stateOf(run.suite.initialData).length > 0 ? { ...history, initial: 'any' } : history
+  const input = run.checkInputAt(run.timeline.frontier)
+  const history = buildRunHistory(input.operations, input.protocol, faults)
+  return input.stateOf(run.suite.initialData).length > 0 ? { ...history, initial: 'any' } : history
 }
 
-/** What the clients had seen at a moment, and in which order it can be explained, or why in none. */
+/** Returns the client history at `moment` with a linearization of it, or the reason why none exists. */
 export function linearizationAt(
   run: Run,
   moment: Moment,
 ): { readonly history: History; readonly result: LinearizabilityResult } {
-  const facts = run.factsAt(moment)
+  const input = run.checkInputAt(moment)
   return {
-    history: buildRunHistory(facts.operations, facts.protocol),
+    history: buildRunHistory(input.operations, input.protocol),
     result: orElse(
-      () => judges(run.suite).linearizability(facts),
+      () => cachedCheckers(run.suite).linearizability(input),
       (error) => ({ holds: null, why: describeCheckerError(error) }),
     ),
   }
 }
 
-/** A run from its beginning to its end, without a record of what lies between. */
-export interface Finished extends RunResult {
+/** The result of a run that was simulated to its end without recording a timeline. */
+export interface FinishedRun extends RunResult {
   readonly plan: Plan
   readonly world: World
-  /** The measures that the end has cut off, by id, each with the least that it can come to. */
-  readonly notYet: Readonly<Record<string, number>>
-  /** Engine events. */
+  /** Lower bounds of the censored metrics (durations still running when the run ended), by metric id. */
+  readonly censored: Readonly<Record<string, number>>
+  /** The number of simulation steps. */
   readonly events: number
   readonly checksum: string
-  /** The scenario's own expectations, except those about many seeds. */
-  readonly judged: readonly ExpectationResult[]
+  /** The results of the scenario's expectations, except those that need many seeds. */
+  readonly expectationResults: readonly ExpectationResult[]
 }
 
-/** Many seeds are played of one scenario: it is read once. */
-const plans = new WeakMap<Scenario, Plan>()
+/** Plans by scenario, so that a batch with many seeds validates its scenario only once. */
+const planCache = new WeakMap<Scenario, Plan>()
 
-function planOf(scenario: Scenario, protocol: Protocol): Plan {
-  const known = plans.get(scenario)
-  if (known?.protocol === protocol) return known
-  refuseUnknownNames(scenario, protocol)
+function getCachedPlan(scenario: Scenario, protocol: Protocol): Plan {
+  const cached = planCache.get(scenario)
+  if (cached?.protocol === protocol) return cached
+  assertKnownCheckIds(scenario, protocol)
   const plan = createPlan(scenario, protocol)
-  plans.set(scenario, plan)
+  planCache.set(scenario, plan)
   return plan
 }
 
-/** Simulates a scenario to its end. Throws a `ScenarioError` when something in it is wrong, or it exceeds the budget. */
-export function finish(
+/** Simulates a scenario to its end. Throws `ScenarioError` if it is invalid or exceeds the budget. */
+export function runToEnd(
   scenario: Scenario,
   protocol: Protocol,
   seed = scenario.seed,
   budget = headlessBudget,
-): Finished {
-  const plan = { ...withSeed(planOf(scenario, protocol), seed), budget }
+): FinishedRun {
+  const plan = { ...withSeed(getCachedPlan(scenario, protocol), seed), budget }
   const suite = getScenarioSuite(createCheckerSuite(protocol), plan.scenario)
   const simulation = new Simulation(plan, { reducers: suite.reducers })
   simulation.runTo(plan.endsAt)
   const world = simulation.world()
-  const facts = factsAtEnd(plan, suite, simulation)
-  const known = judges(suite)
-  const result = { verdicts: verdictsOf(known, facts), measures: measuresOf(known, facts) }
+  const input = buildFinalCheckInput(plan, suite, simulation)
+  const checkerSet = cachedCheckers(suite)
+  const result = { verdicts: runCheckers(checkerSet, input), measures: readMetrics(checkerSet, input) }
   return {
     ...result,
     plan,
     world,
-    notYet: notYetOf(known, facts),
+    censored: readCensoredMetrics(checkerSet, input),
     events: simulation.steps,
     checksum: simulation.checksum(),
-    judged: checkRunExpectations(plan.scenario.expect, result),
+    expectationResults: checkRunExpectations(plan.scenario.expect, result),
   }
 }
 
-/** What a fix costs: a measure of both runs, or words where nothing can be measured. */
-export type Price =
+/** The cost of a fix: a metric's value in the broken and the fixed run, or a description. */
+export type VariantCost =
   | {
       readonly name: string
       readonly unit: string
@@ -188,81 +189,79 @@ export type Price =
     }
   | { readonly words: string }
 
-/** `broken` and `fixed` are the measures of the scenario's own run and of the variant's. */
-export function priceOf(
+/** Returns the cost of a variant's fix, from the metrics of the base run and of the variant's run. */
+export function getVariantCost(
   { price }: Pick<Variant, 'price'>,
   protocol: Protocol,
   broken: RunResult['measures'],
   fixed: RunResult['measures'],
-): Price | undefined {
+): VariantCost | undefined {
   if (price === undefined || 'words' in price) return price
   const { measure: name } = price
   const unit = createCheckerSet(createCheckerSuite(protocol)).metrics.find(({ id }) => id === name)?.unit ?? ''
   return { name, unit, broken: broken[name] ?? null, fixed: fixed[name] ?? null }
 }
 
-/** What is asked for, what is expected, and what a fix costs must be something that is checked or measured: otherwise throws a `ScenarioError`. */
-export function refuseUnknownNames(scenario: Scenario, protocol: Protocol): void {
+/** Throws `ScenarioError` if the scenario refers to a check or metric that the protocol does not have. */
+export function assertKnownCheckIds(scenario: Scenario, protocol: Protocol): void {
   const { expect, lesson, variants = [] } = scenario
-  const { checkers: checks, metrics: gauges } = createCheckerSet(
-    getScenarioSuite(createCheckerSuite(protocol), scenario),
-  )
-  const oneOfThese = (name: string, names: readonly string[], path: string): void => {
+  const { checkers, metrics } = createCheckerSet(getScenarioSuite(createCheckerSuite(protocol), scenario))
+  const assertOneOf = (name: string, names: readonly string[], path: string): void => {
     if (!names.includes(name)) throw new ScenarioError(path, formatValue(name), formatChoices(names))
   }
-  const further = (protocol.optionalChecks ?? []).map(({ check }) => check)
-  for (const [i, id] of (scenario.checks?.also ?? []).entries()) oneOfThese(id, further, `checks.also[${i}]`)
-  const checkIds = checks.map(({ id }) => id)
-  const measureIds = gauges.map(({ id }) => id)
-  const expected = (list: readonly Expectation[], path: string): void => {
-    for (const [i, each] of list.entries()) {
-      if ('check' in each) oneOfThese(each.check, checkIds, `${path}[${i}].check`)
-      else oneOfThese(each.measure, measureIds, `${path}[${i}].measure`)
+  const optionalIds = (protocol.optionalChecks ?? []).map(({ check }) => check)
+  for (const [i, id] of (scenario.checks?.also ?? []).entries()) assertOneOf(id, optionalIds, `checks.also[${i}]`)
+  const checkIds = checkers.map(({ id }) => id)
+  const metricIds = metrics.map(({ id }) => id)
+  const assertExpectations = (list: readonly Expectation[], path: string): void => {
+    for (const [i, expectation] of list.entries()) {
+      if ('check' in expectation) assertOneOf(expectation.check, checkIds, `${path}[${i}].check`)
+      else assertOneOf(expectation.measure, metricIds, `${path}[${i}].measure`)
     }
   }
-  expected(expect, 'expect')
-  expected(lesson?.reached?.expect ?? [], 'lesson.reached.expect')
+  assertExpectations(expect, 'expect')
+  assertExpectations(lesson?.reached?.expect ?? [], 'lesson.reached.expect')
   for (const [i, { expect: list, price, patch }] of variants.entries()) {
-    // A run and its fix are compared check by check.
+    // A run and its fix are compared check by check, so both need the same checkers.
     if ('checks' in patch)
       throw new ScenarioError(`variants[${i}].patch`, '"checks"', 'no other checks than the scenario has')
-    expected(list, `variants[${i}].expect`)
-    if (price && 'measure' in price) oneOfThese(price.measure, measureIds, `variants[${i}].price.measure`)
+    assertExpectations(list, `variants[${i}].expect`)
+    if (price && 'measure' in price) assertOneOf(price.measure, metricIds, `variants[${i}].price.measure`)
   }
 }
 
-/** A check that throws says so in its own line, and a measure measures nothing: the others go on. */
-const verdictsOf = ({ checkers: checks }: CheckerSet, facts: CheckInput): readonly Verdict[] =>
-  checks.map((check) => checkSafely(check, () => judged(check, facts)))
+/** Runs all checkers. A checker that throws reports the error in its own verdict and does not affect the others. */
+const runCheckers = ({ checkers }: CheckerSet, input: CheckInput): readonly Verdict[] =>
+  checkers.map((checker) => checkSafely(checker, () => runChecker(checker, input)))
 
-/** What nothing could have broken has not been kept either. */
-function judged(check: Checker, facts: CheckInput): Finding {
-  const verdict = check.check(facts)
-  const why = verdict.holds === false || verdict.lacksData ? undefined : check.whyVacuous?.(facts)
+/** Runs one checker. A vacuous pass (nothing happened that could violate the property) becomes `holds: null`. */
+function runChecker(checker: Checker, input: CheckInput): Finding {
+  const verdict = checker.check(input)
+  const why = verdict.holds === false || verdict.lacksData ? undefined : checker.whyVacuous?.(input)
   return why === undefined ? verdict : { ...verdict, holds: null, isVacuous: true, why }
 }
 
-const measuresOf = ({ metrics: gauges }: CheckerSet, facts: CheckInput): RunResult['measures'] =>
-  Object.fromEntries(gauges.map((gauge) => [gauge.id, readOf(gauge, facts)]))
+const readMetrics = ({ metrics }: CheckerSet, input: CheckInput): RunResult['measures'] =>
+  Object.fromEntries(metrics.map((metric) => [metric.id, readMetric(metric, input)]))
 
-const notYetOf = ({ metrics: gauges }: CheckerSet, facts: CheckInput): Finished['notYet'] =>
+const readCensoredMetrics = ({ metrics }: CheckerSet, input: CheckInput): FinishedRun['censored'] =>
   Object.fromEntries(
-    gauges.flatMap(({ id, lowerBound: soFar }) => {
-      const least = soFar ? readOf({ read: soFar }, facts) : null
-      return least === null ? [] : [[id, least]]
+    metrics.flatMap(({ id, lowerBound: read }) => {
+      const lowerBound = read ? readMetric({ read }, input) : null
+      return lowerBound === null ? [] : [[id, lowerBound]]
     }),
   )
 
-const readOf = (gauge: Pick<CheckerSet['metrics'][number], 'read'>, facts: CheckInput): number | null =>
+const readMetric = (metric: Pick<CheckerSet['metrics'][number], 'read'>, input: CheckInput): number | null =>
   orElse(
-    () => gauge.read(facts),
+    () => metric.read(input),
     () => null,
   )
 
-function orElse<T>(attempt: () => T, instead: (error: unknown) => T): T {
+function orElse<T>(attempt: () => T, fallback: (error: unknown) => T): T {
   try {
     return attempt()
   } catch (error) {
-    return instead(error)
+    return fallback(error)
   }
 }

@@ -3,12 +3,12 @@ import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { protocol as store } from '../protocols/partitioned-store/protocol.ts'
 import { protocol } from '../protocols/quorum-replication/protocol.ts'
-import { finish, priceOf } from '../../runtime/verdicts.ts'
+import { runToEnd, getVariantCost } from '../../runtime/verdicts.ts'
 import { scenario as h1 } from './h1-cap-theorem.ts'
 import { scenario as h2 } from './h2-partition-detection.ts'
 
 const seeds = Array.from({ length: 20 }, (_, i) => i + 1)
-const simulate = (scenario: Scenario, seed = scenario.seed) => finish(scenario, protocol, seed)
+const simulate = (scenario: Scenario, seed = scenario.seed) => runToEnd(scenario, protocol, seed)
 
 function capOutcome(scenario: Scenario, seed?: number) {
   const { verdicts, measures } = simulate(scenario, seed)
@@ -51,7 +51,7 @@ describe('H1', () => {
   test('reports the lost availability as the cost of the fix', () => {
     const [fixed] = h1.variants ?? []
     const [broken, repaired] = [simulate(h1).measures, simulate(refusing).measures]
-    expect(fixed && priceOf(fixed, protocol, broken, repaired)).toEqual({
+    expect(fixed && getVariantCost(fixed, protocol, broken, repaired)).toEqual({
       name: 'leastAnsweredShare',
       unit: 'share',
       broken: 1,
@@ -80,7 +80,7 @@ describe('H2', () => {
     [12, 3],
     [12, 12],
   ])('sells up to ten seats on each side when the sides get %i and %i orders', (ana, ben) => {
-    const { measures, verdicts } = finish(demand(ana, ben), store)
+    const { measures, verdicts } = runToEnd(demand(ana, ben), store)
     const sold = [Math.min(10, ana), Math.min(10, ben)] as const
     // Both sides start selling from the same seat.
     expect([measures['ok'], measures['oversold']]).toEqual([sold[0] + sold[1], Math.min(...sold)])
@@ -90,7 +90,7 @@ describe('H2', () => {
   test('never oversells with partition detection on, for random delays (seeds 1 to 20)', () => {
     const network = { delayMs: [50, 250] as [number, number], clientDelayMs: [10, 90] as [number, number] }
     const soldTwice = (scenario: Scenario) =>
-      seeds.filter((seed) => (finish({ ...scenario, network }, store, seed).measures['oversold'] ?? 0) > 0)
+      seeds.filter((seed) => (runToEnd({ ...scenario, network }, store, seed).measures['oversold'] ?? 0) > 0)
     expect([soldTwice(h2), soldTwice(fixed)]).toEqual([seeds, []])
   })
 
@@ -99,7 +99,7 @@ describe('H2', () => {
       const script = h2.script.map((intervention) =>
         intervention.do === 'heal' ? { ...intervention, atMs: untilMs } : intervention,
       )
-      return finish({ ...h2, script }, store).measures['oversold']
+      return runToEnd({ ...h2, script }, store).measures['oversold']
     }
     expect([oversoldAfter(1305), oversoldAfter(2005), oversoldAfter(2455), oversoldAfter(3005)]).toEqual([0, 0, 0, 7])
   })
@@ -108,7 +108,7 @@ describe('H2', () => {
     const fatalCrashes = (scenario: Scenario) =>
       ['n1', 'n2'].filter((node) => {
         const script = [{ atMs: 1205, do: 'crash' as const, node }]
-        const { nodes } = finish({ ...scenario, script }, store).world
+        const { nodes } = runToEnd({ ...scenario, script }, store).world
         return nodes.every(({ state }) => !state.leaf.path.startsWith('serving'))
       })
     expect([fatalCrashes(h2), fatalCrashes(fixed)]).toEqual([[], ['n1']])

@@ -6,8 +6,8 @@ import { getNodeCollections } from '../../core/engine/testing/collection-items.t
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { protocol } from '../protocols/multi-writer-register/protocol.ts'
 import { sampleSeeds } from '../protocols/testing/seeds.ts'
-import { finish, priceOf } from '../../runtime/verdicts.ts'
-import type { Finished } from '../../runtime/verdicts.ts'
+import { runToEnd, getVariantCost } from '../../runtime/verdicts.ts'
+import type { FinishedRun } from '../../runtime/verdicts.ts'
 import { scenario as d1 } from './d1-last-write-wins-ties.ts'
 import { scenario as d2 } from './d2-last-write-wins-clock-skew.ts'
 import { scenario as d7 } from './d7-vector-clocks.ts'
@@ -16,9 +16,9 @@ import { scenario as d7 } from './d7-vector-clocks.ts'
 
 vi.setConfig({ testTimeout: 60_000 })
 
-const simulate = (scenario: Scenario, seed = scenario.seed) => finish(scenario, protocol, seed)
+const simulate = (scenario: Scenario, seed = scenario.seed) => runToEnd(scenario, protocol, seed)
 
-const finalValues = ({ world }: Finished) =>
+const finalValues = ({ world }: FinishedRun) =>
   world.nodes.filter(({ client }) => !client).map(({ state }) => protocol.replica(state).map(({ value }) => value))
 
 const withValues = (scenario: Scenario, ...values: readonly string[]): Scenario => ({
@@ -104,7 +104,7 @@ describe('D1', () => {
     expect(finalValues(run)).toEqual([['blue'], ['blue']])
     expect(run.world.operations.map(({ calledAt, returnedAt = 0 }) => (returnedAt - calledAt) / 1000)).toEqual([8, 68])
     const variant = d1.variants?.find(({ id }) => id === 'sequencer')
-    expect(variant && priceOf(variant, protocol, simulate(d1).measures, run.measures)).toEqual({
+    expect(variant && getVariantCost(variant, protocol, simulate(d1).measures, run.measures)).toEqual({
       name: 'ackLatencyMs',
       unit: 'ms',
       broken: 8,
@@ -218,21 +218,21 @@ describe('D2', () => {
   test('the fix costs a second round trip', () => {
     const [fixed] = d2.variants ?? []
     expect(
-      fixed && priceOf(fixed, protocol, simulate(d2).measures, simulate(applyVariant(d2, 'fixed')).measures),
+      fixed && getVariantCost(fixed, protocol, simulate(d2).measures, simulate(applyVariant(d2, 'fixed')).measures),
     ).toEqual({ name: 'ackLatencyMs', unit: 'ms', broken: 80, fixed: 280 })
   })
 })
 
 describe('D7', () => {
   /** Returns each server's values with their version vectors, such as `tea·{S1:1}`. */
-  const versions = ({ world }: Finished) =>
+  const versions = ({ world }: FinishedRun) =>
     world.nodes
       .filter(({ client }) => !client)
       .map(({ state }) => {
         const [store, siblings] = getNodeCollections(protocol, state)
         return siblings ? siblings.items.map(({ at, text }) => `${at}·${text}`) : store?.items.map(getItemContent)
       })
-  const readValues = ({ world }: Finished) =>
+  const readValues = ({ world }: FinishedRun) =>
     world.operations.filter(({ op }) => op.op === 'read').map(({ value }) => value)
 
   test('last write wins keeps one value and loses the other acknowledged write', () => {
@@ -279,7 +279,8 @@ describe('D7', () => {
   test('version vectors cost two siblings per read and two entries per value', () => {
     const [fixed, merged] = d7.variants ?? []
     const costOf = (variant: typeof fixed) =>
-      variant && priceOf(variant, protocol, simulate(d7).measures, simulate(applyVariant(d7, variant.id)).measures)
+      variant &&
+      getVariantCost(variant, protocol, simulate(d7).measures, simulate(applyVariant(d7, variant.id)).measures)
     expect(costOf(fixed)).toMatchObject({ name: 'siblingsPerRead', broken: 1, fixed: 2 })
     expect(costOf(merged)).toMatchObject({ name: 'entriesPerValue', broken: 1, fixed: 2 })
   })

@@ -6,12 +6,12 @@ import type { Scenario } from '../../core/engine/scenario.ts'
 import { runTestScenario } from '../../core/engine/testing/test-run.ts'
 import { protocol } from '../protocols/raft/protocol.ts'
 import type { RaftServer } from '../protocols/raft/definitions.ts'
-import { finish } from '../../runtime/verdicts.ts'
+import { runToEnd } from '../../runtime/verdicts.ts'
 import { scenario as f1 } from './f1-raft-leader-election.ts'
 import { scenario as f2 } from './f2-raft-log-replication.ts'
 import { scenario as f3 } from './f3-raft-commit-rule.ts'
 
-const simulate = (scenario: Scenario) => finish(scenario, protocol)
+const simulate = (scenario: Scenario) => runToEnd(scenario, protocol)
 const holds = (scenario: Scenario, check: string) =>
   simulate(scenario).verdicts.find((verdict) => verdict.check === check)?.holds
 

@@ -3,13 +3,13 @@ import { pickRandom } from '../../core/engine/random.ts'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { protocol } from '../protocols/crdt/protocol.ts'
-import { finish } from '../../runtime/verdicts.ts'
+import { runToEnd } from '../../runtime/verdicts.ts'
 import { scenario as g8 } from './g8-crdt-counters.ts'
 
 const seeds = Array.from({ length: 20 }, (_, i) => i + 1)
 
 const countRange = (scenario: Scenario, seed = scenario.seed) => {
-  const { leastCount, mostCount } = finish(scenario, protocol, seed).measures
+  const { leastCount, mostCount } = runToEnd(scenario, protocol, seed).measures
   return [leastCount, mostCount]
 }
 
@@ -39,7 +39,7 @@ describe('G8', () => {
 
   test('all clients read 5 with a single number and 15 with one entry per replica', () => {
     const readCounts = (scenario: Scenario) =>
-      finish(scenario, protocol).world.operations.flatMap(({ op, value }) => (op.op === 'count' ? [value] : []))
+      runToEnd(scenario, protocol).world.operations.flatMap(({ op, value }) => (op.op === 'count' ? [value] : []))
     expect([readCounts(g8), readCounts(fixed)]).toEqual([
       [5, 5, 5],
       [15, 15, 15],
@@ -79,14 +79,14 @@ describe('G8', () => {
         ? { ...operation, op: 'decrement', value: 1, atMs: (operation.atMs ?? 0) - 1000 }
         : operation,
     )
-    const entries = (scenario: Scenario) => finish(scenario, protocol).measures['entriesPerCounter']
+    const entries = (scenario: Scenario) => runToEnd(scenario, protocol).measures['entriesPerCounter']
     expect([g8, fixed, { ...fixed, workload: withDecrements }].map(entries)).toEqual([1, 3, 6])
   })
 
   test('exercise solution: two concurrent decrements of 15 both succeed and give -15', () => {
     const solved = { ...g8, script: g8.lesson?.solution ?? [] }
     expect(countRange(solved)).toEqual([-15, -15])
-    expect(finish(solved, protocol).measures).toMatchObject({ failed: 0, ackedLost: 0 })
+    expect(runToEnd(solved, protocol).measures).toMatchObject({ failed: 0, ackedLost: 0 })
   })
 
   test('rejects the second decrement once the first has been replicated', () => {
@@ -94,7 +94,7 @@ describe('G8', () => {
     const later = script.map((intervention) =>
       intervention === script.at(-1) ? { ...intervention, atMs: 4605 } : intervention,
     )
-    expect(finish({ ...g8, script: later.toSorted((a, b) => a.atMs - b.atMs) }, protocol).measures).toMatchObject({
+    expect(runToEnd({ ...g8, script: later.toSorted((a, b) => a.atMs - b.atMs) }, protocol).measures).toMatchObject({
       failed: 1,
       leastCount: 0,
     })

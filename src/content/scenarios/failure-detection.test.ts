@@ -8,14 +8,14 @@ import { getMembershipView } from '../protocols/heartbeat-leases/view.ts'
 import { protocol } from '../protocols/heartbeat-leases/protocol.ts'
 import type { HeartbeatNode } from '../protocols/heartbeat-leases/definitions.ts'
 import { Run } from '../../runtime/run.ts'
-import { finish } from '../../runtime/verdicts.ts'
+import { runToEnd } from '../../runtime/verdicts.ts'
 import { scenario as c1 } from './c1-failure-detectors.ts'
 import { scenario as c2 } from './c2-partial-partitions.ts'
 import { scenario as c6 } from './c6-mean-time-to-repair.ts'
 
 /** Verifies the claims of the scenarios in chapter 3 (failure detection). */
 
-const simulate = (scenario: Scenario, seed = scenario.seed) => finish(scenario, protocol, seed)
+const simulate = (scenario: Scenario, seed = scenario.seed) => runToEnd(scenario, protocol, seed)
 
 const seeds = Array.from({ length: 10 }, (_, i) => i + 1)
 

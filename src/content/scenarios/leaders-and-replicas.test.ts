@@ -4,7 +4,7 @@ import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { protocol } from '../protocols/primary-backup/protocol.ts'
 import { Run } from '../../runtime/run.ts'
-import { finish, measuresAt, priceOf } from '../../runtime/verdicts.ts'
+import { runToEnd, metricsAt, getVariantCost } from '../../runtime/verdicts.ts'
 import { scenario as e1 } from './e1-asynchronous-replication.ts'
 import { scenario as e2 } from './e2-split-brain-and-majorities.ts'
 import { scenario as e3 } from './e3-write-concern.ts'
@@ -13,7 +13,7 @@ import { scenario as e5 } from './e5-failover-to-a-stale-replica.ts'
 
 /** Verifies the claims of the scenarios in chapter 5 (primary-backup replication). */
 
-const simulate = (scenario: Scenario, seed = scenario.seed) => finish(scenario, protocol, seed)
+const simulate = (scenario: Scenario, seed = scenario.seed) => runToEnd(scenario, protocol, seed)
 
 const jittery = (scenario: Scenario): Scenario => ({
   ...scenario,
@@ -26,7 +26,7 @@ function fixCost(scenario: Scenario): unknown {
   const fixed = scenario.variants?.[0]
   if (!fixed) return undefined
   const [broken, repaired] = [simulate(scenario), simulate(applyVariant(scenario, 'fixed'))]
-  return priceOf(fixed, protocol, broken.measures, repaired.measures)
+  return getVariantCost(fixed, protocol, broken.measures, repaired.measures)
 }
 
 describe.each([e1, e2, e3])('$id, $title', (scenario) => {
@@ -107,7 +107,7 @@ describe('E3', () => {
     run.timeline.advanceTo(run.plan.endsAt)
     const steppedDown = run.timeline.trace.find((event) => event.kind === 'note' && event.note === 'steppedDown')
     const seconds = ((steppedDown?.at ?? 0) / 1000 - 5050) / 1000
-    expect(measuresAt(run, run.timeline.frontier)['ackedLost']).toBe(Math.round(10 * seconds))
+    expect(metricsAt(run, run.timeline.frontier)['ackedLost']).toBe(Math.round(10 * seconds))
   })
 
   test('writes after the step-down fail instead of ending as unknown', () => {
@@ -151,7 +151,7 @@ describe('E3, opening variant (the default scenario)', () => {
     expect(serversAt(12_000).map((server) => formatCollectionItems(protocol, server, 'rollback'))[0]).toEqual([
       'x = 2 · epoch 1, out',
     ])
-    expect(run.fatesAt(run.timeline.frontier).get('c1@3900')?.fate).toBe('lost')
+    expect(run.writeStatusesAt(run.timeline.frontier).get('c1@3900')?.fate).toBe('lost')
   })
 })
 
@@ -162,7 +162,7 @@ describe('E4', () => {
       run.timeline.advanceTo(run.plan.endsAt)
       const { nodes } = run.timeline.worldAt(run.timeline.momentAt(8_000_000))
       const slow = nodes.flatMap(({ state, slowUs }) => (slowUs > 0 ? [state.id] : []))
-      return { slow, restoredMs: measuresAt(run, run.timeline.frontier)['timeToRestoreMs'] ?? 0 }
+      return { slow, restoredMs: metricsAt(run, run.timeline.frontier)['timeToRestoreMs'] ?? 0 }
     })
     expect([broken?.slow, repaired?.slow]).toEqual([['n2'], []])
     expect(broken?.restoredMs).toBeGreaterThan(3 * (repaired?.restoredMs ?? 0))

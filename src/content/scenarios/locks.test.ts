@@ -4,16 +4,17 @@ import type { Scenario } from '../../core/engine/scenario.ts'
 import { formatCollectionItems } from '../../core/engine/testing/collection-items.ts'
 import { runTestScenario } from '../../core/engine/testing/test-run.ts'
 import { protocol } from '../protocols/lock-service/protocol.ts'
-import { finish } from '../../runtime/verdicts.ts'
+import { runToEnd } from '../../runtime/verdicts.ts'
 import { scenario as e11 } from './e11-locks-and-fencing-tokens.ts'
 
 const seeds = Array.from({ length: 20 }, (_, i) => i + 1)
 const fixed = applyVariant(e11, 'fixed')
 
-const lostWrites = (scenario: Scenario, seed = scenario.seed) => finish(scenario, protocol, seed).measures['ackedLost']
+const lostWrites = (scenario: Scenario, seed = scenario.seed) =>
+  runToEnd(scenario, protocol, seed).measures['ackedLost']
 
 const finalFile = (scenario: Scenario): readonly string[] =>
-  finish(scenario, protocol).world.nodes.flatMap(({ state }) => formatCollectionItems(protocol, state, 'files'))
+  runToEnd(scenario, protocol).world.nodes.flatMap(({ state }) => formatCollectionItems(protocol, state, 'files'))
 
 /** Pauses Ana for `ms`, starting right after she has checked her lease. */
 const pausedFor = (scenario: Scenario, ms: number): Scenario => ({

@@ -5,13 +5,13 @@ import type { Scenario } from '../../core/engine/scenario.ts'
 import { protocol } from '../protocols/message-delivery/protocol.ts'
 import type { ChannelServer } from '../protocols/message-delivery/definitions.ts'
 import { Run } from '../../runtime/run.ts'
-import { finish } from '../../runtime/verdicts.ts'
+import { runToEnd } from '../../runtime/verdicts.ts'
 import { scenario as b1 } from './b1-message-loss-and-sequence-numbers.ts'
 import { scenario as b2 } from './b2-retries-and-idempotency.ts'
 
 /** Verifies the claims of the scenarios in chapter 2 (message loss and retries). */
 
-const simulate = (scenario: Scenario, seed = scenario.seed) => finish(scenario, protocol, seed)
+const simulate = (scenario: Scenario, seed = scenario.seed) => runToEnd(scenario, protocol, seed)
 
 const seeds = Array.from({ length: 20 }, (_, i) => i + 1)
 

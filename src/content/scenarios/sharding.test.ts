@@ -3,14 +3,14 @@ import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import { protocol } from '../protocols/sharding/protocol.ts'
 import { countShardRows } from '../protocols/sharding/rows.ts'
 import type { ShardServer } from '../protocols/sharding/definitions.ts'
-import { finish } from '../../runtime/verdicts.ts'
+import { runToEnd } from '../../runtime/verdicts.ts'
 import { scenario as k3 } from './k3-consistent-hashing.ts'
 
 /** Verifies the claims of the scenarios in chapter 11 (sharding). */
 
 describe('K3', () => {
   const simulate = (variant?: string, change: Partial<typeof k3> = {}) =>
-    finish({ ...(variant === undefined ? k3 : applyVariant(k3, variant)), ...change }, protocol)
+    runToEnd({ ...(variant === undefined ? k3 : applyVariant(k3, variant)), ...change }, protocol)
 
   const rowsPerShard = (variant?: string, change?: Partial<typeof k3>) =>
     simulate(variant, change).world.nodes.flatMap(({ state, client }) =>

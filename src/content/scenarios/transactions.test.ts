@@ -3,7 +3,7 @@ import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import type { OpSpec } from '../../core/engine/scenario.ts'
 import { protocol as transactions } from '../protocols/transaction-isolation/protocol.ts'
 import { protocol } from '../protocols/two-phase-commit/protocol.ts'
-import { finish } from '../../runtime/verdicts.ts'
+import { runToEnd } from '../../runtime/verdicts.ts'
 import { scenario as i5 } from './i5-snapshot-isolation-and-write-skew.ts'
 import { scenario as i6 } from './i6-two-phase-commit.ts'
 
@@ -28,7 +28,7 @@ describe('I5', () => {
       return { ...spec, atMs: 5, ...(txn && { txn }) }
     })
     const run = { ...scenario, knobs: { ...i5.knobs, level }, ...(workload && { workload }) }
-    const { total, aborts, waitMs } = finish(run, transactions).measures
+    const { total, aborts, waitMs } = runToEnd(run, transactions).measures
     return { total, aborts, waits: (waitMs ?? 0) > 0 ? 1 : 0 }
   }
 
@@ -67,7 +67,7 @@ describe('I5', () => {
 
 describe('I6', () => {
   const blockedMs = (script: typeof i6.script) =>
-    finish({ ...applyVariant(i6, 'fixed'), script }, protocol).measures['blockedMs']
+    runToEnd({ ...applyVariant(i6, 'fixed'), script }, protocol).measures['blockedMs']
 
   test('a participant blocks from its yes vote until the restarted coordinator decides', () => {
     const [drop, crash, restart] = i6.script
@@ -93,7 +93,7 @@ describe('I6', () => {
           { atMs, do: 'crash', node: 'n1' } as const,
           { atMs: atMs + 8000, do: 'restart', node: 'n1' } as const,
         ]
-        const { verdicts } = finish(
+        const { verdicts } = runToEnd(
           { ...i6, rulesOff, script: [...lost, ...outage].toSorted((a, b) => a.atMs - b.atMs) },
           protocol,
         )

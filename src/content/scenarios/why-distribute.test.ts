@@ -8,7 +8,7 @@ import { protocol } from '../protocols/machine-failures/protocol.ts'
 import { protocol as services } from '../protocols/service-calls/protocol.ts'
 import { protocol as swarm } from '../protocols/drone-swarm/protocol.ts'
 import { sampleSeeds } from '../protocols/testing/seeds.ts'
-import { finish } from '../../runtime/verdicts.ts'
+import { runToEnd } from '../../runtime/verdicts.ts'
 import { scenario as a1 } from './a1-single-point-of-failure.ts'
 import { scenario as a11 } from './a11-queueing-and-pooled-capacity.ts'
 import { scenario as a4 } from './a4-shared-dependencies.ts'
@@ -29,7 +29,7 @@ describe('A1', () => {
   }
 
   test('all six drones are active until 7,010 ms, then healthy but idle', () => {
-    const metricsUntil = (endMs: number) => finish({ ...a1, endMs, expect: [] }, swarm).measures
+    const metricsUntil = (endMs: number) => runToEnd({ ...a1, endMs, expect: [] }, swarm).measures
     for (const ms of [11, 2000, 5100, 7009.9])
       expect(metricsUntil(ms)).toMatchObject({ activeDrones: 6, idleHealthyDrones: 0 })
     for (const ms of [7010, 9000, a1.endMs])
@@ -61,14 +61,14 @@ describe('A1', () => {
   test('HQ steps down in a minority partition, and its two drones idle until it heals', () => {
     const cut = applyVariant(a1, 'cut-off')
     const healed: Scenario = { ...cut, script: [...cut.script, { atMs: 12_000, do: 'heal' }], expect: [] }
-    const idle = (endMs: number) => finish({ ...healed, endMs }, swarm).measures['idleHealthyDrones']
+    const idle = (endMs: number) => runToEnd({ ...healed, endMs }, swarm).measures['idleHealthyDrones']
     expect([8000, 8011, 11_999, 14_000].map(idle)).toEqual([0, 2, 2, 0])
   })
 
   test('four of seven nodes, including HQ, must crash to stop all healthy drones', () => {
     const { solution = [] } = a1.lesson ?? {}
     const idleAfter = (crashCount: number) =>
-      finish({ ...a1, script: solution.slice(0, 1 + crashCount), expect: [] }, swarm).measures
+      runToEnd({ ...a1, script: solution.slice(0, 1 + crashCount), expect: [] }, swarm).measures
     expect([1, 2, 3].map((crashCount) => idleAfter(crashCount)['activeDrones'])).toEqual([6, 5, 4])
     expect(idleAfter(4)).toMatchObject({ activeDrones: 0, idleHealthyDrones: 3 })
   })
@@ -76,7 +76,7 @@ describe('A1', () => {
 
 describe('A6', () => {
   const measures = (knobs: Scenario['knobs'], seed = a6.seed) =>
-    finish({ ...a6, knobs: { ...a6.knobs, ...knobs }, expect: [] }, protocol, seed).measures
+    runToEnd({ ...a6, knobs: { ...a6.knobs, ...knobs }, expect: [] }, protocol, seed).measures
 
   test.each([
     [336, 16.8],
@@ -103,7 +103,8 @@ describe('A6', () => {
 
   test('the first failure time does not depend on spares or the repair time', () => {
     const aroundFirstFailure = (scenario: Scenario) => {
-      const failuresUntil = (endMs: number) => finish({ ...scenario, endMs, expect: [] }, protocol).measures['failures']
+      const failuresUntil = (endMs: number) =>
+        runToEnd({ ...scenario, endMs, expect: [] }, protocol).measures['failures']
       return [failuresUntil(59_011), failuresUntil(59_012)]
     }
     for (const id of ['fixed', 'a-day', 'half-an-hour']) {
@@ -117,7 +118,7 @@ describe('A6', () => {
     if (!sameRack || !separateRacks) throw new Error('A6 lacks an expected variant')
     for (let seed = 1; seed <= 20; seed++) {
       const [withOutage, withoutOutage] = [sameRack, separateRacks].map(
-        (run) => finish(run, protocol, seed).measures['downHours'],
+        (run) => runToEnd(run, protocol, seed).measures['downHours'],
       )
       expect(Math.abs((withOutage ?? 0) - (withoutOutage ?? 0) - 480), `seed ${seed}`).toBeLessThan(0.1)
     }
@@ -132,7 +133,7 @@ describe('A4', () => {
       .map(({ id }) => id)
       .filter((node) => {
         const script = [{ atMs: 50, do: 'crash', node }] as const
-        return finish({ ...scenario, script, expect: [] }, services).measures['ok'] === 0
+        return runToEnd({ ...scenario, script, expect: [] }, services).measures['ok'] === 0
       })
 
   test('has two single points of failure, and one after the fix', () => {
@@ -144,7 +145,7 @@ describe('A4', () => {
 describe('A11', () => {
   test('a shared queue responds faster than four separate queues (seeds 2 to 4)', LONG, () => {
     const answeredAfterMs = (scenario: Scenario, seed: number) =>
-      finish({ ...scenario, seed, expect: [] }, services).measures['answeredAfterMs'] ?? NaN
+      runToEnd({ ...scenario, seed, expect: [] }, services).measures['answeredAfterMs'] ?? NaN
     for (const seed of [2, 3, 4])
       expect(answeredAfterMs(applyVariant(a11, 'fixed'), seed)).toBeLessThan(answeredAfterMs(a11, seed) / 1.5)
   })

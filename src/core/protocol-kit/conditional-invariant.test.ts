@@ -3,7 +3,7 @@ import { loadScenario } from '../../content/scenario-registry.ts'
 import type { Intervention } from '../engine/interventions.ts'
 import { applyVariant } from '../engine/parse-scenario.ts'
 import { loadProtocol } from '../../content/protocol-registry.ts'
-import { finish } from '../../runtime/verdicts.ts'
+import { runToEnd } from '../../runtime/verdicts.ts'
 
 /** Runs a scenario (`K12` or `K12 fixed`). Returns whether `check` holds, or the reason why it is vacuous. */
 async function getVerdict(name: string, check: string, interventions: readonly Intervention[] = []) {
@@ -11,7 +11,7 @@ async function getVerdict(name: string, check: string, interventions: readonly I
   const base = await loadScenario(id)
   const scenario = variant === undefined ? base : applyVariant(base, variant)
   const script = [...scenario.script, ...interventions].toSorted((a, b) => a.atMs - b.atMs)
-  const { verdicts } = finish({ ...scenario, script }, await loadProtocol(scenario.protocol))
+  const { verdicts } = runToEnd({ ...scenario, script }, await loadProtocol(scenario.protocol))
   const { holds, isVacuous, why } = verdicts.find((verdict) => verdict.check === check) ?? {}
   return isVacuous ? why : holds
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Invariant, NodeState, View } from '../engine/protocol.ts'
 import { runTestScenario } from '../engine/testing/test-run.ts'
-import { finish } from '../../runtime/verdicts.ts'
+import { runToEnd } from '../../runtime/verdicts.ts'
 import { clusterScenario } from '../../content/protocols/testing/scenario-builders.ts'
 import { defineProtocol } from './define-protocol.ts'
 import { protocolSpec } from './protocol-spec.ts'
@@ -90,7 +90,7 @@ test('persists `disk` across a crash and adds the default client', () => {
   expect([run.view('n1', 30).label, run.view('n1').label, run.outcomes()]).toEqual(['lit 1', 'dark 1', ['ok@4']])
   expect(run.view('c1').kind).toBe('client')
   expect(protocol.label({ type: 'wave' }).text).toBe('waves')
-  finish(scenario, protocol)
+  runToEnd(scenario, protocol)
   expect(new Set(checkedRoles)).toEqual(new Set(['server']))
 })
 

@@ -69,7 +69,7 @@ export function decidingEvent(run: Run, since: Micros, moment: Moment): TraceEve
   for (const { check, holds, at = 0, evidence } of verdictsAt(run, moment)) {
     if (holds === false && invariants.has(check) && at > since) deciding.push(evidence.trace ?? last - 1)
   }
-  for (const { lostBy } of run.fatesAt(moment).values()) {
+  for (const { lostBy } of run.writeStatusesAt(moment).values()) {
     if (lostBy && lostBy.at > since) deciding.push(lostBy.traceId)
   }
   const first = trace[Math.min(...deciding)]

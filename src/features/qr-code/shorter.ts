@@ -19,7 +19,7 @@ export function untold(work: Workspace): Workspace | undefined {
   const { title, stops = [] } = isPreset ? madeOf(work).plan.scenario : { title: scenario.title }
   const isTold = JSON.stringify([title, stops]) === JSON.stringify([scenario.title, scenario.stops ?? []])
   if (isTold) return undefined
-  const short = aloneAt(work.player.getState().at, work, run.retell({ title, stops }))
+  const short = aloneAt(work.player.getState().at, work, run.annotate({ title, stops }))
   return isPreset ? short : { ...short, origin: { ...origin, stops } }
 }
 

@@ -11,7 +11,7 @@ import type { RunEntry, RunKind } from '../../runtime/player/run-list.ts'
 import { letterOf } from '../../runtime/player/undo-history.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
 import { momentOf } from '../../runtime/player/session.ts'
-import { refuseUnknownNames } from '../../runtime/verdicts.ts'
+import { assertKnownCheckIds } from '../../runtime/verdicts.ts'
 import { translate } from '../../lib/i18n.ts'
 import { forEachWithProgress, createRun, playThrough } from '../../ui/state/time-slicing.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
@@ -38,7 +38,7 @@ export async function openText(content: string, file: string): Promise<Workspace
   }
   return at(file, '', async () => {
     const protocol = await loadProtocolFor(read)
-    refuseUnknownNames(read, protocol)
+    assertKnownCheckIds(read, protocol)
     const run = createRun(read, protocol, withoutStops(read))
     await playThrough(run)
     const player = createPlayer({ run, at: 0 })
@@ -74,7 +74,7 @@ async function originOf(from: Origin) {
   const isPreset = typeof from === 'string'
   const origin = isPreset ? await loadScenario(from) : from
   const protocol = await loadProtocolFor(origin)
-  if (!isPreset) refuseUnknownNames(origin, protocol)
+  if (!isPreset) assertKnownCheckIds(origin, protocol)
   return { origin: isPreset ? origin : withDeletedServers(origin, protocol), isPreset, protocol }
 }
 

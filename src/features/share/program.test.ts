@@ -8,7 +8,7 @@ import { createProgramScenario } from '../../core/sandbox/testing/run-program.ts
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { gradeLink, playDone } from '../../runtime/exercise-grading/grade.ts'
 import { makeLink } from '../../runtime/share-link/share.ts'
-import { finish } from '../../runtime/verdicts.ts'
+import { runToEnd } from '../../runtime/verdicts.ts'
 import { openShared } from '../../ui/state/workspace.ts'
 import { hintIn } from '../scenario-editor/text/hint.ts'
 import { readText } from '../scenario-editor/text/read.ts'
@@ -27,7 +27,7 @@ const scenario = createProgramScenario(text, {
   script: [{ atMs: 50, do: 'cut', from: 'n1', to: 'n2', type: 'news' }],
 })
 const protocol = await loadProtocolFor(scenario)
-const { checksum } = finish(scenario, protocol)
+const { checksum } = runToEnd(scenario, protocol)
 const linkOf = (run: Scenario) =>
   makeLink({ origin: run, isPreset: false, scenario: run, protocolVersion: protocol.version, checksum }, protocol)
 

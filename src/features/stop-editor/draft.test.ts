@@ -59,7 +59,7 @@ describe('what is wrong', () => {
     const run = Run.create(counterScenario(), counterProtocol)
     const refused = (() => {
       try {
-        return run.retell({ stops: [{ when: 0, say: 'before' }, stopOf(long)] })
+        return run.annotate({ stops: [{ when: 0, say: 'before' }, stopOf(long)] })
       } catch (error) {
         return error
       }

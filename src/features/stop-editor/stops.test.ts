@@ -105,7 +105,7 @@ test('a stop that follows an event is where that was told, each time of several'
   if (last?.kind !== 'note') throw new Error('E1 tells something')
   const place = placesAt(run, run.timeline.momentOfStep(last.step)).find(({ event }) => event !== undefined)
   if (!place) throw new Error('it can be followed')
-  const [halt] = everyHalt(run.retell({ stops: [{ when: place.when, say: 'There.' }] }))
+  const [halt] = everyHalt(run.annotate({ stops: [{ when: place.when, say: 'There.' }] }))
   expect(halt?.moment).toEqual(run.timeline.momentOfStep(last.step))
 })
 

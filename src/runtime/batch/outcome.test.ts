@@ -3,14 +3,14 @@ import { describe, expect, test } from 'vitest'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import { protocol } from '../../content/protocols/raft/protocol.ts'
 import { scenario as f1 } from '../../content/scenarios/f1-raft-leader-election.ts'
-import { finish } from '../verdicts.ts'
+import { runToEnd } from '../verdicts.ts'
 import { BROKE, HELD, merge, namesOf, outcomeUnder, UNDECIDED, type Outcome } from './outcome.ts'
 import { tallyOf } from './totals.ts'
 
 const fixed = applyVariant(f1, 'fixed')
 
 test('an outcome is what `finish` says, in the order of the names', () => {
-  const run = finish(fixed, protocol, 41)
+  const run = runToEnd(fixed, protocol, 41)
   const outcome = outcomeUnder(41, fixed, protocol)
   const { checks, measures } = namesOf(protocol)
   expect(outcome).toMatchObject({ seed: 41, checksum: run.checksum })

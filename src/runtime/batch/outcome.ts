@@ -3,7 +3,7 @@ import { createCheckerSet } from '../../core/checkers/checker-set.ts'
 import { getScenarioSuite, createCheckerSuite } from '../../core/checkers/checker-suite.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import { finish, type Finished } from '../verdicts.ts'
+import { runToEnd, type FinishedRun } from '../verdicts.ts'
 
 /** What a check said of a run, as a small number: ten thousand runs are kept. */
 export type Said = typeof BROKE | typeof HELD | typeof UNDECIDED
@@ -46,7 +46,7 @@ export function namesOf(protocol: Protocol, scenario: Pick<Scenario, 'checks'> =
   }
 }
 
-export function outcomeOf({ plan, checksum, verdicts, measures, notYet }: Finished): Outcome {
+export function outcomeOf({ plan, checksum, verdicts, measures, censored: notYet }: FinishedRun): Outcome {
   const ids = Object.keys(measures)
   const cutOff = Object.entries(notYet).map(([id, soFar]) => [ids.indexOf(id), soFar] as const)
   return {
@@ -60,7 +60,7 @@ export function outcomeOf({ plan, checksum, verdicts, measures, notYet }: Finish
 
 /** Simulates the scenario to its end under a seed. Throws a `ScenarioError` when something in it is wrong, or it exceeds the budget. */
 export const outcomeUnder = (seed: number, scenario: Scenario, protocol: Protocol, budget?: RunBudget): Outcome =>
-  outcomeOf(finish(scenario, protocol, seed, budget))
+  outcomeOf(runToEnd(scenario, protocol, seed, budget))
 
 /** Two lists that ascend by seed as one: in whatever order parts arrive, the whole is the same. A seed counts once. */
 export function merge(a: readonly Outcome[], b: readonly Outcome[]): readonly Outcome[] {

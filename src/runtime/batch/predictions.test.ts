@@ -4,12 +4,12 @@ import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import type { Expectation } from '../../core/engine/scenario.ts'
 import { protocol } from '../../content/protocols/raft/protocol.ts'
 import { scenario as f1 } from '../../content/scenarios/f1-raft-leader-election.ts'
-import { finish } from '../verdicts.ts'
+import { runToEnd } from '../verdicts.ts'
 import { forecastsOf, isAsForecast } from './predictions.ts'
 import { namesOf, outcomeOf } from './outcome.ts'
 
 const fixed = applyVariant(f1, 'fixed')
-const runs = Array.from({ length: 30 }, (_, i) => finish(fixed, protocol, 1 + i))
+const runs = Array.from({ length: 30 }, (_, i) => runToEnd(fixed, protocol, 1 + i))
 const outcomes = runs.map(outcomeOf)
 const names = namesOf(protocol)
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { loadScenario } from '../../content/scenario-registry.ts'
 import { median, percentile } from '../../core/checkers/service-metrics.ts'
 import { loadProtocol } from '../../content/protocol-registry.ts'
-import { finish } from '../verdicts.ts'
+import { runToEnd } from '../verdicts.ts'
 import { BROKE, HELD, UNDECIDED, type Names, type Outcome } from './outcome.ts'
 import { isCensored, leastOf, meanOf, medianOf, percentileOf, runAt, sampleOf, type Amount } from './sample.ts'
 import { scenarioAt } from './sweep.ts'
@@ -68,7 +68,7 @@ describe('what many runs come to', () => {
 describe('what the end of a run cuts off', () => {
   const notYetIn = async (id: string, patch: Record<string, unknown>) => {
     const scenario = scenarioAt(await loadScenario(id), { patch })
-    return finish(scenario, await loadProtocol(scenario.protocol)).notYet
+    return runToEnd(scenario, await loadProtocol(scenario.protocol)).censored
   }
 
   it('is the time without a leader, and the election, while still nobody leads', async () => {

@@ -8,7 +8,7 @@ import { createPlan, withScript, type Plan } from '../../core/engine/plan.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import type { OperationRecord, World } from '../../core/engine/world.ts'
-import { factsAtEnd } from '../check-input.ts'
+import { buildFinalCheckInput } from '../check-input.ts'
 
 /** A line of a script without its time. */
 export type Order<Line = Intervention> = Line extends unknown ? Omit<Line, 'atMs'> : never
@@ -116,6 +116,6 @@ export class AdaptiveNemesis {
 
   /** `plan`: what `soFar` is now. */
   factsOf(plan: Plan): CheckInput {
-    return factsAtEnd(plan, this.suite, this.simulation)
+    return buildFinalCheckInput(plan, this.suite, this.simulation)
   }
 }

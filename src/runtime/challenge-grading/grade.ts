@@ -6,7 +6,7 @@ import { createPlan } from '../../core/engine/plan.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import type { Challenge, TestCaseId } from '../../content/challenges/challenge.ts'
-import { factsAtEnd } from '../check-input.ts'
+import { buildFinalCheckInput } from '../check-input.ts'
 import { Clients } from './clients.ts'
 import { AdaptiveNemesis, Flooded } from './adaptive-nemesis.ts'
 import { suiteFor, verdictsOf } from './checkers.ts'
@@ -98,7 +98,7 @@ export function judgeScenario(rung: Challenge, protocol: Protocol, scenario: Sce
   const [plan, suite] = [createPlan(scenario, protocol), suiteFor(protocol)]
   const simulation = new Simulation(plan, { reducers: suite.reducers })
   simulation.runTo(plan.endsAt)
-  const verdicts = verdictsOf(rung, suite, plan, factsAtEnd(plan, suite, simulation))
+  const verdicts = verdictsOf(rung, suite, plan, buildFinalCheckInput(plan, suite, simulation))
   return trialOf({ scenario, verdicts, stories: [], steps: simulation.steps })
 }
 

@@ -7,7 +7,7 @@ import type { GoalSpec, Scenario } from '../../core/engine/scenario.ts'
 import type { Moment } from '../../core/engine/timeline.ts'
 import { momentAt } from '../player/session.ts'
 import type { Run } from '../run.ts'
-import { finish, measureAt, measuresAt, verdictsAt } from '../verdicts.ts'
+import { runToEnd, metricAt, metricsAt, verdictsAt } from '../verdicts.ts'
 
 /** With what people call the promise, the measure, the setting or the request that it is about, if there is a name for it. */
 type Named<T> = T & { readonly title?: string | undefined }
@@ -39,7 +39,7 @@ const storyOf = memoizeWeak((told: Scenario, { protocol, budget }: Plan): Story 
   return {
     scenario: createPlan(told, protocol).scenario,
     broken: () => {
-      broken ??= finish(told, protocol, told.seed, budget).verdicts.flatMap(({ check, holds }) =>
+      broken ??= runToEnd(told, protocol, told.seed, budget).verdicts.flatMap(({ check, holds }) =>
         holds === false ? [check] : [],
       )
       return broken
@@ -52,8 +52,8 @@ export function triedAt(run: Run, moment: Moment, told: Scenario, goal: GoalSpec
   const { scenario, endsAt, protocol } = run.plan
   const isOver = moment.at >= endsAt
   const verdicts = verdictsAt(run, moment)
-  const measures = isOver ? measuresAt(run, moment) : {}
-  const measureBy = (measure: string, client: string) => measureAt(run, moment, measure, { client })
+  const measures = isOver ? metricsAt(run, moment) : {}
+  const measureBy = (measure: string, client: string) => metricAt(run, moment, measure, { client })
   const played = { run: scenario, result: { verdicts, measures }, metricForClient: measureBy, isOver }
   const story = storyOf(told, run.plan)
   const { state, disallowed: excess, unmet } = evaluateGoal(goal, played, story.scenario, story.broken)

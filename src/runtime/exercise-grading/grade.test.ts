@@ -6,7 +6,7 @@ import { loadProtocol, loadProtocolFor } from '../../content/protocol-registry.t
 import { handIn } from '../share-link/link.ts'
 import { encodeLecture } from '../share-link/lecture.ts'
 import { makeLink } from '../share-link/share.ts'
-import { finish } from '../verdicts.ts'
+import { runToEnd } from '../verdicts.ts'
 import { gradeLink, playDone, type Exercise, type Judgement } from './grade.ts'
 
 const catalog = { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor }
@@ -19,7 +19,7 @@ const { reached: goal = { expect: [] }, solution = [] } = origin.lesson ?? {}
 async function linkOf(changes: Partial<Scenario>, of = origin, checksum?: string): Promise<string> {
   const by = await loadProtocol(of.protocol)
   const scenario = { ...of, stops: [], ...changes }
-  const shared = { protocolVersion: by.version, checksum: checksum ?? finish(scenario, by).checksum }
+  const shared = { protocolVersion: by.version, checksum: checksum ?? runToEnd(scenario, by).checksum }
   return makeLink({ origin: of, isPreset: true, scenario, ...shared }, by)
 }
 const judge = (link: string, exercise: Exercise = { goal, told }): Promise<Judgement> =>
@@ -66,7 +66,7 @@ describe('what was handed in', () => {
   test('is judged at the end that was given, whatever end it has itself', async () => {
     const few: GoalSpec = { expect: [{ measure: 'ok', max: 10 }] }
     const early = { script: [kill('n3')], endMs: 1000 }
-    expect(finish({ ...origin, ...early }, protocol).measures['ok']).toBeLessThanOrEqual(10)
+    expect(runToEnd({ ...origin, ...early }, protocol).measures['ok']).toBeLessThanOrEqual(10)
     const judgement = await judge(await linkOf(early), { goal: few, told })
     expect(judgement).toMatchObject({ state: 'missed', isOtherwise: false })
   })

@@ -8,8 +8,8 @@ import type { Scenario } from '../../core/engine/scenario.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 import { omit } from '../../lib/omit.ts'
-import { factsAtEnd } from '../check-input.ts'
-import { askedVerdicts } from '../verdicts.ts'
+import { buildFinalCheckInput } from '../check-input.ts'
+import { getSelectedVerdicts } from '../verdicts.ts'
 
 /** The same run with nothing that is said of it: none of that need be true of another one. */
 export const bare = (scenario: Scenario): Scenario => ({
@@ -66,7 +66,7 @@ export class TrialRunner {
     const simulation = this.played(scenario, { reducers: isCheap ? cheapFolds : suite.reducers })
     if (!simulation) return undefined
     if (!isCheap) this.spent += simulation.steps
-    const verdicts = askedVerdicts(factsAtEnd(simulation.plan, suite, simulation), suite, isAsked)
+    const verdicts = getSelectedVerdicts(buildFinalCheckInput(simulation.plan, suite, simulation), suite, isAsked)
     this.undecided ??= verdicts.find(({ lacksData }) => lacksData)
     return verdicts.filter(({ holds }) => holds === false)
   }

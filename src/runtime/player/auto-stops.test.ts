@@ -67,8 +67,8 @@ describe('a demo', () => {
   async function demo(isGiven: boolean): Promise<Player> {
     const scenario = await loadScenario('F2')
     const run = Run.create(scenario, await loadProtocol(scenario.protocol))
-      .act({ at: 1_000_000, step: 0 }, { atMs: 0, do: 'crash', node: 'n3' })
-      .retell({ stops: [{ when: 1000, say: 'S3 is dead.', ask: 'Who notices?' }] })
+      .intervene({ at: 1_000_000, step: 0 }, { atMs: 0, do: 'crash', node: 'n3' })
+      .annotate({ stops: [{ when: 1000, say: 'S3 is dead.', ask: 'Who notices?' }] })
     run.timeline.advanceTo(run.plan.endsAt)
     return createPlayer({ run, at: 1_000_000, isGiven })
   }

@@ -8,7 +8,7 @@ import { LimitExceededError } from '../../core/engine/errors.ts'
 import { inputLimits } from '../../core/engine/input-limits.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import { Run } from '../run.ts'
-import { finish } from '../verdicts.ts'
+import { runToEnd } from '../verdicts.ts'
 import { createPlayer } from './player.ts'
 import { everyHalt } from './sync.ts'
 
@@ -23,10 +23,10 @@ describe('an endless run exceeds its budget', () => {
     ['in advanceTo', ({ timeline, plan }) => timeline.advanceTo(plan.endsAt)],
     ['in checksum', ({ timeline }) => timeline.checksum()],
     ['in a search for its stops', everyHalt],
-    ['in a fork', (run) => everyHalt(run.act({ at: 0, step: 0 }, { atMs: 0, do: 'crash', node: 'n3' }))],
+    ['in a fork', (run) => everyHalt(run.intervene({ at: 0, step: 0 }, { atMs: 0, do: 'crash', node: 'n3' }))],
     ['in a derived run', (run) => everyHalt(run.derive({ ...endless, seed: 2 }))],
     ['in a bare simulation', ({ plan }) => new Simulation(plan).runTo(plan.endsAt)],
-    ['in finish', () => finish(endless, protocol, 1, small)],
+    ['in finish', () => runToEnd(endless, protocol, 1, small)],
   ])('%s', (_, simulate) => {
     expect(() => simulate(createEndlessRun())).toThrow('more than 1000 steps')
   })
@@ -47,7 +47,7 @@ test('an intervention cannot add more nodes than the budget allows', () => {
 })
 
 test('playing past the end extends the budget, up to a fixed limit', () => {
-  const budget = { ...defaultBudget, maxSteps: 2 * finish(scenario, protocol).events }
+  const budget = { ...defaultBudget, maxSteps: 2 * runToEnd(scenario, protocol).events }
   let run = Run.create(scenario, protocol, undefined, budget)
   for (let times = 0; times < 8; times++) run = run.extend()
   run.timeline.advanceTo(run.plan.endsAt)

@@ -254,7 +254,7 @@ export function createPlayer(opening: Opening): Player {
     act: (...lines) => {
       const at = actingAt(actor.getSnapshot().context)
       const placed = lines.map((line) => ({ ...line, atMs: microsToMs(at) }))
-      const run = placed.reduce((before, line) => before.act({ ...state.moment, at }, line), runNow())
+      const run = placed.reduce((before, line) => before.intervene({ ...state.moment, at }, line), runNow())
       change((session) => acted(session, run))
     },
     editScript: (lines) => {
@@ -262,7 +262,7 @@ export function createPlayer(opening: Opening): Player {
       move((session) => edited(session, run))
     },
     retell: (telling) => {
-      const run = runNow().retell(telling)
+      const run = runNow().annotate(telling)
       move((session) => retold(session, run))
     },
     undo: () => move(undo),

@@ -7,7 +7,7 @@ import type { Risks } from '../../view-model/scene/node-storage.ts'
 /** Which acknowledged writes may be lost at a moment, or are. */
 export function endangeredAt(run: Run, moment: Moment): Risks {
   const risks = new Map<string, 'atRisk' | 'lost'>()
-  for (const [op, { fate }] of run.fatesAt(moment)) {
+  for (const [op, { fate }] of run.writeStatusesAt(moment)) {
     if (fate === 'atRisk' || fate === 'lost') risks.set(op, fate)
   }
   return risks

@@ -12,7 +12,7 @@ const pledgeAtEnd = (run: Run, check: string) => {
 
 test('L1: a client that waits to the end for a dead server does not keep the others from agreeing', async () => {
   const story = await opened('L1')
-  const run = story.act(story.timeline.momentAt(130_000), { atMs: 0, do: 'crash', node: 'n1' })
+  const run = story.intervene(story.timeline.momentAt(130_000), { atMs: 0, do: 'crash', node: 'n1' })
   expect(pledgeAtEnd(run, 'replicas-converge')?.stands).toBe('holding')
 })
 

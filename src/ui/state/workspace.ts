@@ -102,7 +102,7 @@ function presetOf(origin: Scenario, protocol: Protocol, variant?: string): Works
 async function vet({ origin, isPreset, scenario, told }: OpenedRun, protocol: Protocol, task?: Task): Promise<Run> {
   const { inWords } = await import('../../runtime/share-link/error.ts')
   // All the checks come with it, and the first paint needs none of them.
-  const { refuseUnknownNames } = await import('../../runtime/verdicts.ts')
+  const { assertKnownCheckIds: refuseUnknownNames } = await import('../../runtime/verdicts.ts')
   try {
     if (!isPreset) refuseUnknownNames(origin, protocol)
     const run = createRun(scenario, protocol, told)

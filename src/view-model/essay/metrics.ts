@@ -7,7 +7,7 @@ import type { NodeView, OperationRecord, World } from '../../core/engine/world.t
 import { nameOf } from '../scene/display-names.ts'
 import { answerText } from '../scene/requests.ts'
 import type { Run } from '../../runtime/run.ts'
-import { measureAt } from '../../runtime/verdicts.ts'
+import { metricAt } from '../../runtime/verdicts.ts'
 import { reignsUpTo } from '../narration/counterfactual/observable-state.ts'
 import type { Figure, Setting } from './figure.ts'
 import { startOf } from './setting.ts'
@@ -43,7 +43,7 @@ const present = {
     const [leader, rival] = leadersOf(seen)
     return leader === undefined || rival !== undefined ? null : nameOf(seen.run.plan, leader)
   },
-  atRisk: ({ run, moment }) => [...run.fatesAt(moment).values()].filter(({ fate }) => fate === 'atRisk').length,
+  atRisk: ({ run, moment }) => [...run.writeStatusesAt(moment).values()].filter(({ fate }) => fate === 'atRisk').length,
   acts: (seen) => actsOf(seen).length,
   act(seen) {
     const lines = actsOf(seen).flatMap(getEditInterventions)
@@ -79,8 +79,8 @@ const ofNode = {
 function grown(seen: Seen, measure: string): Reading {
   const { run, moment } = seen
   const act = actsOf(seen).at(-1)
-  const before = act ? measureAt(run, run.timeline.momentAt(msToMicros(act.intervention.atMs) - 1), measure) : 0
-  const now = measureAt(run, moment, measure)
+  const before = act ? metricAt(run, run.timeline.momentAt(msToMicros(act.intervention.atMs) - 1), measure) : 0
+  const now = metricAt(run, moment, measure)
   return now === null ? null : now - (before ?? 0)
 }
 
@@ -97,14 +97,14 @@ export function readingsOf(seen: Seen): Readings {
 
 function readingOf(seen: Seen, name: string): Reading {
   const [first = '', second, key = ''] = name.split('.')
-  if (second === undefined) return measureAt(seen.run, seen.moment, first)
+  if (second === undefined) return metricAt(seen.run, seen.moment, first)
   if (first === 'new') return grown(seen, second)
   if (first === 'set') return { ...startOf(seen.figure), ...seen.setting }[second] ?? null
   if (first === 'now') return isIn(present, second) ? present[second](seen) : null
   const node = worldOf(seen).nodes.find(({ state: now }) => now.id === first)
   if (!node) return null
   if (isIn(ofNode, second)) return ofNode[second](node, seen, key)
-  return measureAt(seen.run, seen.moment, second, { client: first, op: key || undefined })
+  return metricAt(seen.run, seen.moment, second, { client: first, op: key || undefined })
 }
 
 /** What a figure's run has, by name. */

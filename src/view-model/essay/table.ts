@@ -3,7 +3,7 @@ import type { Protocol } from '../../core/engine/protocol.ts'
 import { LimitExceededError, ScenarioError } from '../../core/engine/errors.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { Run } from '../../runtime/run.ts'
-import { finish } from '../../runtime/verdicts.ts'
+import { runToEnd } from '../../runtime/verdicts.ts'
 import type { Figure, Sentence, Setting } from './figure.ts'
 import { playing } from './play.ts'
 import { readingsOf, type Readings } from './metrics.ts'
@@ -55,7 +55,11 @@ export function* readingsOver(
   const results: Readonly<Record<string, number | null>>[] = []
   const seeds = isOfMany ? (figure.over ?? 1) : 0
   for (let i = 0; i < seeds; i++) {
-    const { measures, notYet, events } = finish(scenario, protocol, scenario.seed + i, {
+    const {
+      measures,
+      censored: notYet,
+      events,
+    } = runToEnd(scenario, protocol, scenario.seed + i, {
       ...headlessBudget,
       maxSteps: inputLimits.stepsPerBatchRun,
     })

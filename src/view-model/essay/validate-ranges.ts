@@ -64,7 +64,7 @@ function refuseUnfitStrip({ strip, runs }: Figure, { plan }: Run): void {
 function refuseUnfitActs({ acts }: Figure, run: Run): void {
   for (const [name, lines] of Object.entries(acts)) {
     try {
-      lines.reduce((before, line) => before.act({ at: 0, step: 0 }, { ...line, atMs: 0 }), run)
+      lines.reduce((before, line) => before.intervene({ at: 0, step: 0 }, { ...line, atMs: 0 }), run)
     } catch (error) {
       throw error instanceof ScenarioError ? new ScenarioError(`acts.${name}`, error.found, error.expected) : error
     }

@@ -38,7 +38,7 @@ test('Silent or dead: who has stopped working since is not said to work', async 
 test('The bucket chain: what is not sent again may be there all the same', async () => {
   const scenario = await loadScenario('E9')
   const story = Run.create(scenario, await loadProtocol(scenario.protocol))
-  const run = story.act({ at: 230_000, step: 0 }, { atMs: 230, do: 'crash', node: 'n5' })
+  const run = story.intervene({ at: 230_000, step: 0 }, { atMs: 230, do: 'crash', node: 'n5' })
   expect(saidAt(run, 611)).toBe(
     'S4 now comes after S2, and S2 does not send it what the tail has not confirmed, whether S4 has it or not: x = 2.',
   )
@@ -57,7 +57,7 @@ test('Five seconds ahead: that the older write stays, which bears the higher sta
 test('Vote for a new master: what a dead server would let go of once it is back is lost, here and beside it', async () => {
   const scenario = await loadScenario('E2')
   const story = Run.create(scenario, await loadProtocol(scenario.protocol))
-  const run = story.act({ at: 1_280_000, step: 0 }, { atMs: 1280, do: 'crash', node: 'n3' })
+  const run = story.intervene({ at: 1_280_000, step: 0 }, { atMs: 1280, do: 'crash', node: 'n3' })
   expect(saidAt(run, 7000)).toMatch(/^Ana was told OK for 30 writes that are lost\./)
   expect(changeAt(run, run.timeline.frontier)?.now).toBe('30 acknowledged writes are lost all the same.')
 })
@@ -66,7 +66,7 @@ test('a cluster of one’s own: whoever opens its link reads the question first,
   const { id: _, beats: __, stops: ___, lesson: ____, variants: _____, ...rest } = await loadScenario('E3')
   const origin: Scenario = { ...rest, id: 'own', question: 'Who has the last word?' }
   const protocol = await loadProtocol(origin.protocol)
-  const acted = Run.create(origin, protocol).act({ at: 3_000_000, step: 0 }, { atMs: 0, do: 'crash', node: 'n2' })
+  const acted = Run.create(origin, protocol).intervene({ at: 3_000_000, step: 0 }, { atMs: 0, do: 'crash', node: 'n2' })
   const { scenario } = acted.plan
   const made = { protocolVersion: protocol.version, checksum: acted.timeline.checksum() }
   const link = makeLink({ origin, isPreset: false, scenario, hasStaleText: true, ...made }, protocol)

@@ -27,7 +27,7 @@ describe('what the page says', () => {
   })
 
   test('a write in danger is no broken promise', () => {
-    expect([...run.fatesAt(at(run, 4800)).values()].map(({ fate }) => fate)).toContain('atRisk')
+    expect([...run.writeStatusesAt(at(run, 4800)).values()].map(({ fate }) => fate)).toContain('atRisk')
     expect(said(4800).tone).toBe('plain')
   })
 

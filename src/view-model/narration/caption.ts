@@ -118,7 +118,7 @@ function lostText(run: Run, moment: Moment): string | undefined {
 function howLost(run: Run, moment: Moment): string {
   const { timeline, plan } = run
   const { trace } = timeline
-  const fates = run.fatesAt(moment)
+  const fates = run.writeStatusesAt(moment)
   const first = recordsThatAre('lost', run, moment).flatMap(({ op }) => fates.get(op.id)?.lostBy?.traceId ?? [])[0]
   const event = first === undefined ? undefined : trace[first]
   if (!event) return ''

@@ -28,14 +28,14 @@ export interface LedgerRow {
 }
 
 export function ledgerOf(run: Run, moment: Moment): readonly LedgerRow[] {
-  const fates = run.fatesAt(moment)
+  const fates = run.writeStatusesAt(moment)
   const { plan, timeline } = run
   const { operations, nodes } = timeline.worldAt(moment)
   const down = new Set(nodes.filter(({ state: now }) => now.up === 'down').map(({ state: now }) => now.id))
   const isOver = moment.at >= plan.endsAt
   const clients = new Set(plan.nodes.filter(({ client }) => client).map(({ id }) => id))
   const foreign = new Map(
-    findRowIdAnomalies(run.factsAt(moment)).crossUserReads.map(({ read, insert: shown }) => [
+    findRowIdAnomalies(run.checkInputAt(moment)).crossUserReads.map(({ read, insert: shown }) => [
       read.op.id,
       nameOf(plan, shown.client),
     ]),

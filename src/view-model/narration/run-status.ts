@@ -23,7 +23,7 @@ export interface RunStatus {
 }
 
 export function standingAt(run: Run, moment: Moment): RunStatus {
-  return standingOf(run.factsAt(moment), run, moment)
+  return standingOf(run.checkInputAt(moment), run, moment)
 }
 
 /** Several views ask the same of one moment. */

@@ -5,7 +5,7 @@ import type { Intervention } from '../../core/engine/interventions.ts'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import { loadProtocol } from '../../content/protocol-registry.ts'
 import { Run } from '../../runtime/run.ts'
-import { measureAt } from '../../runtime/verdicts.ts'
+import { metricAt } from '../../runtime/verdicts.ts'
 import { firstCut, greetingAt, LATEST_CUT } from './welcome.ts'
 
 const untouched = Run.create(applyVariant(await loadScenario('E3'), 'welcome'), await loadProtocol('primary-backup'))
@@ -15,7 +15,7 @@ function after(script: readonly Intervention[], atMs: number, ack = 'async') {
   const run = Run.create({ ...scenario, script, knobs: { ...scenario.knobs, ack } }, protocol, scenario)
   run.timeline.advanceTo(atMs * 1000)
   const moment = run.timeline.momentAt(atMs * 1000)
-  return { ...greetingAt(run, moment), lost: measureAt(run, moment, 'ackedLost') }
+  return { ...greetingAt(run, moment), lost: metricAt(run, moment, 'ackedLost') }
 }
 
 const cut = { ...firstCut, atMs: 3000 }

@@ -100,7 +100,7 @@ export function greetingAt(run: Run, moment: Moment): Greeting | undefined {
 
 function withTheFix(run: Run, moment: Moment): Greeting | undefined {
   if (recordsThatAre('lost', run, moment).length > 0) return undefined
-  const isOver = [...run.fatesAt(moment).values()].some(({ inactiveOn: aside }) => aside.includes('n1'))
+  const isOver = [...run.writeStatusesAt(moment).values()].some(({ inactiveOn: aside }) => aside.includes('n1'))
   return isOver
     ? { step: 'safe', text: says.safe(), detail: says.price(), count: 0 }
     : { step: 'again', text: says.again(), detail: says.waits(), count: 0 }
@@ -114,6 +114,6 @@ const isFirstCut = (cut: Parameters<typeof areParted>[2]): boolean =>
   firstCut.sides[0].every((here) => firstCut.sides[1].every((there) => areParted(here, there, cut)))
 
 function onlyOn(node: NodeId, run: Run, moment: Moment): number {
-  const known = run.fatesAt(moment)
+  const known = run.writeStatusesAt(moment)
   return recordsThatAre('atRisk', run, moment).filter(({ op }) => known.get(op.id)?.liveOn.join() === node).length
 }

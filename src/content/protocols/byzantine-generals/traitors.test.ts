@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { clusterScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 import type { BattlePlan } from './definitions.ts'
@@ -40,7 +40,7 @@ function findViolations(nodes: number, tie: string): readonly string[] {
     allTraitorScripts(nodes).flatMap((script) => {
       const workload = [{ atMs: 100, client: 'c1', op, to: 'n1' }]
       const scenario = clusterScenario(protocol, { nodes, clients: 1, knobs: { tie }, workload, script, endMs: 500 })
-      const { verdicts, measures } = finish(scenario, protocol)
+      const { verdicts, measures } = runToEnd(scenario, protocol)
       expect(measures['wordsHeard']).toBe((nodes - 1) ** 2)
       return verdicts.filter(({ holds }) => holds === false).map(({ check }) => check)
     }),
@@ -66,6 +66,6 @@ test('order-obeyed is undecided while a lieutenant is still waiting for a report
   const workload = [{ atMs: 100, client: 'c1', op: 'attack', to: 'n1' }]
   const script: Scenario['script'] = [{ atMs: 5, do: 'drop', from: 'n3', to: 'n2', type: 'report', nth: 1 }]
   const scenario = clusterScenario(protocol, { nodes: 3, clients: 1, workload, script, endMs: 500 })
-  const { verdicts } = finish(scenario, protocol)
+  const { verdicts } = runToEnd(scenario, protocol)
   expect(verdicts.find(({ check }) => check === 'order-obeyed')?.holds).toBeNull()
 })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { clusterScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 
@@ -13,7 +13,7 @@ function run(overrides: Partial<Scenario>) {
     { atMs: 140, client: 'c2', op: 'count', to: 'n2' },
   ]
   const network = { delayMs: [100, 100], clientDelayMs: [10, 10] } as const
-  return finish(clusterScenario(protocol, { clients: 2, workload, network, ...overrides }), protocol)
+  return runToEnd(clusterScenario(protocol, { clients: 2, workload, network, ...overrides }), protocol)
 }
 
 describe('§3.2 markers', () => {

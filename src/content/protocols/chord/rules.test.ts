@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { findViolatedChecks, clusterScenario } from '../testing/scenario-builders.ts'
 import { getPeerRingPoint, getKeyRingPoint } from './identifier-ring.ts'
 import { protocol } from './protocol.ts'
@@ -35,7 +35,7 @@ describe('§4.3 lookups', () => {
 
   test('takes 2.7 hops on average among 16 peers, and 7.5 without fingers', () => {
     const meanHops = (...rulesOff: readonly string[]) =>
-      finish(lookupScenario(16, { rulesOff: [...rulesOff] }), protocol).measures['meanSteps']
+      runToEnd(lookupScenario(16, { rulesOff: [...rulesOff] }), protocol).measures['meanSteps']
     expect([meanHops(), meanHops('fingers')]).toEqual([2.7, 7.5])
   })
 })

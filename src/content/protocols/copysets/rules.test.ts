@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { clusterScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 
 const lossPct = (script: Scenario['script']) =>
-  finish(clusterScenario(protocol, { nodes: 1, knobs: { scheme: 'anywhere' }, script }), protocol).measures['lossPct']
+  runToEnd(clusterScenario(protocol, { nodes: 1, knobs: { scheme: 'anywhere' }, script }), protocol).measures['lossPct']
 
 test('§2.2 a restart counts as a power outage, but the first start does not', () => {
   const outage: Scenario['script'] = [

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { expectViolationWithoutRule } from '../testing/safety-rule-suite.ts'
 import { partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { isolateReplicasAt, replicaOp, crdtScenario } from './testing/scenarios.ts'
 
 function runWithout(overrides: Partial<Scenario>, ...rulesOff: string[]) {
-  const { verdicts, measures } = finish(crdtScenario({ ...overrides, rulesOff }), protocol)
+  const { verdicts, measures } = runToEnd(crdtScenario({ ...overrides, rulesOff }), protocol)
   const violated = verdicts.filter(({ holds }) => holds === false).map(({ check: checkId }) => checkId)
   const { ackedLost, leastCount, mostCount } = measures
   return { violated, ackedLost, counts: [leastCount, mostCount] }
@@ -50,7 +50,7 @@ test('a double-counting violation ends when the affected replica is wiped', () =
     workload,
     rulesOff: ['larger-wins'],
   }
-  const { verdicts } = finish(crdtScenario(overrides), protocol)
+  const { verdicts } = runToEnd(crdtScenario(overrides), protocol)
   const verdict = verdicts.find(({ check }) => check === 'same-effects-same-state')
   expect(verdict).toMatchObject({ holds: false, until: 1_000_000 })
 })
@@ -91,7 +91,7 @@ test('`tombstones`: a replica that missed a removal resurrects the element', () 
     workload: [replicaOp(100, 1, 'add', 'milk'), replicaOp(1000, 2, 'remove', 'milk')],
   }
   const labels = (...rulesOff: string[]) =>
-    finish(crdtScenario({ ...overrides, rulesOff }), protocol).world.nodes.map(
+    runToEnd(crdtScenario({ ...overrides, rulesOff }), protocol).world.nodes.map(
       ({ state }) => protocol.view(state).label,
     )
   expect(labels().slice(0, 3)).toEqual(['x = {}', 'x = {}', 'x = {}'])

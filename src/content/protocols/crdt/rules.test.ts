@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { isolateReplicasAt, replicaOp, runCrdt, crdtScenario } from './testing/scenarios.ts'
@@ -191,7 +191,7 @@ describe('registers', () => {
 
 describe('gossip', () => {
   const entriesWith = (gossip: string) =>
-    finish(crdtScenario({ knobs: { gossip }, workload: increments(100) }), protocol).measures['gossipEntries']
+    runToEnd(crdtScenario({ knobs: { gossip }, workload: increments(100) }), protocol).measures['gossipEntries']
 
   test('stops sending deltas once acknowledged, but sends full states forever', () => {
     expect(entriesWith('delta')).toBeLessThan(30)
@@ -204,12 +204,12 @@ describe('gossip', () => {
       knobs: { gossip: mode, gossipMs: 1500, fanout: 1 },
       workload: [replicaOp(400, 1, 'increment', 5)],
     }
-    const { verdicts } = finish(crdtScenario(overrides), protocol)
+    const { verdicts } = runToEnd(crdtScenario(overrides), protocol)
     expect(verdicts.find(({ check }) => check === 'replicas-converge')).toMatchObject({
       holds: null,
       why: 'The run did not come to rest: n1 still had something to tell n3.',
     })
-    const later = finish(crdtScenario({ ...overrides, endMs: 20_000 }), protocol)
+    const later = runToEnd(crdtScenario({ ...overrides, endMs: 20_000 }), protocol)
     expect(later.verdicts.find(({ check }) => check === 'replicas-converge')).toMatchObject({ holds: true })
   })
 

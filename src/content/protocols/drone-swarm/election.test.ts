@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { fireTimerAt, partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { crashAndRestart, runSwarm, swarmScenario } from './testing/swarm-run.ts'
@@ -81,7 +81,7 @@ describe('a stale controller', () => {
 
 test('acknowledgements double the message rate', () => {
   const perSecond = (acks: boolean) =>
-    finish(swarmScenario({ knobs: { acks }, script: crashAndRestart(5100, 'n1') }), protocol).measures[
+    runToEnd(swarmScenario({ knobs: { acks }, script: crashAndRestart(5100, 'n1') }), protocol).measures[
       'msgsPerSecondCalm'
     ]
   expect([perSecond(false), perSecond(true)]).toEqual([12, 24])

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { crashAndRestart, swarmScenario } from './testing/swarm-run.ts'
 
 const measure = (endMs: number, script: readonly Intervention[], withoutOrders = 'stop') =>
-  finish({ ...swarmScenario({ script, endMs }), knobs: { withoutOrders } }, protocol).measures
+  runToEnd({ ...swarmScenario({ script, endMs }), knobs: { withoutOrders } }, protocol).measures
 
 const partition = partitionAt(5100, 'n1 n2 n3', 'n4 n5 n6 n7')
 

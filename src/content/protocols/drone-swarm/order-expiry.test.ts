@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { fireTimerAt, partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { crashAndRestart, runSwarm, swarmScenario } from './testing/swarm-run.ts'
@@ -13,7 +13,7 @@ describe('orders as leases', () => {
   })
 
   test.each([10, 40, 90])('with a delay of %d ms, drones stop 2 s after the last order arrives', (delayMs) => {
-    const { measures } = finish(
+    const { measures } = runToEnd(
       swarmScenario({ network: { delayMs: [delayMs, delayMs] }, script: crashAndRestart(5300, 'n1') }),
       protocol,
     )
@@ -64,7 +64,7 @@ describe('orders as leases', () => {
       { atMs: 5200, do: 'crash', node: 'n1' },
       { atMs: 9100, do: 'resume', node: 'n2' },
     ]
-    const { verdicts, measures } = finish(swarmScenario({ script }), protocol)
+    const { verdicts, measures } = runToEnd(swarmScenario({ script }), protocol)
     expect(verdicts.map(({ holds }) => holds)).toEqual([true, true, true])
     expect(measures['idleHealthyDrones']).toBe(6)
   })
@@ -90,5 +90,5 @@ test('a drone that fails to persist a newer term does not count as having obeyed
   const run = runSwarm(overrides)
   expect(run.notes('outOfDisk')).toEqual(['outOfDisk n7@5280'])
   expect(run.labels()).toEqual(['LEADS T1', 'LEADS T2', ...Array<string>(5).fill('ACTS')])
-  expect(finish(swarmScenario(overrides), protocol).verdicts.map(({ holds }) => holds)).toEqual([true, true, true])
+  expect(runToEnd(swarmScenario(overrides), protocol).verdicts.map(({ holds }) => holds)).toEqual([true, true, true])
 })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { cutLinkAt, fireTimerAt, partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { crashAndRestart, swarmScenario } from './testing/swarm-run.ts'
@@ -53,7 +53,7 @@ test.each<readonly [rule: string, check: string, script: readonly Intervention[]
 ])('turning off `%s` causes a violation', (rule, check, script, why) => {
   const scenario = swarmScenario({ knobs: { withoutOrders: 'elect' }, script })
   const getViolations = (rulesOff: string[]) =>
-    finish({ ...scenario, rulesOff }, protocol).verdicts.flatMap((verdict) =>
+    runToEnd({ ...scenario, rulesOff }, protocol).verdicts.flatMap((verdict) =>
       verdict.holds === false ? [[verdict.check, verdict.why]] : [],
     )
   expect(getViolations([])).toEqual([])

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { clusterScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 
 /** Runs one rumour to the end. It is injected at 10 ms, the link delay, so that delays are whole cycles. */
 const spread = (nodes: number, knobs: Scenario['knobs'], overrides: Partial<Scenario> = {}) =>
-  finish(
+  runToEnd(
     clusterScenario(
       protocol,
       { nodes, clients: 0, knobs, workload: [{ atMs: 10, node: 'n1', op: 'plant', key: 'x' }] },
@@ -52,8 +52,8 @@ describe('§1.4 rumour mongering', () => {
   })
 
   test('the residue is censored if the run ends while the rumour is spreading', () => {
-    expect(spread(40, {}, { endMs: 500 }).notYet).toHaveProperty('residuePct')
-    expect(spread(40, {}).notYet).toEqual({})
+    expect(spread(40, {}, { endMs: 500 }).censored).toHaveProperty('residuePct')
+    expect(spread(40, {}).censored).toEqual({})
   })
 })
 

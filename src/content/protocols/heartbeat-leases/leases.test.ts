@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { findViolatedChecks, clusterScenario } from '../testing/scenario-builders.ts'
 import { cutLinkAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
@@ -16,7 +16,7 @@ const noMargin = { clockMarginPct: 0 }
 const runCluster = (overrides: Partial<Scenario> = {}) =>
   runTestScenario(clusterScenario(protocol, monitorCluster, overrides), protocol)
 const measure = (overrides: Partial<Scenario>) =>
-  finish(clusterScenario(protocol, monitorCluster, overrides), protocol).measures
+  runToEnd(clusterScenario(protocol, monitorCluster, overrides), protocol).measures
 
 describe('task leases', () => {
   test('assigns tasks round-robin once the workers request them', () => {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { clusterScenario } from '../testing/scenario-builders.ts'
 import { cutLinkAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
@@ -14,7 +14,7 @@ const partialCut = [cutLinkAt(1050, 'n1', 'n3')]
 const crash: Intervention[] = [{ atMs: 1011, do: 'crash', node: 'n3' }]
 
 const runCluster = (overrides: Partial<Scenario>) => runTestScenario(clusterScenario(protocol, overrides), protocol)
-const measure = (overrides: Partial<Scenario>) => finish(clusterScenario(protocol, overrides), protocol).measures
+const measure = (overrides: Partial<Scenario>) => runToEnd(clusterScenario(protocol, overrides), protocol).measures
 const getViews = (overrides: Partial<Scenario>): readonly string[] => {
   const run = runCluster(overrides)
   return ['n1', 'n2', 'n3'].map((id) => run.items(id, 'members').join(' '))

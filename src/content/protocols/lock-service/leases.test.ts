@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
 import { editOp, formatFiles, lockScenario, runLockScenario } from './testing/cluster.ts'
 
@@ -70,7 +70,7 @@ describe('lock server', () => {
 
   test("wakes one waiter per release with 'next', and every waiter with 'all'", () => {
     const wakeUps = (wake: string) =>
-      finish(
+      runToEnd(
         lockScenario({
           clients: 6,
           knobs: { wake, workMs: 300, askAgainMs: 5000, leaseMs: 5000 },

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
 import { editOp, lockScenario } from './testing/cluster.ts'
 
 /** Each scenario loses no write with its safety rule on, and loses one with the rule off. */
 
 function checkRun(overrides: Partial<Scenario>, ...rulesOff: string[]) {
-  const { verdicts, measures } = finish(lockScenario({ ...overrides, rulesOff }), protocol)
+  const { verdicts, measures } = runToEnd(lockScenario({ ...overrides, rulesOff }), protocol)
   const violated = verdicts.filter(({ holds }) => holds === false).map(({ check }) => check)
   return { violated, ackedLost: measures['ackedLost'] }
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
 import { editOp, lockScenario, runLockScenario } from './testing/cluster.ts'
 import { visuals } from './view.ts'
@@ -70,6 +70,6 @@ test('labels every message type', () => {
 })
 
 test('replica convergence is not checked, because files are not replicated', () => {
-  const { verdicts } = finish(lockScenario({ nodes: 3, workload }), protocol)
+  const { verdicts } = runToEnd(lockScenario({ nodes: 3, workload }), protocol)
   expect(verdicts.map(({ check }) => check)).not.toContain('replicas-converge')
 })

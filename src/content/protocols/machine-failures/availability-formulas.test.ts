@@ -1,7 +1,7 @@
 import { describe, expect, test, vi } from 'vitest'
 import { drawExponential } from '../../../core/engine/random.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { clusterScenario } from '../testing/scenario-builders.ts'
 import { HOURS_PER_YEAR } from './time-scale.ts'
 import { protocol } from './protocol.ts'
@@ -21,7 +21,7 @@ const unavailability = (afrPct: number, ttrHours: number): number => {
 /** Runs 100 services for `years` years with ten seeds. Returns a getter for the mean of each metric. */
 function runAndAverage(years: number, knobs: Scenario['knobs']): (id: string) => number {
   const runs = Array.from({ length: 10 }, (_, i) =>
-    finish(
+    runToEnd(
       clusterScenario(protocol, fiveRacksForOneYear, { knobs, endMs: years * SCALED_YEAR_MS, seed: i + 1 }),
       protocol,
     ),
@@ -56,7 +56,7 @@ describe('without a spare, downtime is AFR × TTR', () => {
     const years = 1000
     const failureFree = Array.from({ length: years }, (_, i) => i + 1).filter(
       (seed) =>
-        finish(clusterScenario(protocol, fiveRacksForOneYear, { knobs: { machines: 1 }, seed }), protocol).measures[
+        runToEnd(clusterScenario(protocol, fiveRacksForOneYear, { knobs: { machines: 1 }, seed }), protocol).measures[
           'failures'
         ] === 0,
     )
@@ -93,7 +93,7 @@ describe('with a spare, downtime is failover time plus double failures', () => {
   test('each additional machine costs 8,766 server hours per year', () => {
     const hours = [1, 2, 3].map(
       (machines) =>
-        finish(clusterScenario(protocol, fiveRacksForOneYear, { knobs: { machines } }), protocol).measures[
+        runToEnd(clusterScenario(protocol, fiveRacksForOneYear, { knobs: { machines } }), protocol).measures[
           'serverHoursPerYear'
         ],
     )

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { clusterScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 import { fiveRacksForOneYear } from './testing/scenarios.ts'
@@ -10,7 +10,7 @@ test('without `spares-are-watched`, undetected spare failures increase downtime'
     endMs: 5 * 365_250,
   })
   const runWith = (rulesOff: readonly string[]) => {
-    const { verdicts, measures } = finish({ ...scenario, rulesOff }, protocol)
+    const { verdicts, measures } = runToEnd({ ...scenario, rulesOff }, protocol)
     const why = verdicts.find(({ holds }) => holds === false)?.why
     return { why, waitingHours: Math.round(100 * (measures['waitingHoursPerYear'] ?? NaN)) / 100 }
   }

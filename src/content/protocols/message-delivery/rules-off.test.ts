@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
 import { chargeOp, dropNth, channelScenario, sendOp } from './testing/client-server.ts'
 
 /** Each scenario passes with its safety rule on and violates a guarantee with the rule off. */
 
 function getViolations(scenario: Scenario, ...rulesOff: string[]): readonly string[] {
-  const { verdicts } = finish({ ...scenario, rulesOff }, protocol)
+  const { verdicts } = runToEnd({ ...scenario, rulesOff }, protocol)
   return verdicts.filter(({ holds }) => holds === false).map(({ check }) => check)
 }
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
 import { dropNth, channelScenario, runChannelScenario, sendOp } from './testing/client-server.ts'
 
@@ -77,9 +77,9 @@ describe('with acknowledgements', () => {
   })
 
   test('one loss among three messages costs four sends and three acknowledgements', () => {
-    const { measures } = finish(channelScenario({ ...acknowledged, script: [dropNth(2)] }), protocol)
+    const { measures } = runToEnd(channelScenario({ ...acknowledged, script: [dropNth(2)] }), protocol)
     expect(measures).toMatchObject({ delivered: 3, messages: 7, lastDeliveredAtMs: 130 })
-    expect(finish(channelScenario({ ...plain, script: [dropNth(2)] }), protocol).measures).toMatchObject({
+    expect(runToEnd(channelScenario({ ...plain, script: [dropNth(2)] }), protocol).measures).toMatchObject({
       delivered: 2,
       messages: 3,
       lastDeliveredAtMs: 50,

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
 import { registerScenario, runRegister, registerWrite } from './testing/scenarios.ts'
 
@@ -13,12 +13,12 @@ describe('commit wait', () => {
   test('stores a write immediately and acknowledges it after the wait', () => {
     const overrides = { knobs: { waitOutMs: 300 }, workload: [registerWrite(1000, 'n1', 'red')] }
     expect(runRegister(overrides).versions('n1', 1050)).toHaveLength(1)
-    expect(finish(registerScenario(overrides), protocol).measures['ackLatencyMs']).toBeGreaterThanOrEqual(300)
+    expect(runToEnd(registerScenario(overrides), protocol).measures['ackLatencyMs']).toBeGreaterThanOrEqual(300)
   })
 
   test('does not acknowledge a retry early, and restarts the wait after a crash', () => {
     const ackLatencyMs = (script: readonly { atMs: number; do: 'crash' | 'restart'; node: string }[]) =>
-      finish(
+      runToEnd(
         registerScenario({
           nodes: 1,
           knobs: { waitOutMs: 900, clientTimeoutMs: 400, clientRetries: 5 },
@@ -38,7 +38,7 @@ describe('commit wait', () => {
   const countLost = (waitOutMs: number, offset1: number, offset2: number) => {
     const workload = [registerWrite(1000, 'n1', 'first'), registerWrite(1000, 'n2', 'second', { client: 'c1' })]
     const script = skews(offset1, offset2)
-    return finish(registerScenario({ knobs: { waitOutMs }, workload, script }), protocol).measures['ackedLost']
+    return runToEnd(registerScenario({ knobs: { waitOutMs }, workload, script }), protocol).measures['ackedLost']
   }
 
   test('loses no later write if the wait is twice the clock error', () => {

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { expectViolationWithoutRule } from '../testing/safety-rule-suite.ts'
 import { protocol } from './protocol.ts'
 import { registerScenario, registerWrite } from './testing/scenarios.ts'
 
 function runWithout(scenario: Scenario, ...rulesOff: string[]) {
-  const { verdicts, measures } = finish({ ...scenario, rulesOff }, protocol)
+  const { verdicts, measures } = runToEnd({ ...scenario, rulesOff }, protocol)
   const violated = verdicts.filter(({ holds }) => holds === false).map(({ check }) => check)
   return { violated, ackedLost: measures['ackedLost'] }
 }

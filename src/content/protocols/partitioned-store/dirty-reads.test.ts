@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { storeScenario } from './testing/harness.ts'
 
 /** Runs a scenario in which Ana orders at n1 and Ben then reads there. Returns the verdict, reason and count. */
 function checkDirtyReads(script: readonly Intervention[], overrides: Partial<Scenario> = {}) {
-  const { verdicts, measures } = finish(
+  const { verdicts, measures } = runToEnd(
     storeScenario({
       nodes: 3,
       clients: 2,

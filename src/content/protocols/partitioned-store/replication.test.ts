@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { OpSpec } from '../../../core/engine/scenario.ts'
 import { cutLinkAt, partitionAt } from '../testing/interventions.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
 import { runStoreScenario, storeScenario } from './testing/harness.ts'
 
@@ -164,7 +164,7 @@ test('an order does not count as lost on hosts that do not store its partition',
   const keys = ['a', 'b', 'c', 'd', 'e', 'f']
   const workload = keys.map((key, i) => ({ atMs: 100 * (i + 1), op: 'order', key }))
   const runOrders = (kSafety: number) =>
-    finish(storeScenario({ nodes: 3, knobs: { partitions: 3, kSafety }, workload }), protocol)
+    runToEnd(storeScenario({ nodes: 3, knobs: { partitions: 3, kSafety }, workload }), protocol)
   for (const kSafety of [0, 1, 2]) {
     const { measures, verdicts } = runOrders(kSafety)
     expect(measures).toMatchObject({ ok: keys.length, ackedLost: 0 })

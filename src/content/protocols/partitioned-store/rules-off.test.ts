@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { OpSpec, Scenario } from '../../../core/engine/scenario.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { storeScenario } from './testing/harness.ts'
@@ -18,7 +18,7 @@ const request = (atMs: number, op: string, client: string, to: string, value?: s
 const invariantIds = protocol.invariants.map(({ id }) => id)
 
 const getViolations = (overrides: Partial<Scenario>, rulesOff: readonly string[]) =>
-  finish({ ...storeScenario({ clients: 2 }), ...overrides, rulesOff: [...rulesOff] }, protocol).verdicts.flatMap(
+  runToEnd({ ...storeScenario({ clients: 2 }), ...overrides, rulesOff: [...rulesOff] }, protocol).verdicts.flatMap(
     ({ check, holds, why }) => (invariantIds.includes(check) && holds === false ? [why] : []),
   )
 
@@ -71,7 +71,7 @@ test.each<[string, Partial<Scenario>, string, string[]]>([
 })
 
 test('`compare-writes` halts the database at the first divergence, without responding', () => {
-  const { world, measures } = finish({ ...storeScenario(), ...twice('roll'), rulesOff: ['seeded-random'] }, protocol)
+  const { world, measures } = runToEnd({ ...storeScenario(), ...twice('roll'), rulesOff: ['seeded-random'] }, protocol)
   expect(world.nodes.map(({ state }) => state.leaf.path)).toEqual(['stopped', 'stopped', 'idle'])
   expect(measures).toMatchObject({ ok: 1, callsAlike: 1, callsServedAfterMismatch: 0 })
 })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { clusterScenario, writeOp } from '../testing/scenario-builders.ts'
 import { cutLinkAt, partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
@@ -22,7 +22,7 @@ const runSplitBrain = (healMs: number, knobs = {}) =>
   })
 
 test('a stale primary serves an old value, which violates linearizability', () => {
-  const { verdicts, world } = finish(
+  const { verdicts, world } = runToEnd(
     clusterScenario(protocol, {
       clients: 2,
       script: [partitionAt(500, 'n1 c1', 'n2 n3 c2'), promoteAt(700, 'n2')],

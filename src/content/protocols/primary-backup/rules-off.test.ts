@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { expectViolationWithoutRule } from '../testing/safety-rule-suite.ts'
 import { clusterScenario, writeOp } from '../testing/scenario-builders.ts'
 import { cutLinkAt, fireTimerAt, partitionAt } from '../testing/interventions.ts'
@@ -8,7 +8,7 @@ import { protocol } from './protocol.ts'
 import { promoteAt } from './testing/test-run.ts'
 
 function runWithout(scenario: Scenario, ...rulesOff: string[]) {
-  const { verdicts, measures } = finish({ ...scenario, rulesOff }, protocol)
+  const { verdicts, measures } = runToEnd({ ...scenario, rulesOff }, protocol)
   const violated = verdicts.filter(({ holds }) => holds === false).map(({ check }) => check)
   return { violated, ackedLost: measures['ackedLost'] }
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { OpSpec } from '../../../core/engine/scenario.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { clusterScenario, readOp, writeOp } from '../testing/scenario-builders.ts'
 import type { QuorumNode } from './definitions.ts'
 import { protocol } from './protocol.ts'
@@ -148,7 +148,7 @@ describe('compare-and-set over quorums', () => {
       knobs: { ...knobs, repair: 'before-answer' },
       workload: [writeOp(100, 1), cas(200, [1, 2]), cas(201, [1, 3], { client: 'c2' })],
     })
-    const { measures, verdicts } = finish(scenario, protocol)
+    const { measures, verdicts } = runToEnd(scenario, protocol)
     expect(measures['casWinners']).toBe(2)
     expect(verdicts.find(({ check }) => check === 'linearizable')?.holds).toBe(false)
   })

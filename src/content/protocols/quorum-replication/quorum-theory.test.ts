@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { createPlan } from '../../../core/engine/plan.ts'
 import { Simulation } from '../../../core/engine/simulation.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { clusterScenario, readOp, writeOp } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 import { staleReads } from './invariants.ts'
@@ -33,7 +33,7 @@ describe('quorum overlap (Gifford 1979): the worst case for every R, W and N up 
       workload: [writeOp(100, 0), writeOp(600, 1), readOp(700, { client: 'c2' })],
       script: late.map((to) => ({ atMs: 500, do: 'slowLink', from: 'c1', to, delayMs: 150 })),
     })
-    return finish(scenario, protocol).measures['staleReads']
+    return runToEnd(scenario, protocol).measures['staleReads']
   }
 
   test.each(cases)('N = %i, R = %i, W = %i: a stale read and a warning occur exactly if R + W ≤ N', (n, r, w) => {
@@ -47,7 +47,7 @@ describe('availability', () => {
   const crash = (node: string): Intervention => ({ atMs: 50, do: 'crash', node })
 
   const succeeds = (n: number, quorum: number, dead: readonly string[]): readonly boolean[] =>
-    finish(
+    runToEnd(
       clusterScenario(protocol, {
         nodes: n,
         knobs: { ...singleWriter, readQuorum: quorum, writeQuorum: quorum },

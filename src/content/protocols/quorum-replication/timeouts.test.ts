@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { NodeView } from '../../../core/engine/world.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { clusterScenario, readOp, writeOp } from '../testing/scenario-builders.ts'
 import type { QuorumNode } from './definitions.ts'
 import { protocol } from './protocol.ts'
@@ -135,7 +135,7 @@ describe('hinted handoff (DeCandia et al. 2007, §4.6)', () => {
       workload: [writeOp(100, 1), writeOp(600, 2), writeOp(650, 3, { client: 'c3' })],
       script: [partition, heal],
     }
-    const { measures, verdicts } = finish(clusterScenario(protocol, conflicting), protocol)
+    const { measures, verdicts } = runToEnd(clusterScenario(protocol, conflicting), protocol)
     expect(measures['ok']).toBe(3)
     expect(verdicts.find(({ check }) => check === 'replicas-converge')?.holds).toBe(true)
     expect(runQuorum(conflicting).copies()).toEqual(['3 · v2', '3 · v2', '3 · v2'])

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { NodeSpec, Scenario } from '../../../core/engine/scenario.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { partitionAt } from '../testing/interventions.ts'
 import { raftTable, testCases } from '../../../testing/test-cases.ts'
 import { protocol } from './protocol.ts'
@@ -14,9 +14,9 @@ const serversAt = (scenario: Scenario, ms: number) =>
   summarizeRaftServers(runTestScenario(scenario, protocol).worldAt(ms))
 const serversAfter = (scenario: Scenario) => serversAt(scenario, scenario.endMs)
 const getOutcomes = (scenario: Scenario) =>
-  finish(scenario, protocol).world.operations.map(({ outcome, value }) => [outcome, value])
+  runToEnd(scenario, protocol).world.operations.map(({ outcome, value }) => [outcome, value])
 const checkHolds = (scenario: Scenario, check: string) =>
-  finish(scenario, protocol).verdicts.find((verdict) => verdict.check === check)?.holds
+  runToEnd(scenario, protocol).verdicts.find((verdict) => verdict.check === check)?.holds
 
 const nodesWithDisks = (...disks: (ReturnType<typeof diskWithTerms> | undefined)[]): NodeSpec[] =>
   disks.map((disk, i) => ({ id: `n${i + 1}`, ...(disk && { disk }) }))
@@ -139,7 +139,7 @@ describe('§5.3 a new leader repairs a follower’s log (Figure 7)', () => {
     })
 
   testCases('the logs are equal after the expected number of rejections', cases, figure7, (row) => {
-    const { world, measures } = finish(createScenario(row), protocol)
+    const { world, measures } = runToEnd(createScenario(row), protocol)
     const { n1, n2 } = summarizeRaftServers(world)
     expect(n1).toMatchObject({ role: 'leader', term: row.leaderTerm })
     expect(n2?.terms).toEqual(n1?.terms)
@@ -209,7 +209,7 @@ test('§5.5 acknowledged writes survive a crash of all servers', () => {
     ],
     endMs: 6000,
   })
-  const { verdicts, world } = finish(scenario, protocol)
+  const { verdicts, world } = runToEnd(scenario, protocol)
   expect(verdicts.filter(({ holds }) => holds === false)).toEqual([])
   expect(world.operations.at(-1)).toMatchObject({
     outcome: 'ok',
@@ -355,7 +355,7 @@ test('hashicorp: delayed RequestVote messages do not violate safety or lose requ
     workload: [{ every: 20, atMs: 1000, untilMs: 8000, op: 'append', key: 'list' }],
     endMs: 12_000,
   })
-  const { verdicts, world, measures } = finish(scenario, protocol)
+  const { verdicts, world, measures } = runToEnd(scenario, protocol)
   expect(verdicts.filter(({ holds }) => holds === false)).toEqual([])
   expect(measures['ok']).toBe(350)
   const live = Object.values(summarizeRaftServers(world)).filter(({ terms }) => terms.length > 340)
@@ -375,6 +375,6 @@ test('a follower with a full disk acknowledges nothing, even in a burst after a 
     endMs: 1500,
   })
   expect(serversAfter(scenario)['n1']?.commitIndex).toBe(1)
-  expect(finish(scenario, protocol).world.nodes[1]?.state.up).toBe('down')
+  expect(runToEnd(scenario, protocol).world.nodes[1]?.state.up).toBe('down')
   expect(getOutcomes(scenario)).toEqual([['unknown', undefined]])
 })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { createPlan } from '../../../core/engine/plan.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { clusterScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 
@@ -14,7 +14,7 @@ test('warns about an even number of servers only', () => {
 
 test('warns about a heartbeat interval above the election timeout, which deposes leaders', () => {
   const countTerms = (heartbeatMs: number) =>
-    finish(clusterScenario(protocol, { knobs: { heartbeatMs } }), protocol).measures['termsSeen']
+    runToEnd(clusterScenario(protocol, { knobs: { heartbeatMs } }), protocol).measures['termsSeen']
   expect(getWarnings(3, { heartbeatMs: 149 })).toEqual([])
   expect(countTerms(100)).toBe(1)
   expect(getWarnings(3, { heartbeatMs: 400 })).toHaveLength(1)

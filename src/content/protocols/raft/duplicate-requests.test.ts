@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { readOp, writeOp } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 import { campaignAt, raftScenario } from './testing/scenarios.ts'
@@ -42,7 +42,7 @@ test.each([
       { atMs: 1000, do: 'release', ...sent, copy: 1 },
     ],
   })
-  const { world, verdicts } = finish(scenario, protocol)
+  const { world, verdicts } = runToEnd(scenario, protocol)
   expect(world.operations).toMatchObject([{ outcome: 'failed' }, { outcome: 'ok', value: null }])
   expect(verdicts.find(({ check }) => check === 'no-ghosts')).toMatchObject({ holds: true })
 })

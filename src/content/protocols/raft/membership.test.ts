@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
 import { appendOp, campaignAt, raftScenario } from './testing/scenarios.ts'
 import { RaftHarness, createRaftConfig } from './testing/harness.ts'
@@ -105,7 +105,7 @@ test('grows from three to five servers and shrinks to one while a client writes'
     workload: [appendOp(0, 'x', { atMs: 100, every: 100, untilMs: 2000 })],
     endMs: 4000,
   })
-  const { verdicts, measures } = finish(scenario, protocol)
+  const { verdicts, measures } = runToEnd(scenario, protocol)
   expect(verdicts.filter(({ holds }) => holds === false)).toEqual([])
   expect(measures).toMatchObject({ ok: 19, failed: 0, unknown: 0, entriesWithoutClient: 7, termsSeen: 2 })
 })
@@ -122,7 +122,7 @@ test('replaces a server with a newly added one, and the replicas converge', () =
     workload: [appendOp(0, 'x', { atMs: 100, every: 100, untilMs: 2000 })],
     endMs: 4000,
   })
-  const { verdicts, measures, world } = finish(scenario, protocol)
+  const { verdicts, measures, world } = runToEnd(scenario, protocol)
   expect(verdicts.filter(({ holds }) => holds === false)).toEqual([])
   expect(verdicts.find(({ check }) => check === 'replicas-converge')?.holds).toBe(true)
   expect(measures).toMatchObject({ ok: 19, failed: 0, unknown: 0, termsSeen: 1 })

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { partitionAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
 import { appendOp, campaignAt, raftScenario } from './testing/scenarios.ts'
 
-const runMetrics = (overrides: Partial<Scenario>) => finish(raftScenario(overrides), protocol).measures
+const runMetrics = (overrides: Partial<Scenario>) => runToEnd(raftScenario(overrides), protocol).measures
 
 test('does not count successful elections as split votes', () => {
   expect(runMetrics({ script: [campaignAt(10, 'n1'), campaignAt(100, 'n2'), campaignAt(200, 'n3')] })).toMatchObject({

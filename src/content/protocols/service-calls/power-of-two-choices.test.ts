@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { clusterScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 
@@ -17,7 +17,7 @@ function waitedPct(choices: number): number {
     workload: [{ every: 1, untilMs: workers.length, node: 'shop', op: 'job', key: 'job' }],
     endMs: 500,
   })
-  return finish(scenario, protocol).measures['besideIdlePct'] ?? NaN
+  return runToEnd(scenario, protocol).measures['besideIdlePct'] ?? NaN
 }
 
 test('Mitzenmacher: 1/e of requests queue with one choice, 1 − tanh 1 with two', () => {

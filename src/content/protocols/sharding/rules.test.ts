@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
 import { mapChangeAt, runShardingScenario, shardingScenario } from './testing/harness.ts'
 import { visuals } from './view.ts'
@@ -156,7 +156,7 @@ test('a shard that crashes on a full disk finishes the migration after a restart
 
 describe('metrics', () => {
   const getMetrics = (script: readonly Intervention[], knobs = {}) =>
-    finish(shardingScenario({ knobs: { ...ranges, ...knobs }, script: [...script] }), protocol).measures
+    runToEnd(shardingScenario({ knobs: { ...ranges, ...knobs }, script: [...script] }), protocol).measures
 
   test('report the percentage of keys moved in the last change, and between old shards', () => {
     expect(getMetrics([])).toMatchObject({ movedShare: null, mapEntries: 3, maxOverMean: 1 })
@@ -178,7 +178,7 @@ describe('metrics', () => {
 
 describe('safety rules', () => {
   const getViolations = (rulesOff: string[], overrides: Parameters<typeof shardingScenario>[0]) =>
-    finish(shardingScenario({ knobs: ranges, ...overrides, rulesOff }), protocol).verdicts.flatMap(({ holds, why }) =>
+    runToEnd(shardingScenario({ knobs: ranges, ...overrides, rulesOff }), protocol).verdicts.flatMap(({ holds, why }) =>
       holds === false ? [why] : [],
     )
   const join = mapChangeAt(101, 'join', 'n5')
@@ -210,7 +210,7 @@ describe('safety rules', () => {
 
 describe('random tokens', () => {
   const largest = (seed: number, drawsTokens: boolean) =>
-    finish(shardingScenario({ seed, knobs: { tokens: 1, drawsTokens } }), protocol).measures['ringPartP99']
+    runToEnd(shardingScenario({ seed, knobs: { tokens: 1, drawsTokens } }), protocol).measures['ringPartP99']
 
   test('give each seed its own ring, with a maximum load of 1 to 3 times the mean', () => {
     const [fixed = [], drawn = []] = [false, true].map((draws) => [1, 2, 3].map((seed) => largest(seed, draws) ?? 0))
@@ -223,7 +223,7 @@ describe('random tokens', () => {
       knobs: { drawsTokens: true, keys: 200 },
       script: [mapChangeAt(101, 'join', 'n5')],
     })
-    const { movedShare, betweenOldShare } = finish(joined, protocol).measures
+    const { movedShare, betweenOldShare } = runToEnd(joined, protocol).measures
     expect(movedShare).toBeGreaterThan(0)
     expect(betweenOldShare).toBe(0)
   })

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { clusterScenario } from '../testing/scenario-builders.ts'
 import { cutLinkAt } from '../testing/interventions.ts'
 import { protocol } from './protocol.ts'
@@ -9,7 +9,7 @@ import { protocol } from './protocol.ts'
 /** Builds a scenario with seven members, 10 ms links and no random loss. */
 const swimScenario = (overrides: Partial<Scenario> = {}): Scenario =>
   clusterScenario(protocol, { nodes: 7, clients: 0, endMs: 12_000, ...overrides })
-const measure = (overrides: Partial<Scenario>) => finish(swimScenario(overrides), protocol).measures
+const measure = (overrides: Partial<Scenario>) => runToEnd(swimScenario(overrides), protocol).measures
 const ids = Array.from({ length: 7 }, (_, i) => `n${i + 1}`)
 
 describe('§3.1 failure detector', () => {

@@ -8,7 +8,7 @@ import { encodeLink } from '../../../runtime/share-link/link.ts'
 import { TrialRunner, SECOND } from '../../../runtime/fault-search/trial-runner.ts'
 import { breaks } from '../../../runtime/fault-search/blame.ts'
 import { shrink } from '../../../runtime/fault-search/shrink.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import type { GetWaivedChecks } from './waived-checks.ts'
 import { runWithChecks } from './run-checks.ts'
 import { createRandomScenario } from './random-faults.ts'
@@ -144,7 +144,7 @@ export function shrinkFaultScenario(
 
 /** Returns a link that opens the scenario at the moment of the violation. */
 function buildFailureLink(scenario: Scenario, protocol: Protocol, check: string | undefined): string {
-  const { verdicts, checksum } = finish(scenario, protocol, scenario.seed, unlimitedBudget)
+  const { verdicts, checksum } = runToEnd(scenario, protocol, scenario.seed, unlimitedBudget)
   const at = verdicts.find((verdict) => verdict.check === check)?.at
   return encodeLink({
     base: { scenario },

@@ -5,7 +5,7 @@ import type { Protocol } from '../../../core/engine/protocol.ts'
 import { createPlan } from '../../../core/engine/plan.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { Simulation } from '../../../core/engine/simulation.ts'
-import { factsAtEnd } from '../../../runtime/check-input.ts'
+import { buildFinalCheckInput } from '../../../runtime/check-input.ts'
 import { unlimitedBudget } from '../../../core/engine/budget.ts'
 
 /** Runs a scenario to the end and evaluates the protocol's invariants plus `checks`, or all checks. */
@@ -17,7 +17,7 @@ export function runWithChecks(scenario: Scenario, protocol: Protocol, checks: re
   const simulation = new Simulation(plan, { reducers: checks.length > 0 ? suite.reducers : protocolReducers })
   simulation.runTo(plan.endsAt)
   const world = simulation.world()
-  const input = factsAtEnd(plan, suite, simulation)
+  const input = buildFinalCheckInput(plan, suite, simulation)
   const checkers = createCheckerSet(suite)
   const selected = checks === 'all' ? checkers.checkers : [...protocol.invariants, ...checks.map((id) => ({ id }))]
   const verdicts = selected.map(({ id }) => {

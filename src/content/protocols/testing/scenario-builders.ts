@@ -1,6 +1,6 @@
 import type { Protocol } from '../../../core/engine/protocol.ts'
 import type { OpSpec, Scenario } from '../../../core/engine/scenario.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 
 /**
  * Builds a fault-free 5 s scenario with three servers 10 ms apart and a client 2 ms from each. Applies `overrides` in
@@ -42,6 +42,6 @@ export const readOp = (atMs: number, fields: Partial<OpSpec> = {}): OpSpec => ({
 
 /** Runs a scenario with the given safety rules off and returns the ids of the violated checks. */
 export function findViolatedChecks(scenario: Scenario, protocol: Protocol, ...rulesOff: readonly string[]): string[] {
-  const { verdicts } = finish({ ...scenario, rulesOff: [...rulesOff] }, protocol)
+  const { verdicts } = runToEnd({ ...scenario, rulesOff: [...rulesOff] }, protocol)
   return verdicts.flatMap(({ check, holds }) => (holds === false ? [check] : []))
 }

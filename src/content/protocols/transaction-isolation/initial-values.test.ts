@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
 import { databaseScenario, type TxnSteps } from './testing/harness.ts'
 
@@ -12,7 +12,7 @@ function holdsAfterReset(check: string, ...txns: readonly TxnSteps[]) {
       { atMs: 2000, client: 'c1', op: 'txn', txn: [{ do: 'write', key: '1', value: 10 }] },
     ],
   })
-  return finish(scenario, protocol).verdicts.find((verdict) => verdict.check === check)?.holds
+  return runToEnd(scenario, protocol).verdicts.find((verdict) => verdict.check === check)?.holds
 }
 
 const readThenWrite = (read: string, written: string, value: number, atMs = 300): TxnSteps => [
@@ -48,6 +48,7 @@ test('a lost update leaves the weaker levels undecided if the repeated value is 
       { atMs: 2000, client: 'c1', op: 'txn', txn: [{ do: 'read', key: '2' }] },
     ],
   })
-  const holds = (check: string) => finish(scenario, protocol).verdicts.find((verdict) => verdict.check === check)?.holds
+  const holds = (check: string) =>
+    runToEnd(scenario, protocol).verdicts.find((verdict) => verdict.check === check)?.holds
   expect([holds('serializable'), holds('read-committed')]).toEqual([false, null])
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
 import type { DatabaseIsolationLevel } from './definitions.ts'
 import { databaseScenario } from './testing/harness.ts'
@@ -26,7 +26,7 @@ function checkOnAndOff(
       : [],
   })
   return [[], [rule]].map((rulesOff) => {
-    const { verdicts } = finish({ ...scenario, rulesOff }, protocol)
+    const { verdicts } = runToEnd({ ...scenario, rulesOff }, protocol)
     const verdict = verdicts.find((candidate) => candidate.check === check)
     return verdict?.holds === false ? verdict.why : verdict?.holds
   })

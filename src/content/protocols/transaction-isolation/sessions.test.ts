@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
 import { databaseScenario, runDatabaseScenario } from './testing/harness.ts'
 import type { TxnSteps } from './testing/harness.ts'
@@ -162,7 +162,7 @@ describe('lost messages and crashes', () => {
   })
 
   test('reading the write of an unacknowledged commit is not a violation', () => {
-    const { verdicts } = finish(
+    const { verdicts } = runToEnd(
       databaseScenario({
         knobs: { clientTimeoutMs: 60_000 },
         workload: [

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
 import type { DatabaseIsolationLevel } from './definitions.ts'
 import { DatabaseTestRun, databaseScenario } from './testing/harness.ts'
@@ -46,7 +46,7 @@ const levels: readonly (readonly [DatabaseIsolationLevel, seen: number, versions
 test.each(levels)(
   'H2 at %s: T1 sees a total of %i, and %i versions are kept while it runs',
   (level, seen, versions) => {
-    const { seenTotal, total } = finish(h2(level), protocol).measures
+    const { seenTotal, total } = runToEnd(h2(level), protocol).measures
     expect([seenTotal, total]).toEqual([seen, 100])
     const { versions: rows } = new DatabaseTestRun(runTestScenario(h2(level), protocol).timeline).server(400)
     expect(Object.values(rows).flat()).toHaveLength(versions)

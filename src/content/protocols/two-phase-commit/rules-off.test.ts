@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
 import { transferScenario } from './testing/transfer-scenario.ts'
 
@@ -28,16 +28,16 @@ test.each([
   ],
 ] as const)('violates atomicity only with `%s` off', (rule, script, why, total) => {
   const scenario = transferScenario({ script })
-  const on = finish(scenario, protocol)
+  const on = runToEnd(scenario, protocol)
   expect([on.verdicts[0]?.holds, on.measures['total']]).toEqual([true, 2000])
-  const off = finish({ ...scenario, rulesOff: [rule] }, protocol)
+  const off = runToEnd({ ...scenario, rulesOff: [rule] }, protocol)
   expect([off.verdicts[0]?.holds, off.verdicts[0]?.why, off.measures['total']]).toEqual([false, why, total])
 })
 
 test('`vote-is-durable`: a bank that forgets its yes vote skips a committed transfer', () => {
   const scenario = transferScenario({ script: crashAndRestart(115, 'n3', 125) })
-  expect(finish(scenario, protocol).measures['total']).toBe(2000)
-  const off = finish({ ...scenario, rulesOff: ['vote-is-durable'] }, protocol)
+  expect(runToEnd(scenario, protocol).measures['total']).toBe(2000)
+  const off = runToEnd({ ...scenario, rulesOff: ['vote-is-durable'] }, protocol)
   expect(off.measures['total']).toBe(1900)
   expect(off.verdicts[0]).toMatchObject({ holds: false, why: 'n2 has committed T1, and n3 has aborted it.' })
 })

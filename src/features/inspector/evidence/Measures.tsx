@@ -1,4 +1,4 @@
-import { measuresAt } from '../../../runtime/verdicts.ts'
+import { metricsAt } from '../../../runtime/verdicts.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
@@ -12,7 +12,7 @@ import { strings } from './strings.ts'
 export function Measures() {
   const openDrawer = useUi((ui) => ui.openDrawer)
   const { protocol } = useWorkspace()
-  const measures = useView((player) => Object.entries(measuresAt(player.run(), player.getState().moment)))
+  const measures = useView((player) => Object.entries(metricsAt(player.run(), player.getState().moment)))
   return (
     <>
       <table className="w-full text-14">

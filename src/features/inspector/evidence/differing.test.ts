@@ -5,7 +5,7 @@ import { rowsOf } from './differing.ts'
 
 test('The bucket chain: at the end, what nobody can judge is no longer “not decided yet”', async () => {
   const story = await opened('E9')
-  const run = story.act(story.timeline.momentAt(230_000), { atMs: 230, do: 'crash', node: 'n5' })
+  const run = story.intervene(story.timeline.momentAt(230_000), { atMs: 230, do: 'crash', node: 'n5' })
   const { endsAt } = run.plan
   run.timeline.advanceTo(endsAt)
   const apart = apartAt(run, run.timeline.momentAt(endsAt))

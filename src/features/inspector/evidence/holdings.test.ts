@@ -6,7 +6,7 @@ import { ledgerOf } from '../../../view-model/narration/ledger.ts'
 
 test('E4: what is not final on the stage is not ticked in the panel, and a copy on a dead disk is told beside the running ones', async () => {
   const run = await opened('E4')
-  const acted = run.act(run.timeline.momentAt(5_660_000), { atMs: 0, do: 'crash', node: 'n2' })
+  const acted = run.intervene(run.timeline.momentAt(5_660_000), { atMs: 0, do: 'crash', node: 'n2' })
   const seen = (shown: typeof run) => {
     const holdings = holdingsAt(createPlayer({ run: shown, at: 5_660_000 }))
     return [holdings?.spans.map(({ text }) => text), ...(holdings?.holders ?? []).map(({ has }) => has)]

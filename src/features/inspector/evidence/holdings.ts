@@ -49,7 +49,7 @@ export function holdingsAt(player: Player): Holdings | undefined {
     placesOf(plan.protocol, node).some(({ key, items: things }) => key === 'log' && things.length > 0),
   )
   if (!keepsLog) return undefined
-  const fates = run.fatesAt(player.getState().moment)
+  const fates = run.writeStatusesAt(player.getState().moment)
   const logs = seen.map((node) => ({ node, states: statesIn(placesOf(plan.protocol, node)) }))
   // Where each server has a part of the data, writes to different parts are in no one order.
   const isInParts = servers.some((node) =>

@@ -45,7 +45,7 @@ export function beliefsOf(player: Player, id: NodeId): readonly Belief[] {
   }
 
   if (isAsking(player)) return beliefs
-  const alone = [...run.fatesAt(player.getState().moment).values()].filter(
+  const alone = [...run.writeStatusesAt(player.getState().moment).values()].filter(
     ({ fate, liveOn: on }) => fate === 'atRisk' && on.length === 1 && on[0] === id,
   ).length
   if (alone > 0) {

@@ -4,7 +4,7 @@ import { isReachedAtOnce, strangeIn } from '../../../runtime/exercise-grading/at
 import type { Goal } from '../../../runtime/lecture/lecture.ts'
 import { isSame } from '../../../runtime/share-link/edits.ts'
 import { momentAt } from '../../../runtime/player/session.ts'
-import { measuresAt, verdictsAt } from '../../../runtime/verdicts.ts'
+import { metricsAt, verdictsAt } from '../../../runtime/verdicts.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
@@ -26,7 +26,7 @@ export function Exercise({ place }: { place: PlacedPart }) {
   const run = work.player.run()
   const end = momentAt(run.timeline, run.plan.endsAt)
   const { protocol } = work
-  const judges: Judges = { verdicts: verdictsAt(run, end), measures: measuresAt(run, end), protocol }
+  const judges: Judges = { verdicts: verdictsAt(run, end), measures: metricsAt(run, end), protocol }
   const set = (goal?: Goal) => changePart(key, ({ goal: _goal, ...before }) => ({ ...before, ...(goal && { goal }) }))
   const { goal } = part
   const own = goalOfScenario(work)

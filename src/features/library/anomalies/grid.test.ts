@@ -4,7 +4,7 @@ import { getUserEdits, isAuthoredRun } from '../../../core/engine/user-edits.ts'
 import { applyVariant } from '../../../core/engine/parse-scenario.ts'
 import { stakeAt } from '../../../view-model/narration/counterfactual/observable-state.ts'
 import { harmIn } from '../../../view-model/narration/counterfactual/observable-state.ts'
-import { finish, measureAt } from '../../../runtime/verdicts.ts'
+import { runToEnd, metricAt } from '../../../runtime/verdicts.ts'
 import { hasTestData, readTestData, testDataTitle } from '../../../testing/test-data.ts'
 import { anomalies, levels, atLevel, playAll, openAt } from './grid.ts'
 
@@ -92,7 +92,7 @@ describe.each(named)('%s: what opens', (_name, { anomaly, level, happens }) => {
     const { origin, player } = await openAt(anomaly, level)
     const run = player.run()
     const { plan, timeline } = run
-    expect(timeline.checksum()).toBe(finish(atLevel(origin, level.level), protocol).checksum)
+    expect(timeline.checksum()).toBe(runToEnd(atLevel(origin, level.level), protocol).checksum)
     expect(getUserEdits(plan)).toEqual([])
     const isWritten = [origin, ...(origin.variants ?? []).map(({ id }) => applyVariant(origin, id))].some(
       ({ stops }) => JSON.stringify(stops) === JSON.stringify(plan.scenario.stops),
@@ -107,7 +107,7 @@ describe.each(named)('%s: what opens', (_name, { anomaly, level, happens }) => {
     const end = run.timeline.momentAt(run.plan.endsAt)
     // What was sent without being paid has no phrase of its own.
     const { stakes } = origin
-    const harm = stakes ? harmIn(stakeAt(run, end) ?? 0, stakes) : measureAt(run, end, 'total')
+    const harm = stakes ? harmIn(stakeAt(run, end) ?? 0, stakes) : metricAt(run, end, 'total')
     expect(harm !== 0).toBe(happens)
   })
 })

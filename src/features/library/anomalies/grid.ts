@@ -3,7 +3,7 @@ import { loadScenario } from '../../../content/scenario-registry.ts'
 import { loadProtocol } from '../../../content/protocol-registry.ts'
 import type { Protocol } from '../../../core/engine/protocol.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { createRun, inTurns } from '../../../ui/state/time-slicing.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
 import { openPreset, type Workspace } from '../../../ui/state/workspace.ts'
@@ -47,7 +47,7 @@ export const atLevel = (scenario: Scenario, level: string): Scenario => ({
  * not, they do.
  */
 function happensIn(scenario: Scenario, protocol: Protocol): boolean {
-  const verdict = finish(scenario, protocol).verdicts.find(({ check }) => check === 'serializable')
+  const verdict = runToEnd(scenario, protocol).verdicts.find(({ check }) => check === 'serializable')
   return verdict?.holds === false
 }
 

@@ -4,7 +4,7 @@ import type { Plan } from '../../../core/engine/plan.ts'
 import type { RunEntry } from '../../../runtime/player/run-list.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { timeText } from '../../../view-model/scene/display-names.ts'
-import { measuresAt, verdictsAt } from '../../../runtime/verdicts.ts'
+import { metricsAt, verdictsAt } from '../../../runtime/verdicts.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
@@ -20,7 +20,7 @@ import { strings } from './strings.ts'
 function standingOf(player: Player) {
   const [a, b] = sidesOf(player).map(({ run, moment }) => ({
     verdicts: verdictsAt(run, moment),
-    measures: measuresAt(run, moment),
+    measures: metricsAt(run, moment),
   }))
   if (!a || !b) return { kept: [], measured: [] }
   const titles = new Map([...a.verdicts, ...b.verdicts].map(({ check, title }) => [check, title]))

@@ -1,7 +1,7 @@
 import { isAuthoredRun, isSameRun } from '../../../core/engine/user-edits.ts'
 import { createPlan } from '../../../core/engine/plan.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { measuresAt, priceOf } from '../../../runtime/verdicts.ts'
+import { metricsAt, getVariantCost } from '../../../runtime/verdicts.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { measureName, numberText } from '../../../view-model/narration/measures.ts'
@@ -34,7 +34,7 @@ export function priceIn(broken: Run, fixed: Run, { origin }: Pick<Workspace, 'or
   const fix = origin.variants?.find(({ id }) => id === 'fixed')
   const { protocol } = broken.plan
   const [before, after] = [broken, fixed].map(measuresOf)
-  const price = fix && priceOf(fix, protocol, before ?? {}, after ?? {})
+  const price = fix && getVariantCost(fix, protocol, before ?? {}, after ?? {})
   if (!fix?.price || !price) return undefined
   // Written for the scenario's own run and its fix.
   const isOwn = isAuthoredRun(broken.plan) && isSameRun(broken.plan.authored, createPlan(origin, protocol).scenario)
@@ -62,7 +62,7 @@ export function priceIn(broken: Run, fixed: Run, { origin }: Pick<Workspace, 'or
 function measuresOf(run: Run) {
   const { timeline, plan } = run
   timeline.advanceTo(plan.endsAt)
-  return measuresAt(run, timeline.momentAt(plan.endsAt))
+  return metricsAt(run, timeline.momentAt(plan.endsAt))
 }
 
 const withUnit = (number: string, unit: string): string => (unit === 'ms' ? strings.ms({ number }) : number)

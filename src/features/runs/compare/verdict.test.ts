@@ -4,7 +4,7 @@ import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts
 import { createOpKindLookup } from '../../../core/checkers/operations.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { finish, type Finished } from '../../../runtime/verdicts.ts'
+import { runToEnd, type FinishedRun } from '../../../runtime/verdicts.ts'
 import { openPreset } from '../../../ui/state/workspace.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { priceIn } from './fix-cost.ts'
@@ -35,7 +35,7 @@ async function compare(id: string) {
 }
 
 /** Judged by itself, without a screen. */
-const finished = ({ plan }: Run) => finish(plan.scenario, plan.protocol)
+const finished = ({ plan }: Run) => runToEnd(plan.scenario, plan.protocol)
 
 const compared = new Map<string, ReturnType<typeof compare>>()
 
@@ -47,7 +47,7 @@ function comparedTo(id: string): ReturnType<typeof compare> {
 }
 
 /** Settings and measures; how many requests of all and of each client came out in which way, and how long each took. */
-function numbersIn({ plan, measures, world: { operations } }: Finished): readonly number[] {
+function numbersIn({ plan, measures, world: { operations } }: FinishedRun): readonly number[] {
   const counts = new Map<string, number>()
   const count = (what: string) => counts.set(what, (counts.get(what) ?? 0) + 1)
   for (const { client, outcome } of operations) for (const what of ['all', client, outcome]) count(what)
@@ -82,7 +82,7 @@ test.each(mended)('%s: verdicts and price are true of both runs', async (id) => 
 })
 
 /** How long each write took that was answered OK, or each read. */
-const timesOf = ({ plan, world }: Finished, measure: string): ReadonlySet<number> =>
+const timesOf = ({ plan, world }: FinishedRun, measure: string): ReadonlySet<number> =>
   new Set(
     world.operations.flatMap((record) => {
       const isRead = createOpKindLookup(plan.protocol)(record) === 'read'

@@ -6,7 +6,7 @@ import type { Protocol } from '../../../core/engine/protocol.ts'
 import { createPlan } from '../../../core/engine/plan.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { idsIn } from '../../../view-model/scene/naming.ts'
-import { finish, refuseUnknownNames } from '../../../runtime/verdicts.ts'
+import { runToEnd, assertKnownCheckIds } from '../../../runtime/verdicts.ts'
 import { asOwn, freePlace, freshScenario, withProtocol } from './fresh.ts'
 import { drawLink, hasLink, ownOf, removeLink, setLink, strangersOf, setNetwork, setRegionDelay } from './links.ts'
 import { everybody, listed, jobsOf, type At } from './listed.ts'
@@ -31,8 +31,8 @@ describe.each(protocolIds)('a new scenario of %s', (id) => {
   test('asks for nothing by itself, and a request that is added finds somebody who serves it', async () => {
     const protocol = await loadProtocol(id)
     const quiet = fresh(protocol)
-    expect(finish(quiet, protocol).world.operations).toEqual([])
-    const { world, plan } = finish(addOp(quiet, protocol), protocol)
+    expect(runToEnd(quiet, protocol).world.operations).toEqual([])
+    const { world, plan } = runToEnd(addOp(quiet, protocol), protocol)
     expect(plan.nodes.map(({ name }) => name)).toEqual(['S1', 'S2', 'S3', 'Ana'])
     expect(world.operations).toHaveLength(1)
     expect(world.operations[0]).toMatchObject({ returnedAt: expect.any(Number) })
@@ -138,7 +138,7 @@ test('after any sequence of edits the scenario can run, and nothing that was han
         now = deepFrozen(edits[name]?.(now, protocol, pick) ?? now)
         createPlan(now, protocol)
       }
-      refuseUnknownNames(now, protocol)
+      assertKnownCheckIds(now, protocol)
       const other = protocols.find(({ id }) => id !== protocol.id) ?? protocol
       createPlan(withProtocol(now, other), other)
     }),

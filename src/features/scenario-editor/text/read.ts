@@ -5,7 +5,7 @@ import { ScenarioError } from '../../../core/engine/errors.ts'
 import { createPlan } from '../../../core/engine/plan.ts'
 import { applyVariant, parseScenario } from '../../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import { refuseUnknownNames } from '../../../runtime/verdicts.ts'
+import { assertKnownCheckIds } from '../../../runtime/verdicts.ts'
 import { placeOf, readJson, type TextSyntaxError } from './syntax.ts'
 import { strings } from './strings.ts'
 
@@ -48,7 +48,7 @@ async function scenarioOf(value: unknown, root: Node): Promise<Scenario> {
   const scenario = parseScenario(value)
   const protocol = await loadProtocolFor(scenario)
   createPlan(scenario, protocol)
-  refuseUnknownNames(scenario, protocol)
+  assertKnownCheckIds(scenario, protocol)
   const { lesson, variants = [] } = scenario
   if (lesson?.solution) {
     const script = lesson.solution

@@ -32,7 +32,7 @@ export function clashAt(run: Run, moment: Moment): Ends | undefined {
   const { operations, nodes } = timeline.worldAt(moment)
   const clientOf = (op: string) => operations.find((record) => record.op.id === op)?.client
   const clashes: { readonly at: number; readonly who: readonly (NodeId | undefined)[] }[] = []
-  for (const [op, { lostAt, lostBy }] of run.fatesAt(moment)) {
+  for (const [op, { lostAt, lostBy }] of run.writeStatusesAt(moment)) {
     if (lostAt !== undefined && lostBy) clashes.push({ at: lostAt, who: [clientOf(op), lostBy.node] })
   }
   for (const { holds, at = 0, until, again, evidence } of verdictsAt(run, moment)) {

@@ -35,7 +35,7 @@ test('while the run plays it is told who has got a message; where the playhead i
 })
 
 test('an act happens now, whether the run plays or not', () => {
-  const acted = run.act({ at: 3000, step: 0 }, { atMs: 3, do: 'crash', node: 'n2' })
+  const acted = run.intervene({ at: 3000, step: 0 }, { atMs: 3, do: 'crash', node: 'n2' })
   expect(diffFrames(shownAt(3, false, acted), shownAt(3, false)).isLive).toBe(true)
 })
 

@@ -45,7 +45,7 @@ describe('whatever is offered', () => {
         for (const target of targetsIn(world)) {
           for (const action of actionsFor(target, world, run.plan)) {
             const line = { ...fill(action, {}), atMs } as Intervention
-            const acted = run.act(moment, line)
+            const acted = run.intervene(moment, line)
             acted.timeline.advanceTo(moment.at)
             const place = acted.plan.script.findIndex((each) => each.do === line.do && each.atMs === atMs)
             const state = acted.timeline.worldAt(acted.timeline.momentAt(moment.at)).script[place]
@@ -71,7 +71,8 @@ test('every kind of fault is in the menu of something', () => {
 describe('what is offered follows the state', () => {
   const [run] = runs as [Run, Run]
   const n1: Target = { kind: 'node', id: 'n1' }
-  const after = (line: object): Run => run.act(momentOf(run, 1000).moment, { atMs: 1000, ...line } as Intervention)
+  const after = (line: object): Run =>
+    run.intervene(momentOf(run, 1000).moment, { atMs: 1000, ...line } as Intervention)
 
   test('a running node can crash and pause, a dead one restart, a paused one resume', () => {
     expect(ids(actionsOf(run, 1000, n1))).toEqual(expect.arrayContaining(['crash', 'pause', 'wipe']))
@@ -109,7 +110,7 @@ describe('what is offered follows the state', () => {
     const slow = after({ do: 'slowLink', from: 'n1', to: 'n2', delayMs: 9 })
     expect(ids(actionsOf(slow, 1000, { kind: 'link', from: 'n1', to: 'n2' }))).toContain('heal')
     const sides = [['n1'], ['n2', 'n3']]
-    const parted = slow.act(momentOf(slow, 1000).moment, { atMs: 1000, do: 'partition', sides })
+    const parted = slow.intervene(momentOf(slow, 1000).moment, { atMs: 1000, do: 'partition', sides })
     const link = actionsOf(parted, 1000, { kind: 'link', from: 'n1', to: 'n2' })
     expect(ids(link)).toContain('healAll')
     expect(ids(link)).not.toContain('heal')
@@ -139,7 +140,7 @@ test('a click on a link cuts it, and heals it where it is cut', () => {
   const [run] = runs as [Run, Run]
   const { moment, world } = momentOf(run, 1000)
   expect(toggleLine('n1', 'n2', world)).toEqual({ do: 'cut', from: 'n1', to: 'n2' })
-  const cut = run.act(moment, { atMs: 1000, do: 'cut', from: 'n2', to: 'n1' })
+  const cut = run.intervene(moment, { atMs: 1000, do: 'cut', from: 'n2', to: 'n1' })
   expect(toggleLine('n1', 'n2', momentOf(cut, 1000).world)).toEqual({ do: 'heal', from: 'n1', to: 'n2' })
 })
 

@@ -142,7 +142,7 @@ test.each(scenarioIds)('the goal of %s can be reached with what is on the screen
   for (const line of solution.filter((each) => !kept.some((own) => isSame(own, each)))) {
     const acts = actsFor(run, named(run, line))
     expect(acts, `nothing on the screen does ${JSON.stringify(line)}`).not.toEqual([])
-    for (const act of acts) run = run.act(worldOf(run, act.atMs).moment, act)
+    for (const act of acts) run = run.intervene(worldOf(run, act.atMs).moment, act)
   }
   const { script, knobs = {}, rulesOff = [] } = run.plan.scenario
   const { state } = playDone({ script, knobs, rulesOff }, { told: scenario, goal: reached }, protocol)

@@ -54,7 +54,7 @@ describe('a tool', () => {
     worldAt(4000)
     const { step } = run.timeline.momentAt(arrivesAt - 1)
     const world = run.timeline.worldAt({ at: arrivesAt, step })
-    const late = run.act({ at: arrivesAt, step }, { ...dropLine(birth), atMs: 0 })
+    const late = run.intervene({ at: arrivesAt, step }, { ...dropLine(birth), atMs: 0 })
     expect(world.inFlight.map((flight) => flight.messageId)).toContainEqual(birth)
     expect(late.timeline.trace.findLast(({ kind }) => kind === 'script')).toMatchObject({ applied: false })
     expect(fits('drop', { kind: 'message', birth }, world, run.plan)).toBe(false)

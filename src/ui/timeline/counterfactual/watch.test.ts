@@ -5,8 +5,8 @@ import { isStillSo } from './watch.ts'
 test('what was found is told for a moment, and never of an act that came after it', () => {
   const told = openingRun()
   const run = told
-    .act(at(told, 2000), { atMs: 0, do: 'crash', node: 'n2' })
-    .act(at(told, 4000), { atMs: 0, do: 'crash', node: 'n3' })
+    .intervene(at(told, 2000), { atMs: 0, do: 'crash', node: 'n2' })
+    .intervene(at(told, 4000), { atMs: 0, do: 'crash', node: 'n3' })
   run.timeline.advanceTo(run.plan.endsAt)
   const found = { run, moment: at(run, 3900) }
   expect([3800, 3950, 4050, 12_000].map((ms) => isStillSo(found, ms * 1000))).toEqual([false, true, false, false])

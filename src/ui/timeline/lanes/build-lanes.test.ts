@@ -60,7 +60,7 @@ test.each([
   let run = await opened(id)
   for (const [ms, line] of acts) {
     run.timeline.advanceTo(ms * 1000)
-    run = run.act(run.timeline.momentAt(ms * 1000), line)
+    run = run.intervene(run.timeline.momentAt(ms * 1000), line)
   }
   const { endsAt } = run.plan
   run.timeline.advanceTo(endsAt)
@@ -125,7 +125,7 @@ test('what somebody did is told from what the story does', async () => {
   const run = await opened('E3')
   run.timeline.advanceTo(2_000_000)
   const kill: Intervention = { atMs: 0, do: 'crash', node: 'n2' }
-  const seen = at(run.act(run.timeline.momentAt(2_000_000), kill), 6000)
+  const seen = at(run.intervene(run.timeline.momentAt(2_000_000), kill), 6000)
   expect(seen.deeds.map(({ isOwn, nodes, line }) => [line.do, isOwn, nodes])).toEqual([['crash', true, ['n2']]])
   expect(lane(seen, 'S2')?.bands.map(({ role }) => role)).toEqual(['up', 'down'])
 })
@@ -135,14 +135,14 @@ test('the story slows nobody who is down', async () => {
   run.timeline.advanceTo(1_700_000)
   const deedsOf = (played: Run) => at(played, 10_000).deeds.map(({ line, nodes }) => `${line.do} ${nodes.join()}`)
   expect(deedsOf(run)).toContain('slow n2')
-  const killed = run.act(run.timeline.momentAt(1_700_000), { atMs: 0, do: 'crash', node: 'n2' })
+  const killed = run.intervene(run.timeline.momentAt(1_700_000), { atMs: 0, do: 'crash', node: 'n2' })
   expect(deedsOf(killed)).toEqual(['crash n2', 'slow n1', 'slow n1', 'slow n1'])
 })
 
 test('without the last act: only lanes that differ, from the act on, and never beyond an open question', async () => {
   const run = await opened('E3')
   run.timeline.advanceTo(5_300_000)
-  const acted = run.act(run.timeline.momentAt(5_300_000), { atMs: 0, do: 'crash', node: 'n2' })
+  const acted = run.intervene(run.timeline.momentAt(5_300_000), { atMs: 0, do: 'crash', node: 'n2' })
   acted.timeline.advanceTo(9_000_000)
   const without = withoutAt(acted, 9_000_000, [])
   expect(without?.lanes.map(({ name }) => name)).toEqual(['Ana', 'S1', 'S2', 'S3'])

@@ -75,7 +75,7 @@ export function lanesOf(run: Run, moment: Moment, isVeiled: boolean, hidden?: Hi
   const count = timeline.traceCount(moment)
   const bands = bandsOf(getRoleChanges(timeline, moment), plan.protocol)
   const world = timeline.worldAt(moment)
-  const fates = run.fatesAt(moment)
+  const fates = run.writeStatusesAt(moment)
   const broken = isVeiled ? [] : standingAt(run, moment).broken
   const calls = callsOf(plan, world, { fates, broken, isVeiled })
   const lanes = world.nodes

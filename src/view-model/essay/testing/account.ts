@@ -1,7 +1,7 @@
 import { loadScenario } from '../../../content/scenario-registry.ts'
 import { applyVariant } from '../../../core/engine/parse-scenario.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { numberText } from '../../narration/measures.ts'
 import { chapters } from '../chapters.ts'
 import { plainText, wordsIn, type Essay, type Words } from '../essay.ts'
@@ -86,7 +86,7 @@ async function playable({ figures }: Essay, name: string, other: Partial<Figure>
 export async function inLibrary(id: string, variant: string | undefined, measure: string): Promise<number> {
   const origin = await loadScenario(id)
   const scenario = variant === undefined ? origin : applyVariant(origin, variant)
-  return finish(scenario, await loadProtocolFor(scenario)).measures[measure] ?? Number.NaN
+  return runToEnd(scenario, await loadProtocolFor(scenario)).measures[measure] ?? Number.NaN
 }
 
 /** The phrase, if what it says is so. */

@@ -34,7 +34,7 @@ export class Reader {
     const { figure, run, moment } = this.seen
     const lines = typeof act === 'string' ? figure.acts[act] : [act]
     if (!lines) throw new Error(`The figure ${figure.name} has no such act.`)
-    const acted = lines.reduce((before, line) => before.act(moment, { ...line, atMs: 0 }), run)
+    const acted = lines.reduce((before, line) => before.intervene(moment, { ...line, atMs: 0 }), run)
     return new Reader({ ...this.seen, run: acted }, moment.at)
   }
 

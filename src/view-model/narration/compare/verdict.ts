@@ -13,7 +13,7 @@ import { sentencesOf } from '../counterfactual/sentences.ts'
 import { stakeOf, type Topic } from '../counterfactual/topics.ts'
 import { goneOf } from '../counterfactual/writes.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { measuresAt, verdictsAt } from '../../../runtime/verdicts.ts'
+import { metricsAt, verdictsAt } from '../../../runtime/verdicts.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { measureName, numberText } from '../measures.ts'
 import { strings } from './strings.ts'
@@ -144,7 +144,7 @@ function promiseIn(run: Judged, other: Judged): Told | undefined {
 
 /** What the authors of both expect of it, and comes out otherwise; what is paid for a fix is no outcome. */
 function measureIn({ account }: Judged, other: Judged): Told | undefined {
-  const [here, there] = [account, other.account].map(({ run, moment }) => measuresAt(run, moment))
+  const [here, there] = [account, other.account].map(({ run, moment }) => metricsAt(run, moment))
   const [names, others] = [account, other.account].map(({ run }) => expectedIn(run.plan))
   const prices = [account, other.account].flatMap(({ run }) => pricesIn(run.plan))
   const name = names?.find((each) => others?.includes(each) && !prices.includes(each) && here?.[each] !== there?.[each])

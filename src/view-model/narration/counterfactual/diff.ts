@@ -1,7 +1,7 @@
 import type { Verdict } from '../../../core/checkers/verdict.ts'
 import type { Moment } from '../../../core/engine/timeline.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { measuresAt, verdictsAt } from '../../../runtime/verdicts.ts'
+import { metricsAt, verdictsAt } from '../../../runtime/verdicts.ts'
 import { recordsThatAre } from './observable-state.ts'
 import { twinsAt } from './run-pair.ts'
 
@@ -44,7 +44,7 @@ export function apartAt(run: Run, { at }: Moment): CounterfactualDiff | undefine
   }
 }
 
-const countsAt = (run: Run, moment: Moment): ReturnType<typeof measuresAt> => ({
-  ...measuresAt(run, moment),
+const countsAt = (run: Run, moment: Moment): ReturnType<typeof metricsAt> => ({
+  ...metricsAt(run, moment),
   outOfReach: recordsThatAre('outOfReach', run, moment).length,
 })

@@ -5,7 +5,7 @@ import type { ImpactMetric } from '../../../core/engine/impact-metric.ts'
 import type { Moment } from '../../../core/engine/timeline.ts'
 import type { OperationRecord, World } from '../../../core/engine/world.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { measureAt } from '../../../runtime/verdicts.ts'
+import { metricAt } from '../../../runtime/verdicts.ts'
 import { getWriteStatus, type WriteStatus } from '../../../lib/write-status.ts'
 
 /** What people can see of a run at a moment, as far as they would mind if it were otherwise. */
@@ -30,7 +30,7 @@ export const accountOf = (run: Run, moment: Moment, since: Micros = 0): Observab
   since,
   world: run.timeline.worldAt(moment),
   stake: stakeAt(run, moment),
-  fates: run.fatesAt(moment),
+  fates: run.writeStatusesAt(moment),
   lost: recordsThatAre('lost', run, moment),
   away: recordsThatAre('outOfReach', run, moment),
   reigns: reignsUpTo(run, moment),
@@ -39,7 +39,7 @@ export const accountOf = (run: Run, moment: Moment, since: Micros = 0): Observab
 /** What the story is about, counted; null where there is nothing yet to count. */
 export function stakeAt(run: Run, moment: Moment): number | null {
   const { stakes } = run.plan.scenario
-  const value = stakes ? measureAt(run, moment, stakes.measure, stakes) : null
+  const value = stakes ? metricAt(run, moment, stakes.measure, stakes) : null
   if (value === null) return null
   const world = run.timeline.worldAt(moment)
   if (isDiminished(run, world) || isAugmented(run, world)) return null
@@ -64,7 +64,7 @@ const isAugmented = ({ plan }: Run, { nodes }: World): boolean =>
 
 /** The writes that were answered OK, and of which this has become: every part of the page that counts them asks here. */
 export function recordsThatAre(fate: WriteStatus, run: Run, moment: Moment): readonly OperationRecord[] {
-  const fates = run.fatesAt(moment)
+  const fates = run.writeStatusesAt(moment)
   return run.timeline.worldAt(moment).operations.filter(({ op }) => getWriteStatus(fates.get(op.id)) === fate)
 }
 

@@ -5,7 +5,7 @@ import { protocol } from '../../../content/protocols/raft/protocol.ts'
 import { clusterScenario } from '../../../content/protocols/testing/scenario-builders.ts'
 import type { Found } from '../../../runtime/fault-search/search.ts'
 import { withoutRule } from '../../../runtime/fault-search/suspect.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { accountOf, triedText } from './found.ts'
 
 const home = clusterScenario(protocol)
@@ -50,7 +50,9 @@ test('it says what is not as in the learner’s run, and which other rule is off
 
 test('it is a scenario that goes as it expects, and so does its fix', () => {
   const { scenario } = told({}, { is: 'own' })
-  const judged = [scenario, applyVariant(scenario, 'fixed')].flatMap((each) => finish(each, protocol).judged)
+  const judged = [scenario, applyVariant(scenario, 'fixed')].flatMap(
+    (each) => runToEnd(each, protocol).expectationResults,
+  )
   expect(judged.map(({ met }) => met)).toEqual([true, true])
 })
 

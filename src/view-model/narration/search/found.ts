@@ -17,7 +17,7 @@ import {
 } from '../../../runtime/fault-search/search.ts'
 import { calmNetworkOf, hasChance } from '../../../runtime/fault-search/network-randomness.ts'
 import { isStream } from '../../../runtime/fault-search/shrink.ts'
-import { finish } from '../../../runtime/verdicts.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { knobDifferences } from '../compare/setting.ts'
 import { numberText } from '../measures.ts'
@@ -47,7 +47,7 @@ const WATCHED_SECONDS = 25
 
 export function accountOf(found: Found, quest: SearchRequest, protocol: Protocol, budget?: RunBudget): Account {
   const { check } = found
-  const { plan, verdicts } = finish(found.scenario, protocol, found.scenario.seed, budget)
+  const { plan, verdicts } = runToEnd(found.scenario, protocol, found.scenario.seed, budget)
   const { title = check, why = '', at = plan.endsAt } = verdicts.find((each) => each.check === check) ?? {}
   const promise = translate(title)
   const { suspect } = quest
@@ -169,7 +169,7 @@ function fixOf({ scenario, protocol, budget }: Plan, before: Setting, check: str
   const mended = withSetting(scenario, before)
   const set = knobSet(protocol, before)
   // With the rule on there may be nothing left to judge: nobody is told OK, say.
-  const isKept = finish(mended, protocol, mended.seed, budget).verdicts.some(
+  const isKept = runToEnd(mended, protocol, mended.seed, budget).verdicts.some(
     (each) => each.check === check && each.holds === true,
   )
   return {

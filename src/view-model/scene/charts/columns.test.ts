@@ -89,7 +89,7 @@ for (const id of ['E1', 'E3', 'F1', 'F2', 'F3']) {
     const tally = tallyOf(timeline, timeline.frontier, 100_000)
     for (let share = 0; share <= 20; share++) {
       const moment = timeline.momentAt((run.plan.endsAt / 20) * share)
-      expect(availabilityUpTo(tally, moment.at)).toBe(getAvailability(run.factsAt(moment)))
+      expect(availabilityUpTo(tally, moment.at)).toBe(getAvailability(run.checkInputAt(moment)))
     }
   })
 }

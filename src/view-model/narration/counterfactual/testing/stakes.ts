@@ -1,7 +1,7 @@
 import type { Micros, NodeState, Value } from '../../../../core/engine/protocol.ts'
 import type { TraceEventOf } from '../../../../core/engine/trace.ts'
 import { Run } from '../../../../runtime/run.ts'
-import { measureAt } from '../../../../runtime/verdicts.ts'
+import { metricAt } from '../../../../runtime/verdicts.ts'
 import type { Witness } from './witness.ts'
 
 /** Null: there is nothing to count yet. */
@@ -264,7 +264,7 @@ function measured(witness: Witness, at: Micros, measure: string): number | null 
   const run = played.get(witness) ?? Run.create(plan.scenario, plan.protocol)
   played.set(witness, run)
   run.timeline.advanceTo(at)
-  const value = measureAt(run, run.timeline.momentAt(at), measure)
+  const value = metricAt(run, run.timeline.momentAt(at), measure)
   return value === null ? null : Math.round(value)
 }
 

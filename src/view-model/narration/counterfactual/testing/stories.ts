@@ -76,7 +76,7 @@ export function breakStory(story: Story, seed: number): Broken {
       continue
     }
     const before = run.plan.script
-    run = run.act(run.timeline.momentAt(at), randomAct(run, at, diceOf(seed + 1e6 * (i + 1))))
+    run = run.intervene(run.timeline.momentAt(at), randomAct(run, at, diceOf(seed + 1e6 * (i + 1))))
     const act = run.plan.script.find((each) => !before.includes(each))
     if (act) acts.push({ intervention: act, isTakenAway: false })
     from = at + 1

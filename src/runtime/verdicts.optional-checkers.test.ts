@@ -13,48 +13,48 @@ import { loadProtocolFor } from '../content/protocol-registry.ts'
 import { namesOf } from './batch/outcome.ts'
 import { momentAt } from './player/session.ts'
 import { Run } from './run.ts'
-import { finish, verdictsAt } from './verdicts.ts'
+import { runToEnd, verdictsAt } from './verdicts.ts'
 
-/** The checks that a scenario must ask for: each holds of one run, and breaks in another that differs in one thing. */
+/** Tests each optional checker with one run in which it holds, and a run with one change that violates it. */
 
-const asking = (check: string) => ({ checks: { also: [check], patienceMs: 1000 } })
+const withCheck = (check: string) => ({ checks: { also: [check], patienceMs: 1000 } })
 
 async function verdictOf(check: string, scenario: Scenario) {
-  const { verdicts } = finish({ ...scenario, ...asking(check) }, await loadProtocolFor(scenario))
-  return verdicts.find((each) => each.check === check)
+  const { verdicts } = runToEnd({ ...scenario, ...withCheck(check) }, await loadProtocolFor(scenario))
+  return verdicts.find((candidate) => candidate.check === check)
 }
 
-const ask = (atMs: number, op: string, to: string, value?: number): OpSpec => ({
+const request = (atMs: number, op: string, to: string, value?: number): OpSpec => ({
   atMs,
   op,
   to,
   key: 'x',
   ...(value !== undefined && { value }),
 })
-const apart = (atMs: number, ...sides: string[][]): Intervention => ({ atMs, do: 'partition', sides })
+const partition = (atMs: number, ...sides: string[][]): Intervention => ({ atMs, do: 'partition', sides })
 const lossy = { network: { delayMs: [10, 10], links: [{ from: 'n1', to: 'n3', lossPct: 100 }] } } as const
-const deaf = {
+const n3Unreachable = {
   network: { links: ['n1', 'n2'].map((from) => ({ from, to: 'n3', lossPct: 100 })) },
 } as const
 const program = (text: string, more: Partial<Scenario>) => clusterScenario(raft, toProgramFields(text), more)
 const withText = (scenario: Scenario, from: string, to: string) =>
   toProgramFields(scenario.program?.text.replace(from, to) ?? '')
 
-const echo = program("serve('echo', (r) => reply(r, r.value))", { workload: [ask(10, 'echo', 'n1', 7)] })
+const echo = program("serve('echo', (r) => reply(r, r.value))", { workload: [request(10, 'echo', 'n1', 7)] })
 const tickets = program("serve('generate', (r) => reply(r, me))", {
-  workload: [ask(10, 'generate', 'n1'), ask(100, 'generate', 'n2')],
+  workload: [request(10, 'generate', 'n1'), request(100, 'generate', 'n2')],
 })
 const crash = (atMs: number, node: string): Intervention => ({ atMs, do: 'crash', node })
 const threeWrites = (more?: Partial<OpSpec>) => [1500, 2600, 3700].map((atMs) => writeOp(atMs, atMs, more))
-const cutOffPrimary = clusterScenario(primaryBackup, {
+const isolatedPrimary = clusterScenario(primaryBackup, {
   knobs: { failover: 'automatic' },
   workload: [writeOp(200, 1), readOp(300)],
-  script: [apart(100, ['n1'], ['n2', 'n3']), { atMs: 2000, do: 'heal' }],
+  script: [partition(100, ['n1'], ['n2', 'n3']), { atMs: 2000, do: 'heal' }],
 })
 
 interface Case {
   readonly check: string
-  readonly sound: Scenario
+  readonly passing: Scenario
   readonly change: Partial<Scenario>
   readonly why: RegExp
 }
@@ -62,13 +62,13 @@ interface Case {
 const cases: readonly Case[] = [
   {
     check: 'somebody-leads',
-    sound: clusterScenario(raft),
+    passing: clusterScenario(raft),
     change: { knobs: { electionTimeoutMs: [150, 150] } },
     why: /n1, n2 and n3 ran and reached each other, and none of them led/,
   },
   {
     check: 'nobody-leads-alone',
-    sound: clusterScenario(raft, { script: [apart(0, ['n1'], ['n2', 'n3'])], endMs: 1500 }),
+    passing: clusterScenario(raft, { script: [partition(0, ['n1'], ['n2', 'n3'])], endMs: 1500 }),
     change: toProgramFields(
       "state = { role: 'follower', term: 0 }; every('alone', 300, () => { state.role = 'leader'; state.term = 1 }); serve('read', () => {})",
     ),
@@ -76,40 +76,40 @@ const cases: readonly Case[] = [
   },
   {
     check: 'enough-answered',
-    sound: clusterScenario(raft, { workload: [1100, 2200, 3300].map((atMs) => writeOp(atMs, atMs)) }),
+    passing: clusterScenario(raft, { workload: [1100, 2200, 3300].map((atMs) => writeOp(atMs, atMs)) }),
     change: { knobs: { electionTimeoutMs: [150, 150] } },
     why: /like 2 requests before it, though most servers had been running/,
   },
   {
     check: 'copies-catch-up',
-    sound: clusterScenario(primaryBackup, { workload: [writeOp(100, 1)], knobs: { failover: 'manual' } }),
+    passing: clusterScenario(primaryBackup, { workload: [writeOp(100, 1)], knobs: { failover: 'manual' } }),
     change: lossy,
     why: /n3 lacks c1's write of 1 to x, which n1 holds/,
   },
   {
     check: 'seen-writes-survive',
-    sound: clusterScenario(primaryBackup, { workload: [writeOp(100, 1), readOp(200)], endMs: 1000 }),
+    passing: clusterScenario(primaryBackup, { workload: [writeOp(100, 1), readOp(200)], endMs: 1000 }),
     change: { script: ['n1', 'n2', 'n3'].map((node) => ({ atMs: 500, do: 'wipe', node })) },
     why: /c1 has read c1's write of 1 to x, and in the end no server’s log holds/,
   },
   {
     check: 'sure-entries-agree',
-    sound: clusterScenario(raft, { workload: [writeOp(1000, 1), writeOp(2000, 2)], endMs: 2500 }),
+    passing: clusterScenario(raft, { workload: [writeOp(1000, 1), writeOp(2000, 2)], endMs: 2500 }),
     change: { script: ['n1', 'n2', 'n3'].map((node) => ({ atMs: 1200, do: 'wipe', node })) },
     why: /write of 1 to x for sure as write number 1 .* write of 2 to x for sure in that place/,
   },
   {
     check: 'counts-add-up',
-    sound: clusterScenario(crdt, {
-      workload: [ask(10, 'increment', 'n1', 5), ask(500, 'decrement', 'n2', 2), ask(2000, 'count', 'n3')],
+    passing: clusterScenario(crdt, {
+      workload: [request(10, 'increment', 'n1', 5), request(500, 'decrement', 'n2', 2), request(2000, 'count', 'n3')],
     }),
-    change: deaf,
+    change: n3Unreachable,
     why: /n3 told c1 0, though 3 had been added, less what was taken away/,
   },
   {
     check: 'counts-add-up',
-    sound: clusterScenario(crdt, {
-      workload: [ask(10, 'increment', 'n1', 5), ask(2000, 'count', 'n3')],
+    passing: clusterScenario(crdt, {
+      workload: [request(10, 'increment', 'n1', 5), request(2000, 'count', 'n3')],
       network: { duplicatePct: 100 },
     }),
     change: { rulesOff: ['larger-wins'] },
@@ -117,64 +117,64 @@ const cases: readonly Case[] = [
   },
   {
     check: 'all-know-in-the-end',
-    sound: clusterScenario(crdt, {
+    passing: clusterScenario(crdt, {
       workload: [
-        ask(10, 'add', 'n1', 1),
-        ask(100, 'add', 'n1', 2),
-        ask(200, 'remove', 'n1', 1),
-        ask(2000, 'elements', 'n3'),
+        request(10, 'add', 'n1', 1),
+        request(100, 'add', 'n1', 2),
+        request(200, 'remove', 'n1', 1),
+        request(2000, 'elements', 'n3'),
       ],
     }),
-    change: deaf,
+    change: n3Unreachable,
     why: /c1 told n1 2\. n3 did not know it/,
   },
   {
     check: 'falls-silent',
-    sound: clusterScenario(paxos, { workload: [{ atMs: 10, op: 'propose', to: 'n1', value: 1 }] }),
+    passing: clusterScenario(paxos, { workload: [{ atMs: 10, op: 'propose', to: 'n1', value: 1 }] }),
     change: { network: { links: ['n2', 'n3'].map((from) => ({ from, to: 'n1', lossPct: 100 })) } },
     why: /after the last request, the servers still send each other messages/,
   },
   {
     check: 'answers-say-what-was-asked',
-    sound: echo,
+    passing: echo,
     change: withText(echo, 'r.value', '8'),
     why: /c1 said 7 and heard 8/,
   },
-  // Of the swarm: without an election the centre is all there is, and with a hasty one nobody stays in command.
+  // Drone swarm: without elections nobody replaces the centre, and with short timeouts no leader stays in command.
   {
     check: 'somebody-leads',
-    sound: clusterScenario(swarm, { knobs: { withoutOrders: 'elect' }, script: [crash(100, 'n1')] }),
+    passing: clusterScenario(swarm, { knobs: { withoutOrders: 'elect' }, script: [crash(100, 'n1')] }),
     change: { knobs: { withoutOrders: 'stop' } },
     why: /n2 and n3 ran and reached each other, and none of them led\./,
   },
   {
     check: 'somebody-leads',
-    sound: clusterScenario(swarm, { nodes: 7, knobs: { withoutOrders: 'elect' } }),
+    passing: clusterScenario(swarm, { nodes: 7, knobs: { withoutOrders: 'elect' } }),
     change: { knobs: { withoutOrders: 'elect', orderEveryMs: 1000, electionTimeoutMs: [600, 900] } },
     why: /none of them led alone for 1000 ms/,
   },
-  // Of a chain: any server may fail but the master, which keeps no copies.
+  // Chain replication: any server may fail except the master, which stores no data.
   {
     check: 'somebody-leads',
-    sound: clusterScenario(chain, { nodes: 5, script: [crash(100, 'n2'), crash(100, 'n5')] }),
+    passing: clusterScenario(chain, { nodes: 5, script: [crash(100, 'n2'), crash(100, 'n5')] }),
     change: { script: [crash(100, 'n2'), crash(100, 'n1')] },
     why: /n3, n4 and n5 ran and reached each other, and none of them led/,
   },
   {
     check: 'somebody-leads',
-    sound: clusterScenario(chain, { nodes: 2 }),
+    passing: clusterScenario(chain, { nodes: 2 }),
     change: { nodes: 1 },
     why: /n1 ran, and did not lead/,
   },
   {
     check: 'enough-answered',
-    sound: clusterScenario(chain, { nodes: 4, workload: threeWrites({ to: 'n2' }), script: [crash(100, 'n3')] }),
+    passing: clusterScenario(chain, { nodes: 4, workload: threeWrites({ to: 'n2' }), script: [crash(100, 'n3')] }),
     change: { script: [crash(100, 'n1')] },
     why: /got no answer in time, like 2 requests before it, .* since 100 ms/,
   },
   {
     check: 'enough-answered',
-    sound: clusterScenario(chain, {
+    passing: clusterScenario(chain, {
       workload: [writeOp(100, 1), ...threeWrites()],
       script: [{ atMs: 0, do: 'drop', from: 'n2', to: 'n3', type: 'append' }],
     }),
@@ -183,7 +183,7 @@ const cases: readonly Case[] = [
   },
   {
     check: 'copies-catch-up',
-    sound: clusterScenario(chain, {
+    passing: clusterScenario(chain, {
       workload: [writeOp(100, 1)],
       script: [crash(500, 'n2'), { atMs: 600, do: 'restart', node: 'n2' }],
     }),
@@ -192,8 +192,8 @@ const cases: readonly Case[] = [
   },
   {
     check: 'sure-entries-agree',
-    // The middle one dies while the first write is on its way to it.
-    sound: clusterScenario(chain, {
+    // The middle server crashes while the first write is in flight to it.
+    passing: clusterScenario(chain, {
       nodes: 4,
       workload: [writeOp(100, 1), writeOp(1500, 2, { to: 'n2' })],
       script: [crash(105, 'n3')],
@@ -201,10 +201,10 @@ const cases: readonly Case[] = [
     change: { rulesOff: ['resend-after-repair'] },
     why: /n4 took c1's write of 2 to x for sure as write number 1 .* n2 took c1's write of 1/,
   },
-  // Of primary and backups.
+  // Primary-backup.
   {
     check: 'enough-answered',
-    sound: clusterScenario(primaryBackup, {
+    passing: clusterScenario(primaryBackup, {
       knobs: { ack: 'majority' },
       workload: threeWrites({ to: 'n1' }),
       script: [crash(100, 'n3')],
@@ -214,13 +214,13 @@ const cases: readonly Case[] = [
   },
   {
     check: 'enough-answered',
-    sound: clusterScenario(primaryBackup, { nodes: 2, knobs: { ack: 'semi-sync' }, workload: threeWrites() }),
+    passing: clusterScenario(primaryBackup, { nodes: 2, knobs: { ack: 'semi-sync' }, workload: threeWrites() }),
     change: { nodes: 1 },
     why: /got no answer in time, like 2 requests before it/,
   },
   {
     check: 'enough-answered',
-    sound: clusterScenario(primaryBackup, {
+    passing: clusterScenario(primaryBackup, {
       workload: [writeOp(100, 1), { atMs: 1400, client: 'c2', op: 'recover', key: 'x' }, ...threeWrites()],
       clients: 2,
       knobs: { snapshotEveryMs: 500 },
@@ -230,27 +230,27 @@ const cases: readonly Case[] = [
   },
   {
     check: 'seen-writes-survive',
-    sound: { ...cutOffPrimary, knobs: { failover: 'manual' } },
+    passing: { ...isolatedPrimary, knobs: { failover: 'manual' } },
     change: { knobs: { failover: 'automatic' } },
     why: /in the end no server’s log holds that request/,
   },
-  { check: 'answers-differ', sound: tickets, change: withText(tickets, 'me', '1'), why: /c1 got 1 twice/ },
+  { check: 'answers-differ', passing: tickets, change: withText(tickets, 'me', '1'), why: /c1 got 1 twice/ },
 ]
 
-test.each(cases)('$check can fail: $why', async ({ check, sound, change, why }) => {
-  expect(await verdictOf(check, sound)).toMatchObject({ holds: true })
-  expect(await verdictOf(check, { ...sound, ...change })).toMatchObject({
+test.each(cases)('$check detects a violation: $why', async ({ check, passing, change, why }) => {
+  expect(await verdictOf(check, passing)).toMatchObject({ holds: true })
+  expect(await verdictOf(check, { ...passing, ...change })).toMatchObject({
     holds: false,
     why: expect.stringMatching(why),
   })
 })
 
-describe('nobody is blamed', () => {
-  test('for a log that lacks what another has rolled back', async () => {
-    expect(await verdictOf('copies-catch-up', cutOffPrimary)).toMatchObject({ holds: true })
+describe('no false violation', () => {
+  test('when a log lacks an entry that another server has rolled back', async () => {
+    expect(await verdictOf('copies-catch-up', isolatedPrimary)).toMatchObject({ holds: true })
   })
 
-  test('three times for one bad moment, in which three clients ask at once', async () => {
+  test('when three clients’ requests fail in the same brief outage', async () => {
     const scenario = clusterScenario(raft, {
       clients: 3,
       workload: ['c1', 'c2', 'c3'].map((client) => writeOp(2000, 1, { client })),
@@ -262,25 +262,25 @@ describe('nobody is blamed', () => {
     })
   })
 
-  test('for leading alone a term that it was set up to lead, at first or after a restart', async () => {
+  test('when a server that starts as leader leads alone, also after a restart', async () => {
     const appointed = program(
       "state = { role: me === 'n1' ? 'leader' : 'follower', term: 1 }; serve('read', () => {})",
       {
-        script: [apart(0, ['n1'], ['n2', 'n3']), crash(100, 'n1'), { atMs: 200, do: 'restart', node: 'n1' }],
+        script: [partition(0, ['n1'], ['n2', 'n3']), crash(100, 'n1'), { atMs: 200, do: 'restart', node: 'n1' }],
       },
     )
     expect(await verdictOf('nobody-leads-alone', appointed)).toMatchObject({ holds: true })
   })
 
   test.each(['somebody-leads', 'nobody-leads-alone'])(
-    'by %s, once an operator has named other members',
+    'from %s after an operator has changed the membership',
     async (check) => {
       const scenario = clusterScenario(raft, {
         workload: [writeOp(1500, 1)],
         script: [
           { atMs: 10, do: 'timeout', node: 'n1', timer: 'election' },
           { atMs: 1000, do: 'op', node: 'n1', op: 'reconfigure', value: ['n1'] },
-          apart(2000, ['n1'], ['n2', 'n3']),
+          partition(2000, ['n1'], ['n2', 'n3']),
           crash(2100, 'n1'),
           { atMs: 2200, do: 'restart', node: 'n1' },
         ],
@@ -290,47 +290,49 @@ describe('nobody is blamed', () => {
   )
 })
 
-describe('what happens in the end', () => {
-  const splitVotes = clusterScenario(raft, { knobs: { electionTimeoutMs: [150, 150] }, ...asking('somebody-leads') })
-  const saidAt = (run: Run, at: number) => verdictsAt(run, momentAt(run.timeline, at)).at(-1)
+describe('a liveness check', () => {
+  const splitVotes = clusterScenario(raft, { knobs: { electionTimeoutMs: [150, 150] }, ...withCheck('somebody-leads') })
+  const lastVerdictAt = (run: Run, at: number) => verdictsAt(run, momentAt(run.timeline, at)).at(-1)
 
-  test('is not decided before it', () => {
+  test('is undecided until the run ends', () => {
     const run = Run.create(splitVotes, raft)
-    expect(saidAt(run, 4_000_000)).toMatchObject({ check: 'somebody-leads', holds: null })
-    expect(saidAt(run, run.plan.endsAt)).toMatchObject({ holds: false })
+    expect(lastVerdictAt(run, 4_000_000)).toMatchObject({ check: 'somebody-leads', holds: null })
+    expect(lastVerdictAt(run, run.plan.endsAt)).toMatchObject({ holds: false })
   })
 
-  test('is not owed by servers that an act has parted, nor is it said to be kept', () => {
-    const told = Run.create(splitVotes, raft)
-    const run = told.act(momentAt(told.timeline, 500_000), apart(0, ['n1'], ['n2'], ['n3']))
-    expect(saidAt(run, run.plan.endsAt)).toMatchObject({ holds: null, isVacuous: true })
+  test('is vacuous if an intervention partitions all servers from each other', () => {
+    const authored = Run.create(splitVotes, raft)
+    const run = authored.intervene(momentAt(authored.timeline, 500_000), partition(0, ['n1'], ['n2'], ['n3']))
+    expect(lastVerdictAt(run, run.plan.endsAt)).toMatchObject({ holds: null, isVacuous: true })
   })
 })
 
-test('a scenario may expect what it asks for, and many runs count it', () => {
+test('an optional check can be used in expectations and batch results once enabled', () => {
   const expected = { expect: [{ check: 'somebody-leads', holds: true }], endMs: 2500 }
-  const scenario = clusterScenario(raft, expected, asking('somebody-leads'))
-  const { judged, verdicts } = finish(scenario, raft)
-  expect(judged).toMatchObject([{ met: true }])
+  const scenario = clusterScenario(raft, expected, withCheck('somebody-leads'))
+  const { expectationResults, verdicts } = runToEnd(scenario, raft)
+  expect(expectationResults).toMatchObject([{ met: true }])
   expect(namesOf(raft, scenario).checks.map(({ id }) => id)).toEqual(verdicts.map(({ check }) => check))
-  expect(() => finish(clusterScenario(raft, expected), raft)).toThrow(/expect\[0\]\.check/)
+  expect(() => runToEnd(clusterScenario(raft, expected), raft)).toThrow(/expect\[0\]\.check/)
 })
 
-test('asking changes nothing that happens', () => {
+test('enabling an optional check does not change the run', () => {
   const scenario = clusterScenario(raft, { workload: [writeOp(500, 1)], endMs: 1000 })
-  expect(finish({ ...scenario, ...asking('copies-catch-up') }, raft).checksum).toBe(finish(scenario, raft).checksum)
+  expect(runToEnd({ ...scenario, ...withCheck('copies-catch-up') }, raft).checksum).toBe(
+    runToEnd(scenario, raft).checksum,
+  )
 })
 
-test('a check that the protocol cannot be asked for is refused, with those that it can', () => {
-  expect(() => finish(clusterScenario(raft, asking('counts-add-up')), raft)).toThrow(
+test('rejects an optional check that the protocol lacks, and lists the valid ones', () => {
+  expect(() => runToEnd(clusterScenario(raft, withCheck('counts-add-up')), raft)).toThrow(
     /checks\.also\[0\].*"somebody-leads"/,
   )
 })
 
-describe('a program in a scenario', () => {
-  const serving = (op: string, answer: string, value?: number | string) =>
-    program(`serve('${op}', (r) => reply(r)); serve('read', (r) => reply(r, ${answer}))`, {
-      workload: [{ ...ask(10, op, 'n1'), ...(value !== undefined && { value }) }, ask(100, 'read', 'n1')],
+describe('checks on a student program', () => {
+  const serving = (op: string, response: string, value?: number | string) =>
+    program(`serve('${op}', (r) => reply(r)); serve('read', (r) => reply(r, ${response}))`, {
+      workload: [{ ...request(10, op, 'n1'), ...(value !== undefined && { value }) }, request(100, 'read', 'n1')],
       endMs: 500,
     })
 
@@ -342,20 +344,22 @@ describe('a program in a scenario', () => {
     ['linearizable', serving('write', '2', 1), /does not call holds/],
     ['somebody-leads', serving('write', '1', 1), /no field “role”/],
   ])('%s is undecided without usable data', async (check, scenario, why) => {
-    const asked = check === 'linearizable' ? scenario : { ...scenario, ...asking(check) }
-    const verdict = finish(asked, await loadProtocolFor(scenario)).verdicts.find((each) => each.check === check)
+    const checked = check === 'linearizable' ? scenario : { ...scenario, ...withCheck(check) }
+    const verdict = runToEnd(checked, await loadProtocolFor(scenario)).verdicts.find(
+      (candidate) => candidate.check === check,
+    )
     expect(verdict).toMatchObject({ holds: null, lacksData: true })
     expect(verdict?.why).toMatch(why)
   })
 
-  test('a check that can read its data but has nothing to check is untested', async () => {
+  test('a check with usable data but nothing to verify is vacuous', async () => {
     const idle = program("state = { log: [], done: 0 }; holds('log', 'done')", {})
     const verdict = await verdictOf('sure-entries-agree', idle)
     expect([verdict?.isVacuous, verdict?.lacksData]).toEqual([true, undefined])
   })
 
   test('enough-answered checks the operation that the program serves', async () => {
-    const workload = [1100, 2200, 3300].map((atMs) => ask(atMs, 'echo', 'n1', 1))
+    const workload = [1100, 2200, 3300].map((atMs) => request(atMs, 'echo', 'n1', 1))
     const verdict = await verdictOf('enough-answered', program("serve('echo', () => {})", { workload }))
     expect(verdict?.holds).toBe(false)
   })
