@@ -19,7 +19,7 @@ async function openFigure8(page: Page): Promise<void> {
 
 /** Loaded only here: it is half of the program. */
 async function judged() {
-  const { withVariedDelays } = await import('../src/runtime/batch/jitter.ts')
+  const { withJitter: withVariedDelays } = await import('../src/runtime/batch/jitter.ts')
   const { protocol } = await import('../src/content/protocols/raft/protocol.ts')
   const { scenario } = await import('../src/content/scenarios/f3-raft-commit-rule.ts')
   const { runToEnd: finish } = await import('../src/runtime/verdicts.ts')

@@ -6,8 +6,8 @@ import { writeEdnHistory } from '../core/history-formats/write-edn.ts'
 import { writeJsonHistory } from '../core/history-formats/write-json.ts'
 import { bandsOf } from '../view-model/scene/fault-intervals.ts'
 import { writeShiViz } from '../view-model/scene/shiviz.ts'
-import { namesOf, outcomeOf } from '../runtime/batch/outcome.ts'
-import { tallyOf, type BatchTotals } from '../runtime/batch/totals.ts'
+import { getOutcomeColumns, toRunOutcome } from '../runtime/batch/outcome.ts'
+import { computeBatchTotals, type BatchTotals } from '../runtime/batch/totals.ts'
 import { Run } from '../runtime/run.ts'
 import {
   runToEnd,
@@ -227,11 +227,11 @@ function tally(
   const results = Array.from({ length: runs }, (_, i) => {
     const run = runToEnd(scenario, protocol, scenario.seed + i, budget)
     const { verdicts, measures } = run
-    return { verdicts, measures, outcome: outcomeOf(run) }
+    return { verdicts, measures, outcome: toRunOutcome(run) }
   })
   return {
-    tally: tallyOf(
-      namesOf(protocol, scenario),
+    tally: computeBatchTotals(
+      getOutcomeColumns(protocol, scenario),
       results.map(({ outcome }) => outcome),
     ),
     judged: checkBatchExpectations(scenario.expect, results),

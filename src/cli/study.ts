@@ -3,7 +3,7 @@ import { playStudy } from '../runtime/validation/play.ts'
 import { studies } from '../runtime/validation/registry.ts'
 import type { Study } from '../runtime/validation/study.ts'
 import { loadProtocol } from '../content/protocol-registry.ts'
-import { isCensored, leastOf } from '../runtime/batch/sample.ts'
+import { isCensored, lowerBoundOf } from '../runtime/batch/sample.ts'
 import { oneNamed, print, runProgram, typedIn, wholeNumber, type ExitStatus } from './command.ts'
 import { mark, section } from './table.ts'
 
@@ -47,7 +47,7 @@ const rowOf = ({ series, point, ours, isMatch, published }: Comparison) => [
   mark(isMatch),
   series.title,
   point.label,
-  ours === null ? '–' : `${isCensored(ours) ? 'at least ' : ''}${short(leastOf(ours))}`,
+  ours === null ? '–' : `${isCensored(ours) ? 'at least ' : ''}${short(lowerBoundOf(ours))}`,
   `${published.value} ${series.unit}`,
   boundsOf(published).map(short).join(' to '),
   published.differs?.why ?? (isWeakCheck(published) ? 'weak check' : ''),

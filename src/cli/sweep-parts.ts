@@ -14,7 +14,13 @@ import {
   integerRangeSchema,
 } from '../core/engine/schema.ts'
 import { loadProtocolFor } from '../content/protocol-registry.ts'
-import { BROKE, HELD, merge, namesOf, UNDECIDED } from '../runtime/batch/outcome.ts'
+import {
+  VERDICT_VIOLATED,
+  VERDICT_HELD,
+  mergeOutcomes,
+  getOutcomeColumns,
+  VERDICT_UNDECIDED,
+} from '../runtime/batch/outcome.ts'
 import { typedIn, UsageError, type ExitStatus } from './command.ts'
 import { readJsonFile } from './open-input.ts'
 import { gridOf, limits, seedsOf, type GridPoint, type Job, type Played, type Shard } from './sweep-job.ts'
@@ -30,7 +36,7 @@ const FORMAT = 'faultline sweep part 1'
 
 /** Outcomes name nothing: they mean the same only to a program that has the same checks and measures, in the same order. */
 function programOf(protocol: Protocol): readonly string[] {
-  const { checks, measures } = namesOf(protocol)
+  const { checks, measures } = getOutcomeColumns(protocol)
   return [`${protocol.id} ${protocol.version}`, ...[...checks, ...measures].map(({ id }) => id)]
 }
 
@@ -61,7 +67,7 @@ const playedSchema = objectSchema({
     objectSchema({
       seed,
       checksum: textSchema,
-      verdicts: listSchema(v.picklist([BROKE, HELD, UNDECIDED], 'a verdict')),
+      verdicts: listSchema(v.picklist([VERDICT_VIOLATED, VERDICT_HELD, VERDICT_UNDECIDED], 'a verdict')),
       measures: listSchema(v.nullable(numberSchema)),
       notYet: v.exactOptional(v.record(v.pipe(v.string(), v.digits()), numberSchema, 'numbers by their places')),
     }),
@@ -100,7 +106,7 @@ export async function join(args: readonly string[]): Promise<ExitStatus> {
   const played = grid.points.map((_, place) => joined(parts.flatMap((part) => part.played[place] ?? [])))
   return printSweep(
     { job, ...grid, played },
-    readingsNamed(values.read ?? [], namesOf(protocol, job.scenario)),
+    readingsNamed(values.read ?? [], getOutcomeColumns(protocol, job.scenario)),
     values.json,
   )
 }
@@ -170,6 +176,6 @@ function refuseIncomplete({ name, shard, played }: Part, job: Job, points: reado
 
 /** Each part has stopped at its own first failure: the first of those is the one at which the whole would have. */
 const joined = (parts: readonly Played[]): Played => ({
-  outcomes: parts.map(({ outcomes }) => outcomes).reduce(merge, []),
+  outcomes: parts.map(({ outcomes }) => outcomes).reduce(mergeOutcomes, []),
   failure: parts.flatMap(({ failure }) => failure ?? []).toSorted((a, b) => a.seed - b.seed)[0],
 })

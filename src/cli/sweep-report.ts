@@ -1,10 +1,10 @@
 import type { Plan } from '../core/engine/plan.ts'
-import { usualValues, type SweepParameter } from '../runtime/batch/parameters.ts'
-import { namesOf, type Names, type Outcome } from '../runtime/batch/outcome.ts'
-import { idOf, offeredIn, usualMeasure } from '../runtime/batch/metrics.ts'
-import { runAt, sampleOf, type Reading } from '../runtime/batch/sample.ts'
-import { summaryOf } from '../runtime/batch/summary.ts'
-import { countsOf } from '../runtime/batch/totals.ts'
+import { getDefaultSweepValues, type SweepParameter } from '../runtime/batch/parameters.ts'
+import { getOutcomeColumns, type OutcomeColumns, type RunOutcome } from '../runtime/batch/outcome.ts'
+import { getBatchMetricId, getAvailableMetrics, getDefaultMetric } from '../runtime/batch/metrics.ts'
+import { findRunAtPercentile, buildSample, type BatchMetric } from '../runtime/batch/sample.ts'
+import { summarizeSample } from '../runtime/batch/summary.ts'
+import { countVerdicts } from '../runtime/batch/totals.ts'
 import {
   amountText,
   dialName,
@@ -30,12 +30,12 @@ interface Swept {
 
 /** One run that fails is enough for a point to have none: the others alone would give a false picture. */
 interface Row extends Pick<GridPoint, 'settings'> {
-  readonly outcomes: readonly Outcome[]
+  readonly outcomes: readonly RunOutcome[]
   readonly whyNot: string | undefined
 }
 
 /** Throws a `UsageError` for what is neither measured nor checked. */
-export function readingsNamed(ids: readonly string[], { checks, measures }: Names): readonly Reading[] {
+export function readingsNamed(ids: readonly string[], { checks, measures }: OutcomeColumns): readonly BatchMetric[] {
   const known = [...measures, ...checks].map(({ id }) => id)
   return ids.map((typed) => {
     const id = oneNamed('read', typed, known)
@@ -44,10 +44,10 @@ export function readingsNamed(ids: readonly string[], { checks, measures }: Name
 }
 
 /** `asked`: empty where nobody has chosen. */
-export function printSweep(swept: Swept, asked: readonly Reading[], json: boolean): ExitStatus {
+export function printSweep(swept: Swept, asked: readonly BatchMetric[], json: boolean): ExitStatus {
   const rows = swept.points.map(({ settings, cell }, place): Row => {
     const { outcomes = [], failure } = swept.played[place] ?? {}
-    const whyNot = 'whyNot' in cell ? cell.whyNot : failure && `seed ${failure.seed}: ${failure.why}`
+    const whyNot = 'error' in cell ? cell.error : failure && `seed ${failure.seed}: ${failure.why}`
     return { settings, outcomes: whyNot === undefined ? outcomes : [], whyNot }
   })
   if (json) printWhole(JSON.stringify(reportOf(swept, rows, asked), null, 2))
@@ -56,25 +56,27 @@ export function printSweep(swept: Swept, asked: readonly Reading[], json: boolea
 }
 
 /** With the seeds of the runs at its ends and in its middle. */
-function measured(outcomes: readonly Outcome[], measure: string, names: Names) {
-  const sample = sampleOf(outcomes, { measure }, names)
-  const summary = summaryOf(sample)
-  const [min, median, max] = [0, 50, 100].map((percent) => runAt(sample, percent)?.seed)
+function measured(outcomes: readonly RunOutcome[], measure: string, names: OutcomeColumns) {
+  const sample = buildSample(outcomes, { measure }, names)
+  const summary = summarizeSample(sample)
+  const [min, median, max] = [0, 50, 100].map((percent) => findRunAtPercentile(sample, percent)?.seed)
   return summary && { ...summary, seeds: { min, median, max } }
 }
 
-function checked(outcomes: readonly Outcome[], check: string, names: Names) {
+function checked(outcomes: readonly RunOutcome[], check: string, names: OutcomeColumns) {
   const place = names.checks.findIndex(({ id }) => id === check)
-  const worst = runAt(sampleOf(outcomes, { check }, names), 100)
-  return { ...countsOf(outcomes, place + 1)[place], firstBroken: worst?.amount === 1 ? worst.seed : null }
+  const worst = findRunAtPercentile(buildSample(outcomes, { check }, names), 100)
+  return { ...countVerdicts(outcomes, place + 1)[place], firstBroken: worst?.amount === 1 ? worst.seed : null }
 }
 
 /** Its shape is a contract. A figure that is "not yet" is `{ atLeast }`, never a number. */
-function reportOf({ job, plan }: Swept, rows: readonly Row[], asked: readonly Reading[]) {
-  const names = namesOf(plan.protocol, plan.scenario)
+function reportOf({ job, plan }: Swept, rows: readonly Row[], asked: readonly BatchMetric[]) {
+  const names = getOutcomeColumns(plan.protocol, plan.scenario)
   const byId = <T>(all: readonly { readonly id: string }[], of: (id: string) => T) =>
     Object.fromEntries(
-      all.filter(({ id }) => asked.length === 0 || asked.map(idOf).includes(id)).map(({ id }) => [id, of(id)]),
+      all
+        .filter(({ id }) => asked.length === 0 || asked.map(getBatchMetricId).includes(id))
+        .map(({ id }) => [id, of(id)]),
     )
   return {
     scenario: job.scenario.id,
@@ -83,7 +85,7 @@ function reportOf({ job, plan }: Swept, rows: readonly Row[], asked: readonly Re
     seeds: job.seeds,
     dials: job.dials,
     points: rows.map(({ settings, outcomes, whyNot }) => ({
-      at: Object.fromEntries(settings.map(({ dial, value }) => [dial.id, value])),
+      at: Object.fromEntries(settings.map(({ parameter: dial, value }) => [dial.id, value])),
       ...(whyNot === undefined
         ? {
             checks: byId(names.checks, (id) => checked(outcomes, id, names)),
@@ -94,17 +96,19 @@ function reportOf({ job, plan }: Swept, rows: readonly Row[], asked: readonly Re
   }
 }
 
-function linesOf({ job, plan }: Swept, rows: readonly Row[], asked: readonly Reading[]): readonly string[] {
-  const names = namesOf(plan.protocol, plan.scenario)
+function linesOf({ job, plan }: Swept, rows: readonly Row[], asked: readonly BatchMetric[]): readonly string[] {
+  const names = getOutcomeColumns(plan.protocol, plan.scenario)
   const { id, title, seed } = job.scenario
-  const dials = rows[0]?.settings.map(({ dial }) => dial) ?? []
-  const offered = offeredIn(
+  const dials = rows[0]?.settings.map(({ parameter: dial }) => dial) ?? []
+  const offered = getAvailableMetrics(
     rows.flatMap(({ outcomes }) => outcomes),
     names,
   )
-  const usual = usualMeasure(offered, job.scenario)
+  const usual = getDefaultMetric(offered, job.scenario)
   const readings = asked.length > 0 ? asked : usual === undefined ? [] : [{ measure: usual }]
-  const others = [...offered.vary, ...offered.broke].filter((each) => !readings.map(idOf).includes(each))
+  const others = [...offered.varying, ...offered.violated].filter(
+    (each) => !readings.map(getBatchMetricId).includes(each),
+  )
   const tables = readings.flatMap((reading) => tableOf(reading, rows, dials, names))
   return [
     `${id} · ${title}`,
@@ -127,15 +131,15 @@ function linesOf({ job, plan }: Swept, rows: readonly Row[], asked: readonly Rea
 const figures = ['min', 'p5', 'median', 'p95', 'max', 'mean'] as const
 
 function tableOf(
-  reading: Reading,
+  reading: BatchMetric,
   rows: readonly Row[],
   dials: readonly SweepParameter[],
-  names: Names,
+  names: OutcomeColumns,
 ): readonly string[] {
   const table = (
     title: string,
     heads: readonly string[],
-    cellsOf: (outcomes: readonly Outcome[]) => readonly (string | number | null | undefined)[],
+    cellsOf: (outcomes: readonly RunOutcome[]) => readonly (string | number | null | undefined)[],
   ) =>
     section(title, [
       [...dials.map(({ id }) => id), ...heads],
@@ -163,6 +167,6 @@ export const dialLines = (dials: readonly SweepParameter[], plan: Plan): readonl
   `${plan.scenario.id} · ${plan.scenario.title}`,
   ...section('Dials', [
     ['', '', 'now', 'usual values'],
-    ...dials.map((dial) => [dial.id, dialName(dial, plan), presentText(dial), usualValues(dial).join(',')]),
+    ...dials.map((dial) => [dial.id, dialName(dial, plan), presentText(dial), getDefaultSweepValues(dial).join(',')]),
   ]),
 ]

@@ -1,8 +1,13 @@
 import { createPlan } from '../core/engine/plan.ts'
-import { scaleOf, usualValues, type SweepParameter, type Value } from '../runtime/batch/parameters.ts'
-import { hasFixedDelays, withVariedDelays } from '../runtime/batch/jitter.ts'
-import { namesOf } from '../runtime/batch/outcome.ts'
-import { STEPS, valuesIn } from '../runtime/batch/steps.ts'
+import {
+  getParameterScale,
+  getDefaultSweepValues,
+  type SweepParameter,
+  type ParameterValue,
+} from '../runtime/batch/parameters.ts'
+import { hasFixedDelays, withJitter } from '../runtime/batch/jitter.ts'
+import { getOutcomeColumns } from '../runtime/batch/outcome.ts'
+import { DEFAULT_SWEEP_STEPS, getRangeValues } from '../runtime/batch/sweep-values.ts'
 import { oneNamed, print, printWhole, UsageError, type ExitStatus } from './command.ts'
 import type { Subject } from './open-input.ts'
 import { dialNamed, dialsIn, gridOf, limits, playPoint, type Job, type Shard } from './sweep-job.ts'
@@ -62,7 +67,7 @@ export function sweep(
   typed: Typed,
   { seeds = SEEDS, untilMs, json }: Choices,
 ): ExitStatus {
-  const plan = createPlan(typed['vary-delays'] && hasFixedDelays(given) ? withVariedDelays(given) : given, protocol)
+  const plan = createPlan(typed['vary-delays'] && hasFixedDelays(given) ? withJitter(given) : given, protocol)
   const known = dialsIn(plan)
   const { sweep: turned = [], read = [] } = typed
   if (typed.dials) {
@@ -72,7 +77,7 @@ export function sweep(
   if (turned.length > 2) throw new UsageError(`--sweep: found ${turned.length} dials; expected one or two`)
   const dials = turned.map((text) => dialTyped(text, known))
   const job: Job = { scenario: plan.scenario, dials, seeds, isUnbounded: untilMs !== undefined }
-  const readings = readingsNamed(read, namesOf(protocol, plan.scenario))
+  const readings = readingsNamed(read, getOutcomeColumns(protocol, plan.scenario))
   const grid = gridOf(job, protocol)
   const shard = typed.shard === undefined ? undefined : shardTyped(typed.shard, seeds, grid.points.length)
   if (shard && read.length > 0)
@@ -86,23 +91,23 @@ export function sweep(
 function dialTyped(text: string, known: readonly SweepParameter[]): Job['dials'][number] {
   const [id = '', ...rest] = text.split('=')
   const dial = dialNamed(id, known)
-  return { id, values: rest.length === 0 ? usualValues(dial) : valuesTyped(rest.join('='), dial) }
+  return { id, values: rest.length === 0 ? getDefaultSweepValues(dial) : valuesTyped(rest.join('='), dial) }
 }
 
 const NUMBER = String.raw`-?\d{1,12}(?:\.\d{1,3})?`
 const SPAN = new RegExp(String.raw`^(${NUMBER})\.\.(${NUMBER})(?:/(\d+))?$`)
 const LIST = new RegExp(`^${NUMBER}(?:,${NUMBER})*$`)
 
-function valuesTyped(text: string, dial: SweepParameter): readonly Value[] {
-  const scale = scaleOf(dial)
+function valuesTyped(text: string, dial: SweepParameter): readonly ParameterValue[] {
+  const scale = getParameterScale(dial)
   if (!scale) {
-    const all = usualValues(dial)
+    const all = getDefaultSweepValues(dial)
     const named = new Set(text.split(',').map((each) => oneNamed(`sweep ${dial.id}`, each, all.map(String))))
     return all.filter((value) => named.has(String(value)))
   }
-  const [, from, to, steps = STEPS] = SPAN.exec(text) ?? []
+  const [, from, to, steps = DEFAULT_SWEEP_STEPS] = SPAN.exec(text) ?? []
   if (from !== undefined && Number(steps) >= 2 && Number(steps) <= limits.values) {
-    return valuesIn({ from: Number(from), to: Number(to), steps: Number(steps) }, scale)
+    return getRangeValues({ from: Number(from), to: Number(to), steps: Number(steps) }, scale)
   }
   const listed = LIST.test(text) ? [...new Set(text.split(',').map(Number))] : []
   if (listed.length > 0 && listed.length <= limits.values) return listed.toSorted((a, b) => a - b)

@@ -10,7 +10,7 @@ import { protocol as raft } from '../content/protocols/raft/protocol.ts'
 import { protocol as swarm } from '../content/protocols/drone-swarm/protocol.ts'
 import { clusterScenario, readOp, writeOp } from '../content/protocols/testing/scenario-builders.ts'
 import { loadProtocolFor } from '../content/protocol-registry.ts'
-import { namesOf } from './batch/outcome.ts'
+import { getOutcomeColumns } from './batch/outcome.ts'
 import { momentAt } from './player/session.ts'
 import { Run } from './run.ts'
 import { runToEnd, verdictsAt } from './verdicts.ts'
@@ -312,7 +312,7 @@ test('an optional check can be used in expectations and batch results once enabl
   const scenario = clusterScenario(raft, expected, withCheck('somebody-leads'))
   const { expectationResults, verdicts } = runToEnd(scenario, raft)
   expect(expectationResults).toMatchObject([{ met: true }])
-  expect(namesOf(raft, scenario).checks.map(({ id }) => id)).toEqual(verdicts.map(({ check }) => check))
+  expect(getOutcomeColumns(raft, scenario).checks.map(({ id }) => id)).toEqual(verdicts.map(({ check }) => check))
   expect(() => runToEnd(clusterScenario(raft, expected), raft)).toThrow(/expect\[0\]\.check/)
 })
 

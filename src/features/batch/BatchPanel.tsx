@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import { hasFixedDelays } from '../../runtime/batch/jitter.ts'
-import { namesOf, worst } from '../../runtime/batch/outcome.ts'
+import { getOutcomeColumns, findWorstOutcome } from '../../runtime/batch/outcome.ts'
 import { numberText } from '../../view-model/narration/measures.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Octagon } from '../../ui/components/Icon.tsx'
@@ -91,7 +91,7 @@ function heardText(many: Many): string {
 /** What the runs that are in came to; each of them can be opened. */
 function Results({ many }: { many: Many }) {
   const { work, series, sweep } = many
-  const names = useMemo(() => namesOf(work.protocol, work.origin), [work])
+  const names = useMemo(() => getOutcomeColumns(work.protocol, work.origin), [work])
   const read = useReading(many, names)
   if (sweep) {
     return (
@@ -148,10 +148,10 @@ function isAlike({ scenario, outcomes }: Series): boolean {
 /** Where some runs are worse than others. */
 function Worst({ many: { work, series } }: { many: Many }) {
   const [asItIs] = series
-  const found = asItIs && worst(asItIs.outcomes)
+  const found = asItIs && findWorstOutcome(asItIs.outcomes)
   if (!found || asItIs.outcomes.every(({ verdicts }) => String(verdicts) === String(found.outcome.verdicts)))
     return null
-  const { outcome, broke } = found
+  const { outcome, violations: broke } = found
   return (
     <Button look="outline" className="mb-6 max-w-full text-14" onClick={() => openRun(work, asItIs, outcome.seed)}>
       <Octagon size={20} />

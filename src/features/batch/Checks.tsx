@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { BROKE, type Names } from '../../runtime/batch/outcome.ts'
-import { countsOf, type Counts } from '../../runtime/batch/totals.ts'
+import { VERDICT_VIOLATED, type OutcomeColumns } from '../../runtime/batch/outcome.ts'
+import { countVerdicts, type VerdictCounts } from '../../runtime/batch/totals.ts'
 import { translate } from '../../lib/i18n.ts'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { Section } from '../../ui/components/Section.tsx'
@@ -13,7 +13,7 @@ import { counted, countsText } from './strings.ts'
 interface ChecksProps {
   readonly work: Workspace
   readonly series: readonly Series[]
-  readonly names: Names
+  readonly names: OutcomeColumns
 }
 
 interface Row {
@@ -22,12 +22,12 @@ interface Row {
   /** The check's place among the names. */
   readonly place: number
   /** One for each series. */
-  readonly counts: readonly Counts[]
+  readonly counts: readonly VerdictCounts[]
 }
 
 /** How often each promise was kept. What broke comes first; what held everywhere, or was decided nowhere, is only named. */
 export function Checks({ work, series, names }: ChecksProps) {
-  const tallies = series.map(({ outcomes }) => countsOf(outcomes, names.checks.length))
+  const tallies = series.map(({ outcomes }) => countVerdicts(outcomes, names.checks.length))
   const rows = names.checks.map(({ id, title }, place): Row => {
     return { id, title, place, counts: tallies.flatMap((counts) => counts[place] ?? []) }
   })
@@ -110,7 +110,7 @@ interface BarProps {
   readonly work: Workspace
   readonly series: Series
   readonly row: Row
-  readonly counts: Counts
+  readonly counts: VerdictCounts
   readonly isAlone: boolean
 }
 
@@ -118,7 +118,7 @@ interface BarProps {
 function Bar({ work, series, row, counts, isAlone }: BarProps) {
   const { held, broke, undecided } = counts
   const all = held + broke + undecided
-  const seed = series.outcomes.find(({ verdicts }) => verdicts[row.place] === BROKE)?.seed
+  const seed = series.outcomes.find(({ verdicts }) => verdicts[row.place] === VERDICT_VIOLATED)?.seed
   const share = (count: number) => `${(100 * count) / Math.max(all, 1)}%`
   const words = all === 0 ? strings.noneYet() : countsText(counts)
   const drawn = (

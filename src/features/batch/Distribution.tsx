@@ -1,9 +1,9 @@
 import { useMemo } from 'react'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import { binsOf } from '../../runtime/batch/histogram.ts'
-import type { Names } from '../../runtime/batch/outcome.ts'
-import { isCensored, runAt, sampleOf, type Sample } from '../../runtime/batch/sample.ts'
-import { summaryOf, type Summary } from '../../runtime/batch/summary.ts'
+import { buildHistogramBins } from '../../runtime/batch/histogram.ts'
+import type { OutcomeColumns } from '../../runtime/batch/outcome.ts'
+import { isCensored, findRunAtPercentile, buildSample, type MetricSample } from '../../runtime/batch/sample.ts'
+import { summarizeSample, type SampleSummary } from '../../runtime/batch/summary.ts'
 import { amountInWords } from '../../view-model/narration/parameter-labels.ts'
 import { numberText } from '../../view-model/narration/measures.ts'
 import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
@@ -18,7 +18,7 @@ import { binText, meanText } from './strings.ts'
 interface DistributionProps {
   readonly work: Workspace
   readonly series: readonly Series[]
-  readonly names: Names
+  readonly names: OutcomeColumns
   readonly measure: string
 }
 
@@ -27,24 +27,28 @@ export function Distribution({ work, series, names, measure }: DistributionProps
   const { runs, shown } = usePlayerState()
   const isTouched = useMediaQuery('(pointer: coarse)')
   const { bins, areWhole, samples } = useMemo(() => {
-    const each = series.map(({ outcomes }) => sampleOf(outcomes, { measure }, names))
+    const each = series.map(({ outcomes }) => buildSample(outcomes, { measure }, names))
     const all = each
-      .flatMap(({ observed }) => observed.flatMap(({ amount }) => (isCensored(amount) ? [] : [amount])))
+      .flatMap(({ entries: observed }) => observed.flatMap(({ amount }) => (isCensored(amount) ? [] : [amount])))
       .sort((a, b) => a - b)
     return {
       samples: each,
       areWhole: all.every((value) => Number.isInteger(value)),
-      bins: binsOf(all, isTouched ? 7 : 20),
+      bins: buildHistogramBins(all, isTouched ? 7 : 20),
     }
   }, [series, names, measure, isTouched])
   const entry = runs[shown]
   const [only] = bins
-  if (only && bins.length === 1 && samples.every(({ notYet, silent }) => notYet + silent === 0)) {
+  if (
+    only &&
+    bins.length === 1 &&
+    samples.every(({ censoredCount: notYet, missingCount: silent }) => notYet + silent === 0)
+  ) {
     return <p className="text-14">{strings.inEveryRun({ value: binText(only, areWhole) })}</p>
   }
   return series.map((each, i) => {
     const sample = samples[i]
-    const summary = sample && summaryOf(sample)
+    const summary = sample && summarizeSample(sample)
     const present = entry && isOneOf(entry.run.plan.scenario, each.scenario) && entry
     const onOpen = (seed: number) => openRun(work, each, seed)
     return (
@@ -57,7 +61,7 @@ export function Distribution({ work, series, names, measure }: DistributionProps
           <Histogram
             bins={bins}
             areWhole={areWhole}
-            observed={sample.observed}
+            observed={sample.entries}
             summary={summary}
             published={publishedMean(each, measure)}
             present={
@@ -74,8 +78,8 @@ export function Distribution({ work, series, names, measure }: DistributionProps
 }
 
 interface StopsProps {
-  readonly sample: Sample
-  readonly summary: Summary
+  readonly sample: MetricSample
+  readonly summary: SampleSummary
   readonly onOpen: (seed: number) => void
 }
 
@@ -90,8 +94,8 @@ function Stops({ sample, summary: { min, median, p95, max }, onOpen }: StopsProp
     <ul className="many-stops">
       {stops.map(([name, amount, percent]) => {
         // What says "not yet" opens a run that is not over.
-        const open = isCensored(amount) ? sample.observed.findLast((run) => isCensored(run.amount)) : undefined
-        const there = runAt(sample, percent)
+        const open = isCensored(amount) ? sample.entries.findLast((run) => isCensored(run.amount)) : undefined
+        const there = findRunAtPercentile(sample, percent)
         const seed = (there && isCensored(there.amount) ? there : (open ?? there))?.seed ?? 0
         return (
           <li key={name}>

@@ -1,17 +1,17 @@
 import { numberText } from '../../view-model/narration/measures.ts'
 import { useState, type KeyboardEvent } from 'react'
-import { binOf, type Bin } from '../../runtime/batch/histogram.ts'
-import { isCensored, type Observed } from '../../runtime/batch/sample.ts'
-import type { Summary } from '../../runtime/batch/summary.ts'
+import { findBinIndex, type HistogramBin } from '../../runtime/batch/histogram.ts'
+import { isCensored, type SampleEntry } from '../../runtime/batch/sample.ts'
+import type { SampleSummary } from '../../runtime/batch/summary.ts'
 import { strings } from './texts.ts'
 import { binText, counted } from './strings.ts'
 
 interface HistogramProps {
-  readonly bins: readonly Bin[]
+  readonly bins: readonly HistogramBin[]
   readonly areWhole: boolean
   /** What is not yet a number lies in no bin. */
-  readonly observed: readonly Observed[]
-  readonly summary: Summary
+  readonly observed: readonly SampleEntry[]
+  readonly summary: SampleSummary
   /** What is published of the mean, if anything. */
   readonly published: number | undefined
   readonly present: { readonly name: string; readonly seed: number } | undefined
@@ -109,10 +109,10 @@ function Mark({ at, name, isSecond = false }: { at: number; name: string; isSeco
 }
 
 /** Ascending, by bin. */
-function seedsIn(bins: readonly Bin[], observed: readonly Observed[]): readonly (readonly number[])[] {
+function seedsIn(bins: readonly HistogramBin[], observed: readonly SampleEntry[]): readonly (readonly number[])[] {
   const seeds = bins.map((): number[] => [])
   for (const { seed, amount } of observed.toSorted((a, b) => a.seed - b.seed)) {
-    if (!isCensored(amount)) seeds[binOf(bins, amount)]?.push(seed)
+    if (!isCensored(amount)) seeds[findBinIndex(bins, amount)]?.push(seed)
   }
   return seeds
 }
@@ -136,7 +136,7 @@ interface Axis {
 }
 
 /** Bins side by side, equally wide. A whole number stands in the middle of its place: 3 is between the edges 3 and 4. */
-export function axisOf(bins: readonly Bin[], areWhole: boolean): Axis {
+export function axisOf(bins: readonly HistogramBin[], areWhole: boolean): Axis {
   const from = bins[0]?.from ?? 0
   const to = bins.at(-1)?.to ?? 0
   const middle = areWhole ? 0.5 : 0

@@ -1,35 +1,44 @@
 import { useMemo } from 'react'
-import type { Names } from '../../runtime/batch/outcome.ts'
-import { idOf, offeredIn, usualMeasure, type Offered } from '../../runtime/batch/metrics.ts'
-import type { Reading } from '../../runtime/batch/sample.ts'
+import type { OutcomeColumns } from '../../runtime/batch/outcome.ts'
+import {
+  getBatchMetricId,
+  getAvailableMetrics,
+  getDefaultMetric,
+  type AvailableMetrics,
+} from '../../runtime/batch/metrics.ts'
+import type { BatchMetric } from '../../runtime/batch/sample.ts'
 import { measureText } from '../../view-model/narration/measures.ts'
 import { useMany, type Many } from './store.ts'
 import { strings } from './texts.ts'
 import { promiseText } from './strings.ts'
 
 export interface Read {
-  readonly reading: Reading
-  readonly offered: Offered
+  readonly reading: BatchMetric
+  readonly offered: AvailableMetrics
 }
 
 /** What is read off the runs: what was chosen, where they have it. Undefined while they have nothing. Only a curve is drawn of checks. */
-export function useReading({ work, series, sweep }: Many, names: Names): Read | undefined {
+export function useReading({ work, series, sweep }: Many, names: OutcomeColumns): Read | undefined {
   const chosen = useMany((state) => state.reading)
   return useMemo(() => {
-    const all = offeredIn(
+    const all = getAvailableMetrics(
       series.flatMap(({ outcomes }) => outcomes),
       names,
     )
-    const offered = sweep ? all : { ...all, broke: [] }
-    const { vary, same, broke } = offered
-    if (chosen && ('check' in chosen ? broke : [...vary, ...same]).includes(idOf(chosen)))
+    const offered = sweep ? all : { ...all, violated: [] }
+    const { varying: vary, constant: same, violated: broke } = offered
+    if (chosen && ('check' in chosen ? broke : [...vary, ...same]).includes(getBatchMetricId(chosen)))
       return { reading: chosen, offered }
-    const measure = usualMeasure(offered, work.origin)
+    const measure = getDefaultMetric(offered, work.origin)
     return measure === undefined ? undefined : { reading: { measure }, offered }
   }, [work, series, sweep, names, chosen])
 }
 
-export function MetricPicker({ reading, offered: { vary, same, broke }, names }: Read & { names: Names }) {
+export function MetricPicker({
+  reading,
+  offered: { varying: vary, constant: same, violated: broke },
+  names,
+}: Read & { names: OutcomeColumns }) {
   const ofMeasure = (id: string) => [id, measureText(id, names.measures)] as const
   const groups = [
     [strings.varies(), vary.map(ofMeasure)],
@@ -40,7 +49,7 @@ export function MetricPicker({ reading, offered: { vary, same, broke }, names }:
     <select
       aria-label={strings.measure()}
       className="many-select mb-2"
-      value={idOf(reading)}
+      value={getBatchMetricId(reading)}
       onChange={({ target: { value } }) =>
         useMany.setState({ reading: broke.includes(value) ? { check: value } : { measure: value } })
       }

@@ -1,9 +1,9 @@
 import { useId } from 'react'
 import type { Plan } from '../../core/engine/plan.ts'
 import { commas } from '../../view-model/scene/display-names.ts'
-import { scaleOf, type SweepParameter } from '../../runtime/batch/parameters.ts'
-import { settingsOf } from '../../runtime/batch/grid.ts'
-import type { Span } from '../../runtime/batch/steps.ts'
+import { getParameterScale, type SweepParameter } from '../../runtime/batch/parameters.ts'
+import { getAxisSettings } from '../../runtime/batch/sweep-grid.ts'
+import type { SweepRange } from '../../runtime/batch/sweep-values.ts'
 import { dialName, dialNotes, presentText, valueText } from '../../view-model/narration/parameter-labels.ts'
 import { NumberInput } from '../../ui/components/knobs/Knobs.tsx'
 import type { DialChoice } from './store.ts'
@@ -20,10 +20,10 @@ interface DialsProps {
 export function ParameterPicker({ plan, turns, onChoose }: DialsProps) {
   const dials = dialsOnPage(plan)
   const [first, second] = turns
-  const kept = (turn: ChosenTurn): DialChoice => ({ id: turn.dial.id, span: turn.span })
+  const kept = (turn: ChosenTurn): DialChoice => ({ id: turn.parameter.id, span: turn.span })
   const chooseFirst = (choice: DialChoice | undefined) => {
-    const sets = dials.find(({ id }) => id === choice?.id)?.sets
-    onChoose(choice ? [choice, ...(second && second.dial.sets !== sets ? [kept(second)] : [])] : [])
+    const sets = dials.find(({ id }) => id === choice?.id)?.conflictKey
+    onChoose(choice ? [choice, ...(second && second.parameter.conflictKey !== sets ? [kept(second)] : [])] : [])
   }
   return (
     <>
@@ -32,7 +32,7 @@ export function ParameterPicker({ plan, turns, onChoose }: DialsProps) {
         <OneDial
           place={1}
           plan={plan}
-          dials={dials.filter(({ sets }) => sets !== first.dial.sets)}
+          dials={dials.filter(({ conflictKey: sets }) => sets !== first.parameter.conflictKey)}
           turn={second}
           onChoose={(choice) => onChoose([kept(first), ...(choice ? [choice] : [])])}
         />
@@ -49,7 +49,7 @@ interface OneDialProps {
   readonly onChoose: (choice: DialChoice | undefined) => void
 }
 
-const groupOf = ({ turns: { kind } }: SweepParameter) =>
+const groupOf = ({ target: { kind } }: SweepParameter) =>
   kind === 'knob' ? 'ofKnobs' : kind === 'line' ? 'ofScript' : 'ofNetwork'
 
 function OneDial({ place, plan, dials, turn, onChoose }: OneDialProps) {
@@ -62,7 +62,7 @@ function OneDial({ place, plan, dials, turn, onChoose }: OneDialProps) {
       <select
         id={id}
         className="many-select"
-        value={turn?.dial.id ?? ''}
+        value={turn?.parameter.id ?? ''}
         onChange={({ target: { value } }) => onChoose(value === '' ? undefined : { id: value })}
       >
         <option value="">{place === 0 ? strings.noDial() : strings.noSecondDial()}</option>
@@ -85,14 +85,14 @@ function OneDial({ place, plan, dials, turn, onChoose }: OneDialProps) {
         <>
           <SpanFields
             turn={turn}
-            name={dialName(turn.dial, plan)}
+            name={dialName(turn.parameter, plan)}
             stepsMost={STEPS_MOST[place]}
-            onChange={(span) => onChoose({ id: turn.dial.id, span })}
+            onChange={(span) => onChoose({ id: turn.parameter.id, span })}
           />
           <p className="mt-1 text-13 text-muted">
             {[
-              ...dialNotes(turn.dial, plan),
-              strings.playedAt({ values: commas(settingsOf(turn).map(valueText)) }),
+              ...dialNotes(turn.parameter, plan),
+              strings.playedAt({ values: commas(getAxisSettings(turn).map(valueText)) }),
             ].join(' ')}
           </p>
         </>
@@ -105,11 +105,11 @@ interface SpanProps {
   readonly turn: ChosenTurn
   readonly name: string
   readonly stepsMost: number
-  readonly onChange: (span: Span) => void
+  readonly onChange: (span: SweepRange) => void
 }
 
-function SpanFields({ turn: { dial, span }, name, stepsMost, onChange }: SpanProps) {
-  const scale = scaleOf(dial)
+function SpanFields({ turn: { parameter: dial, span }, name, stepsMost, onChange }: SpanProps) {
+  const scale = getParameterScale(dial)
   if (!scale || !span) return null
   return (
     <div className="many-span">

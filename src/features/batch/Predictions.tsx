@@ -1,6 +1,6 @@
 import { numberText } from '../../view-model/narration/measures.ts'
-import { forecastsOf, isAsForecast, type Forecast } from '../../runtime/batch/predictions.ts'
-import type { Names } from '../../runtime/batch/outcome.ts'
+import { getBatchPredictions, isPredictionMet, type BatchPrediction } from '../../runtime/batch/predictions.ts'
+import type { OutcomeColumns } from '../../runtime/batch/outcome.ts'
 import { translate } from '../../lib/i18n.ts'
 import { Section } from '../../ui/components/Section.tsx'
 import type { Series } from './store.ts'
@@ -8,9 +8,9 @@ import { strings } from './texts.ts'
 import { expectedText, percentText } from './strings.ts'
 
 /** What is published, or follows from a formula, beside what came. */
-export function Predictions({ series, names }: { series: readonly Series[]; names: Names }) {
+export function Predictions({ series, names }: { series: readonly Series[]; names: OutcomeColumns }) {
   const rows = series.flatMap((each) =>
-    forecastsOf(each.expect, names, each.outcomes).map((forecast) => ({
+    getBatchPredictions(each.expect, names, each.outcomes).map((forecast) => ({
       series: each.within,
       forecast,
       isEnough: each.outcomes.length >= (forecast.expectation.over?.seeds ?? 0),
@@ -29,7 +29,7 @@ export function Predictions({ series, names }: { series: readonly Series[]; name
         </thead>
         <tbody>
           {rows.map(({ series: name, forecast, isEnough }) => {
-            const { expectation, of, came } = forecast
+            const { expectation, statistic: of, actual: came } = forecast
             const text = expectedText(expectation, of, names)
             return (
               <tr key={`${name}/${text}`} className="border-b border-line">
@@ -46,7 +46,7 @@ export function Predictions({ series, names }: { series: readonly Series[]; name
                 </th>
                 <td className="py-1.5 pe-3 text-end whitespace-nowrap text-muted">{wantedText(forecast)}</td>
                 <td className="py-1.5 text-end font-semibold whitespace-nowrap">
-                  {came === null ? '–' : valueText(of, came)} {isEnough && <Sign isMet={isAsForecast(forecast)} />}
+                  {came === null ? '–' : valueText(of, came)} {isEnough && <Sign isMet={isPredictionMet(forecast)} />}
                 </td>
               </tr>
             )
@@ -67,10 +67,11 @@ function Sign({ isMet }: { isMet: boolean }) {
   )
 }
 
-const valueText = (of: Forecast['of'], value: number) => (of === 'share' ? percentText(value) : numberText(value))
+const valueText = (of: BatchPrediction['statistic'], value: number) =>
+  of === 'share' ? percentText(value) : numberText(value)
 
 /** `94.5 % ± 1.5 %` */
-function wantedText({ of, wanted: [least, most] }: Forecast): string {
+function wantedText({ statistic: of, expected: [least, most] }: BatchPrediction): string {
   if (least === most) return valueText(of, least)
   return `${valueText(of, (least + most) / 2)} ± ${valueText(of, (most - least) / 2)}`
 }

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react'
-import type { Names } from '../../runtime/batch/outcome.ts'
-import { worstEndOf } from '../../runtime/batch/metrics.ts'
-import { runAt, type Observed, type Reading } from '../../runtime/batch/sample.ts'
+import type { OutcomeColumns } from '../../runtime/batch/outcome.ts'
+import { getWorstPercentile } from '../../runtime/batch/metrics.ts'
+import { findRunAtPercentile, type SampleEntry, type BatchMetric } from '../../runtime/batch/sample.ts'
 import { amountInWords } from '../../view-model/narration/parameter-labels.ts'
 import { measureText } from '../../view-model/narration/measures.ts'
 import { Radios } from '../../ui/components/Select.tsx'
@@ -22,7 +22,7 @@ import { promiseText } from './strings.ts'
 interface SweptProps {
   readonly many: Many
   readonly sweep: Sweep
-  readonly names: Names
+  readonly names: OutcomeColumns
   readonly read: Read | undefined
   /** Below the curve. */
   readonly children: ReactNode
@@ -53,8 +53,8 @@ interface CurvesProps {
   readonly work: Workspace
   readonly sweep: Sweep
   readonly points: readonly (readonly SweptPoint[])[]
-  readonly reading: Reading
-  readonly names: Names
+  readonly reading: BatchMetric
+  readonly names: OutcomeColumns
   readonly spot: Spot | undefined
 }
 
@@ -89,8 +89,8 @@ function Curves({ work, sweep, points, reading, names, spot }: CurvesProps) {
   })
   const legend = [
     isCheck ? strings.bandOfShare() : strings.bandsOfRuns(),
-    ...(points.flat().some(({ sample }) => sample?.notYet) ? [strings.whatNotYetIs()] : []),
-    ...(isCheck && points.flat().some(({ sample }) => sample?.silent) ? [strings.undecidedRuns()] : []),
+    ...(points.flat().some(({ sample }) => sample?.censoredCount) ? [strings.whatNotYetIs()] : []),
+    ...(isCheck && points.flat().some(({ sample }) => sample?.missingCount) ? [strings.undecidedRuns()] : []),
   ]
   return (
     <>
@@ -123,13 +123,13 @@ function Curves({ work, sweep, points, reading, names, spot }: CurvesProps) {
 }
 
 /** Only where it is known that more of it is bad, or less. */
-const extremeName = (reading: Reading, { origin }: Workspace): string =>
-  worstEndOf(reading, origin) === undefined ? strings.highestRun() : strings.worstRun()
+const extremeName = (reading: BatchMetric, { origin }: Workspace): string =>
+  getWorstPercentile(reading, origin) === undefined ? strings.highestRun() : strings.worstRun()
 
 /** The run in the middle; then the worst, unless it is no worse. */
-function runsOf({ sample }: SweptPoint, reading: Reading, work: Workspace): readonly (Named & Observed)[] {
-  const typical = sample && runAt(sample, 50)
-  const extreme = sample && runAt(sample, worstEndOf(reading, work.origin) ?? 100)
+function runsOf({ sample }: SweptPoint, reading: BatchMetric, work: Workspace): readonly (Named & SampleEntry)[] {
+  const typical = sample && findRunAtPercentile(sample, 50)
+  const extreme = sample && findRunAtPercentile(sample, getWorstPercentile(reading, work.origin) ?? 100)
   if (!typical || !extreme) return []
   return [
     { ...typical, name: strings.typicalRun() },

@@ -59,7 +59,7 @@ test('the fix is a second curve, but not of a dial that would undo it; a point t
   const work = await workOf('F1')
   const { plan } = work.player.run()
   const turned = (id: string, values: number[]) =>
-    dialsOnPage(plan).flatMap((dial) => (dial.id === id ? [{ dial, values }] : []))
+    dialsOnPage(plan).flatMap((dial) => (dial.id === id ? [{ parameter: dial, values }] : []))
   expect(canHaveFix(work, turned('electionTimeoutMs.width', [0]))).toBe(false)
   const turns = turned('nodes', [3, 7])
   expect(canHaveFix(work, turns)).toBe(true)

@@ -2,8 +2,8 @@ import { isSameRun } from '../../core/engine/user-edits.ts'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import { createPlan, type Plan } from '../../core/engine/plan.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import type { SweepAxis } from '../../runtime/batch/grid.ts'
-import { hasFixedDelays, withVariedDelays } from '../../runtime/batch/jitter.ts'
+import type { SweepAxis } from '../../runtime/batch/sweep-grid.ts'
+import { hasFixedDelays, withJitter } from '../../runtime/batch/jitter.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { mendedOf } from '../../ui/state/variant.ts'
 import { choose, start, useMany, type Choice, type Series } from './store.ts'
@@ -26,7 +26,7 @@ export function startFrom(work: Workspace): void {
   const [first, second] = turns
   if (!first) return start(work, { series, sweep: undefined }, firstSeed, choice.seeds)
   // A run that is opened has other values to begin with: the form goes on saying what was played.
-  choose({ dials: { work, chosen: turns.map(({ dial: { id }, span }) => ({ id, span })) } })
+  choose({ dials: { work, chosen: turns.map(({ parameter: { id }, span }) => ({ id, span })) } })
   start(work, sweepOf(plan, series, first, second), firstSeed, choice.seedsEach)
 }
 
@@ -35,8 +35,8 @@ export function canHaveFix(work: Workspace, [first, second]: readonly SweepAxis[
   const fix = second ? undefined : mendedOf(work.player.run(), work)?.plan
   if (!fix || !first) return fix !== undefined
   const [here, there] = [work.player.run().plan, fix].map((plan) => {
-    const dial = dialsOnPage(plan).find(({ id }) => id === first.dial.id)
-    return JSON.stringify(dial?.settingAt(dial.present))
+    const dial = dialsOnPage(plan).find(({ id }) => id === first.parameter.id)
+    return JSON.stringify(dial?.settingAt(dial.current))
   })
   return here === there
 }
@@ -45,9 +45,7 @@ export const dialsChosen = (work: Workspace, { dials }: Choice) => (dials?.work 
 
 /** Delays are let vary before a dial is turned, so that the axis says what is played. */
 export function planToTurn(plan: Plan, variesDelays: boolean): Plan {
-  return variesDelays && hasFixedDelays(plan.scenario)
-    ? createPlan(withVariedDelays(plan.scenario), plan.protocol)
-    : plan
+  return variesDelays && hasFixedDelays(plan.scenario) ? createPlan(withJitter(plan.scenario), plan.protocol) : plan
 }
 
 /** What is to be played, without any runs yet. */
@@ -61,7 +59,7 @@ export function seriesOf(
     within: strings[`${as}Within`](),
     differs: as === 'fixed' ? strings.theFix() : undefined,
     // As its plan has it, and so as every run of it will have it.
-    scenario: createPlan(varies ? withVariedDelays(scenario) : scenario, work.protocol).scenario,
+    scenario: createPlan(varies ? withJitter(scenario) : scenario, work.protocol).scenario,
     expect: varies ? [] : publishedFor(work, scenario),
     outcomes: [],
   })

@@ -1,16 +1,16 @@
-import { isCensored, type Amount } from '../../runtime/batch/sample.ts'
-import type { Point } from '../../runtime/batch/sweep.ts'
+import { isCensored, type CensoredNumber } from '../../runtime/batch/sample.ts'
+import type { SweepPoint } from '../../runtime/batch/sweep.ts'
 import { acrossOf, uprightOf, type Upright } from './axes.ts'
 
 /** What a curve is made of, and where each thing stands: in hundredths of the plot, from its upper left corner. */
 
-export type Tick = Pick<Point, 'label' | 'x'>
+export type Tick = Pick<SweepPoint, 'label' | 'x'>
 
 export interface Dot {
   /** null: there is none, so far. */
-  readonly amount: Amount | null
+  readonly amount: CensoredNumber | null
   /** From and to, the widest first. */
-  readonly bands?: readonly (readonly [Amount, Amount])[]
+  readonly bands?: readonly (readonly [CensoredNumber, CensoredNumber])[]
   readonly published?: { readonly value: number; readonly tolerance: number } | undefined
   /** It cannot be played. */
   readonly isRefused?: boolean
@@ -37,7 +37,7 @@ export interface Drawing {
   /** Of each tick. */
   readonly columns: readonly number[]
   readonly left: (spot: Spot) => number
-  readonly top: (amount: Amount) => number
+  readonly top: (amount: CensoredNumber) => number
 }
 
 /** What has no number stands in a lane of its own above the axis: its middle, and where the axis begins below it. */
@@ -63,7 +63,7 @@ export function drawingOf(ticks: readonly Tick[], lines: readonly Line[]): Drawi
   }
 }
 
-function amountsOf({ amount, bands = [], published }: Dot): readonly Amount[] {
+function amountsOf({ amount, bands = [], published }: Dot): readonly CensoredNumber[] {
   return [...(amount === null ? [] : [amount]), ...bands.flat(), ...(published ? toleratedOf(published) : [])]
 }
 

@@ -1,7 +1,7 @@
 import { commas } from '../../view-model/scene/display-names.ts'
-import type { Names } from '../../runtime/batch/outcome.ts'
-import { leastOf, sampleOf, type Reading, type Sample } from '../../runtime/batch/sample.ts'
-import { confidenceOf, summaryOf, type Summary } from '../../runtime/batch/summary.ts'
+import type { OutcomeColumns } from '../../runtime/batch/outcome.ts'
+import { lowerBoundOf, buildSample, type BatchMetric, type MetricSample } from '../../runtime/batch/sample.ts'
+import { wilsonInterval, summarizeSample, type SampleSummary } from '../../runtime/batch/summary.ts'
 import { amountInWords } from '../../view-model/narration/parameter-labels.ts'
 import { translate } from '../../lib/i18n.ts'
 import type { Dot, Spot } from './drawing.ts'
@@ -18,8 +18,8 @@ export interface SweptPoint {
   /** Why it cannot be played. One run that fails is enough: the others alone would give a false picture. */
   readonly whyNot?: string
   readonly series?: Series
-  readonly sample?: Sample
-  readonly summary?: Summary | null
+  readonly sample?: MetricSample
+  readonly summary?: SampleSummary | null
 }
 
 const isAt = (a: Spot | undefined, b: Spot | undefined): boolean => a?.line === b?.line && a?.step === b?.step
@@ -28,8 +28,8 @@ const isAt = (a: Spot | undefined, b: Spot | undefined): boolean => a?.line === 
 export function pointsOf(
   many: Many,
   sweep: Sweep,
-  reading: Reading | undefined,
-  names: Names,
+  reading: BatchMetric | undefined,
+  names: OutcomeColumns,
 ): readonly (readonly SweptPoint[])[] {
   return sweep.lines.map(({ within }, line) =>
     sweep.ticks.map((tick, step): SweptPoint => {
@@ -51,8 +51,8 @@ export function pointsOf(
           whyNot: strings.failedUnder({ seed: failure.seed, why: translate(failure.why) }),
         }
       if (!reading || series.outcomes.length === 0) return { spot, title, series }
-      const sample = sampleOf(series.outcomes, reading, names)
-      return { spot, title, series, sample, summary: summaryOf(sample) }
+      const sample = buildSample(series.outcomes, reading, names)
+      return { spot, title, series, sample, summary: summarizeSample(sample) }
     }),
   )
 }
@@ -65,13 +65,13 @@ export function dotOf(point: SweptPoint, drawn: Drawn): Dot {
   const said = (what: string) => strings.atPoint({ point: title, what })
   if (!summary) return { amount: null, isRefused: whyNot !== undefined, says: said(lackText(point)) }
   if (drawn === 'share') {
-    const share = leastOf(summary.mean)
+    const share = lowerBoundOf(summary.mean)
     const { runs, silent: undecided } = summary
     const says = said(brokenText(summary))
     if (undecided === runs) return { amount: null, says }
     // Any undecided run may be a violation.
-    const [from] = confidenceOf(share, runs)
-    const [, to] = confidenceOf((Math.round(share * runs) + undecided) / runs, runs)
+    const [from] = wilsonInterval(share, runs)
+    const [, to] = wilsonInterval((Math.round(share * runs) + undecided) / runs, runs)
     return { amount: 100 * share, bands: [[100 * from, 100 * to]], says }
   }
   const { p5, p25, p75, p95, [drawn]: amount } = summary
@@ -98,7 +98,7 @@ export const lackText = ({ whyNot, sample }: SweptPoint): string =>
   whyNot === undefined ? (sample ? strings.nothingToMeasure() : strings.noneYet()) : strings.cannotBePlayed()
 
 /** Of the summary of a check: `broke in 37 of 200`. */
-export function brokenText({ runs, mean, silent }: Summary): string {
-  const broke = Math.round(leastOf(mean) * runs)
+export function brokenText({ runs, mean, silent }: SampleSummary): string {
+  const broke = Math.round(lowerBoundOf(mean) * runs)
   return countsText({ broke, undecided: silent, held: runs - broke - silent })
 }

@@ -1,8 +1,8 @@
 import { inputLimits } from '../../core/engine/input-limits.ts'
-import type { Reading } from '../../runtime/batch/sample.ts'
-import type { Span } from '../../runtime/batch/steps.ts'
+import type { BatchMetric } from '../../runtime/batch/sample.ts'
+import type { SweepRange } from '../../runtime/batch/sweep-values.ts'
 import type { Spot, Tick } from './drawing.ts'
-import { merge, type Outcome } from '../../runtime/batch/outcome.ts'
+import { mergeOutcomes, type RunOutcome } from '../../runtime/batch/outcome.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import type { Batch, Played, Failure } from './worker.ts'
@@ -82,7 +82,7 @@ function taken(many: Many, { outcomes, failures }: Played): Many {
     failures: [...many.failures, ...failures],
     series: many.series.map((each, place) => ({
       ...each,
-      outcomes: merge(each.outcomes, outcomes[place] ?? []),
+      outcomes: mergeOutcomes(each.outcomes, outcomes[place] ?? []),
     })),
   }
 }
@@ -102,7 +102,7 @@ export interface Series {
   /** What its author says of many runs; empty where someone has changed it since. */
   readonly expect: readonly Expectation[]
   /** Ascending by seed; while it is played, those that are in. */
-  readonly outcomes: readonly Outcome[]
+  readonly outcomes: readonly RunOutcome[]
 }
 
 /** How the series of a sweep make curves. */
@@ -125,7 +125,7 @@ export interface Asked {
 /** A dial by its id. Without a span it is played at its usual values. */
 export interface DialChoice {
   readonly id: string
-  readonly span?: Span | undefined
+  readonly span?: SweepRange | undefined
 }
 
 /** What is to be played. */
@@ -159,7 +159,7 @@ interface ManyState {
   readonly choice: Choice
   readonly many: Many | null
   /** What is looked at; undefined until somebody has chosen. */
-  readonly reading?: Reading
+  readonly reading?: BatchMetric
   readonly spot?: Spot | undefined
 }
 

@@ -1,8 +1,8 @@
 import type { Expectation } from '../../core/engine/scenario.ts'
-import type { Bin } from '../../runtime/batch/histogram.ts'
-import type { Names } from '../../runtime/batch/outcome.ts'
-import type { Counts } from '../../runtime/batch/totals.ts'
-import type { Summary } from '../../runtime/batch/summary.ts'
+import type { HistogramBin } from '../../runtime/batch/histogram.ts'
+import type { OutcomeColumns } from '../../runtime/batch/outcome.ts'
+import type { VerdictCounts } from '../../runtime/batch/totals.ts'
+import type { SampleSummary } from '../../runtime/batch/summary.ts'
 import { amountInWords } from '../../view-model/narration/parameter-labels.ts'
 import { commas } from '../../view-model/scene/display-names.ts'
 import { translate } from '../../lib/i18n.ts'
@@ -13,7 +13,7 @@ import { strings } from './texts.ts'
 export const counted = (count: number) => ({ count, number: numberText(count) })
 
 /** `broke in 37 of 1,000, undecided in 2 of 1,000`. */
-export function countsText({ held, broke, undecided }: Counts): string {
+export function countsText({ held, broke, undecided }: VerdictCounts): string {
   const total = held + broke + undecided
   const all = numberText(total)
   const tell = (count: number, inAll: typeof strings.heldInAll, inSome: typeof strings.heldIn) =>
@@ -26,26 +26,26 @@ export function countsText({ held, broke, undecided }: Counts): string {
 }
 
 /** `mean 168, 3 runs with nothing to measure`. */
-export const meanText = (summary: Summary): string =>
+export const meanText = (summary: SampleSummary): string =>
   commas([strings.mean({ value: amountInWords(summary.mean) }), ...withoutNumber(summary)])
 
 /** Of the runs that have no number, how many and why. */
-export const withoutNumber = ({ notYet, silent }: Pick<Summary, 'notYet' | 'silent'>): readonly string[] => [
+export const withoutNumber = ({ notYet, silent }: Pick<SampleSummary, 'notYet' | 'silent'>): readonly string[] => [
   ...(notYet > 0 ? [strings.runsNotYet(counted(notYet))] : []),
   ...(silent > 0 ? [strings.runsSilent(counted(silent))] : []),
 ]
 
 /** The numbers of a bin: `7`, `10 to 19`, `120 to 140`. */
-export function binText({ from, to }: Bin, areWhole: boolean): string {
+export function binText({ from, to }: HistogramBin, areWhole: boolean): string {
   const last = areWhole ? to - 1 : to
   return last <= from ? numberText(from) : strings.range({ from: numberText(from), to: numberText(last) })
 }
 
-export const promiseText = (check: string, { checks }: Names): string =>
+export const promiseText = (check: string, { checks }: OutcomeColumns): string =>
   translate(checks.find(({ id }) => id === check)?.title ?? check)
 
 /** What is expected of many runs, as the beginning of a sentence: `Split votes: 0 in`, `Leaderless, ms: on average`. */
-export function expectedText(expectation: Expectation, of: 'share' | 'mean', names: Names): string {
+export function expectedText(expectation: Expectation, of: 'share' | 'mean', names: OutcomeColumns): string {
   if ('check' in expectation) {
     const promise = promiseText(expectation.check, names)
     return expectation.holds ? strings.holdsIn({ promise }) : strings.breaksIn({ promise })

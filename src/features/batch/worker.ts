@@ -3,7 +3,7 @@ import { LimitExceededError } from '../../core/engine/errors.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { playDone, type Done, type Exercise } from '../../runtime/exercise-grading/grade.ts'
-import { outcomeUnder, type Outcome } from '../../runtime/batch/outcome.ts'
+import { runWithSeed, type RunOutcome } from '../../runtime/batch/outcome.ts'
 import { extendedBudget } from '../../core/engine/budget.ts'
 
 /** After so long it tells what it has. */
@@ -22,7 +22,7 @@ export interface Played {
   /** The number of the seed to go on with. */
   readonly next: number
   /** For each scenario of the batch, ascending by seed. */
-  readonly outcomes: readonly (readonly Outcome[])[]
+  readonly outcomes: readonly (readonly RunOutcome[])[]
   readonly failures: readonly Failure[]
 }
 
@@ -42,7 +42,7 @@ async function play(batch: Batch, from: number, every: number): Promise<Played> 
   const { scenarios, firstSeed, seeds, stepsMost = extendedBudget.maxSteps } = batch
   const budget = { ...extendedBudget, maxSteps: stepsMost }
   const protocol = await loadProtocolFor(scenarios[0] ?? { protocol: '' })
-  const outcomes: Outcome[][] = scenarios.map(() => [])
+  const outcomes: RunOutcome[][] = scenarios.map(() => [])
   const failures: Failure[] = []
   const begunAt = performance.now()
   let next = from
@@ -52,7 +52,7 @@ async function play(batch: Batch, from: number, every: number): Promise<Played> 
       const known = givenUp.get(place)
       try {
         if (known) failures.push(known)
-        else outcomes[place]?.push(outcomeUnder(seed, scenario, protocol, budget))
+        else outcomes[place]?.push(runWithSeed(seed, scenario, protocol, budget))
       } catch (error) {
         const failure = { place, seed, why: error instanceof Error ? error.message : String(error) }
         if (error instanceof LimitExceededError) givenUp.set(place, failure)

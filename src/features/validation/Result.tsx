@@ -3,7 +3,7 @@ import { inputLimits } from '../../core/engine/input-limits.ts'
 import { compare, isWeakCheck, type Comparison } from '../../runtime/validation/compare.ts'
 import type { Difference } from '../../runtime/validation/study.ts'
 import { loadProtocol } from '../../content/protocol-registry.ts'
-import { namesOf, type Names } from '../../runtime/batch/outcome.ts'
+import { getOutcomeColumns, type OutcomeColumns } from '../../runtime/batch/outcome.ts'
 import { numberText } from '../../view-model/narration/measures.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useOpener } from '../../ui/state/usePlayer.ts'
@@ -60,12 +60,12 @@ export function Result({ entry }: { entry: Entry }) {
 }
 
 /** Null where the protocol cannot be loaded. */
-function useNames(protocol: string): Names | null | undefined {
-  const [names, setNames] = useState<Names | null>()
+function useNames(protocol: string): OutcomeColumns | null | undefined {
+  const [names, setNames] = useState<OutcomeColumns | null>()
   useEffect(
     () =>
       void loadProtocol(protocol)
-        .then(namesOf, () => null)
+        .then(getOutcomeColumns, () => null)
         .then(setNames),
     [protocol],
   )

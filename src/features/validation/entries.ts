@@ -3,7 +3,7 @@ import { experimentOf } from '../../runtime/validation/from-scenario.ts'
 import { studies } from '../../runtime/validation/registry.ts'
 import type { Experiment, Study } from '../../runtime/validation/study.ts'
 import { loadProtocol } from '../../content/protocol-registry.ts'
-import { namesOf } from '../../runtime/batch/outcome.ts'
+import { getOutcomeColumns } from '../../runtime/batch/outcome.ts'
 import { scenarioCards } from '../../content/scenario-cards.ts'
 import { expectedText } from '../batch/strings.ts'
 import { strings } from './strings.ts'
@@ -31,7 +31,7 @@ export async function ofScenarios(): Promise<readonly Entry[]> {
 
 async function ofScenario(id: string): Promise<readonly Entry[]> {
   const scenario = await loadScenario(id)
-  const names = namesOf(await loadProtocol(scenario.protocol), scenario)
+  const names = getOutcomeColumns(await loadProtocol(scenario.protocol), scenario)
   const experiment = experimentOf(scenario, {
     series: (expectation, of) => {
       const what = expectedText(expectation, of, names)

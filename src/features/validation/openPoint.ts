@@ -3,8 +3,8 @@ import type { Scenario } from '../../core/engine/scenario.ts'
 import type { Comparison } from '../../runtime/validation/compare.ts'
 import type { Experiment, StudyPoint } from '../../runtime/validation/study.ts'
 import { loadProtocol } from '../../content/protocol-registry.ts'
-import { runAt } from '../../runtime/batch/sample.ts'
-import { scenarioAt } from '../../runtime/batch/sweep.ts'
+import { findRunAtPercentile } from '../../runtime/batch/sample.ts'
+import { applySweepPoint } from '../../runtime/batch/sweep.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
 import { numberText } from '../../view-model/narration/measures.ts'
 import { createRun, playThrough } from '../../ui/state/time-slicing.ts'
@@ -15,7 +15,7 @@ import { strings } from './strings.ts'
 const countOf = (nodes: Scenario['clients'] = 0): number => (typeof nodes === 'number' ? nodes : nodes.length)
 
 export function fitsStage({ scenario }: Experiment, point: StudyPoint): boolean {
-  const { nodes, clients } = scenarioAt(scenario, point)
+  const { nodes, clients } = applySweepPoint(scenario, point)
   return countOf(nodes) + countOf(clients) <= inputLimits.nodes
 }
 
@@ -26,9 +26,9 @@ export async function openPoint(
   { point, sample }: Comparison,
 ): Promise<void> {
   const { openDrawer } = useUi.getState()
-  const runs = sample.observed.length
-  const seed = runAt(sample, 50)?.seed ?? scenario.seed
-  const plain = scenarioAt(scenario, point)
+  const runs = sample.entries.length
+  const seed = findRunAtPercentile(sample, 50)?.seed ?? scenario.seed
+  const plain = applySweepPoint(scenario, point)
   const title = strings.runTitle({ title: plain.title, point: point.label })
   const origin = { ...plain, title, seed }
   const text = runs > 1 ? strings.openedMiddle({ runs: numberText(runs), seed }) : strings.opened({ seed })

@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import type { Experiment } from '../../runtime/validation/study.ts'
-import { merge, type Outcome } from '../../runtime/batch/outcome.ts'
-import { scenarioAt } from '../../runtime/batch/sweep.ts'
+import { mergeOutcomes, type RunOutcome } from '../../runtime/batch/outcome.ts'
+import { applySweepPoint } from '../../runtime/batch/sweep.ts'
 import { playBatch } from '../batch/worker-pool.ts'
 import { strings } from './strings.ts'
 
@@ -12,7 +12,7 @@ const NOTICE_EVERY_MS = 250
 export interface Playing {
   readonly status: 'playing' | 'done' | 'stopped'
   /** For each point, ascending by seed. */
-  readonly outcomes: readonly (readonly Outcome[])[]
+  readonly outcomes: readonly (readonly RunOutcome[])[]
   /** Why a run is missing, if one is. */
   readonly trouble?: string
 }
@@ -42,14 +42,14 @@ export function play(id: string, { scenario, points, seeds }: Experiment): void 
     playing = { ...playing, ...change }
     useLiterature.setState(({ played }) => ({ played: { ...played, [id]: playing } }))
   }
-  const scenarios = points.map((point) => scenarioAt(scenario, point))
+  const scenarios = points.map((point) => applySweepPoint(scenario, point))
   const dismiss = playBatch(
     { scenarios, firstSeed: scenario.seed, seeds },
     {
       played: ({ outcomes, failures: [failure] }) => {
         playing = {
           ...playing,
-          outcomes: playing.outcomes.map((before, place) => merge(before, outcomes[place] ?? [])),
+          outcomes: playing.outcomes.map((before, place) => mergeOutcomes(before, outcomes[place] ?? [])),
           ...(failure && { trouble: failure.why }),
         }
         timer ??= setTimeout(notice, NOTICE_EVERY_MS)

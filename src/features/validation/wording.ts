@@ -1,6 +1,6 @@
 import { isWeakCheck, type Comparison } from '../../runtime/validation/compare.ts'
 import type { Experiment, Published, Study } from '../../runtime/validation/study.ts'
-import { isCensored, type Amount } from '../../runtime/batch/sample.ts'
+import { isCensored, type CensoredNumber } from '../../runtime/batch/sample.ts'
 import { numberText } from '../../view-model/narration/measures.ts'
 import { translate } from '../../lib/i18n.ts'
 import { strings } from './strings.ts'
@@ -15,7 +15,7 @@ function figureText(value: number): string {
 const printedText = (value: number): string =>
   Math.abs(value) < 1000 ? String(Number(value.toPrecision(10))) : numberText(value)
 
-export const oursText = (ours: Amount | null): string =>
+export const oursText = (ours: CensoredNumber | null): string =>
   ours === null ? '–' : isCensored(ours) ? strings.atLeast({ number: figureText(ours.atLeast) }) : figureText(ours)
 
 export function theirsText({ value, at }: Published): string {

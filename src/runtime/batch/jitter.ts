@@ -1,15 +1,15 @@
 import type { NetworkSpec, Scenario } from '../../core/engine/scenario.ts'
 
-/** A told run has fixed delays, so that its numbers can be followed; under many seeds chance needs something to vary. */
+/** Authored scenarios use fixed delays, which are easy to follow. A batch needs jitter so that seeds differ. */
 
 type Delay = readonly [number, number]
 
-/** Where nothing is said of delays, the engine's own defaults are fixed too. */
-const SERVERS_MS: Delay = [10, 10]
-const CLIENTS_MS: Delay = [2, 2]
+/** The engine's default delays, which are also fixed. */
+const SERVER_DELAY_MS: Delay = [10, 10]
+const CLIENT_DELAY_MS: Delay = [2, 2]
 
-/** 10 ms become 8 to 15 ms; a range stays what it is. */
-const varied = ([min, max]: Delay): Delay => (min === max ? [round(min * 0.8), round(max * 1.5)] : [min, max])
+/** Widens a fixed delay into a range (10 ms becomes 8 to 15 ms). Ranges are left unchanged. */
+const addJitter = ([min, max]: Delay): Delay => (min === max ? [round(min * 0.8), round(max * 1.5)] : [min, max])
 const round = (ms: number): number => Math.round(ms * 1000) / 1000
 
 const isFixed = (delay: Delay | undefined): boolean => delay !== undefined && delay[0] === delay[1]
@@ -17,30 +17,28 @@ const isFixed = (delay: Delay | undefined): boolean => delay !== undefined && de
 export const hasExtraDelays = (network: NetworkSpec = {}): boolean =>
   [network, ...(network.links ?? [])].some(({ extraDelays = [] }) => extraDelays.length > 0)
 
-/** Whether some delay is the same for every message. Whoever draws delays from distributions has said how they vary. */
+/** Returns true if any delay is constant. Networks with `extraDelays` distributions count as varying. */
 export function hasFixedDelays({ network }: Scenario): boolean {
   const { delayMs, clientDelayMs, links = [], regions = [] } = withDefaultDelays(network)
   if (hasExtraDelays(network)) return false
-  return [delayMs, clientDelayMs, ...[...links, ...regions].map((each) => each.delayMs)].some(isFixed)
+  return [delayMs, clientDelayMs, ...[...links, ...regions].map((entry) => entry.delayMs)].some(isFixed)
 }
 
-/** The same scenario with delays that vary around those that it fixes. */
-export function withVariedDelays(scenario: Scenario): Scenario {
+export function withJitter(scenario: Scenario): Scenario {
   const { delayMs, clientDelayMs, links, regions, ...network } = withDefaultDelays(scenario.network)
   return {
     ...scenario,
     network: {
       ...network,
-      ...(delayMs && { delayMs: varied(delayMs) }),
-      ...(clientDelayMs && { clientDelayMs: varied(clientDelayMs) }),
+      ...(delayMs && { delayMs: addJitter(delayMs) }),
+      ...(clientDelayMs && { clientDelayMs: addJitter(clientDelayMs) }),
       ...(links && {
-        links: links.map((link) => ({ ...link, ...(link.delayMs && { delayMs: varied(link.delayMs) }) })),
+        links: links.map((link) => ({ ...link, ...(link.delayMs && { delayMs: addJitter(link.delayMs) }) })),
       }),
-      ...(regions && { regions: regions.map((each) => ({ ...each, delayMs: varied(each.delayMs) })) }),
+      ...(regions && { regions: regions.map((region) => ({ ...region, delayMs: addJitter(region.delayMs) })) }),
     },
   }
 }
 
-/** The same network, with the delays that the engine gives it said in so many words. */
 export const withDefaultDelays = (network: NetworkSpec = {}): NetworkSpec =>
-  network.delayMs ? network : { clientDelayMs: CLIENTS_MS, ...network, delayMs: SERVERS_MS }
+  network.delayMs ? network : { clientDelayMs: CLIENT_DELAY_MS, ...network, delayMs: SERVER_DELAY_MS }

@@ -5,25 +5,25 @@ import type { Protocol } from '../../core/engine/protocol.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { runToEnd, type FinishedRun } from '../verdicts.ts'
 
-/** What a check said of a run, as a small number: ten thousand runs are kept. */
-export type Said = typeof BROKE | typeof HELD | typeof UNDECIDED
-export const BROKE = 0
-export const HELD = 1
-export const UNDECIDED = 2
+/** A checker's verdict as a small integer, because a batch keeps thousands of runs in memory. */
+export type VerdictCode = typeof VERDICT_VIOLATED | typeof VERDICT_HELD | typeof VERDICT_UNDECIDED
+export const VERDICT_VIOLATED = 0
+export const VERDICT_HELD = 1
+export const VERDICT_UNDECIDED = 2
 
-/** What became of one run. Verdicts and measures stand in the order of its protocol's `Names`. */
-export interface Outcome {
+/** The compact result of one run. Verdicts and metrics are indexed as in `OutcomeColumns`. */
+export interface RunOutcome {
   readonly seed: number
   readonly checksum: string
-  readonly verdicts: readonly Said[]
-  /** As they stand when the run ends. */
+  readonly verdicts: readonly VerdictCode[]
+  /** Metric values at the end of the run. */
   readonly measures: readonly (number | null)[]
-  /** Those that the end has cut off, by their places, each with the least that it can come to. Left out: none. */
+  /** Lower bounds of metrics that were cut off by the end of the run (censored), by metric index. */
   readonly notYet?: Readonly<Record<number, number>>
 }
 
-/** Every run of a scenario is judged by the same checks and measured by the same gauges, in the same order. */
-export interface Names {
+/** The checkers and metrics that all runs of a scenario share, in `RunOutcome` order. */
+export interface OutcomeColumns {
   readonly checks: readonly { readonly id: string; readonly title: string }[]
   readonly measures: readonly {
     readonly id: string
@@ -32,39 +32,39 @@ export interface Names {
   }[]
 }
 
-export function namesOf(protocol: Protocol, scenario: Pick<Scenario, 'checks'> = {}): Names {
-  const { checkers: checks, metrics: gauges } = createCheckerSet(
-    getScenarioSuite(createCheckerSuite(protocol), scenario),
-  )
+export function getOutcomeColumns(protocol: Protocol, scenario: Pick<Scenario, 'checks'> = {}): OutcomeColumns {
+  const { checkers, metrics } = createCheckerSet(getScenarioSuite(createCheckerSuite(protocol), scenario))
   return {
-    checks: checks.map(({ id, title }) => ({ id, title })),
-    measures: gauges.map(({ id, unit }) => ({
+    checks: checkers.map(({ id, title }) => ({ id, title })),
+    measures: metrics.map(({ id, unit }) => ({
       id,
       unit,
-      title: protocol.metrics.find((each) => each.id === id)?.title,
+      title: protocol.metrics.find((metric) => metric.id === id)?.title,
     })),
   }
 }
 
-export function outcomeOf({ plan, checksum, verdicts, measures, censored: notYet }: FinishedRun): Outcome {
+export function toRunOutcome({ plan, checksum, verdicts, measures, censored: lowerBounds }: FinishedRun): RunOutcome {
   const ids = Object.keys(measures)
-  const cutOff = Object.entries(notYet).map(([id, soFar]) => [ids.indexOf(id), soFar] as const)
+  const censored = Object.entries(lowerBounds).map(([id, lowerBound]) => [ids.indexOf(id), lowerBound] as const)
   return {
     seed: plan.seed,
     checksum,
-    verdicts: verdicts.map(({ holds }) => (holds === null ? UNDECIDED : holds ? HELD : BROKE)),
+    verdicts: verdicts.map(({ holds }) =>
+      holds === null ? VERDICT_UNDECIDED : holds ? VERDICT_HELD : VERDICT_VIOLATED,
+    ),
     measures: Object.values(measures),
-    ...(cutOff.length > 0 && { notYet: Object.fromEntries(cutOff) }),
+    ...(censored.length > 0 && { notYet: Object.fromEntries(censored) }),
   }
 }
 
-/** Simulates the scenario to its end under a seed. Throws a `ScenarioError` when something in it is wrong, or it exceeds the budget. */
-export const outcomeUnder = (seed: number, scenario: Scenario, protocol: Protocol, budget?: RunBudget): Outcome =>
-  outcomeOf(runToEnd(scenario, protocol, seed, budget))
+/** Runs the scenario to its end. Throws `ScenarioError` if it is invalid or exceeds `budget`. */
+export const runWithSeed = (seed: number, scenario: Scenario, protocol: Protocol, budget?: RunBudget): RunOutcome =>
+  toRunOutcome(runToEnd(scenario, protocol, seed, budget))
 
-/** Two lists that ascend by seed as one: in whatever order parts arrive, the whole is the same. A seed counts once. */
-export function merge(a: readonly Outcome[], b: readonly Outcome[]): readonly Outcome[] {
-  const merged: Outcome[] = []
+/** Merges two lists sorted by seed, dropping duplicate seeds, so chunks can arrive in any order. */
+export function mergeOutcomes(a: readonly RunOutcome[], b: readonly RunOutcome[]): readonly RunOutcome[] {
+  const merged: RunOutcome[] = []
   let [i, k] = [0, 0]
   for (;;) {
     const [left, right] = [a[i], b[k]]
@@ -76,12 +76,14 @@ export function merge(a: readonly Outcome[], b: readonly Outcome[]): readonly Ou
   }
 }
 
-/** The run in which most promises broke, and how many; of several, the one with the lowest seed. Nothing where none did. */
-export function worst(outcomes: readonly Outcome[]): { readonly outcome: Outcome; readonly broke: number } | undefined {
-  let found: ReturnType<typeof worst>
+/** Returns the first run with the most violations, or `undefined` if no run has any. */
+export function findWorstOutcome(
+  outcomes: readonly RunOutcome[],
+): { readonly outcome: RunOutcome; readonly violations: number } | undefined {
+  let worst: ReturnType<typeof findWorstOutcome>
   for (const outcome of outcomes) {
-    const broke = outcome.verdicts.filter((said) => said === BROKE).length
-    if (broke > (found?.broke ?? 0)) found = { outcome, broke }
+    const violations = outcome.verdicts.filter((code) => code === VERDICT_VIOLATED).length
+    if (violations > (worst?.violations ?? 0)) worst = { outcome, violations }
   }
-  return found
+  return worst
 }

@@ -3,255 +3,264 @@ import { isRecord, ScenarioError } from '../../core/engine/errors.ts'
 import type { Plan } from '../../core/engine/plan.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { withDefaultDelays } from './jitter.ts'
-import { movablesOf, movedTo, type Movable } from './fault-timing.ts'
-import { gapUpTo, spanAround, tidy, valuesIn, type Scale } from './steps.ts'
-import type { Point } from './sweep.ts'
+import { getMovableInterventions, moveIntervention, type MovableIntervention } from './fault-timing.ts'
+import { getNiceGap, getRangeAround, roundFloatError, getRangeValues, type ParameterScale } from './sweep-values.ts'
+import type { SweepPoint } from './sweep.ts'
 
-/** What can be turned in a scenario, whatever its protocol. `view-model/narration/parameter-labels.ts` has their names. */
+/** Protocol-independent sweep parameters. Labels are in `view-model/narration/parameter-labels.ts`. */
 
-export type Value = number | string | boolean
+export type ParameterValue = number | string | boolean
 type Range = readonly [number, number]
 
-/** Of a range either both ends move, and the value is the lower one; or the upper end alone, and the value is the width. */
-type Part = 'whole' | 'width'
+/** The part of a range knob that a sweep varies: `whole` shifts both ends, `width` moves only the upper end. */
+type RangePart = 'whole' | 'width'
 
-type Turned =
-  | { readonly kind: 'knob'; readonly knob: Knob; readonly part: Part; readonly isSetInScript: boolean }
-  | { readonly kind: 'delay'; readonly part: Part }
-  | { readonly kind: 'line'; readonly act: Movable }
+type ParameterTarget =
+  | { readonly kind: 'knob'; readonly knob: Knob; readonly part: RangePart; readonly isSetInScript: boolean }
+  | { readonly kind: 'delay'; readonly part: RangePart }
+  | { readonly kind: 'line'; readonly movable: MovableIntervention }
   | { readonly kind: 'delays' | 'loss' | 'servers' }
 
 export interface SweepParameter {
-  /** As the command line names it: `heartbeatMs`, `electionTimeoutMs.width`, `network.delayMs`, `script.1`, `nodes`. */
+  /** The CLI name: `heartbeatMs`, `electionTimeoutMs.width`, `network.delayMs`, `script.1`, `nodes`. */
   readonly id: string
-  readonly turns: Turned
-  /** Two dials that set the same cannot be turned together. */
-  readonly sets: string
-  readonly present: Value
-  /** Numbers, or one of a few. */
-  readonly takes: Scale | readonly Value[]
-  /** What is set at a value: of a range, both ends. */
-  readonly settingAt: (value: Value) => unknown
-  /** Throws a `ScenarioError` for a value at which it would not be what it says. */
-  readonly patchAt: (value: Value, scenario: Scenario) => Point['patch']
+  readonly target: ParameterTarget
+  /** Two parameters with the same key change the same setting and cannot be swept together. */
+  readonly conflictKey: string
+  readonly current: ParameterValue
+  readonly domain: ParameterScale | readonly ParameterValue[]
+  /** Returns the setting that `value` produces. For a range, that is both ends. */
+  readonly settingAt: (value: ParameterValue) => unknown
+  /** Returns the scenario patch for `value`. Throws `ScenarioError` if the value is out of range. */
+  readonly patchAt: (value: ParameterValue, scenario: Scenario) => SweepPoint['patch']
 }
 
-const MICROSECOND = 0.001
-const DELAY_MOST_MS = 1_000_000_000
+const MICROSECOND_MS = 0.001
+const MAX_DELAY_MS = 1_000_000_000
 
-/** `nodesMost`: as many as there is room for where the runs are looked at, clients included. */
-export const dialsOf = (plan: Plan, nodesMost: number): readonly SweepParameter[] => [
-  ...Object.entries(plan.protocol.knobs).flatMap(([name, knob]) => knobDials(name, knob, plan)),
-  ...networkDials(plan.scenario),
-  ...serverDials(plan, nodesMost),
-  ...movablesOf(plan.scenario.script).map((act) => lineDial(act, plan.scenario)),
+/** Lists the parameters that can be swept. `maxNodes` is the caller's node limit, including clients. */
+export const getSweepParameters = (plan: Plan, maxNodes: number): readonly SweepParameter[] => [
+  ...Object.entries(plan.protocol.knobs).flatMap(([name, knob]) => knobParameters(name, knob, plan)),
+  ...networkParameters(plan.scenario),
+  ...serverCountParameters(plan, maxNodes),
+  ...getMovableInterventions(plan.scenario.script).map((movable) => timingParameter(movable, plan.scenario)),
 ]
 
-export const scaleOf = ({ takes }: SweepParameter): Scale | undefined => ('grain' in takes ? takes : undefined)
+export const getParameterScale = ({ domain }: SweepParameter): ParameterScale | undefined =>
+  'resolution' in domain ? domain : undefined
 
-/** Around the present value, at most so many numbers; or all that there is to choose from. */
-export const usualValues = ({ takes, present }: SweepParameter, steps?: number): readonly Value[] =>
-  'grain' in takes ? valuesIn(spanAround(Number(present), takes, steps), takes) : takes
+/** Returns up to `steps` numbers around the current value, or all choices for a non-numeric parameter. */
+export const getDefaultSweepValues = ({ domain, current }: SweepParameter, steps?: number): readonly ParameterValue[] =>
+  'resolution' in domain ? getRangeValues(getRangeAround(Number(current), domain, steps), domain) : domain
 
-const asItIs = (value: Value) => value
+const identity = (value: ParameterValue) => value
 
-function knobDials(name: string, knob: Knob, plan: Plan): readonly SweepParameter[] {
-  const isSet = (line: Scenario['script'][number]) => line.do === 'set' && line.knob === name
+function knobParameters(name: string, knob: Knob, plan: Plan): readonly SweepParameter[] {
+  const isSet = (entry: Scenario['script'][number]) => entry.do === 'set' && entry.knob === name
   const isSetInScript = plan.scenario.script.some(isSet)
-  // Otherwise a line of the script would take the dial back.
-  const patchOf = (value: unknown, { script }: Scenario) => ({
+  // Also patch the script's `set` interventions, which would otherwise override the swept value.
+  const toPatch = (value: unknown, { script }: Scenario) => ({
     knobs: { [name]: value },
-    ...(isSetInScript && { script: script.map((line) => (isSet(line) ? { ...line, value } : line)) }),
+    ...(isSetInScript && { script: script.map((entry) => (isSet(entry) ? { ...entry, value } : entry)) }),
   })
   const last = plan.scenario.script.findLast(isSet)
-  const present = last?.do === 'set' ? last.value : plan.config[name]
-  const turns = (part: Part): Turned => ({ kind: 'knob', knob, part, isSetInScript })
-  if (knob.kind === 'range') return rangeDials(name, name, present as Range, knob, turns, patchOf)
-  const takes =
+  const current = last?.do === 'set' ? last.value : plan.config[name]
+  const targetFor = (part: RangePart): ParameterTarget => ({ kind: 'knob', knob, part, isSetInScript })
+  if (knob.kind === 'range') return rangeParameters(name, name, current as Range, knob, targetFor, toPatch)
+  const domain =
     knob.kind === 'number'
-      ? knobScale(knob, Number(present), plan)
+      ? knobScale(knob, Number(current), plan)
       : knob.kind === 'choice'
         ? knob.choices
         : [false, true]
   return [
     {
       id: name,
-      turns: turns('whole'),
-      sets: name,
-      present: present as Value,
-      takes,
-      settingAt: asItIs,
-      patchAt: patchOf,
+      target: targetFor('whole'),
+      conflictKey: name,
+      current: current as ParameterValue,
+      domain,
+      settingAt: identity,
+      patchAt: toPatch,
     },
   ]
 }
 
-function knobScale({ min, max, step, unit }: Extract<Knob, { kind: 'number' }>, present: number, plan: Plan): Scale {
-  const grain = step ?? MICROSECOND
+function knobScale(
+  { min, max, step, unit }: Extract<Knob, { kind: 'number' }>,
+  current: number,
+  plan: Plan,
+): ParameterScale {
+  const resolution = step ?? MICROSECOND_MS
   const servers = plan.nodes.filter(({ client }) => !client).length
-  // Small counts are mostly of servers: a quorum, copies, a fanout.
-  if (step === 1 && unit === undefined && present <= servers) {
+  // Small unitless integers usually count servers (quorum size, replicas, fanout).
+  if (step === 1 && unit === undefined && current <= servers) {
     return {
       min,
       max,
-      grain,
-      usual: { gap: gapUpTo(present / 3, 1), max: Math.max(servers, present + 1, min + 2) },
+      resolution,
+      defaults: { gap: getNiceGap(current / 3, 1), max: Math.max(servers, current + 1, min + 2) },
     }
   }
-  if (present !== 0) return { min, max, grain, usual: around(present, grain) }
+  if (current !== 0) return { min, max, resolution, defaults: defaultsAround(current, resolution) }
   return {
     min,
     max,
-    grain,
-    usual: { gap: gapUpTo(unit === 'ms' ? plan.scenario.endMs / 40 : (max - min) / 10, grain) },
+    resolution,
+    defaults: { gap: getNiceGap(unit === 'ms' ? plan.scenario.endMs / 40 : (max - min) / 10, resolution) },
   }
 }
 
-/** It stops short of 0, which often means "never". */
-const around = (present: number, grain: number): Scale['usual'] => ({
-  gap: gapUpTo(Math.abs(present) / 3, grain),
-  ...(present > 0 && { min: present / 5 }),
+/** Returns a default sweep range that stays above 0, because 0 often means "never". */
+const defaultsAround = (current: number, resolution: number): ParameterScale['defaults'] => ({
+  gap: getNiceGap(Math.abs(current) / 3, resolution),
+  ...(current > 0 && { min: current / 5 }),
 })
 
-function rangeDials(
+function rangeParameters(
   id: string,
-  sets: string,
+  conflictKey: string,
   [low, high]: Range,
-  { min, max }: Pick<Scale, 'min' | 'max'>,
-  turns: (part: Part) => Turned,
-  patchOf: (range: Range, scenario: Scenario) => Point['patch'],
+  { min, max }: Pick<ParameterScale, 'min' | 'max'>,
+  targetFor: (part: RangePart) => ParameterTarget,
+  toPatch: (range: Range, scenario: Scenario) => SweepPoint['patch'],
 ): readonly SweepParameter[] {
-  const width = tidy(high - low)
-  const grain = MICROSECOND
-  const dial = (part: Part, present: number, takes: Scale, rangeAt: (value: number) => Range): SweepParameter => ({
+  const width = roundFloatError(high - low)
+  const resolution = MICROSECOND_MS
+  const createParameter = (
+    part: RangePart,
+    current: number,
+    domain: ParameterScale,
+    rangeAt: (value: number) => Range,
+  ): SweepParameter => ({
     id: part === 'whole' ? id : `${id}.width`,
-    turns: turns(part),
-    sets,
-    present,
-    takes,
+    target: targetFor(part),
+    conflictKey,
+    current,
+    domain,
     settingAt: (value) => rangeAt(Number(value)),
-    patchAt: (value, scenario) => patchOf(rangeAt(Number(value)), scenario),
+    patchAt: (value, scenario) => toPatch(rangeAt(Number(value)), scenario),
   })
   const whole = {
     min,
     max: max - width,
-    grain,
-    usual: low > 0 ? around(low, grain) : { gap: gapUpTo(high / 3, 1) },
+    resolution,
+    defaults: low > 0 ? defaultsAround(low, resolution) : { gap: getNiceGap(high / 3, 1) },
   }
   const widths = {
     min: 0,
     max: max - low,
-    grain,
-    usual: { gap: gapUpTo(Math.max(width / 3, low / 5) || 1, grain) },
+    resolution,
+    defaults: { gap: getNiceGap(Math.max(width / 3, low / 5) || 1, resolution) },
   }
   return [
-    dial('whole', low, whole, (value) => [value, tidy(value + width)]),
-    dial('width', width, widths, (value) => [low, tidy(low + value)]),
+    createParameter('whole', low, whole, (value) => [value, roundFloatError(value + width)]),
+    createParameter('width', width, widths, (value) => [low, roundFloatError(low + value)]),
   ]
 }
 
-function networkDials({ network }: Scenario): readonly SweepParameter[] {
+function networkParameters({ network }: Scenario): readonly SweepParameter[] {
   const { delayMs, links = [], regions = [], lossPct = 0 } = withDefaultDelays(network)
-  const isOneDelay = delayMs && regions.length === 0 && links.every((link) => !link.delayMs)
+  const hasUniformDelay = delayMs && regions.length === 0 && links.every((link) => !link.delayMs)
   const withDelay = (range: Range, scenario: Scenario) => ({
     network: { ...withDefaultDelays(scenario.network), delayMs: range },
   })
-  const limits = { min: 0, max: DELAY_MOST_MS }
+  const limits = { min: 0, max: MAX_DELAY_MS }
   return [
-    ...(isOneDelay
-      ? rangeDials('network.delayMs', 'delays', delayMs, limits, (part) => ({ kind: 'delay', part }), withDelay)
+    ...(hasUniformDelay
+      ? rangeParameters('network.delayMs', 'delays', delayMs, limits, (part) => ({ kind: 'delay', part }), withDelay)
       : []),
     {
       id: 'network.delays',
-      turns: { kind: 'delays' },
-      sets: 'delays',
-      present: 1,
-      takes: { min: 0, max: 1000, grain: MICROSECOND, usual: { gap: 0.5, min: 0.5 } },
-      settingAt: asItIs,
-      patchAt: (times, scenario) => ({ network: scaled(withDefaultDelays(scenario.network), Number(times)) }),
+      target: { kind: 'delays' },
+      conflictKey: 'delays',
+      current: 1,
+      domain: { min: 0, max: 1000, resolution: MICROSECOND_MS, defaults: { gap: 0.5, min: 0.5 } },
+      settingAt: identity,
+      patchAt: (factor, scenario) => ({ network: scaleDelays(withDefaultDelays(scenario.network), Number(factor)) }),
     },
     {
       id: 'network.lossPct',
-      turns: { kind: 'loss' },
-      sets: 'loss',
-      present: lossPct,
-      takes: {
+      target: { kind: 'loss' },
+      conflictKey: 'loss',
+      current: lossPct,
+      domain: {
         min: 0,
         max: 100,
-        grain: MICROSECOND,
-        usual: { gap: lossPct > 0 ? gapUpTo(lossPct / 2, MICROSECOND) : 5 },
+        resolution: MICROSECOND_MS,
+        defaults: { gap: lossPct > 0 ? getNiceGap(lossPct / 2, MICROSECOND_MS) : 5 },
       },
-      settingAt: asItIs,
+      settingAt: identity,
       patchAt: (value) => ({ network: { lossPct: value } }),
     },
   ]
 }
 
-/** Every time in it so many times as long, to the microsecond: what stands below a field in ms, and the second of each quantile's pair. */
-function scaled(value: unknown, times: number, field = ''): unknown {
-  if (typeof value === 'number') return field.endsWith('Ms') ? Math.round(value * times * 1000) / 1000 : value
+/** Multiplies all `…Ms` fields and quantile delays by `factor`, recursively. Rounds to microseconds. */
+function scaleDelays(value: unknown, factor: number, field = ''): unknown {
+  if (typeof value === 'number') return field.endsWith('Ms') ? Math.round(value * factor * 1000) / 1000 : value
   if (isRecord(value)) {
-    return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, scaled(each, times, name)]))
+    return Object.fromEntries(Object.entries(value).map(([name, child]) => [name, scaleDelays(child, factor, name)]))
   }
   if (!Array.isArray(value)) return value
-  if (field !== 'quantiles') return value.map((each) => scaled(each, times, field))
-  return (value as readonly Range[]).map(([pct, ms]) => [pct, scaled(ms, times, 'delayMs')])
+  if (field !== 'quantiles') return value.map((item) => scaleDelays(item, factor, field))
+  return (value as readonly Range[]).map(([pct, ms]) => [pct, scaleDelays(ms, factor, 'delayMs')])
 }
 
-/** Servers that a scenario lists have places, roles or disks of their own: nobody knows what one more would have. */
-function serverDials({ scenario, nodes: all }: Plan, nodesMost: number): readonly SweepParameter[] {
+/** Returns the cluster size parameter, unless nodes are listed: an added node would have no configuration. */
+function serverCountParameters({ scenario, nodes: allNodes }: Plan, maxNodes: number): readonly SweepParameter[] {
   const { nodes, script, workload, network } = scenario
   if (typeof nodes !== 'number') return []
-  const named = Array.from(JSON.stringify([script, workload, network]).matchAll(/"n(\d+)"/g), ([, number]) =>
+  const referenced = Array.from(JSON.stringify([script, workload, network]).matchAll(/"n(\d+)"/g), ([, number]) =>
     Number(number),
   )
-  const needed = named.reduce((most, each) => Math.max(most, each), 2)
-  const takes = {
+  const needed = referenced.reduce((max, id) => Math.max(max, id), 2)
+  const domain = {
     min: 1,
-    max: nodesMost - (all.length - nodes),
-    grain: 1,
-    usual: { gap: gapUpTo(nodes / 3, 1), min: needed },
+    max: maxNodes - (allNodes.length - nodes),
+    resolution: 1,
+    defaults: { gap: getNiceGap(nodes / 3, 1), min: needed },
   }
-  const patchAt = (value: Value) => ({ nodes: value })
+  const patchAt = (value: ParameterValue) => ({ nodes: value })
   return [
     {
       id: 'nodes',
-      turns: { kind: 'servers' },
-      sets: 'nodes',
-      present: nodes,
-      takes,
-      settingAt: asItIs,
+      target: { kind: 'servers' },
+      conflictKey: 'nodes',
+      current: nodes,
+      domain,
+      settingAt: identity,
       patchAt,
     },
   ]
 }
 
-function lineDial(act: Movable, { endMs }: Scenario): SweepParameter {
-  const { line, place, ends, earliestMs, latestMs } = act
-  const lastsMs = (ends.at(-1)?.atMs ?? line.atMs) - line.atMs
+function timingParameter(movable: MovableIntervention, { endMs }: Scenario): SweepParameter {
+  const { intervention, index, ends, earliestMs, latestMs } = movable
+  const durationMs = (ends.at(-1)?.atMs ?? intervention.atMs) - intervention.atMs
   const max = Math.min(latestMs, endMs)
-  const refuse = (atMs: number, expected: string) => {
-    throw new ScenarioError(`script[${place}].atMs`, String(atMs), expected)
+  const fail = (atMs: number, expected: string) => {
+    throw new ScenarioError(`script[${index}].atMs`, String(atMs), expected)
   }
   return {
-    id: `script.${place}`,
-    turns: { kind: 'line', act },
-    sets: 'script',
-    present: line.atMs,
-    takes: {
+    id: `script.${index}`,
+    target: { kind: 'line', movable },
+    conflictKey: 'script',
+    current: intervention.atMs,
+    domain: {
       min: earliestMs,
       max,
-      grain: MICROSECOND,
-      // Any one digit: 1, 2 or 5 would more often keep step with heartbeats, and meet each at the same moment.
-      usual: { gap: Math.max(Number((endMs / 50).toPrecision(1)), MICROSECOND), max: endMs - lastsMs },
+      resolution: MICROSECOND_MS,
+      // Round to one significant digit. A 1-2-5 gap would often stay in phase with the heartbeats.
+      defaults: { gap: Math.max(Number((endMs / 50).toPrecision(1)), MICROSECOND_MS), max: endMs - durationMs },
     },
-    settingAt: asItIs,
+    settingAt: identity,
     patchAt(value, { script }) {
       const atMs = Number(value)
-      if (atMs < earliestMs) refuse(atMs, `${earliestMs} or later, when the fault that it ends begins`)
-      if (atMs > latestMs) refuse(atMs, `${latestMs} or sooner, when it is ended together with other faults`)
-      if (atMs > endMs) refuse(atMs, `${endMs} or sooner, when the run ends`)
-      return { script: movedTo(script, act, atMs) }
+      if (atMs < earliestMs) fail(atMs, `${earliestMs} or later, when the fault that it ends begins`)
+      if (atMs > latestMs) fail(atMs, `${latestMs} or sooner, when it is ended together with other faults`)
+      if (atMs > endMs) fail(atMs, `${endMs} or sooner, when the run ends`)
+      return { script: moveIntervention(script, movable, atMs) }
     },
   }
 }

@@ -1,57 +1,68 @@
 import type { Expectation } from '../../core/engine/scenario.ts'
-import { BROKE, HELD, UNDECIDED, type Names, type Outcome } from './outcome.ts'
+import { VERDICT_VIOLATED, VERDICT_HELD, VERDICT_UNDECIDED, type OutcomeColumns, type RunOutcome } from './outcome.ts'
 
-/** What a scenario says of many of its runs (a formula, a published number), and what came. */
-export interface Forecast {
+/** A scenario's prediction for a batch (from a formula or a paper), with the observed result. */
+export interface BatchPrediction {
   readonly expectation: Expectation
-  /** The share of runs that are to be as expected, or the mean of a measure. */
-  readonly of: 'share' | 'mean'
-  readonly wanted: readonly [number, number]
+  /** The predicted statistic: the fraction of runs that meet the expectation, or a metric's mean. */
+  readonly statistic: 'share' | 'mean'
+  readonly expected: readonly [number, number]
   readonly published: { readonly value: number; readonly says: string } | undefined
-  /** null while there is nothing to go by. */
-  readonly came: number | null
+  /** The observed value, or null if there is no data yet. */
+  readonly actual: number | null
 }
 
-/** Of those of the expectations that are about many runs. */
-export const forecastsOf = (
+/** Evaluates the expectations that apply to a batch (those with `over`). */
+export const getBatchPredictions = (
   expect: readonly Expectation[],
-  names: Names,
-  outcomes: readonly Outcome[],
-): readonly Forecast[] =>
+  columns: OutcomeColumns,
+  outcomes: readonly RunOutcome[],
+): readonly BatchPrediction[] =>
   expect.flatMap((expectation) => {
     const { share, mean, published } = expectation.over ?? {}
-    const came = { share: shareOf, mean: meanOf }
-    const forecast = (of: Forecast['of'], wanted: Forecast['wanted'] | undefined): readonly Forecast[] =>
-      wanted ? [{ expectation, of, wanted, published, came: came[of](expectation, names, outcomes) }] : []
-    return [...forecast('share', share), ...forecast('mean', mean)]
+    const compute = { share: fractionMet, mean: meanValue }
+    const predict = (
+      statistic: BatchPrediction['statistic'],
+      expected: BatchPrediction['expected'] | undefined,
+    ): readonly BatchPrediction[] =>
+      expected
+        ? [{ expectation, statistic, expected, published, actual: compute[statistic](expectation, columns, outcomes) }]
+        : []
+    return [...predict('share', share), ...predict('mean', mean)]
   })
 
-export const isAsForecast = ({ wanted: [least, most], came }: Forecast): boolean =>
-  came !== null && came >= least && came <= most
+export const isPredictionMet = ({ expected: [min, max], actual }: BatchPrediction): boolean =>
+  actual !== null && actual >= min && actual <= max
 
-function shareOf(expectation: Expectation, names: Names, outcomes: readonly Outcome[]): number | null {
-  const place = names.checks.findIndex(({ id }) => 'check' in expectation && id === expectation.check)
-  // A check that was undecided in every run has no share, not a share of 0.
-  if (outcomes.every(({ verdicts }) => verdicts[place] === UNDECIDED)) return null
-  return outcomes.filter((outcome) => isMet(expectation, names, outcome)).length / outcomes.length
+function fractionMet(
+  expectation: Expectation,
+  columns: OutcomeColumns,
+  outcomes: readonly RunOutcome[],
+): number | null {
+  const index = columns.checks.findIndex(({ id }) => 'check' in expectation && id === expectation.check)
+  // If the check was undecided in every run, the fraction is unknown rather than 0.
+  if (outcomes.every(({ verdicts }) => verdicts[index] === VERDICT_UNDECIDED)) return null
+  return outcomes.filter((outcome) => isMet(expectation, columns, outcome)).length / outcomes.length
 }
 
-function meanOf(expectation: Expectation, names: Names, outcomes: readonly Outcome[]): number | null {
-  const values = outcomes.map((outcome) => measured(expectation, names, outcome)).filter((value) => value !== null)
+function meanValue(expectation: Expectation, columns: OutcomeColumns, outcomes: readonly RunOutcome[]): number | null {
+  const values = outcomes
+    .map((outcome) => getMeasuredValue(expectation, columns, outcome))
+    .filter((value) => value !== null)
   return values.length === 0 ? null : values.reduce((sum, value) => sum + value, 0) / values.length
 }
 
-function isMet(expectation: Expectation, names: Names, outcome: Outcome): boolean {
+function isMet(expectation: Expectation, columns: OutcomeColumns, outcome: RunOutcome): boolean {
   if ('check' in expectation) {
-    const place = names.checks.findIndex(({ id }) => id === expectation.check)
-    return outcome.verdicts[place] === (expectation.holds ? HELD : BROKE)
+    const index = columns.checks.findIndex(({ id }) => id === expectation.check)
+    return outcome.verdicts[index] === (expectation.holds ? VERDICT_HELD : VERDICT_VIOLATED)
   }
   const { min = -Infinity, max = Infinity } = expectation
-  const value = measured(expectation, names, outcome)
+  const value = getMeasuredValue(expectation, columns, outcome)
   return value !== null && value >= min && value <= max
 }
 
-function measured(expectation: Expectation, names: Names, { measures }: Outcome): number | null {
+function getMeasuredValue(expectation: Expectation, columns: OutcomeColumns, { measures }: RunOutcome): number | null {
   if (!('measure' in expectation)) return null
-  return measures[names.measures.findIndex(({ id }) => id === expectation.measure)] ?? null
+  return measures[columns.measures.findIndex(({ id }) => id === expectation.measure)] ?? null
 }

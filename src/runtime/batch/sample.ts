@@ -1,91 +1,103 @@
 import { median, percentile } from '../../core/checkers/service-metrics.ts'
 import { formatChoices, ScenarioError, formatValue } from '../../core/engine/errors.ts'
-import { BROKE, UNDECIDED, type Names, type Outcome } from './outcome.ts'
+import { VERDICT_VIOLATED, VERDICT_UNDECIDED, type OutcomeColumns, type RunOutcome } from './outcome.ts'
 
 /**
- * What is read off many runs, and what it comes to. Of a time that is not over when its run ends only the least is known (statisticians
- * call it right-censored). So every figure is worked out twice, with those times at their least and with them endless: it is a number
- * only where both agree.
+ * Statistics over a batch of runs. A duration that is still running when its run ends is right-censored: only a lower
+ * bound is known. Each statistic is computed twice, with censored values at their lower bound and at infinity, and is
+ * exact only if both results agree.
  */
 
-/** A measure by its id; or of a check by its id whether it broke, as 1 or 0, so that the mean is the share of runs in which it did. */
-export type Reading = { readonly measure: string } | { readonly check: string }
+/** A metric id, or a check id. A check counts as 1 if violated and 0 otherwise, so its mean is a failure rate. */
+export type BatchMetric = { readonly measure: string } | { readonly check: string }
 
-/** A number, or "not yet": what it depends on had not happened when the runs ended. */
-export type Amount = number | { readonly atLeast: number }
+/** An exact number, or a lower bound if the run ended before the value was known. */
+export type CensoredNumber = number | { readonly atLeast: number }
 
-export const isCensored = (amount: Amount): amount is Exclude<Amount, number> => typeof amount !== 'number'
-export const leastOf = (amount: Amount): number => (isCensored(amount) ? amount.atLeast : amount)
+export const isCensored = (amount: CensoredNumber): amount is Exclude<CensoredNumber, number> =>
+  typeof amount !== 'number'
+export const lowerBoundOf = (amount: CensoredNumber): number => (isCensored(amount) ? amount.atLeast : amount)
 
-export interface Observed {
+export interface SampleEntry {
   readonly seed: number
-  readonly amount: Amount
+  readonly amount: CensoredNumber
 }
 
-export interface Sample {
-  /** Ascending by the least that each can be; then what is over before what is not, then by seed. */
-  readonly observed: readonly Observed[]
-  /** How many of those are "not yet". */
-  readonly notYet: number
-  /** Runs with nothing to measure, which are not among those; of a check, runs that left it undecided, which are, as 0. */
-  readonly silent: number
+export interface MetricSample {
+  /** Sorted by lower bound, then exact values before censored ones, then by seed. */
+  readonly entries: readonly SampleEntry[]
+  /** The number of censored entries. */
+  readonly censoredCount: number
+  /** Runs with no value, which are not in `entries`. For a check: undecided runs, which are included as 0. */
+  readonly missingCount: number
 }
 
-/** `outcomes` ascend by seed. Throws a `ScenarioError` where the protocol has no such measure or check. */
-export function sampleOf(outcomes: readonly Outcome[], reading: Reading, names: Names): Sample {
-  const place = placeOf(reading, names)
-  const isCheck = 'check' in reading
-  const observed = outcomes
-    .flatMap((outcome): readonly Observed[] => {
-      const amount = isCheck ? Number(outcome.verdicts[place] === BROKE) : amountIn(outcome, place)
+/** Collects one metric from `outcomes` (sorted by seed). Throws `ScenarioError` for an unknown id. */
+export function buildSample(
+  outcomes: readonly RunOutcome[],
+  metric: BatchMetric,
+  columns: OutcomeColumns,
+): MetricSample {
+  const index = findColumnIndex(metric, columns)
+  const isCheck = 'check' in metric
+  const entries = outcomes
+    .flatMap((outcome): readonly SampleEntry[] => {
+      const amount = isCheck ? Number(outcome.verdicts[index] === VERDICT_VIOLATED) : getMetricValue(outcome, index)
       return amount === null ? [] : [{ seed: outcome.seed, amount }]
     })
-    .sort(({ amount: a }, { amount: b }) => leastOf(a) - leastOf(b) || Number(isCensored(a)) - Number(isCensored(b)))
+    .sort(
+      ({ amount: a }, { amount: b }) =>
+        lowerBoundOf(a) - lowerBoundOf(b) || Number(isCensored(a)) - Number(isCensored(b)),
+    )
   return {
-    observed,
-    notYet: observed.filter(({ amount }) => isCensored(amount)).length,
-    silent: isCheck
-      ? outcomes.filter(({ verdicts }) => verdicts[place] === UNDECIDED).length
-      : outcomes.length - observed.length,
+    entries,
+    censoredCount: entries.filter(({ amount }) => isCensored(amount)).length,
+    missingCount: isCheck
+      ? outcomes.filter(({ verdicts }) => verdicts[index] === VERDICT_UNDECIDED).length
+      : outcomes.length - entries.length,
   }
 }
 
-/** Its place among the names. Throws a `ScenarioError` where it has none. */
-function placeOf(reading: Reading, { checks, measures }: Names): number {
-  const [path, id, known] =
-    'check' in reading ? ['check', reading.check, checks] : ['measure', reading.measure, measures]
-  const ids = known.map((each) => each.id)
+function findColumnIndex(metric: BatchMetric, { checks, measures }: OutcomeColumns): number {
+  const [path, id, known] = 'check' in metric ? ['check', metric.check, checks] : ['measure', metric.measure, measures]
+  const ids = known.map((column) => column.id)
   if (!ids.includes(id)) throw new ScenarioError(path, formatValue(id), formatChoices(ids))
   return ids.indexOf(id)
 }
 
-/** `measure` is its place among the names; null where the run has nothing to measure. */
-export function amountIn({ measures, notYet }: Outcome, measure: number): Amount | null {
-  const atLeast = notYet?.[measure]
-  return atLeast === undefined ? (measures[measure] ?? null) : { atLeast }
+/** Returns the metric in column `index`, or null if the run has no value for it. */
+export function getMetricValue({ measures, notYet }: RunOutcome, index: number): CensoredNumber | null {
+  const atLeast = notYet?.[index]
+  return atLeast === undefined ? (measures[index] ?? null) : { atLeast }
 }
 
-/** `figure` must not fall when one of its values rises. */
-function bounded({ observed }: Sample, figure: (sorted: readonly number[]) => number | null): Amount | null {
-  const least = figure(observed.map(({ amount }) => leastOf(amount)))
-  const over = observed.flatMap(({ amount }) => (isCensored(amount) ? [] : [amount]))
-  const most = figure(observed.map((_, i) => over[i] ?? Infinity))
-  return least === null || least === most ? least : { atLeast: least }
+/** Evaluates `statistic` on possibly censored data. `statistic` must be non-decreasing in every value. */
+function computeBounded(
+  { entries }: MetricSample,
+  statistic: (sorted: readonly number[]) => number | null,
+): CensoredNumber | null {
+  const lower = statistic(entries.map(({ amount }) => lowerBoundOf(amount)))
+  const complete = entries.flatMap(({ amount }) => (isCensored(amount) ? [] : [amount]))
+  const upper = statistic(entries.map((_, i) => complete[i] ?? Infinity))
+  return lower === null || lower === upper ? lower : { atLeast: lower }
 }
 
-/** These three are null where no run has anything to measure. */
-export const meanOf = (sample: Sample): Amount | null =>
-  bounded(sample, (all) => (all.length === 0 ? null : all.reduce((sum, each) => sum + each, 0) / all.length))
+export const sampleMean = (sample: MetricSample): CensoredNumber | null =>
+  computeBounded(sample, (values) =>
+    values.length === 0 ? null : values.reduce((sum, value) => sum + value, 0) / values.length,
+  )
 
-export const medianOf = (sample: Sample): Amount | null => bounded(sample, median)
+export const sampleMedian = (sample: MetricSample): CensoredNumber | null => computeBounded(sample, median)
 
-/** The smallest value that at least so many percent do not exceed: 0 is the lowest, 100 the highest. */
-export const percentileOf = (sample: Sample, percent: number): Amount | null =>
-  bounded(sample, (sorted) => percentile(sorted, percent))
+/** Returns the smallest value that at least `percent`% of values do not exceed, or null if there are none. */
+export const samplePercentile = (sample: MetricSample, percent: number): CensoredNumber | null =>
+  computeBounded(sample, (sorted) => percentile(sorted, percent))
 
-/** The run that stands at that percentile; of several alike, the one with the lowest seed. */
-export function runAt({ observed }: Sample, percent: number): Observed | undefined {
-  const there = observed[percentile([...observed.keys()], percent) ?? 0]?.amount
-  if (there === undefined) return undefined
-  return observed.find(({ amount }) => leastOf(amount) === leastOf(there) && isCensored(amount) === isCensored(there))
+/** Returns the run at the given percentile. Ties go to the lowest seed. */
+export function findRunAtPercentile({ entries }: MetricSample, percent: number): SampleEntry | undefined {
+  const target = entries[percentile([...entries.keys()], percent) ?? 0]?.amount
+  if (target === undefined) return undefined
+  return entries.find(
+    ({ amount }) => lowerBoundOf(amount) === lowerBoundOf(target) && isCensored(amount) === isCensored(target),
+  )
 }

@@ -1,23 +1,19 @@
 import { mergePatch, parseScenario } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 
-/** A sweep plays one scenario at several points, each under the same seeds. What the runs of a point come to is in `sample.ts`. */
+/** A sweep runs one scenario at several points with the same seeds. `sample.ts` aggregates the results. */
 
-export interface Point {
-  /** What stands at the axis: `150–175`. */
+export interface SweepPoint {
+  /** The axis label, such as `150–175`. */
   readonly label: string
-  /** Its place on the axis. */
   readonly x: number
-  /** A JSON merge patch (RFC 7396) on the scenario, as variants have; arrays replace. */
+  /** A JSON merge patch (RFC 7396) for the scenario, as in variants. Arrays are replaced whole. */
   readonly patch: Readonly<Record<string, unknown>>
 }
 
-/**
- * The scenario as a point has it. What is told and expected of it was written for another run, and is left out. Throws a `ScenarioError`
- * where the patch makes no scenario of it.
- */
-export function scenarioAt(scenario: Scenario, { patch }: Pick<Point, 'patch'>): Scenario {
-  const untold = { stops: null, beats: null, lesson: null, model: null, variants: null }
-  const plain = mergePatch(scenario, { ...untold, question: scenario.title, expect: [] })
-  return parseScenario(mergePatch(plain, patch))
+/** Applies the point's patch, dropping narration and expectations. Throws `ScenarioError` if invalid. */
+export function applySweepPoint(scenario: Scenario, { patch }: Pick<SweepPoint, 'patch'>): Scenario {
+  const noNarration = { stops: null, beats: null, lesson: null, model: null, variants: null }
+  const bare = mergePatch(scenario, { ...noNarration, question: scenario.title, expect: [] })
+  return parseScenario(mergePatch(bare, patch))
 }

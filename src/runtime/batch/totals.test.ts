@@ -1,15 +1,26 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { BROKE, HELD, UNDECIDED, type Outcome, type Said, worst } from './outcome.ts'
-import { spreadOf, tallyOf, valuesOf } from './totals.ts'
+import {
+  VERDICT_VIOLATED,
+  VERDICT_HELD,
+  VERDICT_UNDECIDED,
+  type RunOutcome,
+  type VerdictCode,
+  findWorstOutcome,
+} from './outcome.ts'
+import { computeMetricStats, computeBatchTotals, getSortedMetricValues } from './totals.ts'
 
-const run = (seed: number, verdicts: readonly Said[], ...measures: readonly (number | null)[]): Outcome => ({
+const makeOutcome = (
+  seed: number,
+  verdicts: readonly VerdictCode[],
+  ...measures: readonly (number | null)[]
+): RunOutcome => ({
   seed,
   checksum: 'ABCD',
   verdicts,
   measures,
 })
-const names = {
+const columns = {
   checks: [
     { id: 'safe', title: 'Safe' },
     { id: 'live', title: 'Live' },
@@ -19,10 +30,14 @@ const names = {
     { id: 'lost', unit: 'writes' },
   ],
 }
-const three = [run(7, [HELD, UNDECIDED], 40, null), run(8, [BROKE, BROKE], 10, null), run(9, [BROKE, HELD], 30, null)]
+const three = [
+  makeOutcome(7, [VERDICT_HELD, VERDICT_UNDECIDED], 40, null),
+  makeOutcome(8, [VERDICT_VIOLATED, VERDICT_VIOLATED], 10, null),
+  makeOutcome(9, [VERDICT_VIOLATED, VERDICT_HELD], 30, null),
+]
 
-test('verdicts are counted and measures spread; what no run has is null', () => {
-  expect(tallyOf(names, three)).toEqual({
+test('counts verdicts, summarizes metrics, and gives null for a missing metric', () => {
+  expect(computeBatchTotals(columns, three)).toEqual({
     runs: 3,
     verdicts: [
       { check: 'safe', held: 1, broke: 2, undecided: 0 },
@@ -32,33 +47,33 @@ test('verdicts are counted and measures spread; what no run has is null', () => 
   })
 })
 
-test('of no runs at all everything is nothing', () => {
-  expect(tallyOf(names, [])).toMatchObject({
+test('returns zero counts and null metrics for an empty batch', () => {
+  expect(computeBatchTotals(columns, [])).toMatchObject({
     runs: 0,
     verdicts: [{ check: 'safe', held: 0, broke: 0, undecided: 0 }, {}],
     measures: { downMs: null },
   })
 })
 
-test('the median and the 95th percentile are in the middle and near the end', () => {
+test('the median and p95 split the values at 50% and 95%', () => {
   fc.assert(
     fc.property(fc.array(fc.double({ noNaN: true, min: -1e9, max: 1e9 }), { minLength: 1 }), (values) => {
-      const outcomes = values.map((value, seed) => run(seed, [], value))
-      const spread = spreadOf(valuesOf(outcomes, 0))
-      if (!spread) throw new Error('there are values')
-      const { min, median, p95, max } = spread
-      const share = (isIn: (value: number) => boolean) => values.filter(isIn).length / values.length
+      const outcomes = values.map((value, seed) => makeOutcome(seed, [], value))
+      const stats = computeMetricStats(getSortedMetricValues(outcomes, 0))
+      if (!stats) throw new Error('expected statistics')
+      const { min, median, p95, max } = stats
+      const fraction = (predicate: (value: number) => boolean) => values.filter(predicate).length / values.length
       expect([min, max]).toEqual([Math.min(...values), Math.max(...values)])
-      expect(share((value) => value <= median)).toBeGreaterThanOrEqual(0.5)
-      expect(share((value) => value >= median)).toBeGreaterThanOrEqual(0.5)
-      expect(share((value) => value <= p95)).toBeGreaterThanOrEqual(0.95)
-      expect(share((value) => value > p95)).toBeLessThanOrEqual(0.05)
+      expect(fraction((value) => value <= median)).toBeGreaterThanOrEqual(0.5)
+      expect(fraction((value) => value >= median)).toBeGreaterThanOrEqual(0.5)
+      expect(fraction((value) => value <= p95)).toBeGreaterThanOrEqual(0.95)
+      expect(fraction((value) => value > p95)).toBeLessThanOrEqual(0.05)
     }),
   )
 })
 
-test('the run to look at: the one in which most promises broke', () => {
-  expect(worst(three)).toEqual({ outcome: three[1], broke: 2 })
-  expect(worst(three.slice(0, 1))).toBeUndefined()
-  expect(worst([])).toBeUndefined()
+test('findWorstOutcome returns the run with the most violations', () => {
+  expect(findWorstOutcome(three)).toEqual({ outcome: three[1], violations: 2 })
+  expect(findWorstOutcome(three.slice(0, 1))).toBeUndefined()
+  expect(findWorstOutcome([])).toBeUndefined()
 })

@@ -1,24 +1,23 @@
 import { median, percentile } from '../../core/checkers/service-metrics.ts'
-import { BROKE, HELD, UNDECIDED, type Names, type Outcome } from './outcome.ts'
+import { VERDICT_VIOLATED, VERDICT_HELD, VERDICT_UNDECIDED, type OutcomeColumns, type RunOutcome } from './outcome.ts'
 
-/** What many runs came to. What `sim --seeds N --json` prints is exactly this: its shape is a contract. */
+/** Aggregate results of a batch. `sim --seeds N --json` prints this object, so its keys must not change. */
 export interface BatchTotals {
   readonly runs: number
-  readonly verdicts: readonly ({ readonly check: string } & Counts)[]
-  /** A measure that no run has is null. */
-  readonly measures: Readonly<Record<string, Spread | null>>
-  /** Of measures that the end has cut off, in how many runs. Their spread is that of what had come of them by then. Left out: none. */
+  readonly verdicts: readonly ({ readonly check: string } & VerdictCounts)[]
+  /** Statistics per metric, or null if no run has that metric. */
+  readonly measures: Readonly<Record<string, MetricStats | null>>
+  /** The number of runs in which each metric was censored. `measures` uses the values reached so far. */
   readonly notYet?: Readonly<Record<string, number>>
 }
 
-/** In how many runs a check held, was violated, or could not be decided. */
-export interface Counts {
+export interface VerdictCounts {
   readonly held: number
   readonly broke: number
   readonly undecided: number
 }
 
-export interface Spread {
+export interface MetricStats {
   readonly min: number
   readonly mean: number
   readonly median: number
@@ -26,39 +25,44 @@ export interface Spread {
   readonly max: number
 }
 
-export function tallyOf({ checks, measures }: Names, outcomes: readonly Outcome[]): BatchTotals {
-  const counts = countsOf(outcomes, checks.length)
-  const cutOff = measures
+export function computeBatchTotals({ checks, measures }: OutcomeColumns, outcomes: readonly RunOutcome[]): BatchTotals {
+  const counts = countVerdicts(outcomes, checks.length)
+  const censored = measures
     .map(({ id }, measure) => [id, outcomes.filter(({ notYet }) => notYet?.[measure] !== undefined).length] as const)
     .filter(([, runs]) => runs > 0)
   return {
     runs: outcomes.length,
-    verdicts: checks.map(({ id }, check) => ({ check: id, ...(counts[check] ?? none) })),
-    measures: Object.fromEntries(measures.map(({ id }, measure) => [id, spreadOf(valuesOf(outcomes, measure))])),
-    ...(cutOff.length > 0 && { notYet: Object.fromEntries(cutOff) }),
+    verdicts: checks.map(({ id }, check) => ({ check: id, ...(counts[check] ?? NO_VERDICTS) })),
+    measures: Object.fromEntries(
+      measures.map(({ id }, measure) => [id, computeMetricStats(getSortedMetricValues(outcomes, measure))]),
+    ),
+    ...(censored.length > 0 && { notYet: Object.fromEntries(censored) }),
   }
 }
 
-const none: Counts = { held: 0, broke: 0, undecided: 0 }
+const NO_VERDICTS: VerdictCounts = { held: 0, broke: 0, undecided: 0 }
 
-/** For each of so many checks, in the order of the names. */
-export function countsOf(outcomes: readonly Outcome[], checks: number): readonly Counts[] {
-  const said = Array.from({ length: checks }, () => [0, 0, 0] as [number, number, number])
+/** Returns the verdict counts of each check, in column order. */
+export function countVerdicts(outcomes: readonly RunOutcome[], checkCount: number): readonly VerdictCounts[] {
+  const tallies = Array.from({ length: checkCount }, () => [0, 0, 0] as [number, number, number])
   for (const { verdicts } of outcomes) {
-    for (const [check, counts] of said.entries()) counts[verdicts[check] ?? UNDECIDED]++
+    for (const [check, counts] of tallies.entries()) counts[verdicts[check] ?? VERDICT_UNDECIDED]++
   }
-  return said.map((counts) => ({ held: counts[HELD], broke: counts[BROKE], undecided: counts[UNDECIDED] }))
+  return tallies.map((counts) => ({
+    held: counts[VERDICT_HELD],
+    broke: counts[VERDICT_VIOLATED],
+    undecided: counts[VERDICT_UNDECIDED],
+  }))
 }
 
-/** Of the runs that have this measure, ascending. `measure` is its place among the names. */
-export const valuesOf = (outcomes: readonly Outcome[], measure: number): readonly number[] =>
+export const getSortedMetricValues = (outcomes: readonly RunOutcome[], index: number): readonly number[] =>
   outcomes
-    .map(({ measures }) => measures[measure])
+    .map(({ measures }) => measures[index])
     .filter((value) => typeof value === 'number')
     .sort((a, b) => a - b)
 
-/** `sorted` ascends; null of nothing. */
-export function spreadOf(sorted: readonly number[]): Spread | null {
+/** Returns statistics of `sorted` (ascending), or null if it is empty. */
+export function computeMetricStats(sorted: readonly number[]): MetricStats | null {
   const [min] = sorted
   const max = sorted.at(-1)
   const middle = median(sorted)

@@ -1,13 +1,19 @@
 import { expect, test } from 'vitest'
-import { BROKE, HELD, UNDECIDED, type Outcome, type Said } from '../batch/outcome.ts'
-import type { Amount } from '../batch/sample.ts'
+import {
+  VERDICT_VIOLATED,
+  VERDICT_HELD,
+  VERDICT_UNDECIDED,
+  type RunOutcome,
+  type VerdictCode,
+} from '../batch/outcome.ts'
+import type { CensoredNumber } from '../batch/sample.ts'
 import { compare, isWeakCheck } from './compare.ts'
 import { study } from './studies/chain-latency.ts'
 import type { Published, Statistic } from './study.ts'
 
 const names = { checks: [], measures: [{ id: 'waitMs', unit: 'ms' }] }
 
-const outcomeOf = (amount: Amount | null, seed: number): Outcome => ({
+const outcomeOf = (amount: CensoredNumber | null, seed: number): RunOutcome => ({
   seed,
   checksum: '',
   verdicts: [],
@@ -16,7 +22,7 @@ const outcomeOf = (amount: Amount | null, seed: number): Outcome => ({
     : { measures: [amount] }),
 })
 
-function compared(amounts: readonly (Amount | null)[], take: Statistic, wait: Published) {
+function compared(amounts: readonly (CensoredNumber | null)[], take: Statistic, wait: Published) {
   const series = { wait: { title: '', unit: '', measure: 'waitMs', take } }
   const points = [{ label: '', x: 0, patch: {}, published: { wait } }]
   const [only] = compare({ ...study, series, points }, names, [amounts.map(outcomeOf)])
@@ -60,7 +66,7 @@ test('without runs, or where one has nothing to measure, there is no number and 
 })
 
 test('a check that is undecided in some run gives no number and no verdict', () => {
-  const shareOf = (...verdicts: readonly Said[]) => {
+  const shareOf = (...verdicts: readonly VerdictCode[]) => {
     const series = { violated: { title: '', unit: '', check: 'safe' } }
     const points = [{ label: '', x: 0, patch: {}, published: { violated: { value: 0.5, tolerance: 0 } } }]
     const outcomes = verdicts.map((verdict, seed) => ({ ...outcomeOf(0, seed), verdicts: [verdict] }))
@@ -68,6 +74,6 @@ test('a check that is undecided in some run gives no number and no verdict', () 
     const [only] = compare({ ...study, series, points }, { ...names, checks }, [outcomes])
     return [only?.ours, only?.isMatch]
   }
-  expect(shareOf(BROKE, HELD)).toEqual([0.5, true])
-  expect(shareOf(BROKE, UNDECIDED)).toEqual([null, null])
+  expect(shareOf(VERDICT_VIOLATED, VERDICT_HELD)).toEqual([0.5, true])
+  expect(shareOf(VERDICT_VIOLATED, VERDICT_UNDECIDED)).toEqual([null, null])
 })

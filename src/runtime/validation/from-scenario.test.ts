@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { loadScenario } from '../../content/scenario-registry.ts'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import { loadProtocol } from '../../content/protocol-registry.ts'
-import { forecastsOf } from '../batch/predictions.ts'
-import { namesOf, outcomeUnder } from '../batch/outcome.ts'
+import { getBatchPredictions } from '../batch/predictions.ts'
+import { getOutcomeColumns, runWithSeed } from '../batch/outcome.ts'
 import { scenarioCards } from '../../content/scenario-cards.ts'
 import { isAsSaid } from './compare.ts'
 import { experimentOf } from './from-scenario.ts'
@@ -35,9 +35,9 @@ describe.each(ids)('%s', (id) => {
     const all = [scenario, ...(scenario.variants ?? []).map((variant) => applyVariant(scenario, variant.id))]
     const came = all.flatMap((each) => {
       const expected = each.expect.filter(({ over }) => over?.published)
-      const outcomes = expected.length > 0 ? [outcomeUnder(each.seed, each, protocol)] : []
-      return forecastsOf(expected, namesOf(protocol), outcomes).map(
-        (forecast) => (forecast.came ?? NaN) * (forecast.of === 'share' ? 100 : 1),
+      const outcomes = expected.length > 0 ? [runWithSeed(each.seed, each, protocol)] : []
+      return getBatchPredictions(expected, getOutcomeColumns(protocol), outcomes).map(
+        (forecast) => (forecast.actual ?? NaN) * (forecast.statistic === 'share' ? 100 : 1),
       )
     })
     expect(playStudy(experiment, protocol, 1).map(({ ours }) => ours)).toEqual(came)

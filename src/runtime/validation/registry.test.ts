@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { createPlan } from '../../core/engine/plan.ts'
 import { loadProtocol } from '../../content/protocol-registry.ts'
-import { namesOf } from '../batch/outcome.ts'
-import { scenarioAt } from '../batch/sweep.ts'
+import { getOutcomeColumns } from '../batch/outcome.ts'
+import { applySweepPoint } from '../batch/sweep.ts'
 import { isAsSaid } from './compare.ts'
 import { playStudy } from './play.ts'
 import { studies } from './registry.ts'
@@ -13,10 +13,10 @@ const isFull = process.env['STUDIES'] === 'all'
 describe.each([...studies])('%s', (_id, study) => {
   test('its points ascend, can be played, and name series that read what the protocol has', async () => {
     const protocol = await loadProtocol(study.scenario.protocol)
-    const { checks, measures } = namesOf(protocol)
+    const { checks, measures } = getOutcomeColumns(protocol)
     const xs = study.points.map(({ x }) => x)
     expect(xs).toEqual([...new Set(xs)].sort((a, b) => a - b))
-    for (const point of study.points) createPlan(scenarioAt(study.scenario, point), protocol)
+    for (const point of study.points) createPlan(applySweepPoint(study.scenario, point), protocol)
     const named = new Set(study.points.flatMap(({ published }) => Object.keys(published)))
     expect(named).toEqual(new Set(Object.keys(study.series)))
     for (const series of Object.values(study.series)) {

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
-import type { Point } from '../batch/sweep.ts'
+import type { SweepPoint } from '../batch/sweep.ts'
 
 /**
  * What a study is: one published result, and how to play it here. A file `studies/<id>.ts` exports `study: Study`, pure data; its name is
@@ -71,7 +71,7 @@ export type Statistic =
   | { readonly percentile: number }
   | { readonly within: readonly [number, number] }
 
-export interface StudyPoint extends Point {
+export interface StudyPoint extends SweepPoint {
   /** By the id of the series. A series of which the source says nothing here is left out. */
   readonly published: Readonly<Record<string, Published>>
 }

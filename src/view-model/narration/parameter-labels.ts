@@ -1,8 +1,8 @@
 import type { Plan } from '../../core/engine/plan.ts'
 import { describeIntervention, knobName, knobText } from '../scene/intervention-labels.ts'
 import type { SweepParameter } from '../../runtime/batch/parameters.ts'
-import type { Setting } from '../../runtime/batch/grid.ts'
-import { isCensored, leastOf, type Amount } from '../../runtime/batch/sample.ts'
+import type { ParameterSetting } from '../../runtime/batch/sweep-grid.ts'
+import { isCensored, lowerBoundOf, type CensoredNumber } from '../../runtime/batch/sample.ts'
 import { defineStrings, translate } from '../../lib/i18n.ts'
 import { numberText } from './measures.ts'
 
@@ -30,12 +30,15 @@ const says = defineStrings('dials', {
 const capital = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}`
 
 /** What it sets: both dials of a range have the same. */
-function settingName({ turns }: SweepParameter, plan: Plan): string {
+function settingName({ target: turns }: SweepParameter, plan: Plan): string {
   if (turns.kind === 'knob') return capital(knobName(turns.knob))
-  return turns.kind === 'line' ? says.line({ line: describeIntervention(turns.act.line, plan) }) : says[turns.kind]()
+  return turns.kind === 'line'
+    ? says.line({ line: describeIntervention(turns.movable.intervention, plan) })
+    : says[turns.kind]()
 }
 
-const isWidth = ({ turns }: Pick<SweepParameter, 'turns'>): boolean => 'part' in turns && turns.part === 'width'
+const isWidth = ({ target: turns }: Pick<SweepParameter, 'target'>): boolean =>
+  'part' in turns && turns.part === 'width'
 
 /** Among the others: `Election timeout: its width`. */
 export function dialName(dial: SweepParameter, plan: Plan): string {
@@ -45,7 +48,7 @@ export function dialName(dial: SweepParameter, plan: Plan): string {
 
 const units = { delay: 'ms', line: 'ms', loss: '%', delays: undefined, servers: undefined }
 
-function unitOf({ turns }: SweepParameter): string | undefined {
+function unitOf({ target: turns }: SweepParameter): string | undefined {
   const unit = turns.kind === 'knob' ? turns.knob.unit : units[turns.kind]
   return unit && translate(unit)
 }
@@ -57,7 +60,7 @@ export function axisText(dial: SweepParameter, plan: Plan): string {
 }
 
 /** `150–175`, `on`; a range without a width is one number. */
-export function valueText({ dial, value }: Setting): string {
+export function valueText({ parameter: dial, value }: ParameterSetting): string {
   const set = dial.settingAt(value)
   return translate(knobText(Array.isArray(set) && set[0] === set[1] ? set[0] : set))
 }
@@ -69,19 +72,22 @@ function withUnit(value: string, dial: SweepParameter): string {
 
 /** Where it stands in the scenario, beside its name: of a width the width. */
 export const presentText = (dial: SweepParameter): string =>
-  withUnit(isWidth(dial) ? String(dial.present) : valueText({ dial, value: dial.present }), dial)
+  withUnit(isWidth(dial) ? String(dial.current) : valueText({ parameter: dial, value: dial.current }), dial)
 
 /** By itself: `Election timeout = 150–175 ms`. */
-export const settingText = (setting: Setting, plan: Plan): string =>
-  says.setting({ name: settingName(setting.dial, plan), value: withUnit(valueText(setting), setting.dial) })
+export const settingText = (setting: ParameterSetting, plan: Plan): string =>
+  says.setting({ name: settingName(setting.parameter, plan), value: withUnit(valueText(setting), setting.parameter) })
 
 /** What turning it does beyond what its name says, in sentences. */
-export function dialNotes({ turns, present, settingAt }: SweepParameter, plan: Plan): readonly string[] {
+export function dialNotes(
+  { target: turns, current: present, settingAt }: SweepParameter,
+  plan: Plan,
+): readonly string[] {
   if (turns.kind === 'line') {
     const {
       ends: [end],
       latestMs,
-    } = turns.act
+    } = turns.movable
     return [
       ...(end ? [says.endsMove({ line: describeIntervention(end, plan) })] : []),
       ...(latestMs < Infinity ? [says.endStays({ number: numberText(latestMs) })] : []),
@@ -90,15 +96,15 @@ export function dialNotes({ turns, present, settingAt }: SweepParameter, plan: P
   const range = settingAt(present)
   const isWide = Array.isArray(range) && range[0] !== range[1]
   return [
-    ...(isWidth({ turns }) ? [says.upperEnd()] : isWide ? [says.bothEnds()] : []),
+    ...(isWidth({ target: turns }) ? [says.upperEnd()] : isWide ? [says.bothEnds()] : []),
     ...(turns.kind === 'knob' && turns.isSetInScript ? [says.throughout()] : []),
   ]
 }
 
 /** In a table: `168.4`, `≥ 2,019`. */
-export const amountText = (amount: Amount): string =>
+export const amountText = (amount: CensoredNumber): string =>
   isCensored(amount) ? says.atLeast({ number: numberText(amount.atLeast) }) : numberText(amount)
 
 /** In a sentence: `168.4`, `not yet (at least 2,019)`. */
-export const amountInWords = (amount: Amount): string =>
-  isCensored(amount) ? says.notYet({ number: numberText(leastOf(amount)) }) : numberText(amount)
+export const amountInWords = (amount: CensoredNumber): string =>
+  isCensored(amount) ? says.notYet({ number: numberText(lowerBoundOf(amount)) }) : numberText(amount)
