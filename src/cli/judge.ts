@@ -3,7 +3,7 @@ import { toProgramFields } from '../core/engine/user-program.ts'
 import { challenges } from '../content/challenges/registry.ts'
 import type { Challenge } from '../content/challenges/challenge.ts'
 import { loadProtocolFor } from '../content/protocol-registry.ts'
-import { RUNS, tryRun } from '../runtime/challenge-grading/grade.ts'
+import { GRADING_RUNS, gradeRun } from '../runtime/challenge-grading/grade.ts'
 import { shortestFailure } from '../view-model/narration/workshop/failure.ts'
 import { describeUndecided } from '../view-model/narration/workshop/undecided.ts'
 import { oneNamed, print, runProgram, typedIn, UsageError, wholeNumber, type ExitStatus } from './command.ts'
@@ -14,7 +14,7 @@ const usage = `Judges programs against a rung of the workshop, and tells the sho
   npm run -s judge                        lists the rungs
   npm run -s judge -- <rung> <file> …     the rung by its number or its name
 
-  --runs N   N runs of each program instead of ${RUNS}
+  --runs N   N runs of each program instead of ${GRADING_RUNS}
   --brief    one line for each program, and no story
 
 Exit status: 0 all runs hold, 1 one breaks a promise, 2 bad input, 3 a required check is undecided.`
@@ -44,7 +44,7 @@ async function main(args: readonly string[]): Promise<ExitStatus> {
     )
   const rung = challenges.find((each) => each.id === id) as Challenge
   if (files.length === 0) throw new UsageError(`Name the file of a program after the rung.\n\n${usage}`)
-  const runs = values.runs === undefined ? RUNS : wholeNumber('runs', values.runs, 1, 100_000)
+  const runs = values.runs === undefined ? GRADING_RUNS : wholeNumber('runs', values.runs, 1, 100_000)
   const all: ExitStatus[] = []
   for (const file of files) all.push(await judgeFile(file, rung, runs, values.brief))
   return ([1, 3] as const).find((status) => all.includes(status)) ?? 0
@@ -52,7 +52,7 @@ async function main(args: readonly string[]): Promise<ExitStatus> {
 
 async function judgeFile(file: string, rung: Challenge, runs: number, isBrief: boolean): Promise<ExitStatus> {
   const protocol = await loadProtocolFor(toProgramFields(textOf(file)))
-  const trials = Array.from({ length: runs }, (_, i) => tryRun(rung, protocol, i + 1))
+  const trials = Array.from({ length: runs }, (_, i) => gradeRun(rung, protocol, i + 1))
   const failed = trials.find(({ holds }) => holds === false)
   const open = trials.filter(({ holds }) => holds === null).length
   const reasons = failed ? [] : describeUndecided(trials, protocol)

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import type { Plan } from '../../core/engine/plan.ts'
 import type { Challenge } from '../../content/challenges/challenge.ts'
 import { forPeople } from '../../view-model/scene/narrate.ts'
-import type { Trial } from '../../runtime/challenge-grading/grade.ts'
+import type { GradedRun } from '../../runtime/challenge-grading/grade.ts'
 import { usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
 import { ask } from './grader-pool.ts'
@@ -18,17 +18,17 @@ export function ShownRun({ rung, judging: { trials, story } }: { rung: Challenge
   const other = useTrial(rung, canUndo ? plan : undefined)
   const trial = trials[number - 1] ?? other
   if (!trial || (!canUndo && origin === story?.scenario)) return null
-  const why = (trial.broken ?? trial.verdicts.find(({ holds }) => holds === null))?.why
+  const why = (trial.violation ?? trial.verdicts.find(({ holds }) => holds === null))?.why
   const run = number > 0 ? strings.runNumber({ number }) : strings.yourRun()
   return (
     <p className="my-1 border-s-4 border-ink ps-2 leading-snug">
       <strong>{run}</strong> {trial.holds === null && `${strings.isUndecided()} `}
       {trial.holds || why === undefined ? strings.keptAll() : translate(forPeople(why, plan))}
-      {trial.broken && (
+      {trial.violation && (
         <button
           type="button"
           className="ms-2 underline underline-offset-4"
-          onClick={() => player.seek(trial.broken?.at ?? plan.endsAt)}
+          onClick={() => player.seek(trial.violation?.at ?? plan.endsAt)}
         >
           {strings.toBreak()}
         </button>
@@ -37,8 +37,8 @@ export function ShownRun({ rung, judging: { trials, story } }: { rung: Challenge
   )
 }
 
-function useTrial(rung: Challenge, plan: Plan | undefined): Trial | undefined {
-  const [found, setFound] = useState<{ readonly plan: Plan; readonly trial: Trial }>()
+function useTrial(rung: Challenge, plan: Plan | undefined): GradedRun | undefined {
+  const [found, setFound] = useState<{ readonly plan: Plan; readonly trial: GradedRun }>()
   useEffect(() => {
     if (!plan) return undefined
     const stopping = new AbortController()

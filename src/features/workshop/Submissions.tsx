@@ -1,7 +1,7 @@
 import { useRef, useState } from 'react'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import type { Challenge } from '../../content/challenges/challenge.ts'
-import { RUNS } from '../../runtime/challenge-grading/grade.ts'
+import { GRADING_RUNS } from '../../runtime/challenge-grading/grade.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Panel } from '../../ui/components/Panel.tsx'
 import { saveFile, fileNameOf } from '../../ui/browser/download.ts'
@@ -20,10 +20,15 @@ export function Submissions({ rung }: { rung: Challenge }) {
   const [text, setText] = useState('')
   const field = useRef<HTMLInputElement>(null)
   const judged = handIns.filter(({ result }) => result !== undefined)
-  const holding = judged.filter(({ held }) => held === RUNS).length
+  const holding = judged.filter(({ held }) => held === GRADING_RUNS).length
   return (
     <Panel title={strings.handIns()} onClose={() => showPanel(null)}>
-      <TextArea label={strings.paste()} hint={strings.howJudged({ count: RUNS })} value={text} onChange={setText} />
+      <TextArea
+        label={strings.paste()}
+        hint={strings.howJudged({ count: GRADING_RUNS })}
+        value={text}
+        onChange={setText}
+      />
       <div className="my-2 flex flex-wrap gap-2 text-14">
         <Button look="outline" disabled={text === ''} onClick={() => takeLinks(rung, text) > 0 && setText('')}>
           {strings.judgeLinks()}

@@ -3,7 +3,7 @@ import type { Micros } from '../../core/engine/protocol.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { challenges } from '../../content/challenges/registry.ts'
 import type { Challenge } from '../../content/challenges/challenge.ts'
-import { RUNS, type Trial } from '../../runtime/challenge-grading/grade.ts'
+import { GRADING_RUNS, type GradedRun } from '../../runtime/challenge-grading/grade.ts'
 import { arrowStep } from '../../ui/browser/arrow-keys.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { openPanel } from '../../ui/state/reveal.ts'
@@ -43,7 +43,7 @@ export function Verdict({ rung, judging, isStale, onShow }: VerdictProps) {
     >
       {/* Not what changes with every key: only what has come of it. */}
       <p aria-live="polite" className="sr-only">
-        {!isStale && (story || (is !== 'broken' && count === RUNS) || trouble) && headlineOf(judging)}
+        {!isStale && (story || (is !== 'broken' && count === GRADING_RUNS) || trouble) && headlineOf(judging)}
       </p>
       <div inert={isStale} className={isStale ? 'opacity-40' : ''}>
         <div className="clear-both flex items-center gap-x-3 max-laptop:flex-wrap">
@@ -66,17 +66,17 @@ export function Verdict({ rung, judging, isStale, onShow }: VerdictProps) {
 }
 
 function overallStateOf(trials: Trials): BandProps['is'] {
-  if (trials.some((trial) => trial?.broken)) return 'broken'
+  if (trials.some((trial) => trial?.violation)) return 'broken'
   if (undecidedIn(trials) > 0) return 'undecided'
-  return heldIn(trials) === RUNS ? 'held' : 'open'
+  return heldIn(trials) === GRADING_RUNS ? 'held' : 'open'
 }
 
 function headlineOf({ trials, story, trouble }: Judging): string {
   if (story) return translate(story.headline)
-  if (trials.some((trial) => trial?.broken)) return trouble === undefined ? strings.shortening() : strings.broke()
+  if (trials.some((trial) => trial?.violation)) return trouble === undefined ? strings.shortening() : strings.broke()
   if (trouble !== undefined) return strings.cannotJudge()
-  if (trials.includes(undefined)) return strings.judging({ count: RUNS })
-  return heldIn(trials) === RUNS ? strings.holds({ count: RUNS }) : strings.undecided()
+  if (trials.includes(undefined)) return strings.judging({ count: GRADING_RUNS })
+  return heldIn(trials) === GRADING_RUNS ? strings.holds({ count: GRADING_RUNS }) : strings.undecided()
 }
 
 interface BandProps {
@@ -109,7 +109,7 @@ export function VerdictBand({ is, headline, children, beside }: BandProps) {
   )
 }
 
-function stateOf(trial: Trial | undefined): 'waiting' | 'held' | 'broken' | 'undecided' {
+function stateOf(trial: GradedRun | undefined): 'waiting' | 'held' | 'broken' | 'undecided' {
   if (!trial) return 'waiting'
   return trial.holds === null ? 'undecided' : trial.holds ? 'held' : 'broken'
 }

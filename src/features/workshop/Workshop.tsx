@@ -1,6 +1,6 @@
 import { useEffect, useMemo } from 'react'
 import { getProgramCrashes } from '../../core/engine/user-program.ts'
-import { RUNS } from '../../runtime/challenge-grading/grade.ts'
+import { GRADING_RUNS } from '../../runtime/challenge-grading/grade.ts'
 import type { Run } from '../../runtime/run.ts'
 import { useStableCallback } from '../../ui/hooks/useStableCallback.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
@@ -72,7 +72,7 @@ function Bench({ desk, put }: { desk: EditingContext; put: (work: Workspace) => 
   const { replay, show } = useStaging(desk, judging, put)
   const problem = useReplay(work, settled, replay)
   const remarks = useRemarks(settled, problem, judging.story?.run)
-  useNoting(desk, heldIn(judging.trials) === RUNS, undecidedIn(judging.trials) > 0)
+  useNoting(desk, heldIn(judging.trials) === GRADING_RUNS, undecidedIn(judging.trials) > 0)
   const isStale = text !== played
   return (
     <>

@@ -1,7 +1,7 @@
 import type { Challenge } from '../../content/challenges/challenge.ts'
 import { challenges } from '../../content/challenges/registry.ts'
 import type { Player } from '../../runtime/player/player.ts'
-import { rungOf, settingOf } from '../../runtime/challenge-grading/base-scenario.ts'
+import { findChallengeForScenario, buildChallengeScenario } from '../../runtime/challenge-grading/base-scenario.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { isPart } from '../../ui/state/lecture-position.ts'
 import { workshopAddress } from './address.ts'
@@ -56,7 +56,7 @@ function wasLoadedAgain(): boolean {
 }
 
 function recognised(work: Workspace): EditingContext {
-  const [first, rung] = [programOf(work), rungOf(work.origin)]
+  const [first, rung] = [programOf(work), findChallengeForScenario(work.origin)]
   const fits = ({ key, scenario }: StoredProgram) =>
     key === rung?.id || (scenario as { id?: unknown } | null | undefined)?.id === work.origin.id
   const sheets = latestFirst(useSheets.getState().all).filter(fits)
@@ -91,7 +91,7 @@ export function writeOver(desk: EditingContext, work: Workspace, text: string): 
   const known = [text, desk.rung?.starter, ...others.map((other) => other.text)]
   if (sheet && !known.includes(sheet.text)) {
     const { title } = sheet
-    const scenario = sheet.scenario ?? (desk.rung ? settingOf(desk.rung, sheet.played) : work.origin)
+    const scenario = sheet.scenario ?? (desk.rung ? buildChallengeScenario(desk.rung, sheet.played) : work.origin)
     keep({ ...sheet, key: freshKey(), title: strings.earlier({ title }), scenario })
   }
   write(desk, work, { text })

@@ -1,6 +1,6 @@
 import type { Remote } from 'comlink'
 import type { Challenge } from '../../content/challenges/challenge.ts'
-import { RUNS, type Trial } from '../../runtime/challenge-grading/grade.ts'
+import { GRADING_RUNS, type GradedRun } from '../../runtime/challenge-grading/grade.ts'
 import { createWorkerClient, getWorkerCount, type WorkerClient } from '../../ui/browser/worker-client.ts'
 import { strings } from './strings.ts'
 import type { Judge } from './worker.ts'
@@ -77,22 +77,24 @@ export async function ask<Result>(job: Job<Result>, signal?: AbortSignal): Promi
 }
 
 /** The first run of a text that was still being typed. Undefined: it came to nothing. */
-let early: { readonly rung: Challenge; readonly text: string; readonly trial: Promise<Trial | undefined> } | undefined
+let early:
+  | { readonly rung: Challenge; readonly text: string; readonly trial: Promise<GradedRun | undefined> }
+  | undefined
 
 /** Begins on the first run of a text that may soon be asked for. */
 export function tryEarly(rung: Challenge, text: string, signal: AbortSignal): void {
   early = { rung, text, trial: ask((judge) => judge.tryDraft(rung, text), signal).catch(() => undefined) }
 }
 
-async function tryRun(rung: Challenge, text: string, run: number, signal: AbortSignal): Promise<Trial> {
+async function tryRun(rung: Challenge, text: string, run: number, signal: AbortSignal): Promise<GradedRun> {
   const known = run === 1 && early?.rung === rung && early.text === text ? await early.trial : undefined
   return known ?? ask((judge) => judge.tryRun(rung, text, run), signal)
 }
 
 /** The runs of a rung by their place; undefined: not judged yet. */
-export type Trials = readonly (Trial | undefined)[]
+export type Trials = readonly (GradedRun | undefined)[]
 
-export const noTrials: Trials = Array.from({ length: RUNS })
+export const noTrials: Trials = Array.from({ length: GRADING_RUNS })
 
 /** Judges all runs of a rung, side by side. `heard` is told after each, and its worker waits for it. */
 export async function tryAll(

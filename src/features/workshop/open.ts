@@ -10,7 +10,7 @@ import type { Challenge } from '../../content/challenges/challenge.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
 import type { Run } from '../../runtime/run.ts'
-import { rungOf, settingOf } from '../../runtime/challenge-grading/base-scenario.ts'
+import { findChallengeForScenario, buildChallengeScenario } from '../../runtime/challenge-grading/base-scenario.ts'
 import { awaited } from '../../ui/state/long-task.ts'
 import { createRun, inTurns } from '../../ui/state/time-slicing.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
@@ -64,7 +64,7 @@ const isBare = ({ script, workload = [] }: Scenario): boolean => script.length +
 function askedIn(scenario: Scenario): readonly string[] {
   const { workload = [], script } = scenario
   const here = [...workload, ...script].flatMap((line) => ('op' in line ? line.op : []))
-  const { requests = 'nothing' } = rungOf(scenario) ?? {}
+  const { requests = 'nothing' } = findChallengeForScenario(scenario) ?? {}
   if (requests === 'nothing') return here
   return [...here, requests, ...(requests === 'echo' || requests === 'generate' ? [] : ['read'])]
 }
@@ -79,8 +79,8 @@ function refuseUnserved(scenario: Scenario, { source }: Protocol): void {
 export const withProgram = (scenario: Scenario, text: string): Scenario => ({
   ...omit(scenario, 'stops', 'beats', 'lesson', 'variants', 'card', 'model'),
   ...toProgramFields(text),
-  title: rungOf(scenario)?.title ?? scenario.title,
-  question: rungOf(scenario)?.intro.replaceAll('`', '') ?? strings.question(),
+  title: findChallengeForScenario(scenario)?.title ?? scenario.title,
+  question: findChallengeForScenario(scenario)?.intro.replaceAll('`', '') ?? strings.question(),
   expect: [],
 })
 
@@ -92,7 +92,7 @@ export async function replayed({ player }: Workspace, text: string, signal: Abor
   }
   const { plan } = player.run()
   const scenario = withProgram({ ...plan.scenario, script: plan.script }, text)
-  const rung = rungOf(scenario)
+  const rung = findChallengeForScenario(scenario)
   if (rung && isBare(scenario)) return firstRun(rung, text, signal)
   try {
     const work = await played(scenario, player.getState().at, signal)
@@ -109,7 +109,7 @@ async function firstRun(rung: Challenge, text: string, signal?: AbortSignal): Pr
   // Where there is no run to be had, the verdict says why.
   const tried = (until: AbortSignal) => ask((judge) => judge.tryRun(rung, text, 1), until).catch(() => undefined)
   const trial = await (signal ? tried(signal) : awaited(strings.opening({ title: translate(rung.title) }), tried))
-  return played(trial?.scenario ?? settingOf(rung, text), undefined, signal)
+  return played(trial?.scenario ?? buildChallengeScenario(rung, text), undefined, signal)
 }
 
 /** With what could be played last: what was typed after it is tried as soon as the workshop shows it. */
@@ -129,7 +129,7 @@ async function openSheet({
   hasSentWords = false,
 }: StoredProgram): Promise<Workspace> {
   const scenario = withProgram(parseScenario(kept), first)
-  const rung = rungOf(scenario)
+  const rung = findChallengeForScenario(scenario)
   const work = await (rung && isBare(scenario) ? firstRun(rung, first) : played(scenario))
   return seat({ ...work, hasSentWords }, { key, rung, first })
 }
@@ -138,7 +138,7 @@ async function openSheet({
 export const openAnew = async (scenario: Scenario): Promise<Workspace> =>
   seat(await played(scenario), {
     key: freshKey(),
-    rung: rungOf(scenario),
+    rung: findChallengeForScenario(scenario),
     first: scenario.program?.text ?? '',
   })
 

@@ -7,7 +7,7 @@ import type { Challenge } from '../../content/challenges/challenge.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { linksIn } from '../../runtime/share-link/find.ts'
 import { openLink } from '../../runtime/share-link/share.ts'
-import { rungOf } from '../../runtime/challenge-grading/base-scenario.ts'
+import { findChallengeForScenario } from '../../runtime/challenge-grading/base-scenario.ts'
 import { describeUndecided } from '../../view-model/narration/workshop/undecided.ts'
 import { translate } from '../../lib/i18n.ts'
 import { ask, heldIn, tallyOf, tryAll } from './grader-pool.ts'
@@ -56,15 +56,16 @@ function take(handIn: HandIn, read: () => Promise<Program>): void {
 
 async function judged(rung: Challenge, text: string): Promise<Partial<HandIn>> {
   const trials = await tryAll(rung, text, new AbortController().signal)
-  const shown = trials.find((trial) => trial?.broken) ?? trials.find((trial) => !trial?.holds) ?? trials[0]
-  const failure = shown?.broken && (await ask((judge) => judge.tell(shown)))
+  const shown = trials.find((trial) => trial?.violation) ?? trials.find((trial) => !trial?.holds) ?? trials[0]
+  const failure = shown?.violation && (await ask((judge) => judge.tell(shown)))
   const undecided = shown?.holds === null ? describeUndecided(trials, await loadProtocolFor(shown.scenario)) : []
   const result = [`${tallyOf(trials)}.`, ...(failure ? [failure.headline] : undecided)].join(' ')
   return { held: heldIn(trials), result, ...(shown && { run: shown.scenario }) }
 }
 
 function programIn(scenario: Scenario, rung: Challenge): string {
-  if (!scenario.program || rungOf(scenario) !== rung) throw new Error(strings.elsewhere({ title: scenario.title }))
+  if (!scenario.program || findChallengeForScenario(scenario) !== rung)
+    throw new Error(strings.elsewhere({ title: scenario.title }))
   return scenario.program.text
 }
 

@@ -70,7 +70,7 @@ async function judge(rung: Challenge, text: string, signal: AbortSignal, learn: 
   await tryAll(rung, text, signal, async (trials) => {
     learn({ trials, undecided: describeUndecided(trials, protocol) })
     // The first by number, whichever worker is quicker: the same program is told the same story.
-    const first = trials.find((trial) => !trial || trial.broken)
+    const first = trials.find((trial) => !trial || trial.violation)
     if (!first || isShortened) return
     isShortened = true
     const failure = await ask((worker) => worker.shorten(rung, first), signal)

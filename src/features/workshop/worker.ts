@@ -3,23 +3,24 @@ import { toProgramFields, ProgramError } from '../../core/engine/user-program.ts
 import type { Scenario } from '../../core/engine/scenario.ts'
 import type { Challenge } from '../../content/challenges/challenge.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
-import { judgeScenario, tryRun, type Trial } from '../../runtime/challenge-grading/grade.ts'
+import { gradeScenario, gradeRun, type GradedRun } from '../../runtime/challenge-grading/grade.ts'
 import { failureOf, shortestFailure } from '../../view-model/narration/workshop/failure.ts'
 
 /** Judges programs beside the page. It never pauses: whoever wants it to stop ends the worker. */
 
 const judge = {
   tryRun: async (rung: Challenge, text: string, run: number) =>
-    tryRun(rung, await loadProtocolFor(toProgramFields(text)), run),
+    gradeRun(rung, await loadProtocolFor(toProgramFields(text)), run),
   /** A text that is half typed can seldom be read, and that is no reason to end this worker. */
-  tryDraft: (rung: Challenge, text: string): Promise<Trial | undefined> =>
+  tryDraft: (rung: Challenge, text: string): Promise<GradedRun | undefined> =>
     judge.tryRun(rung, text, 1).catch((error: unknown) => {
       if (error instanceof ProgramError) return undefined
       throw error
     }),
-  judge: async (rung: Challenge, scenario: Scenario) => judgeScenario(rung, await loadProtocolFor(scenario), scenario),
-  tell: async (trial: Trial) => failureOf(await loadProtocolFor(trial.scenario), trial),
-  shorten: async (rung: Challenge, trial: Trial) => shortestFailure(rung, await loadProtocolFor(trial.scenario), trial),
+  judge: async (rung: Challenge, scenario: Scenario) => gradeScenario(rung, await loadProtocolFor(scenario), scenario),
+  tell: async (trial: GradedRun) => failureOf(await loadProtocolFor(trial.scenario), trial),
+  shorten: async (rung: Challenge, trial: GradedRun) =>
+    shortestFailure(rung, await loadProtocolFor(trial.scenario), trial),
 }
 export type Judge = typeof judge
 

@@ -10,36 +10,37 @@ import { Simulation } from '../../core/engine/simulation.ts'
 import type { OperationRecord, World } from '../../core/engine/world.ts'
 import { buildFinalCheckInput } from '../check-input.ts'
 
-/** A line of a script without its time. */
-export type Order<Line = Intervention> = Line extends unknown ? Omit<Line, 'atMs'> : never
+/** An intervention without `atMs`, for the nemesis to inject immediately. */
+export type NemesisAction<T = Intervention> = T extends unknown ? Omit<T, 'atMs'> : never
 
-/** So often it looks at the run while it waits for something: sooner than any message between servers arrives. */
-const LOOK_MS = 2
+/** How often `waitUntil` polls its condition. Shorter than any message delay between servers. */
+const POLL_INTERVAL_MS = 2
 
-/** Some seconds of work, and ten times what a solution needs. */
-const STEPS_MOST = 30_000
+/** The step limit of one test run: about ten times what a correct solution needs, or a few seconds of CPU time. */
+const MAX_STEPS = 30_000
 
-/** The servers send more and more: the run ends here. */
-export class Flooded extends Error {}
+/** Thrown to end a run in which the number of in-flight messages keeps growing. */
+export class MessageFloodError extends Error {}
 
 /**
- * Writes the script of a run while it plays it, so that a fault can wait for its moment: until somebody leads, say, whatever the program
- * calls its messages and however long it takes. What it leaves is a plain scenario, which plays the same without it.
+ * Builds a run's script while simulating it, so that a fault can wait for a condition such as "a leader is elected",
+ * regardless of the program's messages and timing. The result is an ordinary scenario that replays identically without
+ * the nemesis.
  */
 export class AdaptiveNemesis {
-  /** Everything up to and including this time has happened. */
+  /** The time up to which the run has been simulated, inclusive. */
   nowMs = 0
-  /** When a fault last began or ended. */
-  disturbedMs = 0
+  /** The latest time at which a fault starts or ends. */
+  lastDisruptionMs = 0
   private readonly suite: CheckerSuite
   private plan: Plan
   private simulation: Simulation
-  private unread: Intervention[] = []
-  private seen: World | undefined
+  private pending: Intervention[] = []
+  private cachedWorld: World | undefined
 
-  constructor(setting: Scenario, protocol: Protocol, suite: CheckerSuite) {
+  constructor(scenario: Scenario, protocol: Protocol, suite: CheckerSuite) {
     this.suite = suite
-    this.plan = createPlan(setting, protocol)
+    this.plan = createPlan(scenario, protocol)
     this.simulation = new Simulation(this.plan, { reducers: suite.reducers })
   }
 
@@ -47,13 +48,13 @@ export class AdaptiveNemesis {
     return this.simulation.steps
   }
 
-  /** Its clocks may be behind: it is made anew only when something has happened. */
+  /** The current world. Cached until the next step, so its clocks may lag. */
   get world(): World {
-    if (this.seen?.step !== this.simulation.steps) this.seen = this.simulation.world()
-    return this.seen
+    if (this.cachedWorld?.step !== this.simulation.steps) this.cachedWorld = this.simulation.world()
+    return this.cachedWorld
   }
 
-  /** These two are cheap enough to be looked at after every step. */
+  /** The client operations so far. Unlike `world`, this and `states` are cheap enough to read after every step. */
   get operations(): readonly OperationRecord[] {
     return this.simulation.operations
   }
@@ -62,60 +63,62 @@ export class AdaptiveNemesis {
     return this.simulation.nodeStates
   }
 
-  /** When an order that is given now is carried out. */
+  /** The time at which an intervention injected now takes effect. */
   get nextMs(): number {
     return this.nowMs + 1
   }
 
-  order(...orders: readonly Order[]): void {
-    this.schedule(orders.map((order) => ({ atMs: this.nextMs, ...order })))
+  inject(...actions: readonly NemesisAction[]): void {
+    this.schedule(actions.map((action) => ({ atMs: this.nextMs, ...action })))
   }
 
-  /** Lines for `nextMs` or later. */
-  schedule(lines: readonly Intervention[]): void {
-    this.unread.push(...lines)
-    for (const { do: kind, atMs } of lines)
+  /** Adds interventions to the script. They must be at `nextMs` or later. */
+  schedule(interventions: readonly Intervention[]): void {
+    this.pending.push(...interventions)
+    for (const { do: kind, atMs } of interventions)
       if (kind !== 'op' && getInterventionTraits(kind).target !== 'message')
-        this.disturbedMs = Math.max(this.disturbedMs, atMs)
+        this.lastDisruptionMs = Math.max(this.lastDisruptionMs, atMs)
   }
 
   wait(ms: number): void {
-    this.until(() => false, ms)
+    this.waitUntil(() => false, ms)
   }
 
-  /** Plays on for at least a moment, until it is so or `mostMs` are over, and says whether it is so. Throws `Flooded`, or an `OverBudget`. */
-  until(isSo: () => boolean, mostMs: number): boolean {
-    if (this.unread.length > 0) {
-      this.plan = withScript(this.plan, [...this.plan.script, ...this.unread])
+  /**
+   * Simulates 1 to `timeoutMs` ms until `condition` holds, and returns whether it does. Throws `MessageFloodError` or
+   * `LimitExceededError`.
+   */
+  waitUntil(condition: () => boolean, timeoutMs: number): boolean {
+    if (this.pending.length > 0) {
+      this.plan = withScript(this.plan, [...this.plan.script, ...this.pending])
       this.simulation = new Simulation(this.plan, { reducers: this.suite.reducers }, this.simulation.snapshot())
-      this.unread = []
+      this.pending = []
     }
-    const endMs = this.nowMs + Math.max(1, mostMs)
-    for (let lookedAt = -1; this.nowMs < endMs; lookedAt = this.steps) {
-      this.playTo(Math.min(endMs, this.nowMs + LOOK_MS))
-      if (this.steps !== lookedAt && isSo()) return true
+    const endMs = this.nowMs + Math.max(1, timeoutMs)
+    for (let polledStep = -1; this.nowMs < endMs; polledStep = this.steps) {
+      this.runTo(Math.min(endMs, this.nowMs + POLL_INTERVAL_MS))
+      if (this.steps !== polledStep && condition()) return true
     }
-    return isSo()
+    return condition()
   }
 
-  private playTo(ms: number): void {
+  private runTo(ms: number): void {
     const before = this.steps
     this.simulation.runTo(msToMicros(ms))
     this.nowMs = ms
-    if (this.steps > STEPS_MOST)
-      throw new LimitExceededError('endMs', `more than ${STEPS_MOST} steps`, 'servers that do less')
-    // Twice as many, since those to clients do not count.
-    if (this.steps - before > 10 && this.world.inFlight.length > 2 * MAX_IN_FLIGHT) throw new Flooded()
+    if (this.steps > MAX_STEPS)
+      throw new LimitExceededError('endMs', `more than ${MAX_STEPS} steps`, 'servers that do less')
+    // Double the limit, because this count includes client messages, which the flood check ignores.
+    if (this.steps - before > 10 && this.world.inFlight.length > 2 * MAX_IN_FLIGHT) throw new MessageFloodError()
   }
 
-  /** The run as if it ended now. */
-  get soFar(): Plan {
+  get planSoFar(): Plan {
     const script = this.plan.script.filter(({ atMs }) => atMs <= this.nowMs)
     return withScript(this.plan, script, msToMicros(Math.max(1, this.nowMs)))
   }
 
-  /** `plan`: what `soFar` is now. */
-  factsOf(plan: Plan): CheckInput {
+  /** Returns the input for the checkers. `plan` must be the current `planSoFar`. */
+  getCheckInput(plan: Plan): CheckInput {
     return buildFinalCheckInput(plan, this.suite, this.simulation)
   }
 }

@@ -4,30 +4,31 @@ import type { Scenario } from '../../core/engine/scenario.ts'
 import { challenges } from '../../content/challenges/registry.ts'
 import type { Challenge } from '../../content/challenges/challenge.ts'
 
-const idOf = ({ id }: Challenge): string => `rung-${id}`
+const getScenarioId = ({ id }: Challenge): string => `rung-${id}`
 
 /**
- * The servers, clients and network of a rung with this program, before anything is asked or broken. `protocolOf` gives its protocol, and
- * that serves all runs of the rung. A lecture holds a rung as a part whose `run` is a link to this, with the rung's `begin`.
+ * Builds a scenario with the challenge's servers, clients and network, running `program` with an empty script. The
+ * protocol loaded from it can be reused for all runs of the challenge. Lectures embed a challenge as a link to this
+ * scenario with the starter code.
  */
-export function settingOf(rung: Challenge, program: string): Scenario {
-  const { delayMs = [10, 10], ...chance } = rung.links
-  const servers = toNodeSpecs('n', rung.servers).map(({ id }) => id)
+export function buildChallengeScenario(challenge: Challenge, program: string): Scenario {
+  const { delayMs = [10, 10], ...linkFaults } = challenge.links
+  const servers = toNodeSpecs('n', challenge.servers).map(({ id }) => id)
   const links = servers.flatMap((from, i) =>
-    servers.slice(i + 1).map((to) => ({ from, to, both: true, delayMs, ...chance })),
+    servers.slice(i + 1).map((to) => ({ from, to, both: true, delayMs, ...linkFaults })),
   )
   return {
     v: 1,
-    id: idOf(rung),
-    title: rung.title,
+    id: getScenarioId(challenge),
+    title: challenge.title,
     chapter: 'Workshop',
     question: 'What does this program do?',
     sources: [],
     ...toProgramFields(program),
-    knobs: rung.knobs,
-    nodes: rung.servers,
-    clients: rung.clients,
-    network: { delayMs, clientDelayMs: [5, 5], ...(Object.keys(chance).length > 0 && { links }) },
+    knobs: challenge.knobs,
+    nodes: challenge.servers,
+    clients: challenge.clients,
+    network: { delayMs, clientDelayMs: [5, 5], ...(Object.keys(linkFaults).length > 0 && { links }) },
     seed: 1,
     endMs: 1000,
     quietMs: 0,
@@ -36,6 +37,6 @@ export function settingOf(rung: Challenge, program: string): Scenario {
   }
 }
 
-/** The rung that a scenario is the setting, a run or a shortest story of. */
-export const rungOf = ({ id, program }: Pick<Scenario, 'id' | 'program'>): Challenge | undefined =>
-  program && challenges.find((rung) => idOf(rung) === id)
+/** Returns the challenge that a base scenario, test run or counterexample belongs to, if any. */
+export const findChallengeForScenario = ({ id, program }: Pick<Scenario, 'id' | 'program'>): Challenge | undefined =>
+  program && challenges.find((challenge) => getScenarioId(challenge) === id)

@@ -15,68 +15,78 @@ import { getReadabilityReducer } from '../../core/engine/program-readability.ts'
 import { NO_ERRORS_INVARIANT_ID } from '../../core/engine/user-program.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { GuaranteeId, Challenge } from '../../content/challenges/challenge.ts'
-import { inARowOf } from './clients.ts'
+import { getMissedRequestLimit } from './test-clients.ts'
 
-/**
- * What a rung asks of a run. Wherever it can, it goes by what clients were told: how a program keeps its data is its own affair, and what
- * it says of itself is not believed.
- */
+/** Checkers for grading. Where possible they use the client history, not the state that a program reports. */
 
-export const suiteFor = memoizeWeak((protocol: Protocol): CheckerSuite =>
+export const getGradingSuite = memoizeWeak((protocol: Protocol): CheckerSuite =>
   withOptionalReducers(createCheckerSuite(protocol)),
 )
 
-/** Undefined: the task does not require this check of this program. */
-const checks: Readonly<Record<GuaranteeId, (given: OptionalCheckerContext, rung: Challenge) => Checker | undefined>> = {
+/** Builds the checker for each guarantee, or `undefined` if it is not required of this program. */
+const checkerFactories: Readonly<
+  Record<GuaranteeId, (context: OptionalCheckerContext, challenge: Challenge) => Checker | undefined>
+> = {
   ...optionalCheckers,
-  'falls-silent': ({ stable: calm }) => withAdvice(quiescenceChecker(calm)),
-  linearizable: ({ suite }, rung) => asClientsSawIt(rung, suite),
-  'acked-writes-survive': ({ suite }) => noneLost(suite),
-  'one-leader-per-term': ({ suite }) => invariantOf(suite, 'one-leader-per-term') ?? withoutRoleAndTerm,
+  'falls-silent': ({ stable }) => withGossipHint(quiescenceChecker(stable)),
+  linearizable: ({ suite }, challenge) => clientLinearizability(challenge, suite),
+  'acked-writes-survive': ({ suite }) => noAckedWritesLost(suite),
+  'one-leader-per-term': ({ suite }) => findInvariantChecker(suite, 'one-leader-per-term') ?? missingRoleAndTerm,
   // With a fixed leader, the task does not ask for a commit count.
-  'sure-entries-agree': (given, { quorum: needs }) =>
-    needs === 'first' && !getReadabilityReducer(given.suite.protocol)?.hasCommitCount
+  'sure-entries-agree': (context, { quorum }) =>
+    quorum === 'first' && !getReadabilityReducer(context.suite.protocol)?.hasCommitCount
       ? undefined
-      : optionalCheckers['sure-entries-agree'](given),
+      : optionalCheckers['sure-entries-agree'](context),
 }
 
-/** In the order in which a failure is told: a mistake in the program first, since all else may follow from it. */
-export function verdictsOf(rung: Challenge, suite: CheckerSuite, plan: Plan, facts: CheckInput): readonly Verdict[] {
-  const given = {
+/** Returns the verdicts in reporting order. Program errors come first, since they may cause the rest. */
+export function checkChallengeGuarantees(
+  challenge: Challenge,
+  suite: CheckerSuite,
+  plan: Plan,
+  input: CheckInput,
+): readonly Verdict[] {
+  const context = {
     suite,
-    stable: getStableIntervals(plan, msToMicros(rung.gracePeriodMs)),
-    requests: { change: rung.requests, read: 'read' },
-    availability: { ops: [rung.requests, 'read'], needs: rung.quorum, inARow: inARowOf(rung) },
+    stable: getStableIntervals(plan, msToMicros(challenge.gracePeriodMs)),
+    requests: { change: challenge.requests, read: 'read' },
+    availability: {
+      ops: [challenge.requests, 'read'],
+      needs: challenge.quorum,
+      inARow: getMissedRequestLimit(challenge),
+    },
   }
-  const judge = (check: Checker | undefined) =>
-    check ? [checkSafely(check, () => requireReadableData(check).check(facts))] : []
-  const promised = rung.guarantees.flatMap((id) => judge(checks[id](given, rung)))
-  const isMisread = promised.some(({ check, holds }) => check === 'linearizable' && holds === false)
-  // These two go by what the program holds. They only explain a wrong answer, and only by a copy that they have seen.
-  const causes = isMisread ? [noneLost(suite), createDuplicateEffectsChecker(suite.duplicates)].flatMap(judge) : []
-  const unasked = [
-    ...judge(withAdvice(quiescenceChecker())),
+  const runChecker = (checker: Checker | undefined) =>
+    checker ? [checkSafely(checker, () => requireReadableData(checker).check(input))] : []
+  const required = challenge.guarantees.flatMap((id) => runChecker(checkerFactories[id](context, challenge)))
+  const hasBadRead = required.some(({ check, holds }) => check === 'linearizable' && holds === false)
+  // These checkers read program state, so use them only to explain a bad read, and only with a replica as evidence.
+  const causes = hasBadRead
+    ? [noAckedWritesLost(suite), createDuplicateEffectsChecker(suite.duplicates)].flatMap(runChecker)
+    : []
+  const extra = [
+    ...runChecker(withGossipHint(quiescenceChecker())),
     ...causes.filter(({ evidence }) => evidence.nodes),
-  ].filter(({ check, holds }) => holds === false && !promised.some((each) => each.check === check))
-  return [...judge(invariantOf(suite, NO_ERRORS_INVARIANT_ID)), ...unasked, ...promised]
+  ].filter(({ check, holds }) => holds === false && !required.some((verdict) => verdict.check === check))
+  return [...runChecker(findInvariantChecker(suite, NO_ERRORS_INVARIANT_ID)), ...extra, ...required]
 }
 
-function invariantOf({ invariants }: CheckerSuite, id: string): Checker | undefined {
-  const invariant = invariants.find((each) => each.id === id)
+function findInvariantChecker({ invariants }: CheckerSuite, id: string): Checker | undefined {
+  const invariant = invariants.find((entry) => entry.id === id)
   return invariant && createInvariantChecker(invariant)
 }
 
-const withAdvice = (check: Checker): Checker => ({
-  ...check,
-  check(facts) {
-    const finding = check.check(facts)
+const withGossipHint = (checker: Checker): Checker => ({
+  ...checker,
+  check(input) {
+    const finding = checker.check(input)
     const why = `${finding.why} Does a server pass on what all have heard already?`
     return finding.holds === false ? { ...finding, why } : finding
   },
 })
 
-/** The invariant exists only for a program that starts with a role or a term. */
-const withoutRoleAndTerm: Checker = {
+/** Stands in for the one-leader-per-term invariant, which exists only if the program starts with a role or term. */
+const missingRoleAndTerm: Checker = {
   id: 'one-leader-per-term',
   title: 'At most one leader in a term',
   check: () =>
@@ -85,13 +95,13 @@ const withoutRoleAndTerm: Checker = {
     ),
 }
 
-/** A run of a rung ends when its stories do, at rest or not: what is not lost by then has survived them. */
-function noneLost({ copyChanges: discards, durability: fates }: CheckerSuite): Checker {
-  const check = createAckedWritesChecker(discards, fates)
+/** A test run may end before quiescence, so a write that is not lost or at risk by then counts as surviving. */
+function noAckedWritesLost({ copyChanges, durability }: CheckerSuite): Checker {
+  const checker = createAckedWritesChecker(copyChanges, durability)
   return {
-    ...check,
-    check(facts) {
-      const finding = check.check(facts)
+    ...checker,
+    check(input) {
+      const finding = checker.check(input)
       return finding.holds === null && !finding.isAtRisk
         ? { holds: true, why: 'No acknowledged write was lost.' }
         : finding
@@ -99,20 +109,22 @@ function noneLost({ copyChanges: discards, durability: fates }: CheckerSuite): C
   }
 }
 
-/** Linearizability, also of a program that does not say what it holds. An empty list may be answered with nothing. */
-function asClientsSawIt({ requests }: Challenge, { protocol, initialData: given }: CheckerSuite): Checker {
+/** Checks linearizability from the client history alone. A read with no value counts as an empty list. */
+function clientLinearizability({ requests }: Challenge, { protocol, initialData }: CheckerSuite): Checker {
   const change = requests === 'append' ? 'append' : 'write'
   const operations = (['read', change] as const).map(
     (op) => ({ op, semantics: op, label: op, by: 'client', takes: [] }) as const,
   )
-  const check = createLinearizableChecker(createRunLinearizabilityCheck({ ...protocol, operations }, given))
-  const withLists = (facts: CheckInput): CheckInput => ({
-    ...facts,
-    operations: facts.operations.map((each) => (each.op.op === 'read' ? { ...each, value: each.value ?? [] } : each)),
+  const checker = createLinearizableChecker(createRunLinearizabilityCheck({ ...protocol, operations }, initialData))
+  const withLists = (input: CheckInput): CheckInput => ({
+    ...input,
+    operations: input.operations.map((record) =>
+      record.op.op === 'read' ? { ...record, value: record.value ?? [] } : record,
+    ),
   })
   return {
-    ...check,
+    ...checker,
     title: 'Every read tells the latest',
-    check: (facts) => check.check(change === 'append' ? withLists(facts) : facts),
+    check: (input) => checker.check(change === 'append' ? withLists(input) : input),
   }
 }

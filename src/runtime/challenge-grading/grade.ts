@@ -7,106 +7,116 @@ import type { Scenario } from '../../core/engine/scenario.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import type { Challenge, TestCaseId } from '../../content/challenges/challenge.ts'
 import { buildFinalCheckInput } from '../check-input.ts'
-import { Clients } from './clients.ts'
-import { AdaptiveNemesis, Flooded } from './adaptive-nemesis.ts'
-import { suiteFor, verdictsOf } from './checkers.ts'
-import { Servers } from './servers.ts'
-import { settingOf } from './base-scenario.ts'
-import { stories } from './cases/registry.ts'
+import { TestClients } from './test-clients.ts'
+import { AdaptiveNemesis, MessageFloodError } from './adaptive-nemesis.ts'
+import { getGradingSuite, checkChallengeGuarantees } from './checkers.ts'
+import { TestCluster } from './test-cluster.ts'
+import { buildChallengeScenario } from './base-scenario.ts'
+import { testCasesById } from './cases/registry.ts'
 
-/** A rung is climbed when so many runs hold, numbered from 1. */
-export const RUNS = 20
+/** The number of runs that a program must pass to solve a challenge. */
+export const GRADING_RUNS = 20
 
-/** One run of a rung, and what is said of it. */
-export interface Trial {
-  /** A scenario like any other, with the program in it: the lab plays it to the same end. */
+export interface GradedRun {
+  /** An ordinary scenario that includes the program and replays this run exactly. */
   readonly scenario: Scenario
-  /** Of each promise of the rung, and that no server died of a mistake. */
+  /** One verdict per guarantee of the challenge, plus one for program errors. */
   readonly verdicts: readonly Verdict[]
-  /** null: nothing broke, but something could not be judged; that verdict says why. */
+  /** Null if nothing was violated but a check was undecided; that verdict gives the reason. */
   readonly holds: boolean | null
-  /** The broken promise that is told first. */
-  readonly broken?: Verdict
-  /** The stories that were begun. A run ends with the first after which a promise is broken. */
-  readonly stories: readonly TestCaseId[]
-  /** Steps of the engine. */
+  /** The violation to report first. */
+  readonly violation?: Verdict
+  /** The test cases that were started. A run stops after the first one that causes a violation. */
+  readonly testCases: readonly TestCaseId[]
   readonly steps: number
 }
 
-function trialOf(played: Omit<Trial, 'holds' | 'broken'>): Trial {
-  const broken = played.verdicts.find(({ holds }) => holds === false)
-  if (broken) return { ...played, holds: false, broken }
-  return { ...played, holds: played.verdicts.every(({ holds }) => holds) ? true : null }
+function toGradedRun(run: Omit<GradedRun, 'holds' | 'violation'>): GradedRun {
+  const violation = run.verdicts.find(({ holds }) => holds === false)
+  if (violation) return { ...run, holds: false, violation }
+  return { ...run, holds: run.verdicts.every(({ holds }) => holds) ? true : null }
 }
 
 /**
- * Run number `run` of a rung, from 1: made and judged in one go, since its faults aim at whoever leads at that moment. `protocol`: from
- * `protocolOf(programmed(text))`. The same program and number give the same run.
+ * Generates and grades run number `run` (from 1) in a single pass, because the faults depend on the run's state.
+ * `protocol` must be loaded from the program. The same program and number always give the same run.
  */
-export function tryRun(rung: Challenge, protocol: Protocol, run: number): Trial {
-  const dice = createKeyedRng(run, 'order/')
-  const order = rung.testCases.toSorted((a, b) => dice.fraction(a) - dice.fraction(b))
-  return tryStories(rung, protocol, run, [...order, rung.finalCase])
+export function gradeRun(challenge: Challenge, protocol: Protocol, run: number): GradedRun {
+  const rng = createKeyedRng(run, 'order/')
+  const order = challenge.testCases.toSorted((a, b) => rng.fraction(a) - rng.fraction(b))
+  return runTestCases(challenge, protocol, run, [...order, challenge.finalCase])
 }
 
-/** These stories, one after the other. */
-export function tryStories(rung: Challenge, protocol: Protocol, seed: number, order: readonly TestCaseId[]): Trial {
-  const setting = { ...settingOf(rung, protocol.source?.text ?? ''), seed }
-  const unserved = unservedBy(protocol, rung)
-  if (unserved) return trialOf({ scenario: setting, verdicts: [unserved], stories: [], steps: 0 })
-  const suite = suiteFor(protocol)
-  const director = new AdaptiveNemesis(setting, protocol, suite)
+/** Runs the given test cases in order, stopping at the first violation. */
+export function runTestCases(
+  challenge: Challenge,
+  protocol: Protocol,
+  seed: number,
+  order: readonly TestCaseId[],
+): GradedRun {
+  const base = { ...buildChallengeScenario(challenge, protocol.source?.text ?? ''), seed }
+  const unserved = checkRequestsServed(protocol, challenge)
+  if (unserved) return toGradedRun({ scenario: base, verdicts: [unserved], testCases: [], steps: 0 })
+  const suite = getGradingSuite(protocol)
+  const nemesis = new AdaptiveNemesis(base, protocol, suite)
   let draws = 0
-  const draw = () => createKeyedRng(seed, `${draws++}/`)
-  const servers = new Servers(director, rung, protocol, draw)
-  const troupe = { rung, protocol, director, draw, servers, clients: new Clients(director, rung, draw) }
-  const begun: TestCaseId[] = []
-  const played = () => ({ scenario: scenarioOf(setting, director), stories: begun, steps: director.steps })
+  const nextRng = () => createKeyedRng(seed, `${draws++}/`)
+  const servers = new TestCluster(nemesis, challenge, protocol, nextRng)
+  const context = {
+    challenge,
+    protocol,
+    nemesis,
+    nextRng,
+    servers,
+    clients: new TestClients(nemesis, challenge, nextRng),
+  }
+  const started: TestCaseId[] = []
+  const runSoFar = () => ({ scenario: buildReplayScenario(base, nemesis), testCases: started, steps: nemesis.steps })
   const verdicts = () => {
-    const plan = director.soFar
-    return verdictsOf(rung, suite, plan, director.factsOf(plan))
+    const plan = nemesis.planSoFar
+    return checkChallengeGuarantees(challenge, suite, plan, nemesis.getCheckInput(plan))
   }
   try {
-    director.wait(100)
-    for (const story of order) {
-      // The first leader is one that the servers have found by themselves.
-      servers.settle(begun.length > 0)
-      begun.push(story)
-      stories[story](troupe)
-      director.wait(10)
+    nemesis.wait(100)
+    for (const id of order) {
+      // The servers must elect their first leader without forced timeouts.
+      servers.stabilize(started.length > 0)
+      started.push(id)
+      testCasesById[id](context)
+      nemesis.wait(10)
       if (verdicts().some(({ holds }) => holds === false)) break
     }
   } catch (error) {
-    if (error instanceof Flooded)
-      return trialOf({ ...played(), verdicts: [...verdicts(), unfinished('too many messages in flight')] })
+    if (error instanceof MessageFloodError)
+      return toGradedRun({ ...runSoFar(), verdicts: [...verdicts(), unfinishedVerdict('too many messages in flight')] })
     if (!(error instanceof ScenarioError)) throw error
     // Unreadable roles or logs make the test cases wait, so they can be the reason why the run is too long.
     const lacking = verdicts().filter(({ lacksData }) => lacksData)
-    return trialOf({ ...played(), verdicts: [...lacking, unfinished(error.found)] })
+    return toGradedRun({ ...runSoFar(), verdicts: [...lacking, unfinishedVerdict(error.found)] })
   }
-  return trialOf({ ...played(), verdicts: verdicts() })
+  return toGradedRun({ ...runSoFar(), verdicts: verdicts() })
 }
 
-function scenarioOf(setting: Scenario, { soFar }: AdaptiveNemesis): Scenario {
-  return { ...setting, script: soFar.script, endMs: soFar.scenario.endMs }
+function buildReplayScenario(base: Scenario, { planSoFar }: AdaptiveNemesis): Scenario {
+  return { ...base, script: planSoFar.script, endMs: planSoFar.scenario.endMs }
 }
 
-/** Any scenario by the promises of a rung: a run to which somebody has added faults by hand, say. Throws a `ScenarioError`. */
-export function judgeScenario(rung: Challenge, protocol: Protocol, scenario: Scenario): Trial {
-  const unserved = unservedBy(protocol, rung)
-  if (unserved) return trialOf({ scenario, verdicts: [unserved], stories: [], steps: 0 })
-  const [plan, suite] = [createPlan(scenario, protocol), suiteFor(protocol)]
+/** Checks any scenario, such as a hand-edited run, against the challenge's guarantees. Throws `ScenarioError`. */
+export function gradeScenario(challenge: Challenge, protocol: Protocol, scenario: Scenario): GradedRun {
+  const unserved = checkRequestsServed(protocol, challenge)
+  if (unserved) return toGradedRun({ scenario, verdicts: [unserved], testCases: [], steps: 0 })
+  const [plan, suite] = [createPlan(scenario, protocol), getGradingSuite(protocol)]
   const simulation = new Simulation(plan, { reducers: suite.reducers })
   simulation.runTo(plan.endsAt)
-  const verdicts = verdictsOf(rung, suite, plan, buildFinalCheckInput(plan, suite, simulation))
-  return trialOf({ scenario, verdicts, stories: [], steps: simulation.steps })
+  const verdicts = checkChallengeGuarantees(challenge, suite, plan, buildFinalCheckInput(plan, suite, simulation))
+  return toGradedRun({ scenario, verdicts, testCases: [], steps: simulation.steps })
 }
 
-/** No run can ask a program for what it does not serve. */
-function unservedBy({ operations }: Protocol, { requests }: Challenge): Verdict | undefined {
-  const asked =
+/** Returns a failing verdict if the program has no handler for an operation that the challenge needs. */
+function checkRequestsServed({ operations }: Protocol, { requests }: Challenge): Verdict | undefined {
+  const required =
     requests === 'nothing' ? [] : requests === 'echo' || requests === 'generate' ? [requests] : [requests, 'read']
-  const missing = asked.find((op) => !operations.some((each) => each.op === op))
+  const missing = required.find((op) => !operations.some((operation) => operation.op === op))
   if (missing === undefined) return undefined
   const why = `People ask for “${missing}”, and the program has no serve('${missing}', …).`
   return {
@@ -119,10 +129,10 @@ function unservedBy({ operations }: Protocol, { requests }: Challenge): Verdict 
   }
 }
 
-const unfinished = (found: string): Verdict => ({
+const unfinishedVerdict = (reason: string): Verdict => ({
   check: 'played-to-the-end',
   title: 'The run comes to its end',
   holds: null,
-  why: `It could not be played to its end: ${found}. Do timers ring very often, or do servers answer each other for ever?`,
+  why: `It could not be played to its end: ${reason}. Do timers ring very often, or do servers answer each other for ever?`,
   evidence: {},
 })

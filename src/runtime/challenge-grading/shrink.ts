@@ -4,70 +4,72 @@ import type { Scenario } from '../../core/engine/scenario.ts'
 import type { Challenge } from '../../content/challenges/challenge.ts'
 import { ddmin } from '../fault-search/ddmin.ts'
 import { fewerClients, shrink } from '../fault-search/shrink.ts'
-import { judgeScenario, tryStories, type Trial } from './grade.ts'
+import { gradeScenario, runTestCases, type GradedRun } from './grade.ts'
 
-/** The search for a shorter story ends after so many steps of the engine, some seconds: it does the same on every machine. */
-const WORK_MOST = 40_000
+/** The shrinking budget (a few seconds). Counted in simulation steps, so every machine gets the same result. */
+const MAX_SHRINK_STEPS = 40_000
 
-/** Reading a scenario and judging its run take about as long as so many steps of a program. */
-const STEPS_A_RUN = 20
+/** The approximate cost of parsing and checking one run, in simulation steps. */
+const RUN_OVERHEAD_STEPS = 20
 
-const SEEDS_ALONE = 3
+/** The number of seeds tried when reproducing a failure with a single test case. */
+const ISOLATION_SEEDS = 3
 
 /**
- * A run that breaks the same promise with as few faults and requests as were found; the same run where it broke none. Every check asks
- * only what a correct program does under any script, so what is left is as fair as what it began with.
+ * Shrinks a failing run to a minimal one that violates the same guarantee. Other runs are returned unchanged. The
+ * checkers accept a correct program under any script, so a shrunk run is still a valid test.
  */
-export function shrinkFailure(rung: Challenge, protocol: Protocol, trial: Trial): Trial {
-  const { broken } = trial
-  if (!broken || trial.steps === 0) return trial
-  let work = 0
-  const breaks = (each: Trial): boolean => {
-    work += each.steps + STEPS_A_RUN
-    return each.broken?.check === broken.check
+export function shrinkFailure(challenge: Challenge, protocol: Protocol, run: GradedRun): GradedRun {
+  const { violation } = run
+  if (!violation || run.steps === 0) return run
+  let stepsUsed = 0
+  const failsSameCheck = (candidate: GradedRun): boolean => {
+    stepsUsed += candidate.steps + RUN_OVERHEAD_STEPS
+    return candidate.violation?.check === violation.check
   }
-  let best = alone(rung, protocol, trial, breaks) ?? trial
-  const holds = (candidate: Scenario): boolean => {
-    // A story tells whom each request was put to.
-    if (work > WORK_MOST || candidate.script.some((line) => line.do === 'op' && line.to === undefined)) return false
-    const judged = ignoreScenarioError(() => judgeScenario(rung, protocol, candidate))
-    if (!judged || !breaks(judged)) return false
-    best = judged
+  let best = isolateTestCase(challenge, protocol, run, failsSameCheck) ?? run
+  const reproduces = (candidate: Scenario): boolean => {
+    // Every request must keep its target server, which the explanation names.
+    if (stepsUsed > MAX_SHRINK_STEPS || candidate.script.some((entry) => entry.do === 'op' && entry.to === undefined))
+      return false
+    const graded = ignoreScenarioError(() => gradeScenario(challenge, protocol, candidate))
+    if (!graded || !failsSameCheck(graded)) return false
+    best = graded
     return true
   }
-  holds(cutShort(best))
-  const { scenario: long } = best
-  const script = ddmin(long.script, (lines) => holds({ ...long, script: lines }))
-  const story = shrink({ ...long, script }, { protocol, home: long, holds })
-  work = 0
-  holds(story)
-  // The rung's own clients leave, too, where they ask for nothing.
-  fewerClients(best.scenario, { protocol, home: { ...long, clients: 0 }, holds })
+  reproduces(truncateAtViolation(best))
+  const { scenario: original } = best
+  const script = ddmin(original.script, (subset) => reproduces({ ...original, script: subset }))
+  const shrunk = shrink({ ...original, script }, { protocol, home: original, holds: reproduces })
+  stepsUsed = 0
+  reproduces(shrunk)
+  // Also remove the challenge's own clients if they send no requests.
+  fewerClients(best.scenario, { protocol, home: { ...original, clients: 0 }, holds: reproduces })
   return best
 }
 
-/** The story in which it broke, without those before it. */
-function alone(
-  rung: Challenge,
+/** Tries to reproduce the failure with only the test case in which it occurred. */
+function isolateTestCase(
+  challenge: Challenge,
   protocol: Protocol,
-  { stories, scenario }: Trial,
-  breaks: (trial: Trial) => boolean,
-): Trial | undefined {
-  const last = stories.at(-1)
-  if (last === undefined || stories.length === 1) return undefined
-  // What an ending finds, an earlier story has done.
+  { testCases, scenario }: GradedRun,
+  failsSameCheck: (run: GradedRun) => boolean,
+): GradedRun | undefined {
+  const last = testCases.at(-1)
+  if (last === undefined || testCases.length === 1) return undefined
+  // The final test case usually detects damage done by an earlier one, so also try it after each of those.
   const orders =
-    last === rung.finalCase
-      ? [[last], ...stories.slice(0, -1).map((story) => [story, last])]
-      : Array.from({ length: SEEDS_ALONE }, () => [last])
+    last === challenge.finalCase
+      ? [[last], ...testCases.slice(0, -1).map((id) => [id, last])]
+      : Array.from({ length: ISOLATION_SEEDS }, () => [last])
   for (const [i, order] of orders.entries()) {
-    const trial = tryStories(rung, protocol, scenario.seed + i, order)
-    if (breaks(trial)) return trial
+    const run = runTestCases(challenge, protocol, scenario.seed + i, order)
+    if (failsSameCheck(run)) return run
   }
   return undefined
 }
 
-function cutShort({ scenario, broken }: Trial): Scenario {
-  const endMs = Math.min(scenario.endMs, Math.ceil(microsToMs(broken?.at ?? Infinity)) + 50)
+function truncateAtViolation({ scenario, violation }: GradedRun): Scenario {
+  const endMs = Math.min(scenario.endMs, Math.ceil(microsToMs(violation?.at ?? Infinity)) + 50)
   return { ...scenario, endMs, script: scenario.script.filter(({ atMs }) => atMs <= endMs) }
 }

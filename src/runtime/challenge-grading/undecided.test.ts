@@ -6,7 +6,7 @@ import { toProgramFields } from '../../core/engine/user-program.ts'
 import type { Challenge, TestCaseId } from '../../content/challenges/challenge.ts'
 import { challenges } from '../../content/challenges/registry.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
-import { tryRun, tryStories, type Trial } from './grade.ts'
+import { gradeRun, runTestCases, type GradedRun } from './grade.ts'
 
 const read = (path: string) => readFileSync(join(import.meta.dirname, path), 'utf8')
 const challengeAt = (number: number) => challenges[number - 1] as Challenge
@@ -18,132 +18,155 @@ const solutions: Readonly<Record<number, string>> = {
 
 const libraryStyle = read('../../content/challenges/11-crash-recovery/right-library-style.js')
 
-type Change = readonly [from: string, to: string]
+type SourceEdit = readonly [from: string, to: string]
 
-const edited = (text: string, changes: readonly Change[]): string =>
-  changes.reduce((program, [from, to]) => {
+const applyEdits = (text: string, edits: readonly SourceEdit[]): string =>
+  edits.reduce((program, [from, to]) => {
     expect(program).toContain(from)
     return program.replaceAll(from, to)
   }, text)
 
-/** A short run. By default, it has one test case and the ending. */
-async function grade(number: number, text: string, stories: readonly TestCaseId[] = ['busy']): Promise<Trial> {
+/** Grades one short run made of `testCases` and the challenge's final test case. */
+async function grade(number: number, text: string, testCases: readonly TestCaseId[] = ['busy']): Promise<GradedRun> {
   const challenge = challengeAt(number)
-  return tryStories(challenge, await loadProtocolFor(toProgramFields(text)), 1, [...stories, challenge.finalCase])
+  return runTestCases(challenge, await loadProtocolFor(toProgramFields(text)), 1, [...testCases, challenge.finalCase])
 }
 
-const LOG = 'sure-entries-agree'
-const TERMS = 'one-leader-per-term'
+const LOG_CHECK = 'sure-entries-agree'
+const TERM_CHECK = 'one-leader-per-term'
 const declaration = "holds('log', 'done')"
 const push = 'disk.log.push({ ...request, term: disk.term })'
-/** Declares a field that is computed from the real state every 50 ms. */
-const showing = (call: string, code: string): Change => [declaration, `${call}\nevery('show', 50, () => { ${code} })`]
-const showingLog = (map: string): Change => showing("holds('shown', 'done')", `disk.shown = disk.log.map(${map})`)
-const showingCount = (count: string): Change => showing("holds('log', 'count')", `state.count = ${count}`)
+/** Returns an edit that declares a field and recomputes it from the real state every 50 ms. */
+const withDerivedField = (call: string, code: string): SourceEdit => [
+  declaration,
+  `${call}\nevery('show', 50, () => { ${code} })`,
+]
+const withDerivedLog = (map: string): SourceEdit =>
+  withDerivedField("holds('shown', 'done')", `disk.shown = disk.log.map(${map})`)
+const withDerivedCount = (count: string): SourceEdit =>
+  withDerivedField("holds('log', 'count')", `state.count = ${count}`)
 
 describe('a correct program whose data cannot be read is undecided', () => {
-  test.each<[string, number, string, RegExp, ...Change[]]>([
-    ['no holds()', 11, LOG, /does not call holds/, [declaration, '']],
+  test.each<[string, number, string, RegExp, ...SourceEdit[]]>([
+    ['no holds()', 11, LOG_CHECK, /does not call holds/, [declaration, '']],
     ['no holds()', 9, 'acked-writes-survive', /does not call holds/, [declaration, '']],
     ['a wrong log name', 11, 'copies-catch-up', /field “logs”/, [declaration, "holds('logs', 'done')"]],
-    ['a log that stays empty', 11, LOG, /never found in “shown”/, showing("holds('shown', 'done')", 'disk.shown = []')],
+    [
+      'a log that stays empty',
+      11,
+      LOG_CHECK,
+      /never found in “shown”/,
+      withDerivedField("holds('shown', 'done')", 'disk.shown = []'),
+    ],
     [
       'entries without ids',
       11,
-      LOG,
+      LOG_CHECK,
       /disk.shown\[\d+\] is an object \{ key, value \}/,
-      showingLog('({ key, value }) => ({ key, value })'),
+      withDerivedLog('({ key, value }) => ({ key, value })'),
     ],
     [
       'entries with their own ids',
       9,
       'seen-writes-survive',
       /not a request/,
-      showingLog('(entry, i) => ({ ...entry, id: `e${i}` })'),
+      withDerivedLog('(entry, i) => ({ ...entry, id: `e${i}` })'),
     ],
-    ['entries as JSON text', 9, 'acked-writes-survive', /is a string/, showingLog('(entry) => JSON.stringify(entry)')],
-    ['bare values', 9, 'acked-writes-survive', /is a number/, showingLog('({ value }) => value')],
+    [
+      'entries as JSON text',
+      9,
+      'acked-writes-survive',
+      /is a string/,
+      withDerivedLog('(entry) => JSON.stringify(entry)'),
+    ],
+    ['bare values', 9, 'acked-writes-survive', /is a number/, withDerivedLog('({ value }) => value')],
     [
       'only some readable entries',
       11,
-      LOG,
+      LOG_CHECK,
       /is a number, and .* never found/,
-      showingLog('(entry, i) => (i % 2 ? entry : 0)'),
+      withDerivedLog('(entry, i) => (i % 2 ? entry : 0)'),
     ],
     [
       'ids only on the leader',
       9,
       'copies-catch-up',
       /On n[23]/,
-      showingLog("(entry) => (me === 'n1' ? entry : { ...entry, id: 0 })"),
+      withDerivedLog("(entry) => (me === 'n1' ? entry : { ...entry, id: 0 })"),
     ],
     [
       'ids that look like request ids',
       9,
       'acked-writes-survive',
       /never found in “shown”/,
-      showingLog('(entry, i) => ({ ...entry, id: `entry@${i}` })'),
+      withDerivedLog('(entry, i) => ({ ...entry, id: `entry@${i}` })'),
     ],
     [
       'entries without values',
       9,
       'copies-catch-up',
       /disk.shown\[\d+\] has the id of a write, but not its value/,
-      showingLog('({ id, op, key }) => ({ id, op, key })'),
+      withDerivedLog('({ id, op, key }) => ({ id, op, key })'),
     ],
     [
       'a log without an order',
       9,
       'copies-catch-up',
       /disk.shown is an object, not a list/,
-      showing("holds('shown')", 'disk.shown = Object.fromEntries(disk.log.map((e) => [e.id, e]))'),
+      withDerivedField("holds('shown')", 'disk.shown = Object.fromEntries(disk.log.map((e) => [e.id, e]))'),
     ],
     [
       'a second field with the applied writes',
       9,
       'copies-catch-up',
       /calls holds\(\) more than once/,
-      showing(`${declaration}; holds('applied')`, 'state.applied = disk.log.slice(0, state.done)'),
+      withDerivedField(`${declaration}; holds('applied')`, 'state.applied = disk.log.slice(0, state.done)'),
     ],
     [
       'one write in the middle that is never counted',
       9,
-      LOG,
+      LOG_CHECK,
       /never counted in “done”/,
-      showing(
+      withDerivedField(
         "holds('shown', 'done')",
         "const first = disk.log.findIndex(({ op }) => op === 'write'); disk.shown = disk.log.map((e, i) => (i === first ? null : e)).concat(disk.log[first] ?? [])",
       ),
     ],
-    ['no commit count', 11, LOG, /names no commit count/, [declaration, "holds('log')"]],
-    ['a wrong commit count name', 9, LOG, /field “commit”/, [declaration, "holds('log', 'commit')"]],
-    ['a commit count that is a string', 9, LOG, /state.count is a string/, showingCount('String(state.done)')],
-    ['a commit count that is NaN', 9, LOG, /“count”/, showingCount('NaN')],
-    ['a commit count that stays 0', 9, LOG, /never counted in “count”/, showingCount('0')],
+    ['no commit count', 11, LOG_CHECK, /names no commit count/, [declaration, "holds('log')"]],
+    ['a wrong commit count name', 9, LOG_CHECK, /field “commit”/, [declaration, "holds('log', 'commit')"]],
+    [
+      'a commit count that is a string',
+      9,
+      LOG_CHECK,
+      /state.count is a string/,
+      withDerivedCount('String(state.done)'),
+    ],
+    ['a commit count that is NaN', 9, LOG_CHECK, /“count”/, withDerivedCount('NaN')],
+    ['a commit count that stays 0', 9, LOG_CHECK, /never counted in “count”/, withDerivedCount('0')],
     [
       'a log that is an object',
       9,
-      LOG,
+      LOG_CHECK,
       /not a list/,
-      showing("holds('shown', 'done')", 'disk.shown = { ...disk.log }'),
+      withDerivedField("holds('shown', 'done')", 'disk.shown = { ...disk.log }'),
     ],
     ['a capitalized role', 8, 'somebody-leads', /state.role is 'Leader'/, ["'leader'", "'Leader'"]],
     ['another name for the leader', 8, 'somebody-leads', /state.role is 'captain'/, ["'leader'", "'captain'"]],
-    ['numeric roles', 8, TERMS, /state.role is a number/, ["'leader'", '2']],
-    ['no role field', 8, TERMS, /no field “role”/, ['role', 'status']],
+    ['numeric roles', 8, TERM_CHECK, /state.role is a number/, ["'leader'", '2']],
+    ['no role field', 8, TERM_CHECK, /no field “role”/, ['role', 'status']],
     [
       'a role that never changes',
       11,
-      TERMS,
+      TERM_CHECK,
       /Writes were acknowledged/,
       ['role', 'status'],
       ['state = { ', "state = { role: 'follower', "],
     ],
-    ['no term field', 11, TERMS, /“term” is missing/, ['disk.term', 'disk.epoch'], ['{ term: 0', '{ epoch: 0']],
+    ['no term field', 11, TERM_CHECK, /“term” is missing/, ['disk.term', 'disk.epoch'], ['{ term: 0', '{ epoch: 0']],
     [
       'a role and a term that are set only later',
       8,
-      TERMS,
+      TERM_CHECK,
       /without a role and without a term/,
       ["role: 'follower', ", ''],
       ['term: 0, ', ''],
@@ -156,7 +179,7 @@ describe('a correct program whose data cannot be read is undecided', () => {
         ['{ n: disk.epoch }', 'an object'],
         ['NaN', 'null or NaN'],
       ] as const
-    ).map(([term, type]): [string, number, string, RegExp, ...Change[]] => [
+    ).map(([term, type]): [string, number, string, RegExp, ...SourceEdit[]] => [
       `a term that is ${type}`,
       8,
       'nobody-leads-alone',
@@ -165,11 +188,11 @@ describe('a correct program whose data cannot be read is undecided', () => {
       ['{ term: 0', '{ epoch: 0'],
       ["state.role = 'leader'", `state.role = 'leader'; state.term = ${term}`],
     ]),
-  ])('%s (challenge %i)', async (_, number, check, why, ...changes) => {
-    const { holds, verdicts } = await grade(number, edited(solutions[number] ?? '', changes))
-    expect(verdicts.filter((each) => each.holds === false)).toEqual([])
+  ])('%s (challenge %i)', async (_, number, check, why, ...edits) => {
+    const { holds, verdicts } = await grade(number, applyEdits(solutions[number] ?? '', edits))
+    expect(verdicts.filter((entry) => entry.holds === false)).toEqual([])
     expect(holds).toBeNull()
-    const verdict = verdicts.find((each) => each.check === check)
+    const verdict = verdicts.find((entry) => entry.check === check)
     expect(verdict).toMatchObject({ holds: null, lacksData: true })
     expect(verdict?.why).toMatch(why)
     expect(verdict?.why).toContain('This check needs')
@@ -177,11 +200,11 @@ describe('a correct program whose data cannot be read is undecided', () => {
 })
 
 describe('a correct program in another readable form passes', () => {
-  const unwrap = (path: string): readonly Change[] => [
+  const unwrap = (path: string): readonly SourceEdit[] => [
     ['= disk.log[place]', `= disk.log[place]${path}`],
     ['disk.log.slice(0, place)', `disk.log.slice(0, place).map((entry) => entry${path})`],
   ]
-  test.each<[string, number, ...Change[]]>([
+  test.each<[string, number, ...SourceEdit[]]>([
     ['wrapped entries', 11, [push, 'disk.log.push({ term: disk.term, command: request })'], ...unwrap('.command')],
     [
       'batches with their own id',
@@ -192,30 +215,35 @@ describe('a correct program in another readable form passes', () => {
     [
       'wrappers with their own id and op',
       9,
-      showingLog('(request, i) => ({ id: `entry@${i}`, op: request.op, request })'),
+      withDerivedLog('(request, i) => ({ id: `entry@${i}`, op: request.op, request })'),
     ],
     [
       'a return address in the entries of one server',
       11,
-      showingLog("(command) => (me === 'n2' ? { command, replyTo: { id: command.id } } : { command })"),
+      withDerivedLog("(command) => (me === 'n2' ? { command, replyTo: { id: command.id } } : { command })"),
     ],
-    ['other names for the key and value', 9, showingLog('({ id, key, value }) => ({ id, k: key, v: value })')],
+    ['other names for the key and value', 9, withDerivedLog('({ id, key, value }) => ({ id, k: key, v: value })')],
     [
       'requests inside another request',
       9,
-      showing("holds('shown')", 'const [first, ...rest] = disk.log; disk.shown = first ? [{ ...first, rest }] : []'),
+      withDerivedField(
+        "holds('shown')",
+        'const [first, ...rest] = disk.log; disk.shown = first ? [{ ...first, rest }] : []',
+      ),
     ],
-    ['a commit index that starts at -1', 11, showingCount('state.done - 1')],
-    ['a commit count that is null at first', 9, showingCount('state.done || state.count')],
+    ['a commit index that starts at -1', 11, withDerivedCount('state.done - 1')],
+    ['a commit count that is null at first', 9, withDerivedCount('state.done || state.count')],
     [
       'reads without ids',
       11,
-      showingLog("(e) => (e.op === 'read' ? { op: e.op, key: e.key, any: disk.log.map(({ value }) => value) } : e)"),
+      withDerivedLog(
+        "(e) => (e.op === 'read' ? { op: e.op, key: e.key, any: disk.log.map(({ value }) => value) } : e)",
+      ),
     ],
     ['another name for a candidate', 8, ["'candidate'", "'campaigning'"]],
     ['no commit count where the leader is fixed', 9, [declaration, "holds('log')"]],
-  ])('%s (challenge %i)', async (_, number, ...changes) => {
-    const { verdicts } = await grade(number, edited(solutions[number] ?? '', changes))
+  ])('%s (challenge %i)', async (_, number, ...edits) => {
+    const { verdicts } = await grade(number, applyEdits(solutions[number] ?? '', edits))
     expect(verdicts.filter(({ holds }) => holds !== true)).toEqual([])
   })
 
@@ -225,22 +253,22 @@ describe('a correct program in another readable form passes', () => {
 })
 
 test('a Raft with wrapped entries fails like the same Raft with flat entries', async () => {
-  const flat = edited(libraryStyle, [
+  const flat = applyEdits(libraryStyle, [
     ['Math.min(state.commitIndex, state.progress[peer].match)', 'state.commitIndex'],
     ['commitTo(commit)', 'commitTo(Math.min(commit, lastIndex()))'],
   ])
-  const wrapped = edited(flat, [
+  const wrapped = applyEdits(flat, [
     ['value } = entry', 'value } = entry.command'],
     [push, 'disk.log.push({ term: disk.term, command: request })'],
   ])
-  const [one, other] = [await grade(11, flat, ['staleTail']), await grade(11, wrapped, ['staleTail'])]
-  expect(one.broken?.check).toBe(LOG)
-  expect(other.broken).toEqual(one.broken)
+  const [flatRun, wrappedRun] = [await grade(11, flat, ['staleTail']), await grade(11, wrapped, ['staleTail'])]
+  expect(flatRun.violation?.check).toBe(LOG_CHECK)
+  expect(wrappedRun.violation).toEqual(flatRun.violation)
 })
 
 test('a stale read is not blamed on a retry that is stored twice but applied once', async () => {
-  const text = edited(libraryStyle, [['state.reads.push({ request, round: ++state.round })', 'reply(request, [])']])
-  expect((await grade(12, text, ['lateOrder'])).broken?.check).toBe('linearizable')
+  const text = applyEdits(libraryStyle, [['state.reads.push({ request, round: ++state.round })', 'reply(request, [])']])
+  expect((await grade(12, text, ['lateOrder'])).violation?.check).toBe('linearizable')
 })
 
 describe('a program without an election does not pass', () => {
@@ -258,14 +286,16 @@ describe('a program without an election does not pass', () => {
         })`),
     )
 
-  test('it is undecided if the term is the name of the server', async () => {
-    expect(tryRun(challengeAt(8), await withTerm('me'), 1).holds).toBeNull()
+  test('is undecided if the term is the server’s name', async () => {
+    expect(gradeRun(challengeAt(8), await withTerm('me'), 1).holds).toBeNull()
   })
 
-  test('it fails if the term is the number of the server', async () => {
+  test('fails if the term is the server’s number', async () => {
     const protocol = await withTerm('Number(me[1])')
     const runs = Array.from({ length: 20 }, (_, i) => i + 1)
-    expect(runs.some((run) => tryRun(challengeAt(8), protocol, run).broken?.check === 'nobody-leads-alone')).toBe(true)
+    expect(runs.some((run) => gradeRun(challengeAt(8), protocol, run).violation?.check === 'nobody-leads-alone')).toBe(
+      true,
+    )
   })
 })
 
@@ -280,7 +310,7 @@ test('a run that is stopped because of too many responses does not pass', async 
 test('a checker that throws is undecided', async () => {
   const protocol = await loadProtocolFor(toProgramFields(solutions[8] ?? ''))
   const readability = { ...getReadabilityReducer(protocol), whyUnreadable: () => expect.unreachable() }
-  const { holds, verdicts } = tryRun(challengeAt(8), Object.assign({}, protocol, { readability }), 1)
+  const { holds, verdicts } = gradeRun(challengeAt(8), Object.assign({}, protocol, { readability }), 1)
   expect(holds).toBeNull()
   expect(verdicts.at(-1)?.why).toContain('could not be judged')
 })

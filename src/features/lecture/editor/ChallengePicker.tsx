@@ -1,6 +1,6 @@
 import { challenges } from '../../../content/challenges/registry.ts'
 import type { Challenge } from '../../../content/challenges/challenge.ts'
-import { settingOf } from '../../../runtime/challenge-grading/base-scenario.ts'
+import { buildChallengeScenario } from '../../../runtime/challenge-grading/base-scenario.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { translate } from '../../../lib/i18n.ts'
@@ -33,7 +33,7 @@ export const ChallengePicker = () => (
 )
 
 async function add(rung: Challenge): Promise<void> {
-  const setting = settingOf(rung, rung.starter)
+  const setting = buildChallengeScenario(rung, rung.starter)
   const run = await linkTo(await workOf(setting, await loadProtocolFor(setting)))
   addPart(await learn({ run, minutes: rung.minutes }), translate(rung.title))
 }

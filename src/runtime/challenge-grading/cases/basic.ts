@@ -3,153 +3,156 @@ import { getResultList, sumAmounts } from '../../../core/checkers/eventual-consi
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import { buildRandomFault, getOtherNodes } from '../../../core/engine/random-faults.ts'
 import type { OperationRecord } from '../../../core/engine/world.ts'
-import { KEYS } from '../clients.ts'
-import { read, slow, write, type TestCase, type TestContext } from './test-case.ts'
+import { TEST_KEYS } from '../test-clients.ts'
+import { readUntilOk, slowLinks, writeUntilOk, type TestCase, type TestContext } from './test-case.ts'
 
-/** Stories for servers of any kind. */
+const WORKLOAD_MS = 600
+const WORKLOAD_REQUESTS = 8
 
-const BUSY_MS = 600
-const BUSY_REQUESTS = 8
-
-/** Random requests, under two random faults. */
-export const busy: TestCase = ({ rung, director, servers, clients, draw }) => {
-  const endMs = director.nextMs + BUSY_MS
-  const kinds = new Set(rung.faults.length > 0 ? [draw(), draw()].map((dice) => dice.pick('kind', rung.faults)) : [])
+/** Sends random requests while injecting up to two random faults. */
+export const randomWorkload: TestCase = ({ challenge, nemesis, servers, clients, nextRng }) => {
+  const endMs = nemesis.nextMs + WORKLOAD_MS
+  const kinds = new Set(
+    challenge.faults.length > 0 ? [nextRng(), nextRng()].map((rng) => rng.pick('kind', challenge.faults)) : [],
+  )
   for (const kind of kinds) {
-    const dice = draw()
-    const node = dice.chance('leader', 0.5) ? servers.toAsk() : dice.pick('node', servers.ids)
-    const other = dice.pick('other', getOtherNodes(node, { servers: servers.ids, clients: ['c1'] }))
-    const atMs = director.nextMs + dice.integer('at', 40, BUSY_MS / 2)
-    const laterMs = dice.integer('later', atMs + 20, endMs)
-    const aim = {
+    const rng = nextRng()
+    const node = rng.chance('leader', 0.5) ? servers.pickTarget() : rng.pick('node', servers.ids)
+    const other = rng.pick('other', getOtherNodes(node, { servers: servers.ids, clients: ['c1'] }))
+    const atMs = nemesis.nextMs + rng.integer('at', 40, WORKLOAD_MS / 2)
+    const recoverAtMs = rng.integer('later', atMs + 20, endMs)
+    const target = {
       atMs,
-      recoverAtMs: laterMs,
-      holdMs: laterMs - atMs,
+      recoverAtMs,
+      holdMs: recoverAtMs - atMs,
       node,
       isolated: node,
       from: node,
       to: other,
       selector: {},
     }
-    director.schedule(buildRandomFault(kind, aim, { servers: servers.ids, clients: [], timers: [] }, dice))
+    nemesis.schedule(buildRandomFault(kind, target, { servers: servers.ids, clients: [], timers: [] }, rng))
   }
-  for (let i = 0; i < BUSY_REQUESTS && rung.clients > 0 && director.nowMs < endMs; i++) {
-    const dice = draw()
-    const client = clients.free()
-    const asked = director.operations.flatMap(({ op, outcome }) => (outcome === 'open' ? (op.to ?? []) : []))
-    const idle = servers.but(...asked)
-    const request = i > 1 && dice.chance('read', 0.4) ? clients.read() : clients.change()
-    clients.ask(servers.toAsk(servers.elect || idle.length === 0 ? servers.ids : idle), request, client)
-    director.wait(dice.integer('pause', 20, 120))
+  for (let i = 0; i < WORKLOAD_REQUESTS && challenge.clients > 0 && nemesis.nowMs < endMs; i++) {
+    const rng = nextRng()
+    const client = clients.pickIdleClient()
+    const busyServers = nemesis.operations.flatMap(({ op, outcome }) => (outcome === 'open' ? (op.to ?? []) : []))
+    const idle = servers.except(...busyServers)
+    const request = i > 1 && rng.chance('read', 0.4) ? clients.makeRead() : clients.makeWrite()
+    clients.send(servers.pickTarget(servers.hasElections || idle.length === 0 ? servers.ids : idle), request, client)
+    nemesis.wait(rng.integer('pause', 20, 120))
   }
-  director.wait(endMs + 1 - director.nowMs)
+  nemesis.wait(endMs + 1 - nemesis.nowMs)
 }
 
-/** Two ask in the same instant, at one server and at two: the time of day does not tell them apart. */
-export const atOnce: TestCase = ({ servers, clients }) => {
-  const one = servers.toAsk()
-  for (const second of [one, ...servers.but(one).slice(0, 1)]) {
-    clients.hearAll()
-    clients.ask(one, clients.change())
-    clients.ask(second, clients.change())
+/** Sends two requests at the same instant, to one server and then to two, so timestamps collide. */
+export const simultaneousRequests: TestCase = ({ servers, clients }) => {
+  const first = servers.pickTarget()
+  for (const second of [first, ...servers.except(first).slice(0, 1)]) {
+    clients.awaitAll()
+    clients.send(first, clients.makeWrite())
+    clients.send(second, clients.makeWrite())
   }
-  clients.hearAll()
+  clients.awaitAll()
 }
 
-/** All servers crash just after something was confirmed. */
-export const blackout: TestCase = (troupe) => {
-  const { servers, clients, draw } = troupe
-  const key = clients.key()
-  const among = servers.elect ? servers.ids : [servers.toAsk()]
-  // Followers know that a write is sure once the next one comes: they may keep that, and forget what it did.
-  const keys = servers.elect ? KEYS : [key]
-  for (const each of keys) write(troupe, each, among)
-  servers.trip(servers.ids, draw().integer('down', 40, 120))
-  servers.settle()
-  for (const each of keys) read(troupe, each, among)
+/** Crashes all servers right after a write is acknowledged, then reads it back. */
+export const crashAllAfterWrite: TestCase = (context) => {
+  const { servers, clients, nextRng } = context
+  const key = clients.randomKey()
+  const among = servers.hasElections ? servers.ids : [servers.pickTarget()]
+  // Followers learn of a commit with the next write. They may persist the commit index but lose the state.
+  const keys = servers.hasElections ? TEST_KEYS : [key]
+  for (const testKey of keys) writeUntilOk(context, testKey, among)
+  servers.crashAndRestart(servers.ids, nextRng().integer('down', 40, 120))
+  servers.stabilize()
+  for (const testKey of keys) readUntilOk(context, testKey, among)
 }
 
-/** A server that is cut off takes a request and crashes: what it has yet to tell must be on its disk, too. */
-export const aloneAndForgetful: TestCase = ({ director, servers, clients }) => {
-  const [alone] = servers.cast()
-  servers.part([alone])
-  clients.hear(clients.ask(alone, clients.change()))
-  director.wait(200)
-  servers.trip([alone], 100)
+/** Crashes an isolated server after a write, to check that it persists updates that it has not sent yet. */
+export const crashWhileIsolated: TestCase = ({ nemesis, servers, clients }) => {
+  const [isolated] = servers.shuffleLeaderFirst()
+  servers.partition([isolated])
+  clients.awaitOk(clients.send(isolated, clients.makeWrite()))
+  nemesis.wait(200)
+  servers.crashAndRestart([isolated], 100)
 }
 
-const CUT_MS = 3000
-/** Most cuts last so much longer. Their steps are counted, since a program that says much is soon seen not to give up. */
-const LONGER_MS = [0, 10_000, 10_000, 10_000, 30_000]
-const LONGER_STEPS = 1500
+const PARTITION_MS = 3000
+/** Random extensions of the partition. `EXTRA_PARTITION_STEPS` cuts them short for a program that keeps retrying. */
+const EXTRA_PARTITION_MS = [0, 10_000, 10_000, 10_000, 30_000]
+const EXTRA_PARTITION_STEPS = 1500
 
-/** A cut outlasts whoever gives up saying a thing. */
-export const longCut: TestCase = ({ director, servers, clients, draw }) => {
-  const [alone, other] = servers.cast()
-  servers.part([alone])
-  for (const to of [alone, other]) clients.hear(clients.ask(to, clients.change()))
-  director.wait(CUT_MS)
-  const lastStep = director.steps + LONGER_STEPS
-  director.until(() => director.steps > lastStep, draw().pick('longer', LONGER_MS))
+/** Partitions one server for long enough to catch programs that stop retrying. */
+export const longPartition: TestCase = ({ nemesis, servers, clients, nextRng }) => {
+  const [isolated, other] = servers.shuffleLeaderFirst()
+  servers.partition([isolated])
+  for (const to of [isolated, other]) clients.awaitOk(clients.send(to, clients.makeWrite()))
+  nemesis.wait(PARTITION_MS)
+  const lastStep = nemesis.steps + EXTRA_PARTITION_STEPS
+  nemesis.waitUntil(() => nemesis.steps > lastStep, nextRng().pick('longer', EXTRA_PARTITION_MS))
 }
 
-const OVERTAKEN_MS = 1200
+const REORDER_DELAY_MS = 1200
 
-/** What a server says of one change arrives after what it says of the next, and after it has been confirmed. */
-export const oldNews: TestCase = (troupe) => {
-  const { director, servers, clients } = troupe
-  const [teller, hearer] = servers.cast()
-  slow(troupe, teller, [hearer], OVERTAKEN_MS)
-  clients.hear(clients.ask(teller, clients.change()))
-  director.wait(OVERTAKEN_MS / 4)
-  slow(troupe, teller, [hearer], 0)
-  clients.hear(clients.ask(teller, clients.change()))
-  director.wait(OVERTAKEN_MS + 100)
-  learnsAll(troupe, hearer, clients.key())
+/** Delays the messages about one write so that they arrive after those of the next write. */
+export const reorderedUpdates: TestCase = (context) => {
+  const { nemesis, servers, clients } = context
+  const [sender, receiver] = servers.shuffleLeaderFirst()
+  slowLinks(context, sender, [receiver], REORDER_DELAY_MS)
+  clients.awaitOk(clients.send(sender, clients.makeWrite()))
+  nemesis.wait(REORDER_DELAY_MS / 4)
+  slowLinks(context, sender, [receiver], 0)
+  clients.awaitOk(clients.send(sender, clients.makeWrite()))
+  nemesis.wait(REORDER_DELAY_MS + 100)
+  readUntilFresh(context, receiver, clients.randomKey())
 }
 
-const RECEIPT_MS = 600
+const ACK_DELAY_MS = 600
 
-/** What confirms one change arrives when its server has taken the next, of which it has not been able to tell. */
-export const lateReceipt: TestCase = (troupe) => {
-  const { director, servers, clients } = troupe
-  const [teller, ...hearers] = servers.cast()
-  for (const from of hearers) slow(troupe, from, [teller], RECEIPT_MS)
-  clients.hear(clients.ask(teller, clients.change()))
-  director.wait(RECEIPT_MS - 100)
-  for (const to of hearers) director.order({ do: 'cut', from: teller, to, oneWay: true })
-  clients.hear(clients.ask(teller, clients.change()))
-  director.wait(RECEIPT_MS + 100)
-  servers.settle()
-  learnsAll(troupe, hearers[0], clients.key())
+/** Delivers the ack for one write after the server has accepted a second write that it could not send. */
+export const lateAck: TestCase = (context) => {
+  const { nemesis, servers, clients } = context
+  const [sender, ...receivers] = servers.shuffleLeaderFirst()
+  for (const from of receivers) slowLinks(context, from, [sender], ACK_DELAY_MS)
+  clients.awaitOk(clients.send(sender, clients.makeWrite()))
+  nemesis.wait(ACK_DELAY_MS - 100)
+  for (const to of receivers) nemesis.inject({ do: 'cut', from: sender, to, oneWay: true })
+  clients.awaitOk(clients.send(sender, clients.makeWrite()))
+  nemesis.wait(ACK_DELAY_MS + 100)
+  servers.stabilize()
+  readUntilFresh(context, receivers[0], clients.randomKey())
 }
 
 const SILENCE_MS = 1200
 
-/** Every server is asked what it knows, until it knows all; and then for a change, which would have given it a reason to talk. */
-export const everybodyAsked: TestCase = (troupe) => {
-  const { rung, director, servers, clients } = troupe
-  const keys = rung.requests === 'write' ? KEYS : KEYS.slice(0, 1)
-  clients.hearAll()
-  if (!servers.ids.every((to) => keys.every((key) => learnsAll(troupe, to, key)))) return
-  if (!servers.ids.every((to) => write(troupe, clients.key(), [to])) || !rung.guarantees.includes('falls-silent'))
+/** Reads from each server until it is up to date. Writes come last, because they would trigger replication. */
+export const queryEveryServer: TestCase = (context) => {
+  const { challenge, nemesis, servers, clients } = context
+  const keys = challenge.requests === 'write' ? TEST_KEYS : TEST_KEYS.slice(0, 1)
+  clients.awaitAll()
+  if (!servers.ids.every((to) => keys.every((key) => readUntilFresh(context, to, key)))) return
+  if (
+    !servers.ids.every((to) => writeUntilOk(context, clients.randomKey(), [to])) ||
+    !challenge.guarantees.includes('falls-silent')
+  )
     return
-  // Long enough for those who speak seldom.
-  director.wait(2 * rung.gracePeriodMs + SILENCE_MS)
+  // Long enough for programs that send messages rarely.
+  nemesis.wait(2 * challenge.gracePeriodMs + SILENCE_MS)
 }
 
-/** A server is asked until it knows all, or the checks can blame the program. */
-function learnsAll(troupe: TestContext, to: NodeId, key: string): boolean {
-  const { clients } = troupe
-  return clients.insist(() => {
-    const receipt = clients.ask(to, clients.read(key))
-    return clients.hear(receipt) && !isBehind(receipt(), troupe)
+/** Reads from a server until the result includes all acknowledged writes, or the grace period has passed. */
+function readUntilFresh(context: TestContext, to: NodeId, key: string): boolean {
+  const { clients } = context
+  return clients.retryUntilOk(() => {
+    const handle = clients.send(to, clients.makeRead(key))
+    return clients.awaitOk(handle) && !isStale(handle(), context)
   })
 }
 
-function isBehind(record: OperationRecord | undefined, { rung, director }: TestContext): boolean {
-  const changes = getOkOperations(director.world, rung.requests)
-  if (rung.requests === 'add') return Number(record?.value) < sumAmounts(changes)
+function isStale(record: OperationRecord | undefined, { challenge, nemesis }: TestContext): boolean {
+  const changes = getOkOperations(nemesis.world, challenge.requests)
+  if (challenge.requests === 'add') return Number(record?.value) < sumAmounts(changes)
   const known = getResultList(record ?? {}).map(toValueKey)
-  return rung.requests === 'broadcast' && changes.some(({ op }) => !known.includes(toValueKey(op.value)))
+  return challenge.requests === 'broadcast' && changes.some(({ op }) => !known.includes(toValueKey(op.value)))
 }

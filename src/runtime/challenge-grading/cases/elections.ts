@@ -1,123 +1,123 @@
 import { MIN_LEADER_TENURE } from '../../../core/checkers/leader-liveness.ts'
 import { microsToMs, type NodeId } from '../../../core/engine/protocol.ts'
-import { BEAT_MS, HOP_MS, ROUND_MS } from '../servers.ts'
-import { castOfFive, level, slow, type TestCase, type TestContext } from './test-case.ts'
+import { HEARTBEAT_WAIT_MS, ONE_WAY_MS, ROUND_TRIP_MS } from '../test-cluster.ts'
+import { getFiveServers, syncReplicas, slowLinks, type TestCase, type TestContext } from './test-case.ts'
 
-/** Stories for three or five servers that choose a leader (Raft, §5.2). Of five, each of two rivals has one more server on its side. */
+/** Leader election test cases (Raft §5.2) for 3 or 5 servers. With 5, each candidate has one more voter. */
 
 /**
- * Two stand for the same term, one after the other. Their one common voter hears the winner in between. If the rung lets them, both of
- * these crash before the second asks them: a vote for oneself must be on disk, too.
+ * Runs two candidates in the same term, one after the other. Their shared voter gets a heartbeat in between. If crashes
+ * are allowed, the voter and the first candidate restart, so votes (even for oneself) must be on disk.
  */
-export const rivals: TestCase = (troupe) => {
-  const { rung, director, servers } = troupe
-  level(troupe)
-  const [voter, a, b, ...rest] = servers.cast()
-  servers.part([a, voter, ...rest.slice(0, 1)])
-  servers.ring(a)
-  director.wait(ROUND_MS + BEAT_MS)
-  const crashing = rung.faults.includes('crash') ? [a, voter] : []
-  servers.part([b, ...(crashing.length > 0 ? crashing : [voter]), ...rest.slice(1)])
-  servers.trip(crashing)
-  servers.ring(b)
-  director.wait(ROUND_MS)
+export const rivalCandidates: TestCase = (context) => {
+  const { challenge, nemesis, servers } = context
+  syncReplicas(context)
+  const [voter, a, b, ...rest] = servers.shuffleLeaderFirst()
+  servers.partition([a, voter, ...rest.slice(0, 1)])
+  servers.forceTimeout(a)
+  nemesis.wait(ROUND_TRIP_MS + HEARTBEAT_WAIT_MS)
+  const crashing = challenge.faults.includes('crash') ? [a, voter] : []
+  servers.partition([b, ...(crashing.length > 0 ? crashing : [voter]), ...rest.slice(1)])
+  servers.crashAndRestart(crashing)
+  servers.forceTimeout(b)
+  nemesis.wait(ROUND_TRIP_MS)
 }
 
-/** Two stand at once. Neither may win by the other's vote, nor, of five, by the vote of its one voter, which arrives twice. */
-export const together: TestCase = (troupe) => {
-  const { director, servers } = troupe
-  level(troupe)
-  const [leader, a, b, ofA, ofB] = servers.cast()
-  servers.part([leader])
-  if (ofA !== undefined && ofB !== undefined) {
-    director.order({ do: 'cut', from: a, to: ofB }, { do: 'cut', from: b, to: ofA })
-    director.order({ do: 'duplicate', from: ofA, to: a }, { do: 'duplicate', from: ofB, to: b })
+/** Starts two elections at once. Neither candidate may win with the other's vote or with a duplicated vote. */
+export const simultaneousCandidates: TestCase = (context) => {
+  const { nemesis, servers } = context
+  syncReplicas(context)
+  const [leader, a, b, voterA, voterB] = servers.shuffleLeaderFirst()
+  servers.partition([leader])
+  if (voterA !== undefined && voterB !== undefined) {
+    nemesis.inject({ do: 'cut', from: a, to: voterB }, { do: 'cut', from: b, to: voterA })
+    nemesis.inject({ do: 'duplicate', from: voterA, to: a }, { do: 'duplicate', from: voterB, to: b })
   }
-  servers.ring(a)
-  servers.ring(b)
-  director.wait(ROUND_MS)
+  servers.forceTimeout(a)
+  servers.forceTimeout(b)
+  nemesis.wait(ROUND_TRIP_MS)
 }
 
 /**
- * Of five, the loser of a term lacks one vote. Its request reaches a server that has voted for the winner, and has since heard of a later
- * term, in which it has not voted: that vote is not one for the old term.
+ * Delivers a losing candidate's vote request to a server that voted for the winner and has since moved to a later term
+ * without voting. The server must not grant a vote for the old term. Needs 5 servers.
  */
-export const lateRequest: TestCase = (troupe) => {
-  const { director, servers } = troupe
-  level(troupe)
-  const [ofLoser, winner, loser, voter, next] = castOfFive(troupe)
-  const heldMs = 2 * ROUND_MS + HOP_MS
-  for (const to of [winner, next]) director.order({ do: 'cut', from: loser, to })
-  director.order({ do: 'cut', from: winner, to: ofLoser }, { do: 'hold', from: loser, to: voter, forMs: heldMs })
-  servers.ring(winner)
-  servers.ring(loser)
-  director.wait(ROUND_MS + 5)
-  director.order({ do: 'drop', from: next, to: voter })
-  servers.ring(next)
-  director.wait(heldMs)
+export const lateVoteRequest: TestCase = (context) => {
+  const { nemesis, servers } = context
+  syncReplicas(context)
+  const [loserVoter, winner, loser, voter, next] = getFiveServers(context)
+  const heldMs = 2 * ROUND_TRIP_MS + ONE_WAY_MS
+  for (const to of [winner, next]) nemesis.inject({ do: 'cut', from: loser, to })
+  nemesis.inject({ do: 'cut', from: winner, to: loserVoter }, { do: 'hold', from: loser, to: voter, forMs: heldMs })
+  servers.forceTimeout(winner)
+  servers.forceTimeout(loser)
+  nemesis.wait(ROUND_TRIP_MS + 5)
+  nemesis.inject({ do: 'drop', from: next, to: voter })
+  servers.forceTimeout(next)
+  nemesis.wait(heldMs)
 }
 
-/** Of three, one has voted in a new term and then hears the leader of the old one: it must not go back, and stand for the new one again. */
-export const oldLeader: TestCase = (troupe) => {
-  const { director, servers } = troupe
-  level(troupe)
-  const [old, next, voter] = servers.cast()
-  servers.stand(next, [voter])
-  servers.part([old, voter])
-  director.wait(BEAT_MS)
-  servers.ring(voter)
-  director.wait(ROUND_MS)
+/** Delivers the old leader's heartbeat to a server that voted in a newer term. Its term must not go back. */
+export const staleLeaderHeartbeat: TestCase = (context) => {
+  const { nemesis, servers } = context
+  syncReplicas(context)
+  const [old, next, voter] = servers.shuffleLeaderFirst()
+  servers.forceElection(next, [voter])
+  servers.partition([old, voter])
+  nemesis.wait(HEARTBEAT_WAIT_MS)
+  servers.forceTimeout(voter)
+  nemesis.wait(ROUND_TRIP_MS)
 }
 
-const LATE_MS = 120
+const VOTE_DELAY_MS = 120
 
 /**
- * A vote arrives when its candidate stands for the next term already, which another one wins. Of five, it has had one more vote in each of
- * the two terms: neither the late one nor the earlier one counts in the second.
+ * Delivers a vote after its candidate has moved to the next term, which another server wins. Votes from the earlier
+ * term must not count. With 5 servers, the candidate gets one more vote in each term.
  */
-export const lateVotes: TestCase = (troupe) => {
-  const { director, servers } = troupe
-  level(troupe)
-  const [leader, a, b, ...rest] = servers.cast()
-  director.order({ do: 'cut', from: a, to: b })
-  for (const to of rest.slice(1)) director.order({ do: 'drop', from: a, to }, { do: 'cut', from: b, to })
-  slow(troupe, leader, [a], LATE_MS)
-  servers.ring(a)
-  director.wait(ROUND_MS)
-  for (const to of [leader, ...rest.slice(0, 1)]) director.order({ do: 'cut', from: a, to, oneWay: true })
-  servers.ring(a)
-  servers.ring(b)
-  director.wait(2)
-  servers.ring(b)
-  director.wait(LATE_MS)
+export const lateVotes: TestCase = (context) => {
+  const { nemesis, servers } = context
+  syncReplicas(context)
+  const [leader, a, b, ...rest] = servers.shuffleLeaderFirst()
+  nemesis.inject({ do: 'cut', from: a, to: b })
+  for (const to of rest.slice(1)) nemesis.inject({ do: 'drop', from: a, to }, { do: 'cut', from: b, to })
+  slowLinks(context, leader, [a], VOTE_DELAY_MS)
+  servers.forceTimeout(a)
+  nemesis.wait(ROUND_TRIP_MS)
+  for (const to of [leader, ...rest.slice(0, 1)]) nemesis.inject({ do: 'cut', from: a, to, oneWay: true })
+  servers.forceTimeout(a)
+  servers.forceTimeout(b)
+  nemesis.wait(2)
+  servers.forceTimeout(b)
+  nemesis.wait(VOTE_DELAY_MS)
 }
 
 /**
- * A follower is cut off, and then the leader. The others stand in the same instant, so that only chance can part them; they must find a
- * new leader by themselves, and the old one must give way to it.
+ * Isolates a follower, then the leader, and times out all other servers at once. They must resolve the split vote
+ * unaided, and the old leader must step down after the network heals.
  */
-export const lastCaptain: TestCase = (troupe) => {
-  const { director, servers } = troupe
-  const [, follower] = servers.cast()
-  servers.part([follower])
-  servers.ring(follower)
-  director.wait(BEAT_MS)
-  servers.settle()
-  const [leader, ...others] = servers.cast()
-  servers.part([leader])
-  for (const id of others) servers.ring(id)
-  awaitSteady(troupe, servers.but(leader))
-  director.order({ do: 'heal' })
-  awaitSteady(troupe, servers.ids)
+export const failoverAfterSplitVote: TestCase = (context) => {
+  const { nemesis, servers } = context
+  const [, follower] = servers.shuffleLeaderFirst()
+  servers.partition([follower])
+  servers.forceTimeout(follower)
+  nemesis.wait(HEARTBEAT_WAIT_MS)
+  servers.stabilize()
+  const [leader, ...others] = servers.shuffleLeaderFirst()
+  servers.partition([leader])
+  for (const id of others) servers.forceTimeout(id)
+  awaitStableLeader(context, servers.except(leader))
+  nemesis.inject({ do: 'heal' })
+  awaitStableLeader(context, servers.ids)
 }
 
-/** Until one of them has led alone for a while, or the checks can blame the program. */
-function awaitSteady({ director, servers, rung }: TestContext, group: readonly NodeId[]): void {
+/** Waits until `group` has had a single leader for a while, or the grace period has passed. */
+function awaitStableLeader({ nemesis, servers, challenge }: TestContext, group: readonly NodeId[]): void {
   const steadyMs = microsToMs(MIN_LEADER_TENURE) + 5
-  const endMs = director.nextMs + rung.gracePeriodMs + steadyMs
+  const endMs = nemesis.nextMs + challenge.gracePeriodMs + steadyMs
   const leaders = () => servers.views(group).flatMap(({ kind, id }) => (kind === 'leader' ? [id] : []))
-  while (director.nowMs < endMs && director.until(() => leaders().length === 1, endMs - director.nowMs)) {
+  while (nemesis.nowMs < endMs && nemesis.waitUntil(() => leaders().length === 1, endMs - nemesis.nowMs)) {
     const [leader] = leaders()
-    if (!director.until(() => leaders().join() !== leader, steadyMs)) return
+    if (!nemesis.waitUntil(() => leaders().join() !== leader, steadyMs)) return
   }
 }

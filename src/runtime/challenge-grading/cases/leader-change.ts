@@ -1,238 +1,246 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { KEYS, type Receipt, type Request } from '../clients.ts'
-import { BEAT_MS, HOP_MS, ROUND_MS } from '../servers.ts'
+import { TEST_KEYS, type RequestHandle, type ClientRequest } from '../test-clients.ts'
+import { HEARTBEAT_WAIT_MS, ONE_WAY_MS, ROUND_TRIP_MS } from '../test-cluster.ts'
 import {
   awaitHeartbeat,
-  castOfFive,
-  level,
-  levelByWrite,
-  logOf,
-  read,
-  slow,
-  write,
+  getFiveServers,
+  syncReplicas,
+  syncReplicasByWrite,
+  getLoggedWrites,
+  readUntilOk,
+  slowLinks,
+  writeUntilOk,
   type TestCase,
   type TestContext,
 } from './test-case.ts'
 
-/** Stories for five servers whose leader changes while their logs differ (Raft, §5.4). */
+/** Test cases for 5 servers whose leader changes while their logs differ (Raft §5.4). */
 
-/** A server that has missed a write of the present term is asked for it (§8), and asks for votes (§5.4.1). */
-export const laggard: TestCase = (troupe) => {
-  const { director, servers, clients } = troupe
-  const key = clients.key()
-  levelByWrite(troupe, key)
-  // With the next heartbeat all know how much is sure: that does not tell the laggard from the others.
-  awaitHeartbeat(troupe, director.nowMs)
-  const [, late, a, b] = castOfFive(troupe)
-  servers.part([late])
-  write(troupe, key, servers.but(late))
-  clients.hear(clients.ask(late, clients.read(key)), HOP_MS)
-  if (servers.stand(late, [a, b])) read(troupe, key, [late, a, b])
+/** Reads from a server that missed a write of the current term (Raft §8), then makes it a candidate (§5.4.1). */
+export const laggingFollower: TestCase = (context) => {
+  const { nemesis, servers, clients } = context
+  const key = clients.randomKey()
+  syncReplicasByWrite(context, key)
+  // After the next heartbeat all servers have the same commit index, so it cannot reveal the lagging log.
+  awaitHeartbeat(context, nemesis.nowMs)
+  const [, lagging, a, b] = getFiveServers(context)
+  servers.partition([lagging])
+  writeUntilOk(context, key, servers.except(lagging))
+  clients.awaitOk(clients.send(lagging, clients.makeRead(key)), ONE_WAY_MS)
+  if (servers.forceElection(lagging, [a, b])) readUntilOk(context, key, [lagging, a, b])
 }
 
 /**
- * A leader is cut off with one follower, and goes on taking requests while the others choose a new one. It must not answer a read by
- * itself (§8), nor be obeyed (§5.1), nor win with its log, which is longer but older (§5.4.1).
+ * Isolates the leader with one follower while the others elect a new leader. The old leader must not serve reads on its
+ * own (§8), be followed (§5.1), or win an election with its longer but older log (§5.4.1).
  */
-export const deposed: TestCase = (troupe) => {
-  const { rung, director, servers, clients } = troupe
-  const key = clients.key()
-  clients.hearAll()
-  levelByWrite(troupe, key)
-  const [old, loyal, next, a, b] = castOfFive(troupe)
-  servers.part([old, loyal])
+export const deposedLeader: TestCase = (context) => {
+  const { challenge, nemesis, servers, clients } = context
+  const key = clients.randomKey()
+  clients.awaitAll()
+  syncReplicasByWrite(context, key)
+  const [old, follower, next, a, b] = getFiveServers(context)
+  servers.partition([old, follower])
   for (let i = 0; i < 2; i++) {
-    const client = clients.free()
-    // Neither a request nor a confirmation counts for more when it comes twice.
-    if (rung.knobs.clientRetries) director.order({ do: 'duplicate', from: client, to: old })
-    director.order({ do: 'duplicate', from: loyal, to: old })
-    clients.ask(old, clients.change(key), client)
-    director.wait(10)
+    const client = clients.pickIdleClient()
+    // Duplicated requests and acks must not be counted twice.
+    if (challenge.knobs.clientRetries) nemesis.inject({ do: 'duplicate', from: client, to: old })
+    nemesis.inject({ do: 'duplicate', from: follower, to: old })
+    clients.send(old, clients.makeWrite(key), client)
+    nemesis.wait(10)
   }
-  servers.crown(next, [a, b])
-  write(troupe, key, [next, a, b])
-  clients.hear(clients.ask(old, clients.read(key)), ROUND_MS)
-  servers.part([old, loyal, a])
-  director.wait(BEAT_MS)
-  if (servers.stand(old, [a, loyal])) read(troupe, key, [old, loyal, a])
+  servers.electLeader(next, [a, b])
+  writeUntilOk(context, key, [next, a, b])
+  clients.awaitOk(clients.send(old, clients.makeRead(key)), ROUND_TRIP_MS)
+  servers.partition([old, follower, a])
+  nemesis.wait(HEARTBEAT_WAIT_MS)
+  if (servers.forceElection(old, [a, follower])) readUntilOk(context, key, [old, follower, a])
 }
 
-/** The leader is cut off with one follower, and takes two writes. Returns the receipt of the first. */
-function stranded({ director, servers, clients }: TestContext, group: readonly [NodeId, NodeId], key: string): Receipt {
+/** Isolates the leader with one follower and sends it two writes. Returns the handle of the first. */
+function strandWrites(
+  { nemesis, servers, clients }: TestContext,
+  group: readonly [NodeId, NodeId],
+  key: string,
+): RequestHandle {
   const [leader] = group
-  servers.part(group)
-  const first = clients.ask(leader, clients.change(key))
-  director.wait(HOP_MS)
-  clients.ask(leader, clients.change(key))
+  servers.partition(group)
+  const first = clients.send(leader, clients.makeWrite(key))
+  nemesis.wait(ONE_WAY_MS)
+  clients.send(leader, clients.makeWrite(key))
   return first
 }
 
 /**
- * A follower holds two writes that an old leader could not finish. They count for nothing with the new one. When its write takes the
- * place of the first, the second must go too, or the follower votes for the old leader again (§5.3). Where clients ask again, they then find
- * that follower in office: what it has seen and crossed out is not done yet (§8). The reads at the end of the run show it.
+ * Leaves two uncommitted entries on a follower. When a new leader overwrites the first, the second must be truncated
+ * too, or the follower votes for the old leader again (§5.3). If clients retry, that follower then becomes leader and
+ * must not treat the truncated requests as applied (§8). The final reads detect this.
  */
-export const staleTail: TestCase = (troupe) => {
-  const { rung, director, servers, clients } = troupe
-  const key = clients.key()
-  clients.hearAll()
-  level(troupe)
-  const [old, loyal, next, a, b] = castOfFive(troupe)
-  stranded(troupe, [old, loyal], key)
-  director.wait(HOP_MS)
-  servers.crown(next, [a, b, loyal])
-  director.wait(ROUND_MS)
-  servers.part([next, a, loyal])
-  write(troupe, key, [next, a, loyal])
-  if (servers.stand(old, [loyal, b])) read(troupe, key, [old, loyal, b])
-  if (!rung.knobs.clientRetries) return
-  servers.crown(loyal, [old, next, a, b])
-  write(troupe, key)
-  clients.hearAll()
+export const staleLogTail: TestCase = (context) => {
+  const { challenge, nemesis, servers, clients } = context
+  const key = clients.randomKey()
+  clients.awaitAll()
+  syncReplicas(context)
+  const [old, follower, next, a, b] = getFiveServers(context)
+  strandWrites(context, [old, follower], key)
+  nemesis.wait(ONE_WAY_MS)
+  servers.electLeader(next, [a, b, follower])
+  nemesis.wait(ROUND_TRIP_MS)
+  servers.partition([next, a, follower])
+  writeUntilOk(context, key, [next, a, follower])
+  if (servers.forceElection(old, [follower, b])) readUntilOk(context, key, [old, follower, b])
+  if (!challenge.knobs.clientRetries) return
+  servers.electLeader(follower, [old, next, a, b])
+  writeUntilOk(context, key)
+  clients.awaitAll()
 }
 
 /**
- * A leader's writes are crossed out: their clients must not be told OK for what stands in their places. Then it leads again, and what a
- * follower confirmed in its first term counts for nothing, though a copy of that arrives only now (Figure 2: `matchIndex` begins anew).
+ * Truncates a leader's writes, which must then not be acknowledged. Re-elects that leader and delivers an ack from its
+ * first term, which must be ignored (Figure 2: `matchIndex` is reinitialized).
  */
-export const secondTerm: TestCase = (troupe) => {
-  const { director, servers, clients } = troupe
-  const [key, otherKey] = KEYS
-  clients.hearAll()
-  level(troupe)
-  const [old, loyal, next, a, b] = castOfFive(troupe)
-  const first = stranded(troupe, [old, loyal], otherKey)
-  const back = { from: loyal, to: old }
-  director.wait(8)
-  director.order({ do: 'duplicate', ...back }, { do: 'hold', ...back })
-  director.wait(HOP_MS)
-  // A cut would stop the copy that is held: so the follower stays on the old leader's side, and hears nobody.
-  director.order({ do: 'cut', from: old, to: loyal, oneWay: true })
-  for (const to of [next, a, b]) director.order({ do: 'cut', from: loyal, to })
-  servers.crown(next, [a, b])
-  servers.part([old, loyal, next, a])
-  write(troupe, key, [next])
-  if (clients.hear(first, BEAT_MS)) read(troupe, otherKey, [next])
-  const leads = servers.stand(old, [next, a, loyal])
-  director.order({ do: 'release', ...back })
-  if (!leads) return
-  director.wait(ROUND_MS)
-  servers.part([old, loyal, next])
-  clients.hear(clients.ask(old, clients.change(key)), ROUND_MS + 10)
-  director.order({ do: 'heal' })
-  read(troupe, key, [servers.crown(a, [b, loyal])])
+export const reelectedLeader: TestCase = (context) => {
+  const { nemesis, servers, clients } = context
+  const [key, otherKey] = TEST_KEYS
+  clients.awaitAll()
+  syncReplicas(context)
+  const [old, follower, next, a, b] = getFiveServers(context)
+  const first = strandWrites(context, [old, follower], otherKey)
+  const ackLink = { from: follower, to: old }
+  nemesis.wait(8)
+  nemesis.inject({ do: 'duplicate', ...ackLink }, { do: 'hold', ...ackLink })
+  nemesis.wait(ONE_WAY_MS)
+  // A partition would drop the held ack, so keep the follower on the old leader's side and cut its other links.
+  nemesis.inject({ do: 'cut', from: old, to: follower, oneWay: true })
+  for (const to of [next, a, b]) nemesis.inject({ do: 'cut', from: follower, to })
+  servers.electLeader(next, [a, b])
+  servers.partition([old, follower, next, a])
+  writeUntilOk(context, key, [next])
+  if (clients.awaitOk(first, HEARTBEAT_WAIT_MS)) readUntilOk(context, otherKey, [next])
+  const isElected = servers.forceElection(old, [next, a, follower])
+  nemesis.inject({ do: 'release', ...ackLink })
+  if (!isElected) return
+  nemesis.wait(ROUND_TRIP_MS)
+  servers.partition([old, follower, next])
+  clients.awaitOk(clients.send(old, clients.makeWrite(key)), ROUND_TRIP_MS + 10)
+  nemesis.inject({ do: 'heal' })
+  readUntilOk(context, key, [servers.electLeader(a, [b, follower])])
 }
 
-const SLOW_MS = 50
+const ACK_DELAY_MS = 50
 
 /**
- * What confirms a write and a read arrives, some of it twice, when the leader has taken the next write, which reaches nobody: that one
- * is not sure (Figure 2: `matchIndex`), and the read must not show it.
+ * Delivers acks for a write and a read, some duplicated, after the leader has appended a second write that reaches no
+ * follower. That write must not be committed (Figure 2: `matchIndex`) or returned by the read.
  */
-export const lateConfirmation: TestCase = (troupe) => {
-  const { director, servers, clients } = troupe
-  const [key, otherKey] = KEYS
-  clients.hearAll()
-  level(troupe)
-  const [leader, a, b, c] = castOfFive(troupe)
-  for (const from of servers.but(leader)) slow(troupe, from, [leader], SLOW_MS)
-  for (const from of [a, b]) director.order({ do: 'duplicate', from, to: leader })
-  clients.ask(leader, clients.change(otherKey))
-  clients.ask(leader, clients.read(key))
-  director.wait(HOP_MS)
-  for (const to of servers.but(leader)) director.order({ do: 'cut', from: leader, to, oneWay: true })
-  clients.hear(clients.ask(leader, clients.change(key)), SLOW_MS + ROUND_MS)
-  read(troupe, key, [servers.crown(a, [b, c])])
+export const lateAppendAck: TestCase = (context) => {
+  const { nemesis, servers, clients } = context
+  const [key, otherKey] = TEST_KEYS
+  clients.awaitAll()
+  syncReplicas(context)
+  const [leader, a, b, c] = getFiveServers(context)
+  for (const from of servers.except(leader)) slowLinks(context, from, [leader], ACK_DELAY_MS)
+  for (const from of [a, b]) nemesis.inject({ do: 'duplicate', from, to: leader })
+  clients.send(leader, clients.makeWrite(otherKey))
+  clients.send(leader, clients.makeRead(key))
+  nemesis.wait(ONE_WAY_MS)
+  for (const to of servers.except(leader)) nemesis.inject({ do: 'cut', from: leader, to, oneWay: true })
+  clients.awaitOk(clients.send(leader, clients.makeWrite(key)), ACK_DELAY_MS + ROUND_TRIP_MS)
+  readUntilOk(context, key, [servers.electLeader(a, [b, c])])
 }
 
-/** Raft's Figure 8: a write of an older term comes to lie on most servers, and is crossed out all the same (§5.4.2). */
-export const figure8: TestCase = (troupe) => {
-  const { director, servers, clients } = troupe
-  const [key, otherKey] = KEYS
-  clients.hearAll()
-  level(troupe)
-  const [s1, s2, s3, s4, s5] = castOfFive(troupe)
-  // (a) S1 copies a write to S2 only.
-  servers.part([s1, s2])
-  const early = clients.ask(s1, clients.change(key))
-  director.wait(10)
-  // (b) S5 is chosen by S3 and S4, and takes another write that nobody hears of.
-  const rival = servers.crown(s5, [s3, s4])
-  const [a, b] = servers.but(s1, s2, rival) as [NodeId, NodeId]
-  servers.part([s1, s2], [rival])
-  clients.ask(rival, clients.change(otherKey))
-  director.wait(10)
-  // (c) S1 leads again, and copies its old write to most. It takes one of its new term, which they do not get.
-  servers.crown(s1, [a, b, s2])
-  copyOnly(troupe, early, s1, [a, b])
-  clients.ask(s1, clients.change(otherKey))
-  clients.hear(early, BEAT_MS + ROUND_MS)
-  // (d) S5 is chosen for its later term, and crosses it out.
-  servers.crown(rival, [a, b])
-  read(troupe, key, [rival, a, b])
+/** Reproduces Raft's Figure 8: an entry from an older term reaches a majority but is still overwritten (§5.4.2). */
+export const raftFigure8: TestCase = (context) => {
+  const { nemesis, servers, clients } = context
+  const [key, otherKey] = TEST_KEYS
+  clients.awaitAll()
+  syncReplicas(context)
+  const [s1, s2, s3, s4, s5] = getFiveServers(context)
+  // (a) S1 replicates a write to S2 only.
+  servers.partition([s1, s2])
+  const early = clients.send(s1, clients.makeWrite(key))
+  nemesis.wait(10)
+  // (b) S5 is elected by S3 and S4 and accepts a different write, which it cannot replicate.
+  const rival = servers.electLeader(s5, [s3, s4])
+  const [a, b] = servers.except(s1, s2, rival) as [NodeId, NodeId]
+  servers.partition([s1, s2], [rival])
+  clients.send(rival, clients.makeWrite(otherKey))
+  nemesis.wait(10)
+  // (c) S1 is re-elected and replicates its old write to a majority, but not the write from its new term.
+  servers.electLeader(s1, [a, b, s2])
+  replicateThenCut(context, early, s1, [a, b])
+  clients.send(s1, clients.makeWrite(otherKey))
+  clients.awaitOk(early, HEARTBEAT_WAIT_MS + ROUND_TRIP_MS)
+  // (d) S5 is elected because its last entry has a later term, and overwrites the old write.
+  servers.electLeader(rival, [a, b])
+  readUntilOk(context, key, [rival, a, b])
 }
 
-/** Each of these followers stops hearing the leader as soon as it holds that write. Its answer is still under way. */
-function copyOnly(troupe: TestContext, receipt: Receipt, leader: NodeId, followers: readonly NodeId[]): void {
-  const { director } = troupe
-  const hasIt = (id: NodeId) => logOf(troupe, id).includes(receipt()?.op.id ?? '')
-  for (const from of followers) slow(troupe, from, [leader], 10)
+/** Cuts the link from the leader to each follower as soon as it stores `write`. Its ack is still delivered. */
+function replicateThenCut(
+  context: TestContext,
+  write: RequestHandle,
+  leader: NodeId,
+  followers: readonly NodeId[],
+): void {
+  const { nemesis } = context
+  const hasWrite = (id: NodeId) => getLoggedWrites(context, id).includes(write()?.op.id ?? '')
+  for (const from of followers) slowLinks(context, from, [leader], 10)
   let lacking = followers
-  while (lacking.length > 0 && director.until(() => lacking.some(hasIt), 2 * BEAT_MS)) {
-    for (const to of lacking.filter(hasIt)) director.order({ do: 'cut', from: leader, to, oneWay: true })
-    lacking = lacking.filter((id) => !hasIt(id))
+  while (lacking.length > 0 && nemesis.waitUntil(() => lacking.some(hasWrite), 2 * HEARTBEAT_WAIT_MS)) {
+    for (const to of lacking.filter(hasWrite)) nemesis.inject({ do: 'cut', from: leader, to, oneWay: true })
+    lacking = lacking.filter((id) => !hasWrite(id))
   }
 }
 
-/** The answer to an order is lost, and all servers crash. When it is asked for again, another one leads (§8). */
-export const askedAgain: TestCase = (troupe) => {
-  const { rung, director, servers, clients } = troupe
-  const key = clients.key()
-  const [leader, next, ...others] = servers.cast()
-  const first = unheard(troupe, clients.change(key))
-  director.wait(2 * ROUND_MS)
-  servers.trip(servers.ids, rung.knobs.clientTimeoutMs - 3 * BEAT_MS)
-  servers.stand(next, [leader, ...others])
-  servers.settle()
-  // A new write may make the leader answer old ones, too: it must not come before the second asking.
-  clients.hear(first, 2 * BEAT_MS + 2 * ROUND_MS)
-  write(troupe, key)
-  read(troupe, key)
+/** Drops the response to a write and crashes all servers, so that the retry reaches a new leader (§8). */
+export const retryAfterFailover: TestCase = (context) => {
+  const { challenge, nemesis, servers, clients } = context
+  const key = clients.randomKey()
+  const [leader, next, ...others] = servers.shuffleLeaderFirst()
+  const first = sendAndDropResponse(context, clients.makeWrite(key))
+  nemesis.wait(2 * ROUND_TRIP_MS)
+  servers.crashAndRestart(servers.ids, challenge.knobs.clientTimeoutMs - 3 * HEARTBEAT_WAIT_MS)
+  servers.forceElection(next, [leader, ...others])
+  servers.stabilize()
+  // Wait for the retry first, because a new write could make the leader answer old requests too.
+  clients.awaitOk(first, 2 * HEARTBEAT_WAIT_MS + 2 * ROUND_TRIP_MS)
+  writeUntilOk(context, key)
+  readUntilOk(context, key)
 }
 
-const COPY_MS = 250
+const DUPLICATE_DELAY_MS = 250
 
 /**
- * A copy of an order arrives after its client's next one, which is for the same thing, and after its leader has crashed and been chosen
- * again. Then the answers to an order and to a read are lost, and nothing else.
+ * Delivers a duplicate request after the same client's next, identical request and after the leader has restarted and
+ * been re-elected. Then drops the responses to one write and one read.
  */
-export const lateOrder: TestCase = (troupe) => {
-  const { director, servers, clients } = troupe
-  const key = clients.key()
-  const [leader, a, b] = castOfFive(troupe)
-  const [client, repeated] = [clients.free(), clients.change(key)]
+export const lateDuplicateRequest: TestCase = (context) => {
+  const { nemesis, servers, clients } = context
+  const key = clients.randomKey()
+  const [leader, a, b] = getFiveServers(context)
+  const [client, repeated] = [clients.pickIdleClient(), clients.makeWrite(key)]
   const link = { from: client, to: leader }
-  const dueMs = director.nextMs + COPY_MS + ROUND_MS
-  director.order({ do: 'duplicate', ...link }, { do: 'hold', ...link, forMs: COPY_MS })
-  clients.hear(clients.ask(leader, repeated, client))
-  clients.insist(() => clients.hear(clients.ask(servers.toAsk(), repeated, client)))
-  servers.trip([leader])
-  servers.crown(leader, [a, b])
-  director.wait(dueMs - director.nowMs)
-  servers.settle()
-  write(troupe, key)
-  director.wait(10)
-  clients.insist(() => {
-    const order = unheard(troupe, clients.change(key))
-    unheard(troupe, clients.read(key))
-    return clients.hear(order)
+  const dueMs = nemesis.nextMs + DUPLICATE_DELAY_MS + ROUND_TRIP_MS
+  nemesis.inject({ do: 'duplicate', ...link }, { do: 'hold', ...link, forMs: DUPLICATE_DELAY_MS })
+  clients.awaitOk(clients.send(leader, repeated, client))
+  clients.retryUntilOk(() => clients.awaitOk(clients.send(servers.pickTarget(), repeated, client)))
+  servers.crashAndRestart([leader])
+  servers.electLeader(leader, [a, b])
+  nemesis.wait(dueMs - nemesis.nowMs)
+  servers.stabilize()
+  writeUntilOk(context, key)
+  nemesis.wait(10)
+  clients.retryUntilOk(() => {
+    const write = sendAndDropResponse(context, clients.makeWrite(key))
+    sendAndDropResponse(context, clients.makeRead(key))
+    return clients.awaitOk(write)
   })
-  clients.hearAll()
+  clients.awaitAll()
 }
 
-/** A request whose first answer is lost. */
-function unheard({ director, servers, clients }: TestContext, request: Request): Receipt {
-  const [client, leader] = [clients.free(), servers.toAsk()]
-  director.order({ do: 'drop', from: leader, to: client })
-  return clients.ask(leader, request, client)
+function sendAndDropResponse({ nemesis, servers, clients }: TestContext, request: ClientRequest): RequestHandle {
+  const [client, leader] = [clients.pickIdleClient(), servers.pickTarget()]
+  nemesis.inject({ do: 'drop', from: leader, to: client })
+  return clients.send(leader, request, client)
 }

@@ -4,85 +4,87 @@ import { msToMicros, type NodeId, type Protocol } from '../../../core/engine/pro
 import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
 import { isSameList } from '../../../lib/lists.ts'
 import type { Challenge } from '../../../content/challenges/challenge.ts'
-import type { Clients } from '../clients.ts'
+import type { TestClients } from '../test-clients.ts'
 import type { AdaptiveNemesis } from '../adaptive-nemesis.ts'
-import { BEAT_MS, HOP_MS, ROUND_MS, type Servers } from '../servers.ts'
+import { HEARTBEAT_WAIT_MS, ONE_WAY_MS, ROUND_TRIP_MS, type TestCluster } from '../test-cluster.ts'
 
-/** What a story is played with. */
 export interface TestContext {
-  readonly rung: Challenge
+  readonly challenge: Challenge
   readonly protocol: Protocol
-  readonly director: AdaptiveNemesis
-  readonly servers: Servers
-  readonly clients: Clients
-  /** Other dice each time. */
-  readonly draw: () => KeyedRng
+  readonly nemesis: AdaptiveNemesis
+  readonly servers: TestCluster
+  readonly clients: TestClients
+  /** Returns a fresh random number generator on each call. */
+  readonly nextRng: () => KeyedRng
 }
 
 /**
- * Faults and requests that are aimed at a known mistake. A story begins with all servers running and reaching each other, and leaves them
- * running. It judges nothing, and does only what a correct program must stand: where its aim fails, it is one more storm.
+ * A sequence of faults and requests that targets a known bug. It starts with all servers running and connected, and
+ * must leave them running. It makes no assertions and only does what a correct program must tolerate, so if it misses
+ * its target it is just another fault schedule.
  */
-export type TestCase = (troupe: TestContext) => void
+export type TestCase = (context: TestContext) => void
 
-/** For a story that only rungs with five servers play. */
-export const castOfFive = ({ servers }: TestContext) =>
-  servers.cast() as readonly [NodeId, NodeId, NodeId, NodeId, NodeId]
+/** Returns the servers, leader first. Only for challenges with five servers. */
+export const getFiveServers = ({ servers }: TestContext) =>
+  servers.shuffleLeaderFirst() as readonly [NodeId, NodeId, NodeId, NodeId, NodeId]
 
-/** One of these servers is asked for a change, until that is confirmed. */
-export const write = ({ clients, servers }: TestContext, key: string, among?: readonly NodeId[]): boolean =>
-  clients.insist(() => clients.hear(clients.ask(servers.toAsk(among), clients.change(key))))
+/** Writes `key` through a server in `among`, retrying until it is acknowledged. Returns whether it was. */
+export const writeUntilOk = ({ clients, servers }: TestContext, key: string, among?: readonly NodeId[]): boolean =>
+  clients.retryUntilOk(() => clients.awaitOk(clients.send(servers.pickTarget(among), clients.makeWrite(key))))
 
-export const read = ({ clients, servers }: TestContext, key: string, among?: readonly NodeId[]): boolean =>
-  clients.insist(() => clients.hear(clients.ask(servers.toAsk(among), clients.read(key))))
+export const readUntilOk = ({ clients, servers }: TestContext, key: string, among?: readonly NodeId[]): boolean =>
+  clients.retryUntilOk(() => clients.awaitOk(clients.send(servers.pickTarget(among), clients.makeRead(key))))
 
-/** From now on, what one sends to these takes so much longer; 0 ends that. What is under way stays as it is. */
-export function slow({ director }: TestContext, from: NodeId, others: readonly NodeId[], delayMs: number): void {
-  for (const to of others) director.order({ do: 'slowLink', from, to, oneWay: true, delayMs })
+/** Adds `delayMs` to future messages from `from` to `others`. A delay of 0 removes the slowdown. */
+export function slowLinks({ nemesis }: TestContext, from: NodeId, others: readonly NodeId[], delayMs: number): void {
+  for (const to of others) nemesis.inject({ do: 'slowLink', from, to, oneWay: true, delayMs })
 }
 
-/** The ids of the writes that a server holds. */
-export function logOf({ director, protocol }: TestContext, server: NodeId): readonly string[] {
-  const node = director.states.find(({ id }) => id === server)
+export function getLoggedWrites({ nemesis, protocol }: TestContext, server: NodeId): readonly string[] {
+  const node = nemesis.states.find(({ id }) => id === server)
   return node ? getLiveOpIds(protocol.replica(node)) : []
 }
 
-/** All have just heard from their leader and hold the same log: any of them could win an election, and none is about to stand. */
-export function level(troupe: TestContext): void {
-  const { rung, director, servers, clients } = troupe
-  if (rung.knobs.clientRetries) clients.hearAll()
-  director.wait(HOP_MS)
-  const [first = [], ...others] = servers.ids.map((id) => logOf(troupe, id))
-  // A write makes every later election slower to play, so there is one only where the logs differ, or show nothing.
-  if (rung.clients > 0 && (first.length === 0 || !others.every((log) => isSameList(log, first))))
-    return levelByWrite(troupe, clients.key())
-  awaitHeartbeat(troupe, director.nowMs - ROUND_MS)
+/** Gives all servers equal logs and a fresh heartbeat, so any could win an election but none is about to time out. */
+export function syncReplicas(context: TestContext): void {
+  const { challenge, nemesis, servers, clients } = context
+  if (challenge.knobs.clientRetries) clients.awaitAll()
+  nemesis.wait(ONE_WAY_MS)
+  const [first = [], ...others] = servers.ids.map((id) => getLoggedWrites(context, id))
+  // A write makes later elections slower to simulate, so write only if the logs differ or are empty.
+  if (challenge.clients > 0 && (first.length === 0 || !others.every((log) => isSameList(log, first))))
+    return syncReplicasByWrite(context, clients.randomKey())
+  awaitHeartbeat(context, nemesis.nowMs - ROUND_TRIP_MS)
 }
 
-/** Until every follower has heard its leader since then, or a usual heartbeat has had its time. */
-export function awaitHeartbeat({ director, servers }: TestContext, sinceMs: number): void {
+/** Waits until every follower has reset its election timer after `sinceMs`, up to `HEARTBEAT_WAIT_MS`. */
+export function awaitHeartbeat({ nemesis, servers }: TestContext, sinceMs: number): void {
   const since = msToMicros(sinceMs)
-  const followers = servers.but(servers.toAsk())
-  director.until(() => followers.every((id) => (servers.longestTimer(id)?.startedAt ?? 0) > since), BEAT_MS)
+  const followers = servers.except(servers.pickTarget())
+  nemesis.waitUntil(
+    () => followers.every((id) => (servers.longestTimer(id)?.startedAt ?? 0) > since),
+    HEARTBEAT_WAIT_MS,
+  )
 }
 
-/** The same, and the logs end with a write of the present term. */
-export function levelByWrite(troupe: TestContext, key: string): void {
-  const { rung, director, clients } = troupe
-  if (rung.knobs.clientRetries) clients.hearAll()
-  write(troupe, key)
-  director.wait(HOP_MS / 2)
+/** Like `syncReplicas`, but also ensures that the logs end with a write from the current term. */
+export function syncReplicasByWrite(context: TestContext, key: string): void {
+  const { challenge, nemesis, clients } = context
+  if (challenge.knobs.clientRetries) clients.awaitAll()
+  writeUntilOk(context, key)
+  nemesis.wait(ONE_WAY_MS / 2)
 }
 
-/** Waits until all logs hold the same confirmed writes, or the checks can blame the program. */
-export function catchUp({ director, protocol, rung }: TestContext): void {
-  director.until(() => {
-    const { nodes, operations } = director.world
-    const logs = nodes.filter(({ client }) => !client).map(({ state: now }) => getLiveOpIds(protocol.replica(now)))
+/** Waits until all logs contain the same acknowledged writes, or the grace period has passed. */
+export function awaitLogConvergence({ nemesis, protocol, challenge }: TestContext): void {
+  nemesis.waitUntil(() => {
+    const { nodes, operations } = nemesis.world
+    const logs = nodes.filter(({ client }) => !client).map(({ state }) => getLiveOpIds(protocol.replica(state)))
     const [first = [], ...others] = filterToAcked(
       logs,
       operations.filter(({ outcome }) => outcome === 'ok'),
     )
     return others.every((log) => isSameList(log, first))
-  }, rung.gracePeriodMs + 5)
+  }, challenge.gracePeriodMs + 5)
 }

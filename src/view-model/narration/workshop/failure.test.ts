@@ -3,7 +3,7 @@ import { toProgramFields } from '../../../core/engine/user-program.ts'
 import { challenges } from '../../../content/challenges/registry.ts'
 import type { Challenge, TestCaseId } from '../../../content/challenges/challenge.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
-import { tryStories } from '../../../runtime/challenge-grading/grade.ts'
+import { runTestCases } from '../../../runtime/challenge-grading/grade.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { failureOf, shortestFailure } from './failure.ts'
 
@@ -11,7 +11,7 @@ const rungOf = (id: string) => challenges.find((rung) => rung.id === id) as Chal
 
 async function storyOf(id: string, text: string, story: TestCaseId): Promise<readonly string[]> {
   const [rung, protocol] = [rungOf(id), await loadProtocolFor(toProgramFields(text))]
-  const failure = shortestFailure(rung, protocol, tryStories(rung, protocol, 2, [story, rung.finalCase]))
+  const failure = shortestFailure(rung, protocol, runTestCases(rung, protocol, 2, [story, rung.finalCase]))
   expect(failure).toBeDefined()
   return failure?.steps.map(({ what }) => translate(what)) ?? []
 }
@@ -41,8 +41,8 @@ test('it names none where the promise breaks in any order', async () => {
 
 test('nor where another order would only put the failure off', async () => {
   const protocol = await loadProtocolFor(toProgramFields(counter('0')))
-  const trial = tryStories(rungOf('visitors'), protocol, 2, ['oldNews'])
-  const later = () => trial.broken && { ...trial.broken, at: Infinity }
+  const trial = runTestCases(rungOf('visitors'), protocol, 2, ['oldNews'])
+  const later = () => trial.violation && { ...trial.violation, at: Infinity }
   expect(failureOf(protocol, trial, later)?.steps.map(({ kind }) => kind)).not.toContain('overtaken')
 })
 

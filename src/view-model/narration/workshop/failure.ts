@@ -16,7 +16,7 @@ import { requestText } from '../../scene/requests.ts'
 import { momentAt } from '../../../runtime/player/session.ts'
 import { Run } from '../../../runtime/run.ts'
 import { hasChance } from '../../../runtime/fault-search/network-randomness.ts'
-import { judgeScenario, type Trial } from '../../../runtime/challenge-grading/grade.ts'
+import { gradeScenario, type GradedRun } from '../../../runtime/challenge-grading/grade.ts'
 import { shrinkFailure } from '../../../runtime/challenge-grading/shrink.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { overtakenBehind, type Retrial } from './reordered-messages.ts'
@@ -47,13 +47,13 @@ export interface Step {
 type Untimed = Omit<Step, 'time'>
 
 /** The shortest story of a run that broke a promise; undefined if it broke none. It plays many runs: up to some seconds. */
-export function shortestFailure(rung: Challenge, protocol: Protocol, trial: Trial): Failure | undefined {
+export function shortestFailure(rung: Challenge, protocol: Protocol, trial: GradedRun): Failure | undefined {
   const shortest = shrinkFailure(rung, protocol, trial)
   const { scenario } = shortest
   const retried: Retrial = (changed) => {
     const other = { ...scenario, network: { ...scenario.network, ...changed } }
     // A run that cannot be played to its end shows no difference.
-    return (ignoreScenarioError(() => judgeScenario(rung, protocol, other)) ?? shortest).broken
+    return (ignoreScenarioError(() => gradeScenario(rung, protocol, other)) ?? shortest).violation
   }
   return failureOf(protocol, shortest, retried)
 }
@@ -64,7 +64,7 @@ export function shortestFailure(rung: Challenge, protocol: Protocol, trial: Tria
  */
 export function failureOf(
   protocol: Protocol,
-  { broken, scenario, steps: played }: Trial,
+  { violation: broken, scenario, steps: played }: GradedRun,
   retried?: Retrial,
 ): Failure | undefined {
   if (!broken) return undefined

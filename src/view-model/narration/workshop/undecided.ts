@@ -2,7 +2,7 @@ import { createPlan } from '../../../core/engine/plan.ts'
 import type { Protocol } from '../../../core/engine/protocol.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { groupBy } from '../../../lib/lists.ts'
-import type { Trial } from '../../../runtime/challenge-grading/grade.ts'
+import type { GradedRun } from '../../../runtime/challenge-grading/grade.ts'
 import { forPeople } from '../../scene/narrate.ts'
 import { strings } from './strings.ts'
 
@@ -10,7 +10,7 @@ import { strings } from './strings.ts'
  * Explains the undecided checks of the first undecided run in `trials`, one paragraph for each reason. The paragraph names the run and the
  * checks. Empty if no run is undecided.
  */
-export function describeUndecided(trials: readonly (Trial | undefined)[], protocol: Protocol): readonly string[] {
+export function describeUndecided(trials: readonly (GradedRun | undefined)[], protocol: Protocol): readonly string[] {
   const index = trials.findIndex((trial) => trial?.holds === null)
   const trial = trials[index]
   if (!trial) return []
