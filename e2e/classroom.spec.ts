@@ -2,8 +2,8 @@ import { once } from 'node:events'
 import { get } from 'node:http'
 import { expect as expectSoon, type Page, type WebSocketRoute } from '@playwright/test'
 import { connectAsync } from 'mqtt'
-import { sayTopic } from '../src/runtime/classroom/room-code.ts'
-import { writeSaid } from '../src/runtime/classroom/messages.ts'
+import { broadcastTopic } from '../src/runtime/classroom/room-code.ts'
+import { encodeBroadcast } from '../src/runtime/classroom/messages.ts'
 import { encodeLecture } from '../src/runtime/share-link/lecture.ts'
 import { read } from './pages/qr-reader.ts'
 import { violations } from './pages/measure.ts'
@@ -125,12 +125,12 @@ test('a lecture with three phones outlives reloads, a dead broker and a forger @
   })
 
   await test.step('a forged message is refused by the broker, and by a phone that gets it anyway', async () => {
-    const forged = writeSaid('A'.repeat(43), { v: 1, turn: Number.MAX_SAFE_INTEGER, since: 1, isOver: true })
+    const forged = encodeBroadcast('A'.repeat(43), { v: 1, turn: Number.MAX_SAFE_INTEGER, since: 1, isOver: true })
     const forger = await connectAsync(served.broker, { reconnectPeriod: 0 })
-    forger.publish(sayTopic(code), forged, { qos: 1, retain: true })
+    forger.publish(broadcastTopic(code), forged, { qos: 1, retain: true })
     await expect.poll(() => forger.connected).toBe(false)
     forger.end(true)
-    toCem?.send(published(sayTopic(code), forged))
+    toCem?.send(published(broadcastTopic(code), forged))
     await expect(room(cem)).toContainText('One message was dropped')
     await expect(room(cem).getByRole('heading')).toHaveText(QUESTION)
   })

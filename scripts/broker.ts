@@ -5,14 +5,14 @@ import { isIPv4 } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { Aedes, type AuthenticateError, type Client, type PublishPacket } from 'aedes'
 import { createWebSocketStream, WebSocketServer } from 'ws'
-import { readTopic, typedOf, voteTopic } from '../src/runtime/classroom/room-code.ts'
-import { limits } from '../src/runtime/classroom/messages.ts'
-import { provenBy } from '../src/runtime/classroom/signed.ts'
+import { parseRoomTopic, shortRoomCode, voteTopic } from '../src/runtime/classroom/room-code.ts'
+import { classroomLimits } from '../src/runtime/classroom/messages.ts'
+import { verifyConnectionProof } from '../src/runtime/classroom/signatures.ts'
 
 /** What a phone may send at once, and in each second after that. Whoever sends more is disconnected. */
 const allowed = {
   packets: { atOnce: 20, perSecond: 5 },
-  bytes: { atOnce: 5 * limits.statement, perSecond: limits.statement / 2 },
+  bytes: { atOnce: 5 * classroomLimits.studentMessage, perSecond: classroomLimits.studentMessage / 2 },
 }
 
 /** Return codes of CONNACK (MQTT 3.1.1 §3.2.2.3). */
@@ -52,16 +52,16 @@ const isOfThisPage = ({ headers: { origin, host } }: IncomingMessage): boolean =
   origin === undefined || (URL.canParse(origin) && new URL(origin).host === host)
 
 function mayPublish({ id, closed }: Client, visitor: Visitor, { topic, payload, retain, qos }: PublishPacket): boolean {
-  const { room, phone } = readTopic(topic) ?? {}
+  const { room, phone } = parseRoomTopic(topic) ?? {}
   if (room === undefined || qos === 2) return false
-  if (phone === undefined) return visitor.lectures === room && payload.length <= limits.said
+  if (phone === undefined) return visitor.lectures === room && payload.length <= classroomLimits.broadcast
   // Its will goes out however much it has sent.
   const isWill = closed && payload.length === 0
-  return phone === id && !retain && payload.length <= limits.statement && (isWill || visitor.maySend(1))
+  return phone === id && !retain && payload.length <= classroomLimits.studentMessage && (isWill || visitor.maySend(1))
 }
 
 function maySubscribe({ lectures }: Visitor, topic: string): boolean {
-  const { room, phone } = readTopic(topic) ?? {}
+  const { room, phone } = parseRoomTopic(topic) ?? {}
   if (lectures === undefined) return room !== undefined && phone === undefined
   return room === lectures || topic === voteTopic(lectures)
 }
@@ -88,9 +88,9 @@ export async function attachBroker(server: Pick<EventEmitter, 'on'>, ownName?: s
     authenticate(client, name, password, done) {
       if (name === undefined) return done(null, true)
       const visitor = visitors.get(client)
-      const code = visitor?.isOfThisMachine ? provenBy(String(password), client.id) : undefined
+      const code = visitor?.isOfThisMachine ? verifyConnectionProof(String(password), client.id) : undefined
       if (!visitor || code === undefined) return done(refusal(NOT_AUTHORIZED), false)
-      const room = typedOf(code)
+      const room = shortRoomCode(code)
       if ((owners.get(room) ?? code) !== code) return done(refusal(TAKEN), false)
       owners.set(room, code)
       visitor.lectures = room
@@ -117,12 +117,12 @@ export async function attachBroker(server: Pick<EventEmitter, 'on'>, ownName?: s
   })
   const sockets = new WebSocketServer({
     noServer: true,
-    maxPayload: 2 * limits.said,
+    maxPayload: 2 * classroomLimits.broadcast,
     handleProtocols: () => 'mqtt',
   })
   server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
     const isOwn = isOfThisMachine(request, ownName)
-    const isFull = sockets.clients.size >= limits.phones + (isOwn ? 100 : 0)
+    const isFull = sockets.clients.size >= classroomLimits.phones + (isOwn ? 100 : 0)
     if (request.url !== '/room' || !isOfThisPage(request) || isFull) return void socket.destroy()
     sockets.handleUpgrade(request, socket, head, (webSocket) => {
       const visitor: Visitor = { isOfThisMachine: isOwn, maySend: allowance(allowed.packets) }

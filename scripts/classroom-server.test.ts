@@ -12,12 +12,12 @@ import { newSecret } from '../src/features/classroom/connection.ts'
 import { host, type Broker, type Trouble } from '../src/features/classroom/lecturer/host.ts'
 import { attend } from '../src/features/classroom/student/client.ts'
 import { brokerAt } from '../src/features/share/reachability.ts'
-import { countsOf } from '../src/runtime/classroom/inbox.ts'
-import { idIn, sayTopic, voteTopic } from '../src/runtime/classroom/room-code.ts'
-import { lecturerOf } from '../src/runtime/classroom/lecturer.ts'
-import { phoneOf } from '../src/runtime/classroom/student.ts'
-import { proofFor } from '../src/runtime/classroom/signed.ts'
-import { twins } from '../src/runtime/classroom/testing/twins.ts'
+import { countVotesByOption } from '../src/runtime/classroom/inbox.ts'
+import { deriveMqttClientId, broadcastTopic, voteTopic } from '../src/runtime/classroom/room-code.ts'
+import { createLecturerState } from '../src/runtime/classroom/lecturer.ts'
+import { createPhoneState } from '../src/runtime/classroom/student.ts'
+import { createConnectionProof } from '../src/runtime/classroom/signatures.ts'
+import { collidingSecrets } from '../src/runtime/classroom/testing/colliding-secrets.ts'
 import { attachBroker } from './broker.ts'
 import { addressesForPhones } from './classroom-server.mjs'
 import { mosquitto, startMosquitto } from './mosquitto.ts'
@@ -60,18 +60,18 @@ const question = { id: 7, link: '#Cabcdefgh', options: 4 }
 const exercise = { id: 8, link: '#Cabcdefgh' }
 
 function lecture(secret = newSecret(), at = broker) {
-  const room = { now: lecturerOf(secret), trouble: undefined as Trouble | undefined }
+  const room = { now: createLecturerState(secret), trouble: undefined as Trouble | undefined }
   const hosting = host(room.now, at, (now, trouble) => Object.assign(room, { now, trouble }))
   hosting.show(() => ({ question, exercise }))
   leaving.push(() => hosting.close())
   return Object.assign(room, hosting, {
     code: room.now.code,
-    counts: () => countsOf(room.now.box, question.id, 4),
+    counts: () => countVotesByOption(room.now.inbox, question.id, 4),
   })
 }
 
 function join(code: string) {
-  const phone = { now: phoneOf(idIn(code, newSecret()), code) }
+  const phone = { now: createPhoneState(deriveMqttClientId(code, newSecret()), code) }
   const attending = attend(phone.now, broker.url, (now) => (phone.now = now))
   leaving.push(() => attending.leave())
   return Object.assign(phone, attending)
@@ -90,7 +90,7 @@ async function voted() {
 async function stranger(options: IClientOptions = {}): Promise<MqttClient> {
   const client = await connectAsync(
     broker.url,
-    { clientId: idIn('EVIL', newSecret()), reconnectPeriod: 0, ...options },
+    { clientId: deriveMqttClientId('EVIL', newSecret()), reconnectPeriod: 0, ...options },
     false,
   )
   leaving.push(() => client.end(true))
@@ -110,12 +110,12 @@ test('a phone can neither speak as the lecturer, nor read votes, nor vote as ano
   const spy = await stranger()
   const heard: { topic: string; text: string }[] = []
   spy.on('message', (topic, text) => heard.push({ topic, text: String(text) }))
-  await spy.subscribeAsync([sayTopic(room.code), voteTopic(room.code), '#']).catch(() => undefined)
+  await spy.subscribeAsync([broadcastTopic(room.code), voteTopic(room.code), '#']).catch(() => undefined)
   await until(() => expect(heard).not.toEqual([]))
-  for (const text of ['', 'forged', heard[0]?.text ?? '']) await tryToSend(sayTopic(room.code), text, true)
+  for (const text of ['', 'forged', heard[0]?.text ?? '']) await tryToSend(broadcastTopic(room.code), text, true)
   await tryToSend(voteTopic(room.code, ana.now.id), '{"question":7,"choice":3}', false)
   const dying = await stranger({
-    will: { topic: sayTopic(room.code), payload: 'will', retain: true, qos: 1 },
+    will: { topic: broadcastTopic(room.code), payload: 'will', retain: true, qos: 1 },
   }).catch(() => undefined)
   dying?.stream.destroy()
   // Whatever got through has arrived before these.
@@ -144,9 +144,9 @@ test('a phone that floods is cut off, and the others are counted', async () => {
 })
 
 test('of two lecturers with one code the second gives way, and a closed room is empty', async () => {
-  const first = lecture(twins[0])
+  const first = lecture(collidingSecrets[0])
   await until(() => expect(first.now.status).toBe('open'))
-  const second = lecture(twins[1])
+  const second = lecture(collidingSecrets[1])
   await until(() => expect(second.now.status).toBe('taken'))
   const ana = join(first.code)
   await until(() => expect(ana.now.status).toBe('in'))
@@ -160,9 +160,9 @@ test.skipIf(isMosquitto)('a phone without a will is gone all the same', async ()
   const { room } = await voted()
   const eve = await stranger()
   eve.publish(voteTopic(room.code, eve.options.clientId), '{"isHere":true}')
-  await until(() => expect(room.now.box.here.size).toBe(2))
+  await until(() => expect(room.now.inbox.connected.size).toBe(2))
   eve.end()
-  await until(() => expect(room.now.box.here.size).toBe(1))
+  await until(() => expect(room.now.inbox.connected.size).toBe(1))
 })
 
 test('whoever has not the password is told so', async () => {
@@ -174,7 +174,7 @@ test.skipIf(isMosquitto)(
   'the embedded broker opens no room for another machine, and talks to no other site',
   async () => {
     isFromAfar = true
-    const refused = stranger({ clientId: 'A', username: 'lecturer', password: proofFor(newSecret(), 'A') })
+    const refused = stranger({ clientId: 'A', username: 'lecturer', password: createConnectionProof(newSecret(), 'A') })
     await expect(refused.finally(() => (isFromAfar = false))).rejects.toThrow('Not authorized')
     await expect(once(new WebSocket(broker.url, { origin: 'https://other.example' }), 'open')).rejects.toThrow(
       'hang up',
@@ -190,7 +190,9 @@ test(
     const phones = Array.from({ length: PHONES }, () => join(room.code))
     const expectAll = (choiceAt: (at: number) => number) =>
       until(() =>
-        expect(phones.filter(({ now }, at) => room.now.box.votes.get(7)?.get(now.id) !== choiceAt(at)).length).toBe(0),
+        expect(phones.filter(({ now }, at) => room.now.inbox.votes.get(7)?.get(now.id) !== choiceAt(at)).length).toBe(
+          0,
+        ),
       )
     await until(() => expect(phones.filter(({ now }) => now.status === 'in').length).toBe(PHONES))
     phones.forEach((phone, at) => phone.send({ type: 'choose', choice: at % 4 }))
@@ -199,12 +201,14 @@ test(
     phones.forEach((phone, at) => phone.send({ type: 'choose', choice: (at + 1) % 4 }))
     await kill()
     phones.forEach((phone, at) =>
-      phone.send({ type: 'handIn', handIn: { exercise: 8, link: `#C${'x'.repeat(300)}${at}` } }),
+      phone.send({ type: 'handIn', submission: { exercise: 8, link: `#C${'x'.repeat(300)}${at}` } }),
     )
     await start()
     await expectAll((at) => (at + 1) % 4)
-    await until(() => expect(phones.filter(({ now }) => now.said?.receipts?.length === PHONES).length).toBe(PHONES))
-    expect([room.now.box.here.size, room.now.dropped]).toEqual([PHONES, 0])
+    await until(() =>
+      expect(phones.filter(({ now }) => now.broadcast?.receipts?.length === PHONES).length).toBe(PHONES),
+    )
+    expect([room.now.inbox.connected.size, room.now.dropped]).toEqual([PHONES, 0])
   },
 )
 

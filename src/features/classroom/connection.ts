@@ -1,6 +1,6 @@
 import type { MqttClient } from 'mqtt'
-import type { Message } from '../../runtime/classroom/lecturer.ts'
-import { limits } from '../../runtime/classroom/messages.ts'
+import type { MqttMessage } from '../../runtime/classroom/lecturer.ts'
+import { classroomLimits } from '../../runtime/classroom/messages.ts'
 import { toBase64url } from '../../runtime/share-link/base64url.ts'
 
 export interface Login {
@@ -26,7 +26,7 @@ interface Listener {
   up(): void
   /** `refusal`: the return code, where the broker has answered and said no (MQTT 3.1.1 §3.2.2.3). */
   down(refusal?: number): void
-  hear(message: Message): void
+  hear(message: MqttMessage): void
 }
 
 export interface Connection {
@@ -110,7 +110,7 @@ export function connect(wanted: Wanted, listener: Listener): Connection {
     )
     mine.on('message', (from, payload, { retain }) => {
       // One byte more than any schema takes: what is too long is still dropped as that.
-      const text = payload.toString('latin1', 0, limits.said + 1)
+      const text = payload.toString('latin1', 0, classroomLimits.broadcast + 1)
       ifMine(() => listener.hear({ topic: from, text, isRetained: retain }))
     })
     mine.on('error', (error) =>

@@ -1,95 +1,99 @@
 import { memoizeWeak } from '../../lib/memoize.ts'
-import { numberOf } from './room-code.ts'
-import { limits, type Shown, type StudentMessage } from './messages.ts'
+import { hashToUint32 } from './room-code.ts'
+import { classroomLimits, type BroadcastContent, type StudentMessage } from './messages.ts'
 
-/** What the phones have stated, as the lecturer keeps it. Each map within is by phone. */
+/** The lecturer's record of presence, votes and submissions. The inner maps are keyed by phone id. */
 export interface Inbox {
-  readonly here: ReadonlySet<string>
-  /** By question: the place of the option. */
+  readonly connected: ReadonlySet<string>
+  /** The index of each phone's chosen option, by question id. */
   readonly votes: ReadonlyMap<number, ReadonlyMap<string, number>>
-  /** By exercise: the last link. An exercise is in here from when it was set. */
-  readonly handIns: ReadonlyMap<number, ReadonlyMap<string, Received>>
+  /** Each phone's latest submission, by exercise id. An exercise has an entry as soon as it is assigned. */
+  readonly submissions: ReadonlyMap<number, ReadonlyMap<string, ReceivedSubmission>>
 }
 
-interface Received {
+interface ReceivedSubmission {
   readonly link: string
   readonly receipt: number
 }
 
-export const emptyBox: Inbox = { here: new Set(), votes: new Map(), handIns: new Map() }
+export const emptyInbox: Inbox = { connected: new Set(), votes: new Map(), submissions: new Map() }
 
-/** The vote of a phone that has gone stays: a phone that sleeps is gone, too. */
-export function without(box: Inbox, phone: string): Inbox {
-  const here = new Set(box.here)
-  return here.delete(phone) ? { ...box, here } : box
+/** Marks a phone as disconnected. Its vote is kept, because a sleeping phone also disconnects. */
+export function withoutPhone(inbox: Inbox, phone: string): Inbox {
+  const connected = new Set(inbox.connected)
+  return connected.delete(phone) ? { ...inbox, connected } : inbox
 }
 
-/**
- * The box after a statement. A vote counts while its question is open, and one that comes late changes nothing. Undefined: no phone of ours
- * states that, or the room is full.
- */
-export function withStatement(box: Inbox, phone: string, stated: StudentMessage, shown: Shown): Inbox | undefined {
-  const there = withPhone(box, phone)
-  if ('link' in stated) {
-    const links = box.handIns.get(stated.exercise)
-    if (!links || !hasRoom(links, phone)) return undefined
-    if (links.get(phone)?.link === stated.link) return there
-    const received = { link: stated.link, receipt: receiptOf(phone, stated.link) }
+/** Applies a student message, ignoring late votes. Returns `undefined` if it is invalid or the room is full. */
+export function applyStudentMessage(
+  inbox: Inbox,
+  phone: string,
+  message: StudentMessage,
+  content: BroadcastContent,
+): Inbox | undefined {
+  const next = withPhone(inbox, phone)
+  if ('link' in message) {
+    const links = inbox.submissions.get(message.exercise)
+    if (!links || !hasCapacity(links, phone)) return undefined
+    if (links.get(phone)?.link === message.link) return next
+    const received = { link: message.link, receipt: createReceipt(phone, message.link) }
     return {
-      ...there,
-      handIns: new Map(box.handIns).set(stated.exercise, new Map(links).set(phone, received)),
+      ...next,
+      submissions: new Map(inbox.submissions).set(message.exercise, new Map(links).set(phone, received)),
     }
   }
-  const { question } = shown
-  if (!('choice' in stated) || question?.id !== stated.question || question.votes) return there
-  const choices = box.votes.get(question.id) ?? new Map<string, number>()
-  if (stated.choice >= question.options || !hasRoom(choices, phone)) return undefined
-  return { ...there, votes: new Map(box.votes).set(question.id, new Map(choices).set(phone, stated.choice)) }
+  const { question } = content
+  if (!('choice' in message) || question?.id !== message.question || question.votes) return next
+  const choices = inbox.votes.get(question.id) ?? new Map<string, number>()
+  if (message.choice >= question.options || !hasCapacity(choices, phone)) return undefined
+  return { ...next, votes: new Map(inbox.votes).set(question.id, new Map(choices).set(phone, message.choice)) }
 }
 
-/** Where there are too many, the one that came first is forgotten: made-up phones that never say goodbye keep nobody out. */
-function withPhone(box: Inbox, phone: string): Inbox {
-  if (box.here.has(phone)) return box
-  return { ...box, here: new Set([...box.here, phone].slice(-limits.phones)) }
+/** Marks a phone as connected. At the limit, evicts the oldest, so that fake phones cannot lock out real ones. */
+function withPhone(inbox: Inbox, phone: string): Inbox {
+  if (inbox.connected.has(phone)) return inbox
+  return { ...inbox, connected: new Set([...inbox.connected, phone].slice(-classroomLimits.phones)) }
 }
 
-/** No hall is as large: a script has stated something under many names. `id`: of a question or an exercise. */
-export const isFull = ({ votes, handIns }: Inbox, id: number): boolean =>
-  ((votes.get(id) ?? handIns.get(id))?.size ?? 0) >= limits.phones
+/** Returns true if question or exercise `id` has the maximum number of responses, which suggests a bot. */
+export const isResponseLimitReached = ({ votes, submissions }: Inbox, id: number): boolean =>
+  ((votes.get(id) ?? submissions.get(id))?.size ?? 0) >= classroomLimits.phones
 
-/** Without what was stated to a question or an exercise. */
-export function cleared(box: Inbox, id: number): Inbox {
-  if (box.handIns.has(id)) return { ...box, handIns: new Map(box.handIns).set(id, new Map()) }
-  return { ...box, votes: new Map(box.votes).set(id, new Map()) }
+export function clearResponses(inbox: Inbox, id: number): Inbox {
+  if (inbox.submissions.has(id)) return { ...inbox, submissions: new Map(inbox.submissions).set(id, new Map()) }
+  return { ...inbox, votes: new Map(inbox.votes).set(id, new Map()) }
 }
 
-const hasRoom = (phones: Pick<ReadonlySet<string>, 'has' | 'size'>, phone: string): boolean =>
-  phones.has(phone) || phones.size < limits.phones
+const hasCapacity = (phones: Pick<ReadonlySet<string>, 'has' | 'size'>, phone: string): boolean =>
+  phones.has(phone) || phones.size < classroomLimits.phones
 
-export const withExercise = (box: Inbox, exercise: number): Inbox =>
-  box.handIns.has(exercise) ? box : { ...box, handIns: new Map(box.handIns).set(exercise, new Map()) }
+export const withExercise = (inbox: Inbox, exercise: number): Inbox =>
+  inbox.submissions.has(exercise)
+    ? inbox
+    : { ...inbox, submissions: new Map(inbox.submissions).set(exercise, new Map()) }
 
-/** How many have chosen each option. */
-export function countsOf({ votes }: Inbox, question: number, options: number): readonly number[] {
+export function countVotesByOption({ votes }: Inbox, question: number, options: number): readonly number[] {
   const choices = [...(votes.get(question)?.values() ?? [])]
-  return Array.from({ length: options }, (_, option) => choices.filter((each) => each === option).length)
+  return Array.from({ length: options }, (_, option) => choices.filter((choice) => choice === option).length)
 }
 
-/** Those that are here, and those that have voted and gone. */
-export const phonesAt = ({ here, votes }: Inbox, question: number): number =>
-  new Set([...here, ...(votes.get(question)?.keys() ?? [])]).size
+/** Counts the phones that are connected, plus those that voted on `question` and then disconnected. */
+export const countParticipants = ({ connected, votes }: Inbox, question: number): number =>
+  new Set([...connected, ...(votes.get(question)?.keys() ?? [])]).size
 
-/** By it a phone knows that the lecturer has that very link or vote. Others learn nothing from it: they do not know the phone's id. */
-export const receiptOf = (phone: string, what: string): number => numberOf(`${phone} ${what}`)
+/** Returns a hash that acknowledges a vote or link. It reveals nothing to anyone who lacks the phone's id. */
+export const createReceipt = (phone: string, payload: string): number => hashToUint32(`${phone} ${payload}`)
 
-export const voteReceipt = (phone: string, question: number, choice: number): number =>
-  receiptOf(phone, `${question} ${choice}`)
+export const createVoteReceipt = (phone: string, question: number, choice: number): number =>
+  createReceipt(phone, `${question} ${choice}`)
 
-/** In the order of their numbers, which tells nothing of who was first. */
-export const voteReceipts = memoizeWeak((choices: ReadonlyMap<string, number>, question: number) =>
-  [...choices].map(([phone, choice]) => voteReceipt(phone, question, choice)).toSorted((a, b) => a - b),
+/** Returns the receipts for all votes on a question, sorted so that they do not reveal the voting order. */
+export const getVoteReceipts = memoizeWeak((choices: ReadonlyMap<string, number>, question: number) =>
+  [...choices].map(([phone, choice]) => createVoteReceipt(phone, question, choice)).toSorted((a, b) => a - b),
 )
 
-/** Those of the last exercises, where there are too many. */
-export const receiptsOf = ({ handIns }: Inbox): readonly number[] =>
-  [...handIns.values()].flatMap((links) => [...links.values()].map(({ receipt }) => receipt)).slice(-limits.phones)
+/** Returns the receipts for all submissions. Above the limit, only those of the latest exercises are kept. */
+export const getSubmissionReceipts = ({ submissions }: Inbox): readonly number[] =>
+  [...submissions.values()]
+    .flatMap((links) => [...links.values()].map(({ receipt }) => receipt))
+    .slice(-classroomLimits.phones)

@@ -1,241 +1,272 @@
 import {
-  cleared,
-  emptyBox,
-  receiptsOf,
-  voteReceipts,
+  clearResponses,
+  emptyInbox,
+  getSubmissionReceipts,
+  getVoteReceipts,
   withExercise,
-  without,
-  withStatement,
+  withoutPhone,
+  applyStudentMessage,
   type Inbox,
 } from './inbox.ts'
-import { readTopic, typedOf } from './room-code.ts'
-import { readSaid, readStatement, writeSaid, type Shown } from './messages.ts'
-import { codeFor, type Secret } from './signed.ts'
+import { parseRoomTopic, shortRoomCode } from './room-code.ts'
+import { decodeBroadcast, parseStudentMessage, encodeBroadcast, type BroadcastContent } from './messages.ts'
+import { roomCodeFromSecret, type SecretKey } from './signatures.ts'
 
-/** The lecturer's side of a room. An event goes in, effects come out, and whoever called carries them out. */
+/** The lecturer's side of the classroom protocol, as a pure reducer that returns effects. */
 
-export interface Lecturer {
-  readonly secret: Secret
+export interface LecturerState {
+  readonly secret: SecretKey
   readonly code: string
   /**
-   * - `away`: not connected. `opening`: connected, and its own words have not come back yet.
-   * - `taken`: another lecturer had the code first. `moved`: another tab with the same key has taken over.
+   * The connection status. `away`: not connected. `opening`: no broadcast has been echoed yet. `taken`: another
+   * lecturer had the room code first. `moved`: another tab took over.
    */
   readonly status: 'away' | 'opening' | 'open' | 'taken' | 'moved' | 'over'
-  /** It has been open, so the code is on the wall and is never given up. */
+  /** True once the room has been open. Students have then seen the room code, so it is never given up. */
   readonly isOwn: boolean
-  readonly shown: Shown
-  readonly box: Inbox
-  /** Messages that were damaged, forged, sent again by somebody else, or too many. */
+  readonly content: BroadcastContent
+  readonly inbox: Inbox
+  /** The number of messages rejected as malformed, forged, replayed or over the rate limit. */
   readonly dropped: number
   readonly turn: number
-  /** Null: the next turn. */
+  /** The `since` field of broadcasts. `null` resets it to the next `turn`, which makes phones resend. */
   readonly since: number | null
-  readonly saidAtMs: number
-  readonly dueAtMs: number
-  /** Since when it waits for what it has said to come back. */
-  readonly unheardAtMs: number
-  readonly second: { readonly fromMs: number; readonly counts: ReadonlyMap<string, number> }
-  /** Meanwhile it listens only to the other phones that it knows. */
+  readonly lastBroadcastAtMs: number
+  readonly nextBroadcastAtMs: number
+  /** The send time of the oldest broadcast that the broker has not echoed back yet, or `Infinity`. */
+  readonly unechoedSinceMs: number
+  readonly rateWindow: { readonly fromMs: number; readonly counts: ReadonlyMap<string, number> }
+  /** Set while some senders exceed the rate limit. The lecturer then subscribes only to the other known phones. */
   readonly flood: {
-    readonly by: ReadonlySet<string>
+    readonly senders: ReadonlySet<string>
     readonly atMs: number
-    readonly isMended: boolean
+    readonly hasAskedToResend: boolean
   } | null
 }
 
-export interface Message {
+export interface MqttMessage {
   readonly topic: string
   readonly text: string
-  /** The broker had kept it from before. */
+  /** True for an MQTT retained message, which the broker stored before the subscription. */
   readonly isRetained: boolean
 }
 
 export type LecturerEvent =
-  /** `up`: connected, and subscribed to its own topic and to those of all phones. */
+  /** The `up` event means connected and subscribed to the broadcast topic and to all phones' topics. */
   | { readonly type: 'up' | 'down' | 'tick' | 'close' }
-  | { readonly type: 'show'; readonly shown: Shown }
-  /** What was stated to a question or an exercise is thrown away, and the phones that are here state it again. */
+  | { readonly type: 'show'; readonly content: BroadcastContent }
+  /** Discards the responses to a question or exercise, and makes the connected phones resend theirs. */
   | { readonly type: 'recount'; readonly id: number }
-  | { readonly type: 'heard'; readonly messages: readonly Message[] }
+  | { readonly type: 'heard'; readonly messages: readonly MqttMessage[] }
 
 export type LecturerEffect =
-  /** Retained. */
+  /** Publishes a retained message on the broadcast topic. */
   | { readonly do: 'say'; readonly text: string }
   | { readonly do: 'listen'; readonly phones: readonly string[] | 'all' }
-  /** What it says does not come back: the connection is dead, or the broker does not let it speak. */
+  /** Reconnects because broadcasts are not echoed: the connection is dead, or the broker rejects them. */
   | { readonly do: 'reconnect' }
 
-/** For the retained message of another lecturer with the same code. */
-const LOOK_MS = 400
-/** Between two things that are said: what is shown, what somebody has written over, and receipts. */
-const gapMs = { shown: 150, mended: 1000, receipts: 2000 } as const
-const ECHO_MS = 8000
-/** Messages of one phone in a second. No thumb is as quick. */
-const FLOOD = 40
-/** After a flood: until phones are asked again for what it may have pushed out of the broker's queue, and until new ones are heard. */
-const calmMs = { mended: 1000, over: 5000 } as const
+/** The time to wait for a retained message from another lecturer with the same room code. */
+const CODE_CHECK_MS = 400
+/** Minimum delay between broadcasts, by cause: new content, an overwritten broadcast, or new receipts. */
+const BROADCAST_GAP_MS = { content: 150, overwritten: 1000, receipts: 2000 } as const
+const ECHO_TIMEOUT_MS = 8000
+/** The maximum number of messages per second from one phone. No human taps this fast. */
+const RATE_LIMIT = 40
+/** Delays after a flood until phones resend what may have been dropped, and until new phones are accepted. */
+const FLOOD_RECOVERY_MS = { resend: 1000, over: 5000 } as const
 
-/** `before`: what the page had when it was loaded again. */
-export const lecturerOf = (secret: Secret, before?: Pick<Lecturer, 'turn' | 'box' | 'isOwn'>): Lecturer => ({
+/** Returns the lecturer's initial state. `saved` is the state from before a page reload. */
+export const createLecturerState = (
+  secret: SecretKey,
+  saved?: Pick<LecturerState, 'turn' | 'inbox' | 'isOwn'>,
+): LecturerState => ({
   secret,
-  code: codeFor(secret),
+  code: roomCodeFromSecret(secret),
   status: 'away',
   isOwn: false,
-  shown: {},
-  box: emptyBox,
+  content: {},
+  inbox: emptyInbox,
   dropped: 0,
   turn: 0,
   since: null,
-  saidAtMs: -Infinity,
-  dueAtMs: Infinity,
-  unheardAtMs: Infinity,
-  second: { fromMs: -Infinity, counts: new Map() },
+  lastBroadcastAtMs: -Infinity,
+  nextBroadcastAtMs: Infinity,
+  unechoedSinceMs: Infinity,
+  rateWindow: { fromMs: -Infinity, counts: new Map() },
   flood: null,
-  ...before,
+  ...saved,
 })
 
-export const isEnded = ({ status }: Lecturer): boolean => ['taken', 'moved', 'over'].includes(status)
-const isConnected = ({ status }: Lecturer): boolean => status === 'opening' || status === 'open'
+export const hasSessionEnded = ({ status }: LecturerState): boolean => ['taken', 'moved', 'over'].includes(status)
+const isConnected = ({ status }: LecturerState): boolean => status === 'opening' || status === 'open'
 
-type Step = readonly [Lecturer, readonly LecturerEffect[]]
+type Step = readonly [LecturerState, readonly LecturerEffect[]]
 
-/** `nowMs`: since 1970, so that turns grow across a reload even where the browser keeps nothing. */
-export function lecturerAfter(before: Lecturer, event: LecturerEvent, nowMs: number): Step {
-  if (isEnded(before)) return [before, []]
+/** Applies an event. `nowMs` is Unix time, so that `turn` increases across reloads even without storage. */
+export function reduceLecturer(before: LecturerState, event: LecturerEvent, nowMs: number): Step {
+  if (hasSessionEnded(before)) return [before, []]
   if (event.type === 'close') return close(before, nowMs)
-  const now = changed(before, event, nowMs)
-  if (!isConnected(now)) return [now, []]
-  if (event.type === 'tick' && nowMs - now.unheardAtMs > ECHO_MS) {
-    return [changed(now, { type: 'down' }, nowMs), [{ do: 'reconnect' }]]
+  const next = applyEvent(before, event, nowMs)
+  if (!isConnected(next)) return [next, []]
+  if (event.type === 'tick' && nowMs - next.unechoedSinceMs > ECHO_TIMEOUT_MS) {
+    return [applyEvent(next, { type: 'down' }, nowMs), [{ do: 'reconnect' }]]
   }
-  const listening: readonly LecturerEffect[] =
-    now.flood?.by === before.flood?.by ? [] : [{ do: 'listen', phones: listenedTo(now) }]
-  if (now.dueAtMs > nowMs) return [now, listening]
-  const [after, text] = say(now, nowMs)
-  return [after, [...listening, { do: 'say', text }]]
+  const subscriptions: readonly LecturerEffect[] =
+    next.flood?.senders === before.flood?.senders ? [] : [{ do: 'listen', phones: getSubscribedPhones(next) }]
+  if (next.nextBroadcastAtMs > nowMs) return [next, subscriptions]
+  const [after, text] = publishBroadcast(next, nowMs)
+  return [after, [...subscriptions, { do: 'say', text }]]
 }
 
-function changed(state: Lecturer, event: LecturerEvent, nowMs: number): Lecturer {
+function applyEvent(state: LecturerState, event: LecturerEvent, nowMs: number): LecturerState {
   switch (event.type) {
     case 'up': {
-      const box = { ...state.box, here: new Set<string>() }
-      return { ...state, status: 'opening', box, since: null, dueAtMs: nowMs + (state.isOwn ? 0 : LOOK_MS) }
+      const inbox = { ...state.inbox, connected: new Set<string>() }
+      return {
+        ...state,
+        status: 'opening',
+        inbox,
+        since: null,
+        nextBroadcastAtMs: nowMs + (state.isOwn ? 0 : CODE_CHECK_MS),
+      }
     }
     case 'down':
-      return { ...state, status: 'away', unheardAtMs: Infinity, flood: null }
+      return { ...state, status: 'away', unechoedSinceMs: Infinity, flood: null }
     case 'show': {
-      const { shown } = event
-      if (JSON.stringify(shown) === JSON.stringify(state.shown)) return state
-      const box = shown.exercise ? withExercise(state.box, shown.exercise.id) : state.box
-      return due({ ...state, shown, box }, gapMs.shown)
+      const { content } = event
+      if (JSON.stringify(content) === JSON.stringify(state.content)) return state
+      const inbox = content.exercise ? withExercise(state.inbox, content.exercise.id) : state.inbox
+      return scheduleBroadcast({ ...state, content, inbox }, BROADCAST_GAP_MS.content)
     }
     case 'recount':
-      return due({ ...state, box: cleared(state.box, event.id), since: null }, gapMs.shown)
+      return scheduleBroadcast(
+        { ...state, inbox: clearResponses(state.inbox, event.id), since: null },
+        BROADCAST_GAP_MS.content,
+      )
     case 'heard':
-      return heard(state, event.messages, nowMs)
+      return handleMessages(state, event.messages, nowMs)
     default:
-      return calmed(state, nowMs)
+      return recoverFromFlood(state, nowMs)
   }
 }
 
-/** Before its first word it only looks. */
-const due = (state: Lecturer, afterMs: number): Lecturer =>
-  state.turn === 0 ? state : { ...state, dueAtMs: Math.min(state.dueAtMs, state.saidAtMs + afterMs) }
+/** Schedules a broadcast `afterMs` after the last one. Does nothing before the first broadcast. */
+const scheduleBroadcast = (state: LecturerState, afterMs: number): LecturerState =>
+  state.turn === 0
+    ? state
+    : { ...state, nextBroadcastAtMs: Math.min(state.nextBroadcastAtMs, state.lastBroadcastAtMs + afterMs) }
 
-function say(state: Lecturer, nowMs: number): readonly [Lecturer, string] {
+function publishBroadcast(state: LecturerState, nowMs: number): readonly [LecturerState, string] {
   const turn = Math.max(state.turn + 1, Math.floor(nowMs))
   const since = state.since ?? turn
-  const receipts = receiptsOf(state.box)
-  const said = {
+  const receipts = getSubmissionReceipts(state.inbox)
+  const broadcast = {
     v: 1,
     turn,
     since,
     ...withReceipts(state),
     ...(receipts.length > 0 && { receipts }),
   } as const
-  const unheardAtMs = Math.min(state.unheardAtMs, nowMs)
-  return [{ ...state, turn, since, saidAtMs: nowMs, dueAtMs: Infinity, unheardAtMs }, writeSaid(state.secret, said)]
+  const unechoedSinceMs = Math.min(state.unechoedSinceMs, nowMs)
+  return [
+    { ...state, turn, since, lastBroadcastAtMs: nowMs, nextBroadcastAtMs: Infinity, unechoedSinceMs },
+    encodeBroadcast(state.secret, broadcast),
+  ]
 }
 
-function withReceipts({ shown, box }: Lecturer): Shown {
-  const { question } = shown
-  const choices = question?.votes && box.votes.get(question.id)
-  return choices ? { ...shown, question: { ...question, receipts: voteReceipts(choices, question.id) } } : shown
+function withReceipts({ content, inbox }: LecturerState): BroadcastContent {
+  const { question } = content
+  const choices = question?.votes && inbox.votes.get(question.id)
+  return choices ? { ...content, question: { ...question, receipts: getVoteReceipts(choices, question.id) } } : content
 }
 
-/** Anybody may forge an empty message on an open broker, so the end is signed; then nothing is left with the broker. */
-function close(state: Lecturer, nowMs: number): Step {
+/** Ends the session with a signed message (an empty one could be forged), then clears the retained message. */
+function close(state: LecturerState, nowMs: number): Step {
   const turn = Math.max(state.turn + 1, Math.floor(nowMs))
-  const last = writeSaid(state.secret, {
+  const last = encodeBroadcast(state.secret, {
     v: 1,
     turn,
     since: turn,
-    receipts: receiptsOf(state.box),
+    receipts: getSubmissionReceipts(state.inbox),
     isOver: true,
   })
   const texts = isConnected(state) && state.turn > 0 ? [last, ''] : []
-  const box = { ...state.box, here: new Set<string>() }
-  return [{ ...state, status: 'over', turn, box }, texts.map((text) => ({ do: 'say', text }))]
+  const inbox = { ...state.inbox, connected: new Set<string>() }
+  return [{ ...state, status: 'over', turn, inbox }, texts.map((text) => ({ do: 'say', text }))]
 }
 
-function heard(before: Lecturer, messages: readonly Message[], nowMs: number): Lecturer {
-  const isSameSecond = nowMs - before.second.fromMs < 1000
-  const counts = new Map(isSameSecond ? before.second.counts : [])
-  let state: Lecturer = { ...before, second: { fromMs: isSameSecond ? before.second.fromMs : nowMs, counts } }
+function handleMessages(before: LecturerState, messages: readonly MqttMessage[], nowMs: number): LecturerState {
+  const isSameSecond = nowMs - before.rateWindow.fromMs < 1000
+  const counts = new Map(isSameSecond ? before.rateWindow.counts : [])
+  let state: LecturerState = {
+    ...before,
+    rateWindow: { fromMs: isSameSecond ? before.rateWindow.fromMs : nowMs, counts },
+  }
   for (const message of messages) {
-    if (isEnded(state)) break
-    const { room, phone } = readTopic(message.topic) ?? {}
+    if (hasSessionEnded(state)) break
+    const { room, phone } = parseRoomTopic(message.topic) ?? {}
     const sender = phone ?? message.topic
     const count = (counts.get(sender) ?? 0) + 1
     counts.set(sender, count)
-    if (room !== typedOf(state.code)) state = dropped(count > FLOOD ? flooded(state, sender, nowMs) : state)
-    else if (phone === undefined) state = count > FLOOD ? overwritten(state) : heardSaid(state, message.text)
-    else if (count > FLOOD || state.flood?.by.has(phone)) state = dropped(flooded(state, phone, nowMs))
-    else state = heardPhone(state, phone, message)
+    if (room !== shortRoomCode(state.code))
+      state = countDropped(count > RATE_LIMIT ? markFlooding(state, sender, nowMs) : state)
+    else if (phone === undefined)
+      state = count > RATE_LIMIT ? handleOverwrite(state) : handleBroadcast(state, message.text)
+    else if (count > RATE_LIMIT || state.flood?.senders.has(phone))
+      state = countDropped(markFlooding(state, phone, nowMs))
+    else state = handlePhoneMessage(state, phone, message)
   }
   return state
 }
 
-const dropped = (state: Lecturer): Lecturer => ({ ...state, dropped: state.dropped + 1 })
-const overwritten = (state: Lecturer): Lecturer => due(dropped(state), gapMs.mended)
+const countDropped = (state: LecturerState): LecturerState => ({ ...state, dropped: state.dropped + 1 })
+const handleOverwrite = (state: LecturerState): LecturerState =>
+  scheduleBroadcast(countDropped(state), BROADCAST_GAP_MS.overwritten)
 
-/** On its own topic: whatever is not its last word is written over again. */
-function heardSaid(state: Lecturer, text: string): Lecturer {
-  // The will of its own last connection, or somebody's forgery of it.
-  if (text === '') return due(state, gapMs.mended)
-  const found = readSaid(text, state.isOwn ? state.code : typedOf(state.code))
-  if (!found) return overwritten(state)
-  if (found.code !== state.code) return { ...state, status: 'taken' }
-  const { turn } = found.said
-  if (turn > state.turn) return state.status === 'open' ? { ...state, status: 'moved' } : due({ ...state, turn }, 0)
+/** Handles a message on the broadcast topic. Broadcasts again if the latest broadcast has been overwritten. */
+function handleBroadcast(state: LecturerState, text: string): LecturerState {
+  // An empty message is the MQTT will of the previous connection, or a forgery of it.
+  if (text === '') return scheduleBroadcast(state, BROADCAST_GAP_MS.overwritten)
+  const decoded = decodeBroadcast(text, state.isOwn ? state.code : shortRoomCode(state.code))
+  if (!decoded) return handleOverwrite(state)
+  if (decoded.code !== state.code) return { ...state, status: 'taken' }
+  const { turn } = decoded.broadcast
+  if (turn > state.turn)
+    return state.status === 'open' ? { ...state, status: 'moved' } : scheduleBroadcast({ ...state, turn }, 0)
   if (state.since === null) return state
-  // While its last word is on its way, that will take the place of this one.
-  if (turn < state.turn) return state.unheardAtMs < Infinity ? state : overwritten(state)
-  return isConnected(state) ? { ...state, status: 'open', isOwn: true, unheardAtMs: Infinity } : state
+  // An older broadcast needs no response if the latest one is still in flight and will replace it.
+  if (turn < state.turn) return state.unechoedSinceMs < Infinity ? state : handleOverwrite(state)
+  return isConnected(state) ? { ...state, status: 'open', isOwn: true, unechoedSinceMs: Infinity } : state
 }
 
-function heardPhone(state: Lecturer, phone: string, { text, isRetained }: Message): Lecturer {
-  // Phones of ours leave nothing with the broker.
-  if (isRetained) return dropped(state)
-  if (text === '') return { ...state, box: without(state.box, phone) }
-  const stated = readStatement(text)
-  const box = stated && withStatement(state.box, phone, stated, state.shown)
-  if (!box) return dropped(state)
-  return box.handIns === state.box.handIns ? { ...state, box } : due({ ...state, box }, gapMs.receipts)
+function handlePhoneMessage(state: LecturerState, phone: string, { text, isRetained }: MqttMessage): LecturerState {
+  // Real phones never publish retained messages.
+  if (isRetained) return countDropped(state)
+  if (text === '') return { ...state, inbox: withoutPhone(state.inbox, phone) }
+  const message = parseStudentMessage(text)
+  const inbox = message && applyStudentMessage(state.inbox, phone, message, state.content)
+  if (!inbox) return countDropped(state)
+  return inbox.submissions === state.inbox.submissions
+    ? { ...state, inbox }
+    : scheduleBroadcast({ ...state, inbox }, BROADCAST_GAP_MS.receipts)
 }
 
-/** Mosquitto has no limit on how fast a client publishes, but it sends nothing that nobody has subscribed to. */
-function flooded(state: Lecturer, sender: string, atMs: number): Lecturer {
-  const by = state.flood?.by.has(sender) ? state.flood.by : new Set(state.flood?.by).add(sender)
-  return { ...state, flood: { by, atMs, isMended: false } }
+/** Blocks a flooding sender. Mosquitto has no rate limit for publishers, but it only delivers subscribed topics. */
+function markFlooding(state: LecturerState, sender: string, atMs: number): LecturerState {
+  const senders = state.flood?.senders.has(sender) ? state.flood.senders : new Set(state.flood?.senders).add(sender)
+  return { ...state, flood: { senders, atMs, hasAskedToResend: false } }
 }
 
-const listenedTo = ({ flood, box }: Lecturer): readonly string[] | 'all' =>
-  flood ? [...box.here].filter((phone) => !flood.by.has(phone)) : 'all'
+const getSubscribedPhones = ({ flood, inbox }: LecturerState): readonly string[] | 'all' =>
+  flood ? [...inbox.connected].filter((phone) => !flood.senders.has(phone)) : 'all'
 
-function calmed(state: Lecturer, nowMs: number): Lecturer {
+function recoverFromFlood(state: LecturerState, nowMs: number): LecturerState {
   const { flood } = state
-  if (!flood || nowMs - flood.atMs < (flood.isMended ? calmMs.over : calmMs.mended)) return state
-  return due({ ...state, since: null, flood: flood.isMended ? null : { ...flood, isMended: true } }, 0)
+  if (!flood || nowMs - flood.atMs < (flood.hasAskedToResend ? FLOOD_RECOVERY_MS.over : FLOOD_RECOVERY_MS.resend))
+    return state
+  return scheduleBroadcast(
+    { ...state, since: null, flood: flood.hasAskedToResend ? null : { ...flood, hasAskedToResend: true } },
+    0,
+  )
 }

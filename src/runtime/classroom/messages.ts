@@ -1,33 +1,33 @@
 import * as v from 'valibot'
 import { inputLimits } from '../../core/engine/input-limits.ts'
 import { shortListSchema, listSchema, integerRangeSchema, type DeepReadonly } from '../../core/engine/schema.ts'
-import { signed, verified, type Secret } from './signed.ts'
+import { signMessage, verifyMessage, type SecretKey } from './signatures.ts'
 
-/** All that travels in a room: the texts of links, and numbers. An empty message says that its sender has gone. */
+/** The messages of live voting. They hold only share links and numbers. An empty message means that the sender left. */
 
-export const limits = {
+export const classroomLimits = {
   phones: 3000,
-  /** In characters, each of which is one byte. */
+  /** The maximum length of a link, in characters (one byte each). The next two limits have the same unit. */
   link: 16_000,
-  statement: 16_100,
-  said: 120_000,
+  studentMessage: 16_100,
+  broadcast: 120_000,
 } as const
 
-const whole = integerRangeSchema(0, Number.MAX_SAFE_INTEGER)
-/** As `numberOf` makes them. */
+const nonNegativeInt = integerRangeSchema(0, Number.MAX_SAFE_INTEGER)
+/** A 32-bit id of a question, an exercise or a receipt, made by `hashToUint32`. */
 const id = integerRangeSchema(0, 0xffff_ffff)
-const link = v.pipe(v.string(), v.maxLength(limits.link), v.regex(/^#[A-Z][\w-]+$/))
+const link = v.pipe(v.string(), v.maxLength(classroomLimits.link), v.regex(/^#[A-Z][\w-]+$/))
 const choice = integerRangeSchema(0, inputLimits.shortListItems - 1)
 
-const shownFields = {
-  /** The run of the lecture's part as it is shown; left out where it is too long. */
+const contentFields = {
+  /** A link to the run of the current lecture part. Omitted if it is too long. */
   part: v.optional(link),
   moment: v.optional(
     v.strictObject({
-      at: whole,
-      steps: v.optional(whole),
-      /** The place of the stop that is shown among those of the scenario. */
-      stop: v.optional(whole),
+      at: nonNegativeInt,
+      steps: v.optional(nonNegativeInt),
+      /** The index of the current stop in the scenario's stops. */
+      stop: v.optional(nonNegativeInt),
       isPlaying: v.boolean(),
       speed: v.pipe(v.number(), v.minValue(0.001), v.maxValue(100)),
     }),
@@ -35,50 +35,50 @@ const shownFields = {
   question: v.optional(
     v.strictObject({
       id,
-      /** The run with this stop alone; the right answer is in it once the vote is closed. */
+      /** A link to the run with only this stop. Includes the correct answer once voting is closed. */
       link,
       options: integerRangeSchema(1, inputLimits.shortListItems),
-      /** For each option; left out while the vote is open. */
-      votes: v.optional(shortListSchema(whole)),
-      /** Then also a receipt for each vote that was counted. */
-      receipts: v.optional(listSchema(id, limits.phones)),
+      /** The vote count per option. Omitted while voting is open. */
+      votes: v.optional(shortListSchema(nonNegativeInt)),
+      /** One receipt (a hash that only its phone can recognize) per counted vote. Omitted while voting is open. */
+      receipts: v.optional(listSchema(id, classroomLimits.phones)),
     }),
   ),
-  /** A lecture of this one part, with its goal. */
+  /** The current exercise: a link to a one-part lecture with its goal. */
   exercise: v.optional(v.strictObject({ id, link })),
 }
 
-const saidSchema = v.strictObject({
+const broadcastSchema = v.strictObject({
   v: v.literal(1),
-  /** Only grows, also across a reload: a phone believes nothing older than what it has heard. */
-  turn: whole,
-  /** The turn since which the lecturer has heard everything. When it changes, phones state again what they have stated. */
-  since: whole,
-  ...shownFields,
-  /** Of all that was handed in and has arrived. */
-  receipts: v.optional(listSchema(id, limits.phones)),
+  /** A sequence number that increases even across reloads. Phones ignore broadcasts with an older number. */
+  turn: nonNegativeInt,
+  /** The `turn` since which the lecturer has received every message. When it changes, phones resend theirs. */
+  since: nonNegativeInt,
+  ...contentFields,
+  /** One receipt (a hash that only its phone can recognize) per submission received. */
+  receipts: v.optional(listSchema(id, classroomLimits.phones)),
   isOver: v.optional(v.literal(true)),
 })
 
-/** What the lecturer says to all. */
-export type Broadcast = DeepReadonly<v.InferOutput<typeof saidSchema>>
-export type Shown = Pick<Broadcast, keyof typeof shownFields>
+/** The state that the lecturer publishes to all phones in the room. */
+export type Broadcast = DeepReadonly<v.InferOutput<typeof broadcastSchema>>
+export type BroadcastContent = Pick<Broadcast, keyof typeof contentFields>
 
 export const voteSchema = v.strictObject({ question: id, choice })
-export const handInSchema = v.strictObject({ exercise: id, link })
-const statementSchema = v.union([voteSchema, handInSchema, v.strictObject({ isHere: v.literal(true) })])
+export const submissionMessageSchema = v.strictObject({ exercise: id, link })
+const studentMessageSchema = v.union([voteSchema, submissionMessageSchema, v.strictObject({ isHere: v.literal(true) })])
 
-/** What a phone says to the lecturer. It holds until the phone states something else in its place. */
-export type StudentMessage = DeepReadonly<v.InferOutput<typeof statementSchema>>
-export type HandIn = Extract<StudentMessage, { link: string }>
+/** A message from a phone to the lecturer. It stays valid until the phone replaces it. */
+export type StudentMessage = DeepReadonly<v.InferOutput<typeof studentMessageSchema>>
+export type SubmissionMessage = Extract<StudentMessage, { link: string }>
 
-/** Undefined for what is too long, no JSON, or not of that shape. */
-export function parsed<Schema extends v.GenericSchema>(
+/** Parses and validates JSON. Returns `undefined` if the text is too long, malformed or fails the schema. */
+export function parseJsonMessage<Schema extends v.GenericSchema>(
   schema: Schema,
   text: string,
-  longest: number,
+  maxLength: number,
 ): v.InferOutput<Schema> | undefined {
-  if (text.length > longest) return undefined
+  if (text.length > maxLength) return undefined
   try {
     const { success, output } = v.safeParse(schema, JSON.parse(text), { abortEarly: true })
     return success ? output : undefined
@@ -87,14 +87,18 @@ export function parsed<Schema extends v.GenericSchema>(
   }
 }
 
-export const writeSaid = (secret: Secret, said: Broadcast): string => signed(secret, JSON.stringify(said))
+export const encodeBroadcast = (secret: SecretKey, broadcast: Broadcast): string =>
+  signMessage(secret, JSON.stringify(broadcast))
 
-/** With the whole code of whoever said it. Undefined for what is damaged, or signed by no key that `code` names. */
-export function readSaid(text: string, code: string): { readonly code: string; readonly said: Broadcast } | undefined {
-  const found = text.length > limits.said ? undefined : verified(text, code)
-  const said = found && parsed(saidSchema, found.body, limits.said)
-  return found && said && { code: found.code, said }
+/** Verifies and parses a broadcast. Returns `undefined` if it is malformed or its signer does not match `code`. */
+export function decodeBroadcast(
+  text: string,
+  code: string,
+): { readonly code: string; readonly broadcast: Broadcast } | undefined {
+  const verified = text.length > classroomLimits.broadcast ? undefined : verifyMessage(text, code)
+  const broadcast = verified && parseJsonMessage(broadcastSchema, verified.body, classroomLimits.broadcast)
+  return verified && broadcast && { code: verified.code, broadcast }
 }
 
-export const readStatement = (text: string): StudentMessage | undefined =>
-  parsed(statementSchema, text, limits.statement)
+export const parseStudentMessage = (text: string): StudentMessage | undefined =>
+  parseJsonMessage(studentMessageSchema, text, classroomLimits.studentMessage)

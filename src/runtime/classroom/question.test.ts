@@ -8,9 +8,9 @@ import { votesOn, withoutVotes, withVotes } from '../lecture/votes.ts'
 import { decodeLecture, encodeLecture, forAudience } from '../share-link/lecture.ts'
 import { decodeLink } from '../share-link/link.ts'
 import { makeLink } from '../share-link/share.ts'
-import { partLink, questionIn, questionLink } from './question.ts'
+import { createAudienceLink, decodeQuestionLink, createQuestionLink } from './question.ts'
 
-const own: Stop = {
+const customStop: Stop = {
   when: 1000,
   say: 'All is well.',
   ask: 'Who leads?',
@@ -19,19 +19,24 @@ const own: Stop = {
   note: 'Wait for the back row.',
 }
 
-test.each([true, false])('phones get no note, and the answer only with the close (of the library: %s)', (isPreset) => {
-  const told = { ...createPlan(scenario, protocol).scenario, stops: [own] }
-  const origin = isPreset ? scenario : told
-  const part = partLink(makeLink({ origin, isPreset, scenario: told, protocolVersion: 1, checksum: 'AAAA' }, protocol))
-  const [open, closed] = [questionLink(part, own, false), questionLink(part, own, true)]
-  expect(JSON.stringify([part, open].map(decodeLink))).not.toMatch(/crown|back row|"right":true/)
-  expect(JSON.stringify(decodeLink(closed))).not.toMatch(/back row/)
-  expect(questionIn(open)).toMatchObject({ ask: own.ask, options: [{ say: 'S1' }, { say: 'S2' }] })
-  expect(questionIn(closed)).toMatchObject({ options: own.options, because: own.because })
-  expect([questionIn(part.slice(0, -3)), questionIn('#Cnothing')]).toEqual([undefined, undefined])
-})
+test.each([true, false])(
+  'hides speaker notes from phones, and the answer until voting closes (preset: %s)',
+  (isPreset) => {
+    const withStop = { ...createPlan(scenario, protocol).scenario, stops: [customStop] }
+    const origin = isPreset ? scenario : withStop
+    const part = createAudienceLink(
+      makeLink({ origin, isPreset, scenario: withStop, protocolVersion: 1, checksum: 'AAAA' }, protocol),
+    )
+    const [open, closed] = [createQuestionLink(part, customStop, false), createQuestionLink(part, customStop, true)]
+    expect(JSON.stringify([part, open].map(decodeLink))).not.toMatch(/crown|back row|"right":true/)
+    expect(JSON.stringify(decodeLink(closed))).not.toMatch(/back row/)
+    expect(decodeQuestionLink(open)).toMatchObject({ ask: customStop.ask, options: [{ say: 'S1' }, { say: 'S2' }] })
+    expect(decodeQuestionLink(closed)).toMatchObject({ options: customStop.options, because: customStop.because })
+    expect([decodeQuestionLink(part.slice(0, -3)), decodeQuestionLink('#Cnothing')]).toEqual([undefined, undefined])
+  },
+)
 
-test('votes go along with a lecture, a day’s only once, and never to the audience', () => {
+test('keeps one vote result per day in a lecture link, and none in the audience copy', () => {
   const lastYear = { day: 20_000, question: 7, counts: [3, 1] }
   const [first, again] = [
     [1, 1],

@@ -4,27 +4,30 @@ import { LinkError } from '../share-link/error.ts'
 import { unanswered } from '../share-link/lecture.ts'
 import { decodeLink, encodeRun } from '../share-link/link.ts'
 import { withoutAnswers } from '../share-link/stop-diff.ts'
-import { numberOf } from './room-code.ts'
+import { hashToUint32 } from './room-code.ts'
 
-/** The same for as long as a question and its answers read the same, also next year. */
-export const numberOfQuestion = ({ ask, options = [] }: Stop): number =>
-  numberOf(JSON.stringify([ask, options.map(({ say }) => say)]))
+/** Returns a hash of a question and its options, which stays the same as long as their text does. */
+export const hashQuestion = ({ ask, options = [] }: Stop): number =>
+  hashToUint32(JSON.stringify([ask, options.map(({ say }) => say)]))
 
-/** A run for the audience: from its beginning, without notes, and without the right answers to the lecturer's own questions. */
-export function partLink(link: string): string {
+/** Returns the students' version of a run link, without the moment, speaker notes and custom answers. */
+export function createAudienceLink(link: string): string {
   const { moment: _, ...run } = decodeLink(link)
   return encodeRun(unanswered(run))
 }
 
-/** The same with one stop alone, which a phone reads without playing the run. `part`: as `partLink` gives it. */
-export function questionLink(part: string, stop: Stop, isClosed: boolean): string {
+/**
+ * Returns a link whose only stop is `stop`, so that a phone can show the question without simulating the run. The
+ * answer is included only if `isClosed`. `part` must come from `createAudienceLink`.
+ */
+export function createQuestionLink(part: string, stop: Stop, isClosed: boolean): string {
   const { retold: _, ...run } = decodeLink(part)
-  const { note: __, ...told } = stop
-  return encodeRun({ ...run, edits: { ...run.edits, stops: [isClosed ? told : withoutAnswers(told)] } })
+  const { note: __, ...publicStop } = stop
+  return encodeRun({ ...run, edits: { ...run.edits, stops: [isClosed ? publicStop : withoutAnswers(publicStop)] } })
 }
 
-/** Undefined for a link that holds no question. */
-export function questionIn(link: string): Stop | undefined {
+/** Returns the question in a link, or `undefined` if the link is invalid or has none. */
+export function decodeQuestionLink(link: string): Stop | undefined {
   try {
     const { success, output } = v.safeParse(stopSchema, decodeLink(link).edits.stops?.[0])
     return success && output.ask !== undefined && output.options ? output : undefined

@@ -1,44 +1,47 @@
 import { sha512 } from '@noble/hashes/sha2.js'
 import { strToU8 } from 'fflate'
 
-/** A room's code is a fingerprint of the lecturer's key. Its first four letters are typed and name the topics; a QR code has all sixteen. */
+/**
+ * A room code is a 16-letter fingerprint of the lecturer's public key. Students type the first four letters, which also
+ * name the MQTT topics. A QR code carries all sixteen.
+ */
 
-/** Five bits each; without I, O, 0 and 1, which the last row cannot tell apart. */
+/** 32 characters (five bits each). Omits I, O, 0 and 1, which are easy to confuse on a projector. */
 const LETTERS = 'ABCDEFGHJKLMNPQRSTUVWXYZ23456789'
-export const TYPED_LENGTH = 4
-const WHOLE_LENGTH = 16
+export const SHORT_CODE_LENGTH = 4
+const FULL_CODE_LENGTH = 16
 const ID_LENGTH = 22
 
-const lettersOf = (bytes: Uint8Array, length: number): string =>
+const hashToLetters = (bytes: Uint8Array, length: number): string =>
   Array.from(sha512(bytes).subarray(0, length), (byte) => LETTERS.charAt(byte % LETTERS.length)).join('')
 
-export const codeOf = (publicKey: Uint8Array): string => lettersOf(publicKey, WHOLE_LENGTH)
+export const roomCodeFromKey = (publicKey: Uint8Array): string => hashToLetters(publicKey, FULL_CODE_LENGTH)
 
-export const typedOf = (code: string): string => code.slice(0, TYPED_LENGTH)
+export const shortRoomCode = (code: string): string => code.slice(0, SHORT_CODE_LENGTH)
 
-/** What somebody typed or scanned, in capitals and without blanks; undefined where no room can have it. */
-export function readCode(text: string): string | undefined {
+/** Normalizes a typed or scanned room code to upper case without separators. Returns `undefined` if invalid. */
+export function parseRoomCode(text: string): string | undefined {
   const code = text.replaceAll(/[\s-]/g, '').toUpperCase()
   return /^[A-HJ-NP-Z2-9]{4}(?:[A-HJ-NP-Z2-9]{12})?$/.test(code) ? code : undefined
 }
 
 /**
- * What a connection is called in a room: 110 bits that nobody can guess without `secret`, and that tell nothing of the same browser in
- * another room. Every broker must take such an id (MQTT 3.1.1 §3.1.3.1).
+ * Derives a connection's MQTT client id: 110 bits that cannot be guessed without `secret` or linked to the same browser
+ * in another room. Every broker must accept an id of this form (MQTT 3.1.1 §3.1.3.1).
  */
-export const idIn = (code: string, secret: string): string =>
-  lettersOf(strToU8(`${typedOf(code)} ${secret}`), ID_LENGTH)
+export const deriveMqttClientId = (code: string, secret: string): string =>
+  hashToLetters(strToU8(`${shortRoomCode(code)} ${secret}`), ID_LENGTH)
 
-/** 32 bits that stand for a text: a question, an exercise, what was handed in. */
-export const numberOf = (text: string): number => new DataView(sha512(strToU8(text)).buffer).getUint32(0)
+/** Returns a 32-bit hash of a string, used as the id of a question, an exercise or a submission. */
+export const hashToUint32 = (text: string): number => new DataView(sha512(strToU8(text)).buffer).getUint32(0)
 
-export const sayTopic = (code: string): string => `faultline/${typedOf(code)}/say`
+export const broadcastTopic = (code: string): string => `faultline/${shortRoomCode(code)}/say`
 
-/** Without a phone: those of all phones. */
-export const voteTopic = (code: string, phone = '+'): string => `faultline/${typedOf(code)}/vote/${phone}`
+/** Returns the MQTT topic of one phone, or by default a wildcard that matches all phones in the room. */
+export const voteTopic = (code: string, phone = '+'): string => `faultline/${shortRoomCode(code)}/vote/${phone}`
 
-/** Undefined for a topic that is none of ours. Without a phone it is the lecturer's. */
-export function readTopic(topic: string): { readonly room: string; readonly phone?: string } | undefined {
+/** Parses an MQTT topic. `phone` is absent for the lecturer's topic. Returns `undefined` for any other topic. */
+export function parseRoomTopic(topic: string): { readonly room: string; readonly phone?: string } | undefined {
   const [, room, phone] = /^faultline\/([A-Z2-9]{4})\/(?:say|vote\/([A-Z2-9]{22}))$/.exec(topic) ?? []
   return room === undefined ? undefined : { room, ...(phone !== undefined && { phone }) }
 }

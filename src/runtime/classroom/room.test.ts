@@ -1,101 +1,122 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { countsOf, isFull, phonesAt } from './inbox.ts'
-import { idIn, readCode, sayTopic, typedOf, voteTopic } from './room-code.ts'
-import { lecturerAfter, lecturerOf, type Lecturer, type LecturerEvent, type Message } from './lecturer.ts'
-import { limits, readSaid, readStatement, writeSaid, type Broadcast, type Shown } from './messages.ts'
-import { choiceOf, isCounted, isReceived, phoneAfter, phoneOf, type Phone, type PhoneEvent } from './student.ts'
-import { codeFor, proofFor, provenBy, signed } from './signed.ts'
-import { twins } from './testing/twins.ts'
+import { countVotesByOption, isResponseLimitReached, countParticipants } from './inbox.ts'
+import { deriveMqttClientId, parseRoomCode, broadcastTopic, shortRoomCode, voteTopic } from './room-code.ts'
+import {
+  reduceLecturer,
+  createLecturerState,
+  type LecturerState,
+  type LecturerEvent,
+  type MqttMessage,
+} from './lecturer.ts'
+import {
+  classroomLimits,
+  decodeBroadcast,
+  parseStudentMessage,
+  encodeBroadcast,
+  type Broadcast,
+  type BroadcastContent,
+} from './messages.ts'
+import {
+  getCurrentChoice,
+  isVoteCounted,
+  isSubmissionReceived,
+  reducePhone,
+  createPhoneState,
+  type PhoneState,
+  type PhoneEvent,
+} from './student.ts'
+import { roomCodeFromSecret, createConnectionProof, verifyConnectionProof, signMessage } from './signatures.ts'
+import { collidingSecrets } from './testing/colliding-secrets.ts'
 
-const [secret, twin] = twins
-const code = codeFor(secret)
+const [secret, collidingSecret] = collidingSecrets
+const code = roomCodeFromSecret(secret)
 const link = '#Cabcdefgh'
 const question = { id: 7, link, options: 4 }
-const said = (turn: number, more: Partial<Broadcast> = {}, by: string = secret) =>
-  writeSaid(by, { v: 1, turn, since: 1, ...more })
-const hear = (phone: Phone, ...texts: readonly string[]) =>
-  texts.reduce((before, text) => phoneAfter(before, { type: 'heard', text })[0], phone)
-const onSay = (text: string): LecturerEvent => ({
+const broadcastAt = (turn: number, more: Partial<Broadcast> = {}, signer: string = secret) =>
+  encodeBroadcast(signer, { v: 1, turn, since: 1, ...more })
+const receive = (phone: PhoneState, ...texts: readonly string[]) =>
+  texts.reduce((before, text) => reducePhone(before, { type: 'heard', text })[0], phone)
+const broadcastEvent = (text: string): LecturerEvent => ({
   type: 'heard',
-  messages: [{ topic: sayTopic(code), text, isRetained: false }],
+  messages: [{ topic: broadcastTopic(code), text, isRetained: false }],
 })
 
-/** A lecturer and phones around a broker without rules that loses whatever is for somebody who is not connected. */
+/** A lecturer and phones on a fake broker that has no access control and does not queue messages. */
 class Room {
   nowMs = 1_000_000
   retained = ''
   queue: string[] = []
-  readonly everSaid: string[] = []
-  listensTo: readonly string[] | 'all' = 'all'
-  lecturer: Lecturer = lecturerOf(secret)
-  readonly phones: Phone[]
+  readonly history: string[] = []
+  subscriptions: readonly string[] | 'all' = 'all'
+  lecturer: LecturerState = createLecturerState(secret)
+  readonly phones: PhoneState[]
 
-  constructor(count: number, shown: Shown = { question }) {
-    this.phones = Array.from({ length: count }, (_, at) => phoneOf(idIn(code, `${at}`), code))
-    this.tell({ type: 'show', shown })
-    this.rest()
+  constructor(count: number, content: BroadcastContent = { question }) {
+    this.phones = Array.from({ length: count }, (_, i) => createPhoneState(deriveMqttClientId(code, `${i}`), code))
+    this.dispatch({ type: 'show', content })
+    this.settle()
   }
 
-  tell(event: LecturerEvent): void {
-    const [next, effects] = lecturerAfter(this.lecturer, event, this.nowMs)
+  dispatch(event: LecturerEvent): void {
+    const [next, effects] = reduceLecturer(this.lecturer, event, this.nowMs)
     this.lecturer = next
     for (const effect of effects) {
       if (effect.do === 'say') this.publish(effect.text)
-      if (effect.do === 'listen') this.listensTo = effect.phones
+      if (effect.do === 'listen') this.subscriptions = effect.phones
     }
   }
 
-  /** Everybody gets what is published in the same order, also what is said in answer to it. */
+  /** Delivers messages to all clients in the same order, including messages published in response. */
   publish(published: string): void {
     if (this.queue.push(published) > 1) return
     for (const text of this.queue) {
       this.retained = text
-      this.everSaid.push(text)
-      if (this.lecturer.status !== 'away') this.tell(onSay(text))
-      for (const [at, { status }] of this.phones.entries()) {
-        if (!isOffline(status)) this.phone(at, { type: 'heard', text })
+      this.history.push(text)
+      if (this.lecturer.status !== 'away') this.dispatch(broadcastEvent(text))
+      for (const [i, { status }] of this.phones.entries()) {
+        if (!isOffline(status)) this.dispatchToPhone(i, { type: 'heard', text })
       }
     }
     this.queue = []
   }
 
-  state(phone: string, ...texts: readonly string[]): void {
-    if (this.lecturer.status === 'away' || (this.listensTo !== 'all' && !this.listensTo.includes(phone))) return
-    const messages = texts.map((text): Message => ({
+  sendFrom(phone: string, ...texts: readonly string[]): void {
+    if (this.lecturer.status === 'away' || (this.subscriptions !== 'all' && !this.subscriptions.includes(phone))) return
+    const messages = texts.map((text): MqttMessage => ({
       topic: voteTopic(code, phone),
       text,
       isRetained: false,
     }))
-    this.tell({ type: 'heard', messages })
+    this.dispatch({ type: 'heard', messages })
   }
 
-  phone(at: number, event: PhoneEvent): void {
-    const [next, statements] = phoneAfter(this.phones[at] as Phone, event)
-    this.phones[at] = next
-    if (!isOffline(next.status)) this.state(next.id, ...statements.map((each) => JSON.stringify(each)))
+  dispatchToPhone(i: number, event: PhoneEvent): void {
+    const [next, outgoing] = reducePhone(this.phones[i] as PhoneState, event)
+    this.phones[i] = next
+    if (!isOffline(next.status)) this.sendFrom(next.id, ...outgoing.map((message) => JSON.stringify(message)))
   }
 
-  /** Everybody is connected, and time passes. */
-  rest(ms = 2000): void {
-    if (this.lecturer.status === 'away') this.tell({ type: 'up' })
-    for (const [at, { status }] of this.phones.entries()) {
+  /** Reconnects all clients and advances the clock. */
+  settle(ms = 2000): void {
+    if (this.lecturer.status === 'away') this.dispatch({ type: 'up' })
+    for (const [i, { status }] of this.phones.entries()) {
       if (!isOffline(status)) continue
-      this.phone(at, { type: 'up' })
-      if (this.retained !== '') this.phone(at, { type: 'heard', text: this.retained })
+      this.dispatchToPhone(i, { type: 'up' })
+      if (this.retained !== '') this.dispatchToPhone(i, { type: 'heard', text: this.retained })
     }
     this.nowMs += ms
-    this.tell({ type: 'tick' })
+    this.dispatch({ type: 'tick' })
   }
 
-  counts = () => countsOf(this.lecturer.box, question.id, question.options)
+  counts = () => countVotesByOption(this.lecturer.inbox, question.id, question.options)
 }
 
-const isOffline = (status: Phone['status']) => status === 'connecting' || status === 'unreachable'
+const isOffline = (status: PhoneState['status']) => status === 'connecting' || status === 'unreachable'
 
-describe('a code', () => {
-  test('is read in small letters and with blanks, but never with what the last row confuses', () => {
-    expect([' k7 qm', code, 'K0QM', 'K7Q', 'K7QMA'].map(readCode)).toEqual([
+describe('room code', () => {
+  test('is parsed in lower case and with spaces, but rejects ambiguous characters', () => {
+    expect([' k7 qm', code, 'K0QM', 'K7Q', 'K7QMA'].map(parseRoomCode)).toEqual([
       'K7QM',
       code,
       undefined,
@@ -104,204 +125,223 @@ describe('a code', () => {
     ])
   })
 
-  test('that was scanned admits no other lecturer with the same four letters', () => {
-    expect(typedOf(codeFor(twin))).toBe(typedOf(code))
-    expect(hear(phoneOf('P', code), said(9, {}, twin))).toMatchObject({ said: null, dropped: 1 })
+  test('when scanned, rejects another lecturer with the same first four letters', () => {
+    expect(shortRoomCode(roomCodeFromSecret(collidingSecret))).toBe(shortRoomCode(code))
+    expect(receive(createPhoneState('P', code), broadcastAt(9, {}, collidingSecret))).toMatchObject({
+      broadcast: null,
+      dropped: 1,
+    })
   })
 
-  test('that was typed keeps the first key, also across a reload, until another one is scanned', () => {
-    const { seat } = hear(phoneOf('P', typedOf(code)), said(1))
-    const reloaded = phoneOf('P', typedOf(code), JSON.stringify(seat))
-    expect(hear(reloaded, said(9, {}, twin))).toMatchObject({ said: null, dropped: 1 })
-    expect(hear(phoneOf('P', codeFor(twin), JSON.stringify(seat)), said(1, {}, twin)).status).toBe('in')
+  test('when typed, pins the first key across reloads until another code is scanned', () => {
+    const { session } = receive(createPhoneState('P', shortRoomCode(code)), broadcastAt(1))
+    const reloaded = createPhoneState('P', shortRoomCode(code), JSON.stringify(session))
+    expect(receive(reloaded, broadcastAt(9, {}, collidingSecret))).toMatchObject({ broadcast: null, dropped: 1 })
+    expect(
+      receive(
+        createPhoneState('P', roomCodeFromSecret(collidingSecret), JSON.stringify(session)),
+        broadcastAt(1, {}, collidingSecret),
+      ).status,
+    ).toBe('in')
   })
 
-  test('that another lecturer has is given up before anything is said, but never once it is on the wall', () => {
-    const [looking] = lecturerAfter(lecturerOf(secret), { type: 'up' }, 0)
-    expect(lecturerAfter(looking, onSay(said(5, {}, twin)), 10)).toMatchObject([{ status: 'taken' }, []])
+  test('is given up on a collision before the first broadcast, but never afterwards', () => {
+    const [opening] = reduceLecturer(createLecturerState(secret), { type: 'up' }, 0)
+    expect(reduceLecturer(opening, broadcastEvent(broadcastAt(5, {}, collidingSecret)), 10)).toMatchObject([
+      { status: 'taken' },
+      [],
+    ])
     const room = new Room(0)
-    room.publish(said(5, {}, twin))
-    room.rest()
-    expect([room.lecturer.status, readSaid(room.retained, code)?.code]).toEqual(['open', code])
+    room.publish(broadcastAt(5, {}, collidingSecret))
+    room.settle()
+    expect([room.lecturer.status, decodeBroadcast(room.retained, code)?.code]).toEqual(['open', code])
   })
 
-  test('is proven for one connection, and by nothing that phones have heard', () => {
-    const proofs = [proofFor(secret, 'A'), proofFor(secret, 'B'), said(1)]
-    expect(proofs.map((proof) => provenBy(proof, 'A'))).toEqual([code, undefined, undefined])
+  test('has an ownership proof that is valid for one connection and is never a broadcast', () => {
+    const proofs = [createConnectionProof(secret, 'A'), createConnectionProof(secret, 'B'), broadcastAt(1)]
+    expect(proofs.map((proof) => verifyConnectionProof(proof, 'A'))).toEqual([code, undefined, undefined])
   })
 })
 
-describe('a message', () => {
-  test('with any character changed is dropped, or says the same', () => {
-    const text = said(3, { question })
+describe('message validation', () => {
+  test('rejects a broadcast with a changed character, unless it decodes to the same bytes', () => {
+    const text = broadcastAt(3, { question })
     fc.assert(
-      fc.property(fc.nat(text.length - 1), fc.string({ minLength: 1, maxLength: 1 }), (at, sign) => {
-        const read = readSaid(text.slice(0, at) + sign + text.slice(at + 1), code)
-        // The last character of base64url has bits to spare.
-        expect([undefined, readSaid(text, code)]).toContainEqual(read)
+      fc.property(fc.nat(text.length - 1), fc.string({ minLength: 1, maxLength: 1 }), (i, character) => {
+        const read = decodeBroadcast(text.slice(0, i) + character + text.slice(i + 1), code)
+        // The last base64url character has unused bits.
+        expect([undefined, decodeBroadcast(text, code)]).toContainEqual(read)
       }),
       { numRuns: 30 },
     )
   })
 
-  test('with a key that is no point of the curve, or one that would fit every signature, is dropped', () => {
+  test('rejects a public key that is off the curve or would match every signature', () => {
     const keys = ['_'.repeat(43), 'A'.repeat(43), `Ag${'A'.repeat(41)}`, `AQ${'A'.repeat(41)}`]
     const texts = keys.map((key) => `${key}.AQ${'A'.repeat(84)}.{"v":1,"turn":1,"since":1}`)
-    expect(texts.map((text) => readSaid(text, ''))).toEqual(keys.map(() => undefined))
+    expect(texts.map((text) => decodeBroadcast(text, ''))).toEqual(keys.map(() => undefined))
   })
 
-  test.each([{ part: '<img src=x>' }, { part: `#C${'a'.repeat(limits.link)}` }, { name: 'Ana' }, { turn: -1 }])(
-    'that the lecturer has signed is dropped where it holds anything but links and numbers: %#',
-    (more) => {
-      expect(readSaid(signed(secret, JSON.stringify({ v: 1, turn: 1, since: 1, ...more })), code)).toBeUndefined()
-    },
-  )
+  test.each([
+    { part: '<img src=x>' },
+    { part: `#C${'a'.repeat(classroomLimits.link)}` },
+    { name: 'Ana' },
+    { turn: -1 },
+  ])('rejects a signed broadcast that fails the schema: %#', (more) => {
+    expect(
+      decodeBroadcast(signMessage(secret, JSON.stringify({ v: 1, turn: 1, since: 1, ...more })), code),
+    ).toBeUndefined()
+  })
 
-  test('of a phone that is anything at all is counted as dropped, and changes no vote', () => {
+  test('counts any invalid phone message as dropped and leaves the votes unchanged', () => {
     const room = new Room(1)
-    const { id } = room.phones[0] as Phone
-    const odd = ['{"question":7,"choice":4}', '{"question":7,"choice":0.5}', `{"exercise":1,"link":"${link}"}`]
+    const { id } = room.phones[0] as PhoneState
+    const invalid = ['{"question":7,"choice":4}', '{"question":7,"choice":0.5}', `{"exercise":1,"link":"${link}"}`]
     fc.assert(
-      fc.property(fc.oneof(fc.json(), fc.string({ minLength: 1 }), fc.constantFrom(...odd)), (text) => {
+      fc.property(fc.oneof(fc.json(), fc.string({ minLength: 1 }), fc.constantFrom(...invalid)), (text) => {
         const { dropped } = room.lecturer
         room.nowMs += 1000
-        room.state(id, text)
+        room.sendFrom(id, text)
         expect([room.lecturer.dropped, room.counts()]).toEqual([dropped + 1, [0, 0, 0, 0]])
       }),
     )
-    expect(readStatement(`{"isHere":true}${' '.repeat(limits.statement)}`)).toBeUndefined()
+    expect(parseStudentMessage(`{"isHere":true}${' '.repeat(classroomLimits.studentMessage)}`)).toBeUndefined()
   })
 })
 
-describe('a vote', () => {
-  const place = fc.nat(2)
-  const mishap = fc.oneof(
-    { weight: 3, arbitrary: fc.record({ is: fc.constant('choose' as const), place, choice: fc.nat(3) }) },
+describe('voting', () => {
+  const index = fc.nat(2)
+  const anyAction = fc.oneof(
+    { weight: 3, arbitrary: fc.record({ kind: fc.constant('choose' as const), index, choice: fc.nat(3) }) },
     fc.record({
-      is: fc.constantFrom('sleep', 'reload', 'lecturer reloads', 'broker dies', 'emptied', 'replayed', 'rest'),
-      place,
+      kind: fc.constantFrom('sleep', 'reload', 'lecturer reloads', 'broker dies', 'emptied', 'replayed', 'rest'),
+      index,
     }),
   )
 
-  test('is the last choice of its phone, whatever sleeps, reloads, dies, or is emptied and replayed', () => {
+  test('counts each phone’s last choice despite disconnects, reloads and replays', () => {
     fc.assert(
-      fc.property(fc.array(mishap, { minLength: 4, maxLength: 12 }), (mishaps) => {
+      fc.property(fc.array(anyAction, { minLength: 4, maxLength: 12 }), (actions) => {
         const room = new Room(3)
         const chosen = new Map<number, number>()
-        for (const each of mishaps) {
-          const phone = room.phones[each.place] as Phone
-          if (each.is === 'choose' && phone.said) {
-            room.phone(each.place, { type: 'choose', choice: each.choice })
-            chosen.set(each.place, each.choice)
+        for (const action of actions) {
+          const phone = room.phones[action.index] as PhoneState
+          if (action.kind === 'choose' && phone.broadcast) {
+            room.dispatchToPhone(action.index, { type: 'choose', choice: action.choice })
+            chosen.set(action.index, action.choice)
           }
-          if (each.is === 'sleep') room.phone(each.place, { type: 'down' })
-          if (each.is === 'reload') room.phones[each.place] = phoneOf(phone.id, code, JSON.stringify(phone.seat))
-          if (each.is === 'lecturer reloads') {
-            // As in a browser that keeps nothing but the key.
-            room.lecturer = { ...lecturerOf(secret), isOwn: true, shown: { question } }
+          if (action.kind === 'sleep') room.dispatchToPhone(action.index, { type: 'down' })
+          if (action.kind === 'reload')
+            room.phones[action.index] = createPhoneState(phone.id, code, JSON.stringify(phone.session))
+          if (action.kind === 'lecturer reloads') {
+            // Simulates a browser that stores only the key.
+            room.lecturer = { ...createLecturerState(secret), isOwn: true, content: { question } }
             room.nowMs += 100
             room.publish('')
           }
-          if (each.is === 'broker dies') {
+          if (action.kind === 'broker dies') {
             room.retained = ''
-            room.tell({ type: 'down' })
-            for (const at of room.phones.keys()) room.phone(at, { type: 'down' })
+            room.dispatch({ type: 'down' })
+            for (const i of room.phones.keys()) room.dispatchToPhone(i, { type: 'down' })
           }
-          if (each.is === 'emptied') room.publish('')
-          if (each.is === 'replayed') room.publish(room.everSaid[each.place] ?? '')
-          if (each.is === 'rest') room.rest()
+          if (action.kind === 'emptied') room.publish('')
+          if (action.kind === 'replayed') room.publish(room.history[action.index] ?? '')
+          if (action.kind === 'rest') room.settle()
         }
-        room.rest()
-        const counts = [0, 1, 2, 3].map((option) => [...chosen.values()].filter((each) => each === option).length)
+        room.settle()
+        const counts = [0, 1, 2, 3].map((option) => [...chosen.values()].filter((choice) => choice === option).length)
         expect(room.counts()).toEqual(counts)
-        expect(room.phones.map(choiceOf)).toEqual([0, 1, 2].map((at) => chosen.get(at)))
+        expect(room.phones.map(getCurrentChoice)).toEqual([0, 1, 2].map((i) => chosen.get(i)))
         expect(room.phones.map(({ status }) => status)).toEqual(['in', 'in', 'in'])
       }),
       { numRuns: Number(process.env['RUNS'] ?? 25) },
     )
   })
 
-  test('stays when its phone goes, and none counts after the close', () => {
+  test('keeps the vote of a disconnected phone, and ignores votes after closing', () => {
     const room = new Room(2)
     const [ana, ben] = room.phones.map(({ id }) => id) as [string, string]
-    room.phone(0, { type: 'choose', choice: 1 })
-    room.state(ana, '')
-    room.tell({ type: 'show', shown: { question: { ...question, votes: room.counts() } } })
-    room.state(ben, '{"question":7,"choice":2}')
-    expect([room.counts(), phonesAt(room.lecturer.box, question.id)]).toEqual([[0, 1, 0, 0], 2])
+    room.dispatchToPhone(0, { type: 'choose', choice: 1 })
+    room.sendFrom(ana, '')
+    room.dispatch({ type: 'show', content: { question: { ...question, votes: room.counts() } } })
+    room.sendFrom(ben, '{"question":7,"choice":2}')
+    expect([room.counts(), countParticipants(room.lecturer.inbox, question.id)]).toEqual([[0, 1, 0, 0], 2])
   })
 
-  test('that came too late is known as that to its phone', () => {
+  test('lets a phone detect that its vote came too late', () => {
     const room = new Room(2)
-    room.phone(0, { type: 'choose', choice: 1 })
-    room.phone(1, { type: 'down' })
-    room.phone(1, { type: 'choose', choice: 1 })
-    room.tell({ type: 'show', shown: { question: { ...question, votes: room.counts() } } })
-    room.rest()
-    expect(room.phones.map(isCounted)).toEqual([true, false])
+    room.dispatchToPhone(0, { type: 'choose', choice: 1 })
+    room.dispatchToPhone(1, { type: 'down' })
+    room.dispatchToPhone(1, { type: 'choose', choice: 1 })
+    room.dispatch({ type: 'show', content: { question: { ...question, votes: room.counts() } } })
+    room.settle()
+    expect(room.phones.map(isVoteCounted)).toEqual([true, false])
   })
 
-  test('finds room again after a script has filled it', () => {
+  test('accepts votes again after a recount when fake phones have filled the room', () => {
     const room = new Room(1)
-    const madeUp = Array.from({ length: limits.phones }, (_, at) => `${at}`)
-    const votes = new Map([[question.id, new Map(madeUp.map((phone) => [phone, 0]))]])
-    room.lecturer = { ...room.lecturer, box: { ...room.lecturer.box, here: new Set(madeUp), votes } }
-    room.phone(0, { type: 'choose', choice: 1 })
-    expect(isFull(room.lecturer.box, question.id)).toBe(true)
-    room.tell({ type: 'recount', id: question.id })
-    room.rest()
+    const fakeIds = Array.from({ length: classroomLimits.phones }, (_, i) => `${i}`)
+    const votes = new Map([[question.id, new Map(fakeIds.map((phone) => [phone, 0]))]])
+    room.lecturer = { ...room.lecturer, inbox: { ...room.lecturer.inbox, connected: new Set(fakeIds), votes } }
+    room.dispatchToPhone(0, { type: 'choose', choice: 1 })
+    expect(isResponseLimitReached(room.lecturer.inbox, question.id)).toBe(true)
+    room.dispatch({ type: 'recount', id: question.id })
+    room.settle()
     expect(room.counts()).toEqual([0, 1, 0, 0])
   })
 
-  test('is not opened again by an old message, and not taken away by an empty one', () => {
-    const [open, closed] = [said(1, { question }), said(2, { question: { ...question, votes: [0, 0, 0, 0] } })]
-    expect(hear(phoneOf('P', code), closed, open)).toMatchObject({ said: { turn: 2 }, dropped: 1 })
-    const emptied = hear(phoneOf('P', code), open, '')
-    expect(phoneAfter(emptied, { type: 'choose', choice: 3 })[1]).toEqual([{ question: 7, choice: 3 }])
+  test('is not reopened by a replayed broadcast or cancelled by an empty message', () => {
+    const [open, closed] = [
+      broadcastAt(1, { question }),
+      broadcastAt(2, { question: { ...question, votes: [0, 0, 0, 0] } }),
+    ]
+    expect(receive(createPhoneState('P', code), closed, open)).toMatchObject({ broadcast: { turn: 2 }, dropped: 1 })
+    const emptied = receive(createPhoneState('P', code), open, '')
+    expect(reducePhone(emptied, { type: 'choose', choice: 3 })[1]).toEqual([{ question: 7, choice: 3 }])
   })
 
-  test('that a flood has pushed out is asked for again, and the flooder is not listened to meanwhile', () => {
+  test('unsubscribes from a flooding phone and recovers the votes lost in the flood', () => {
     const room = new Room(2)
-    const [ana, eve] = room.phones as [Phone, Phone]
-    room.phones[0] = phoneAfter(ana, { type: 'choose', choice: 2 })[0]
-    room.state(eve.id, ...Array<string>(1000).fill('{"isHere":true}'))
-    expect(room.listensTo).toEqual([ana.id])
+    const [ana, eve] = room.phones as [PhoneState, PhoneState]
+    room.phones[0] = reducePhone(ana, { type: 'choose', choice: 2 })[0]
+    room.sendFrom(eve.id, ...Array<string>(1000).fill('{"isHere":true}'))
+    expect(room.subscriptions).toEqual([ana.id])
     expect(room.lecturer.dropped).toBeGreaterThan(900)
-    room.rest()
+    room.settle()
     expect(room.counts()).toEqual([0, 0, 1, 0])
-    room.rest(5000)
-    expect(room.listensTo).toBe('all')
+    room.settle(5000)
+    expect(room.subscriptions).toBe('all')
   })
 })
 
-test('what is handed in is stated until the lecturer has signed for it, and the last of a phone counts', () => {
+test('a submission is resent until it has a receipt, and a phone’s last one counts', () => {
   const room = new Room(1, { exercise: { id: 3, link } })
   const [first, last] = [
     { exercise: 3, link: '#Cfirst' },
     { exercise: 3, link: '#Clast' },
   ]
-  room.phone(0, { type: 'handIn', handIn: first })
-  room.tell({ type: 'down' })
-  room.phone(0, { type: 'handIn', handIn: last })
-  expect(isReceived(room.phones[0] as Phone, last)).toBe(false)
-  room.rest()
-  expect([...(room.lecturer.box.handIns.get(3)?.values() ?? [])]).toMatchObject([{ link: last.link }])
-  expect(isReceived(room.phones[0] as Phone, last)).toBe(true)
+  room.dispatchToPhone(0, { type: 'handIn', submission: first })
+  room.dispatch({ type: 'down' })
+  room.dispatchToPhone(0, { type: 'handIn', submission: last })
+  expect(isSubmissionReceived(room.phones[0] as PhoneState, last)).toBe(false)
+  room.settle()
+  expect([...(room.lecturer.inbox.submissions.get(3)?.values() ?? [])]).toMatchObject([{ link: last.link }])
+  expect(isSubmissionReceived(room.phones[0] as PhoneState, last)).toBe(true)
 })
 
-test('a room that is closed says so, and leaves nothing with the broker', () => {
+test('closing a room notifies the phones and clears the retained message', () => {
   const room = new Room(1)
-  room.tell({ type: 'close' })
+  room.dispatch({ type: 'close' })
   expect([room.phones[0]?.status, room.retained]).toEqual(['over', ''])
 })
 
-test('of two tabs with one key the one that spoke last keeps the room', () => {
+test('a lecturer tab yields the room to another tab with a newer broadcast', () => {
   const room = new Room(0)
-  room.publish(said(room.lecturer.turn + 1))
+  room.publish(broadcastAt(room.lecturer.turn + 1))
   expect(room.lecturer.status).toBe('moved')
 })
 
-test('a lecturer whose words do not come back connects again', () => {
-  const [spoken] = lecturerAfter({ ...lecturerOf(secret), isOwn: true }, { type: 'up' }, 1)
-  expect(lecturerAfter(spoken, { type: 'tick' }, 10_000)[1]).toEqual([{ do: 'reconnect' }])
+test('a lecturer reconnects if its broadcasts are not echoed', () => {
+  const [connected] = reduceLecturer({ ...createLecturerState(secret), isOwn: true }, { type: 'up' }, 1)
+  expect(reduceLecturer(connected, { type: 'tick' }, 10_000)[1]).toEqual([{ do: 'reconnect' }])
 })

@@ -1,79 +1,79 @@
 import * as v from 'valibot'
 import { inputLimits } from '../../core/engine/input-limits.ts'
 import { shortListSchema, integerRangeSchema, type DeepReadonly } from '../../core/engine/schema.ts'
-import { receiptOf, voteReceipt } from './inbox.ts'
-import { readCode } from './room-code.ts'
+import { createReceipt, createVoteReceipt } from './inbox.ts'
+import { parseRoomCode } from './room-code.ts'
 import {
-  handInSchema,
-  parsed,
-  readSaid,
+  submissionMessageSchema,
+  parseJsonMessage,
+  decodeBroadcast,
   voteSchema,
-  type HandIn,
+  type SubmissionMessage,
   type Broadcast,
   type StudentMessage,
 } from './messages.ts'
 
-/** A phone's side of a room. An event goes in, statements come out, and whoever called sends them. */
+/** A student phone's side of the classroom protocol, as a pure reducer that returns messages to send. */
 
-const seatSchema = v.strictObject({
-  /** All sixteen letters from the first word on that it has believed: it believes nobody else. */
+const savedSessionSchema = v.strictObject({
+  /** The room code. The first verified broadcast pins the full 16 letters, and other signers are then rejected. */
   code: v.pipe(
     v.string(),
-    v.check((code) => readCode(code) === code),
+    v.check((code) => parseRoomCode(code) === code),
   ),
   turn: integerRangeSchema(0, Number.MAX_SAFE_INTEGER),
   votes: shortListSchema(voteSchema),
-  handIns: shortListSchema(handInSchema),
+  handIns: shortListSchema(submissionMessageSchema),
 })
 
-/** What a browser keeps of a room across a reload. */
-type Seat = DeepReadonly<v.InferOutput<typeof seatSchema>>
+/** The part of a phone's state that is saved across a page reload. */
+type SavedSession = DeepReadonly<v.InferOutput<typeof savedSessionSchema>>
 
-export interface Phone {
+export interface PhoneState {
   readonly id: string
-  readonly seat: Seat
+  readonly session: SavedSession
   /**
-   * - `connecting`, `unreachable`: no broker yet, or none any more. `looking`: for the lecturer's retained message.
-   * - `nobody`: there is none, and this phone has never heard one. `away`: it has.
+   * The connection status. `connecting`, `unreachable`: no broker. `looking`: awaiting the retained broadcast.
+   * `nobody`: no lecturer was ever seen. `away`: the lecturer has disconnected.
    */
   readonly status: 'connecting' | 'unreachable' | 'looking' | 'nobody' | 'in' | 'away' | 'over'
-  readonly said: Broadcast | null
-  /** Messages that were damaged, forged, or older than what it had heard. */
+  readonly broadcast: Broadcast | null
+  /** The number of messages rejected as malformed, forged or stale. */
   readonly dropped: number
 }
 
 export type PhoneEvent =
-  /** `up`: connected and subscribed. `waited`: long enough since then for a retained message. */
+  /** `up`: connected and subscribed. `waited`: the wait for a retained broadcast has timed out. */
   | { readonly type: 'up' | 'down' | 'waited' }
   | { readonly type: 'heard'; readonly text: string }
   | { readonly type: 'choose'; readonly choice: number }
-  | { readonly type: 'handIn'; readonly handIn: HandIn }
+  | { readonly type: 'handIn'; readonly submission: SubmissionMessage }
 
-/** `kept`: a seat as JSON. One of another room, or of another lecturer than the scanned code names, counts for nothing. */
-export function phoneOf(id: string, code: string, kept = ''): Phone {
-  const before = parsed(seatSchema, kept, inputLimits.workFileBytes)
-  const seat = before?.code.startsWith(code) ? before : { code, turn: 0, votes: [], handIns: [] }
-  return { id, seat, status: 'connecting', said: null, dropped: 0 }
+/** Returns a phone's initial state. `saved` is its stored JSON, ignored if it belongs to another room. */
+export function createPhoneState(id: string, code: string, saved = ''): PhoneState {
+  const restored = parseJsonMessage(savedSessionSchema, saved, inputLimits.workFileBytes)
+  const session = restored?.code.startsWith(code) ? restored : { code, turn: 0, votes: [], handIns: [] }
+  return { id, session, status: 'connecting', broadcast: null, dropped: 0 }
 }
 
-export const choiceOf = ({ seat, said }: Phone): number | undefined =>
-  seat.votes.find(({ question }) => question === said?.question?.id)?.choice
+export const getCurrentChoice = ({ session, broadcast }: PhoneState): number | undefined =>
+  session.votes.find(({ question }) => question === broadcast?.question?.id)?.choice
 
-/** The lecturer has signed that it has arrived. */
-export const isReceived = ({ id, said }: Phone, { link }: HandIn): boolean =>
-  said?.receipts?.includes(receiptOf(id, link)) === true
+/** Returns true if the latest broadcast contains a receipt for this submission. */
+export const isSubmissionReceived = ({ id, broadcast }: PhoneState, { link }: SubmissionMessage): boolean =>
+  broadcast?.receipts?.includes(createReceipt(id, link)) === true
 
-/** Of a vote that is closed: the lecturer has signed that this phone's last choice is among those counted. */
-export function isCounted(phone: Phone): boolean {
-  const [question, choice] = [phone.said?.question, choiceOf(phone)]
+/** Returns true if voting is closed and the broadcast contains a receipt for this phone's last choice. */
+export function isVoteCounted(phone: PhoneState): boolean {
+  const [question, choice] = [phone.broadcast?.question, getCurrentChoice(phone)]
   if (!question?.receipts || choice === undefined) return false
-  return question.receipts.includes(voteReceipt(phone.id, question.id, choice))
+  return question.receipts.includes(createVoteReceipt(phone.id, question.id, choice))
 }
 
-type Step = readonly [Phone, readonly StudentMessage[]]
+type Step = readonly [PhoneState, readonly StudentMessage[]]
 
-export function phoneAfter(phone: Phone, event: PhoneEvent): Step {
-  const { status, seat, said } = phone
+export function reducePhone(phone: PhoneState, event: PhoneEvent): Step {
+  const { status, session, broadcast } = phone
   if (status === 'over') return [phone, []]
   switch (event.type) {
     case 'up':
@@ -81,47 +81,53 @@ export function phoneAfter(phone: Phone, event: PhoneEvent): Step {
     case 'down':
       return [{ ...phone, status: 'unreachable' }, []]
     case 'waited':
-      return [status === 'looking' ? alone(phone) : phone, []]
+      return [status === 'looking' ? withoutLecturer(phone) : phone, []]
     case 'heard':
-      return heard(phone, event.text)
+      return handleBroadcast(phone, event.text)
     case 'choose': {
-      const question = said?.question
+      const question = broadcast?.question
       if (!question || question.votes || event.choice >= question.options) return [phone, []]
       const vote = { question: question.id, choice: event.choice }
-      const votes = lastOf([...seat.votes.filter((each) => each.question !== question.id), vote])
-      return [{ ...phone, seat: { ...seat, votes } }, [vote]]
+      const votes = keepLatest([...session.votes.filter((other) => other.question !== question.id), vote])
+      return [{ ...phone, session: { ...session, votes } }, [vote]]
     }
     case 'handIn': {
-      const { handIn } = event
-      const handIns = lastOf([...seat.handIns.filter(({ exercise }) => exercise !== handIn.exercise), handIn])
-      return [{ ...phone, seat: { ...seat, handIns } }, [handIn]]
+      const { submission } = event
+      const handIns = keepLatest([
+        ...session.handIns.filter(({ exercise }) => exercise !== submission.exercise),
+        submission,
+      ])
+      return [{ ...phone, session: { ...session, handIns } }, [submission]]
     }
   }
 }
 
-const lastOf = <T>(all: readonly T[]): readonly T[] => all.slice(-inputLimits.shortListItems)
-const alone = (phone: Phone): Phone => ({ ...phone, status: phone.seat.turn === 0 ? 'nobody' : 'away' })
+const keepLatest = <T>(items: readonly T[]): readonly T[] => items.slice(-inputLimits.shortListItems)
+const withoutLecturer = (phone: PhoneState): PhoneState => ({
+  ...phone,
+  status: phone.session.turn === 0 ? 'nobody' : 'away',
+})
 
-function heard(before: Phone, text: string): Step {
-  // Nobody has signed it, so it takes nothing away: the question stays, and votes are sent as before.
-  if (text === '') return [alone(before), []]
-  const found = readSaid(text, before.seat.code)
-  if (!found || found.said.turn < before.seat.turn) return [{ ...before, dropped: before.dropped + 1 }, []]
-  const { code, said } = found
-  const seat = { ...before.seat, code, turn: said.turn }
-  if (said.isOver) return [{ ...before, seat, said, status: 'over' }, []]
-  const phone: Phone = { ...before, seat, said, status: 'in' }
-  if (before.status !== 'in' || said.since !== before.said?.since) {
-    const unreceived = seat.handIns.filter((handIn) => !isReceived(phone, handIn))
-    return [phone, [openVote(phone) ?? { isHere: true }, ...unreceived.slice(-RESTATED)]]
+function handleBroadcast(before: PhoneState, text: string): Step {
+  // An empty message is unsigned and may be forged, so keep the question and continue to send votes.
+  if (text === '') return [withoutLecturer(before), []]
+  const decoded = decodeBroadcast(text, before.session.code)
+  if (!decoded || decoded.broadcast.turn < before.session.turn) return [{ ...before, dropped: before.dropped + 1 }, []]
+  const { code, broadcast } = decoded
+  const session = { ...before.session, code, turn: broadcast.turn }
+  if (broadcast.isOver) return [{ ...before, session, broadcast, status: 'over' }, []]
+  const phone: PhoneState = { ...before, session, broadcast, status: 'in' }
+  if (before.status !== 'in' || broadcast.since !== before.broadcast?.since) {
+    const unreceived = session.handIns.filter((submission) => !isSubmissionReceived(phone, submission))
+    return [phone, [getOpenVote(phone) ?? { isHere: true }, ...unreceived.slice(-MAX_RESENT_SUBMISSIONS)]]
   }
-  // A question that is asked again: the vote may have come too late the first time.
-  const vote = openVote(phone)
-  return [phone, vote && vote.question !== openVote(before)?.question ? [vote] : []]
+  // If a question is asked again, resend the vote, which may have arrived too late the first time.
+  const vote = getOpenVote(phone)
+  return [phone, vote && vote.question !== getOpenVote(before)?.question ? [vote] : []]
 }
 
-/** So many at once stay within what the embedded broker lets a phone send. */
-const RESTATED = 3
+/** The maximum number of submissions resent at once, to stay within the embedded broker's rate limit. */
+const MAX_RESENT_SUBMISSIONS = 3
 
-const openVote = ({ seat, said }: Phone) =>
-  said?.question?.votes ? undefined : seat.votes.find(({ question }) => question === said?.question?.id)
+const getOpenVote = ({ session, broadcast }: PhoneState) =>
+  broadcast?.question?.votes ? undefined : session.votes.find(({ question }) => question === broadcast?.question?.id)

@@ -38,7 +38,7 @@ export function Grades() {
 
 function OfExercise({ id, part }: { id: number; part: Part }) {
   const key = `room ${id}`
-  const links = useRoom(({ box }) => box.handIns.get(id))
+  const links = useRoom(({ box }) => box.submissions.get(id))
   const { rows = [], given } = useHandIns(({ all }) => all[key]) ?? {}
   useEffect(() => {
     openHandIns({ key, part }).catch(complain)

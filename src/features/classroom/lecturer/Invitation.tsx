@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
-import { isFull, phonesAt } from '../../../runtime/classroom/inbox.ts'
-import { typedOf } from '../../../runtime/classroom/room-code.ts'
-import type { Lecturer } from '../../../runtime/classroom/lecturer.ts'
+import { isResponseLimitReached, countParticipants } from '../../../runtime/classroom/inbox.ts'
+import { shortRoomCode } from '../../../runtime/classroom/room-code.ts'
+import type { LecturerState } from '../../../runtime/classroom/lecturer.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { codeOf, isForPhones } from '../../qr-code/code.ts'
@@ -12,7 +12,7 @@ import { troubleText } from './errors.ts'
 import { strings } from './strings.ts'
 
 interface InvitationProps {
-  readonly lecturer: Lecturer
+  readonly lecturer: LecturerState
   /** The one that is open. */
   readonly question: number | undefined
   readonly isDeserted: boolean
@@ -24,11 +24,13 @@ const toType = hallAddress ? `${hallAddress}room` : `${page}?room`
 
 /** The way into the room, and how many have taken it. Never who chose what: nobody is to follow the crowd. */
 export function Invitation({ lecturer, question, isDeserted }: InvitationProps) {
-  const { code, isOwn, shown } = lecturer
+  const { code, isOwn, content: shown } = lecturer
   const trouble = useRoom(troubleText)
   const modules = useMemo(() => codeOf(`${page}?room=${code}`), [code])
-  const typed = typedOf(code)
-  const stuffed = [question, shown.exercise?.id].find((id) => id !== undefined && isFull(lecturer.box, id))
+  const typed = shortRoomCode(code)
+  const stuffed = [question, shown.exercise?.id].find(
+    (id) => id !== undefined && isResponseLimitReached(lecturer.inbox, id),
+  )
   const isTooLong = question !== undefined && shown.moment === undefined && lecturer.status === 'open'
   return (
     <>
@@ -69,10 +71,10 @@ export function Invitation({ lecturer, question, isDeserted }: InvitationProps) 
   )
 }
 
-function countText({ box, shown }: Lecturer, question: number | undefined): string {
+function countText({ inbox: box, content: shown }: LecturerState, question: number | undefined): string {
   if (question !== undefined) {
-    return strings.voted({ votes: box.votes.get(question)?.size ?? 0, count: phonesAt(box, question) })
+    return strings.voted({ votes: box.votes.get(question)?.size ?? 0, count: countParticipants(box, question) })
   }
-  const links = shown.exercise && box.handIns.get(shown.exercise.id)
-  return links?.size ? strings.handedIn({ count: links.size }) : strings.phones({ count: box.here.size })
+  const links = shown.exercise && box.submissions.get(shown.exercise.id)
+  return links?.size ? strings.handedIn({ count: links.size }) : strings.phones({ count: box.connected.size })
 }

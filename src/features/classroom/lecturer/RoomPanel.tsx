@@ -1,5 +1,5 @@
-import { typedOf } from '../../../runtime/classroom/room-code.ts'
-import type { Lecturer } from '../../../runtime/classroom/lecturer.ts'
+import { shortRoomCode } from '../../../runtime/classroom/room-code.ts'
+import type { LecturerState } from '../../../runtime/classroom/lecturer.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Panel } from '../../../ui/components/Panel.tsx'
 import { Section } from '../../../ui/components/Section.tsx'
@@ -57,7 +57,7 @@ export function RoomPanel() {
   )
 }
 
-function Open({ lecturer: { code, box, dropped } }: { lecturer: Lecturer }) {
+function Open({ lecturer: { code, inbox: box, dropped } }: { lecturer: LecturerState }) {
   const isCodeUp = useRoom((now) => now.isCodeUp)
   const toggleCode = () => {
     useRoom.setState({ isCodeUp: !isCodeUp })
@@ -66,10 +66,10 @@ function Open({ lecturer: { code, box, dropped } }: { lecturer: Lecturer }) {
   return (
     <>
       <p>
-        <span className="me-3 font-mono text-28 font-bold">{typedOf(code)}</span>
-        {strings.phones({ count: box.here.size })}
+        <span className="me-3 font-mono text-28 font-bold">{shortRoomCode(code)}</span>
+        {strings.phones({ count: box.connected.size })}
       </p>
-      {box.here.size === 0 && <p className="text-14 text-muted">{strings.waysOut()}</p>}
+      {box.connected.size === 0 && <p className="text-14 text-muted">{strings.waysOut()}</p>}
       {dropped > 0 && <p className="text-14">{room.dropped({ count: dropped })}</p>}
       <div className="flex flex-wrap gap-2">
         <Button look="outline" onClick={toggleCode}>

@@ -1,7 +1,7 @@
 import type { Inbox } from '../../../runtime/classroom/inbox.ts'
-import { numberOf } from '../../../runtime/classroom/room-code.ts'
-import { limits, type Shown } from '../../../runtime/classroom/messages.ts'
-import { numberOfQuestion, partLink, questionLink } from '../../../runtime/classroom/question.ts'
+import { hashToUint32 } from '../../../runtime/classroom/room-code.ts'
+import { classroomLimits, type BroadcastContent } from '../../../runtime/classroom/messages.ts'
+import { hashQuestion, createAudienceLink, createQuestionLink } from '../../../runtime/classroom/question.ts'
 import type { Lecture, Part } from '../../../runtime/lecture/lecture.ts'
 import { withoutVotes } from '../../../runtime/lecture/votes.ts'
 import { LinkError } from '../../../runtime/share-link/error.ts'
@@ -18,7 +18,7 @@ import { changeAsked, countsAt, useRoom } from './store.ts'
 
 /** What the page shows, as the room is told it. The room steers nothing: keys, clicker and speaker's window do, as they do without one. */
 
-export const numberOfLecture = memoizeWeak((lecture: Lecture) => numberOf(JSON.stringify(withoutVotes(lecture))))
+export const numberOfLecture = memoizeWeak((lecture: Lecture) => hashToUint32(JSON.stringify(withoutVotes(lecture))))
 
 /** The question with answers to choose from that the run stands at, or has just come from. */
 export function questionOf(work: Workspace): { readonly asked: Asked; readonly isOpen: boolean } | undefined {
@@ -26,7 +26,7 @@ export function questionOf(work: Workspace): { readonly asked: Asked; readonly i
   if (stop?.ask === undefined || !stop.options?.length) return undefined
   const { lecture: given, part = 0 } = placeOf(work) ?? {}
   const lecture = given ? numberOfLecture(given) : undefined
-  const id = numberOf(`${lecture} ${part} ${numberOfQuestion(stop)}`)
+  const id = hashToUint32(`${lecture} ${part} ${hashQuestion(stop)}`)
   const { hands = [], isClosed = false } = useRoom.getState().asked.find((each) => each.id === id) ?? {}
   return { asked: { id, lecture, part, stop, hands, isClosed }, isOpen: answer === undefined && !isClosed }
 }
@@ -40,16 +40,16 @@ export function partOf(work: Workspace): Part | undefined {
 function sendable(make: () => string): string | undefined {
   try {
     const link = make()
-    return link.length <= limits.link ? link : undefined
+    return link.length <= classroomLimits.link ? link : undefined
   } catch (error) {
     if (error instanceof LinkError) return undefined
     throw error
   }
 }
 
-const exerciseOf = memoizeWeak((part: Part): Shown['exercise'] => {
+const exerciseOf = memoizeWeak((part: Part): BroadcastContent['exercise'] => {
   const link = part.goal && sendable(() => encodeLecture(forAudience({ lecture: 1, title: '', parts: [part] })))
-  return link === undefined ? undefined : { id: numberOf(link), link }
+  return link === undefined ? undefined : { id: hashToUint32(link), link }
 })
 
 const partLinks = new WeakMap<Run, string | undefined>()
@@ -64,11 +64,11 @@ async function learnLink(work: Workspace): Promise<void> {
   if (run === work.player.run())
     partLinks.set(
       run,
-      sendable(() => partLink(link)),
+      sendable(() => createAudienceLink(link)),
     )
 }
 
-function shownOf(work: Workspace, box: Inbox): Shown {
+function shownOf(work: Workspace, box: Inbox): BroadcastContent {
   const run = work.player.run()
   const { moment, stop, status, speed } = work.player.getState()
   const part = partLinks.get(run)
@@ -76,7 +76,7 @@ function shownOf(work: Workspace, box: Inbox): Shown {
   const exercise = given && exerciseOf(given)
   if (part === undefined) return { exercise }
   const { asked, isOpen = false } = questionOf(work) ?? {}
-  const link = asked && sendable(() => questionLink(part, asked.stop, !isOpen))
+  const link = asked && sendable(() => createQuestionLink(part, asked.stop, !isOpen))
   const counts = asked ? countsAt(asked, box) : []
   return {
     part,

@@ -20,7 +20,9 @@ const NOBODY_MS = 45_000
 
 /** A phone that a network keeps away cannot even load the page, so only this side can notice: nobody comes. */
 export function useIsDeserted(): boolean {
-  const isEmpty = useRoom(({ lecturer, box }) => lecturer?.status === 'open' && box.here.size + box.votes.size === 0)
+  const isEmpty = useRoom(
+    ({ lecturer, box }) => lecturer?.status === 'open' && box.connected.size + box.votes.size === 0,
+  )
   const [isLong, setLong] = useState(false)
   useEffect(() => {
     const timer = setTimeout(() => setLong(isEmpty), isEmpty ? NOBODY_MS : 0)

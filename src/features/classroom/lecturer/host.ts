@@ -1,15 +1,15 @@
 import type { Inbox } from '../../../runtime/classroom/inbox.ts'
-import { idIn, sayTopic, voteTopic } from '../../../runtime/classroom/room-code.ts'
+import { deriveMqttClientId, broadcastTopic, voteTopic } from '../../../runtime/classroom/room-code.ts'
 import {
-  isEnded,
-  lecturerAfter,
-  type Lecturer,
+  hasSessionEnded,
+  reduceLecturer,
+  type LecturerState,
   type LecturerEffect,
   type LecturerEvent,
-  type Message,
+  type MqttMessage,
 } from '../../../runtime/classroom/lecturer.ts'
-import type { Shown } from '../../../runtime/classroom/messages.ts'
-import { proofFor } from '../../../runtime/classroom/signed.ts'
+import type { BroadcastContent } from '../../../runtime/classroom/messages.ts'
+import { createConnectionProof } from '../../../runtime/classroom/signatures.ts'
 import { connect, newSecret, type Login } from '../connection.ts'
 
 /** Why a room is not open: no broker answers, it does not take the login, or it passes nothing on that this lecturer says. */
@@ -17,7 +17,7 @@ export type Trouble = 'unreachable' | 'refused' | 'mute'
 
 export interface Host {
   /** What is shown may depend on the votes: all that has arrived is counted first. */
-  show(shownWith: (box: Inbox) => Shown): void
+  show(shownWith: (box: Inbox) => BroadcastContent): void
   /** `id`: of a question or an exercise. */
   recount(id: number): void
   close(): void
@@ -39,15 +39,20 @@ const TAKEN = 2
 const NOT_LET_IN = [4, 5]
 
 /** Carries out the lecturer's side of a room, until it is closed, taken or moved. */
-export function host(first: Lecturer, broker: Broker, onChange: (state: Lecturer, trouble?: Trouble) => void): Host {
+export function host(
+  first: LecturerState,
+  broker: Broker,
+  onChange: (state: LecturerState, trouble?: Trouble) => void,
+): Host {
   const { code, secret } = first
   let state = first
   let trouble: Trouble | undefined
-  let gathered: Message[] = []
-  const id = idIn(code, newSecret())
-  const login = broker.login === 'key' ? { username: 'lecturer', password: proofFor(secret, id) } : broker.login
+  let gathered: MqttMessage[] = []
+  const id = deriveMqttClientId(code, newSecret())
+  const login =
+    broker.login === 'key' ? { username: 'lecturer', password: createConnectionProof(secret, id) } : broker.login
   const topicsOf = (phones: readonly string[] | 'all') => [
-    sayTopic(code),
+    broadcastTopic(code),
     ...(phones === 'all' ? [voteTopic(code)] : phones.map((phone) => voteTopic(code, phone))),
   ]
 
@@ -59,10 +64,10 @@ export function host(first: Lecturer, broker: Broker, onChange: (state: Lecturer
       connection.reconnect()
     }
   }
-  function settle(next: Lecturer): void {
+  function settle(next: LecturerState): void {
     state = next
     if (state.status === 'open') trouble = undefined
-    if (isEnded(state)) {
+    if (hasSessionEnded(state)) {
       clearInterval(ticking)
       connection.end()
     }
@@ -70,7 +75,7 @@ export function host(first: Lecturer, broker: Broker, onChange: (state: Lecturer
   }
   function step(event: LecturerEvent): void {
     const before = state
-    const [next, effects] = lecturerAfter(state, event, Date.now())
+    const [next, effects] = reduceLecturer(state, event, Date.now())
     state = next
     effects.forEach(carryOut)
     if (state !== before) settle(state)
@@ -90,7 +95,7 @@ export function host(first: Lecturer, broker: Broker, onChange: (state: Lecturer
       url: broker.url,
       id,
       login,
-      topic: sayTopic(code),
+      topic: broadcastTopic(code),
       isRetained: true,
       topics: topicsOf('all'),
       keepaliveSeconds: KEEPALIVE_SECONDS,
@@ -112,7 +117,7 @@ export function host(first: Lecturer, broker: Broker, onChange: (state: Lecturer
   return {
     show: (shownWith) => {
       count()
-      step({ type: 'show', shown: shownWith(state.box) })
+      step({ type: 'show', content: shownWith(state.inbox) })
     },
     recount: (of) => send({ type: 'recount', id: of }),
     close: () => send({ type: 'close' }),

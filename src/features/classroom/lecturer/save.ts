@@ -1,4 +1,4 @@
-import { numberOfQuestion } from '../../../runtime/classroom/question.ts'
+import { hashQuestion } from '../../../runtime/classroom/question.ts'
 import { isSameLecture, type Lecture, type Votes } from '../../../runtime/lecture/lecture.ts'
 import { votesOn, withoutVotes, withVotes } from '../../../runtime/lecture/votes.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
@@ -18,7 +18,7 @@ export const isAskedIn = (lecture: Lecture | null, asked: Asked): lecture is Lec
 /** What the last hall before this one answered, as the lecture had it when it began. */
 export function votesBefore(asked: Asked): Votes | undefined {
   const { lecture } = useLecturePosition.getState()
-  return isAskedIn(lecture, asked) ? votesOn(lecture.parts[asked.part], numberOfQuestion(asked.stop))[0] : undefined
+  return isAskedIn(lecture, asked) ? votesOn(lecture.parts[asked.part], hashQuestion(asked.stop))[0] : undefined
 }
 
 /** Into the lecture as this browser keeps it; one that it does not keep yet is kept from now on. */
@@ -30,7 +30,7 @@ export async function saveVotes(given: Lecture): Promise<void> {
   const votesIn = (place: number) =>
     asked
       .filter((each) => isAskedIn(given, each) && each.part === place)
-      .map((each) => ({ day: today(), question: numberOfQuestion(each.stop), counts: countsAt(each, box) }))
+      .map((each) => ({ day: today(), question: hashQuestion(each.stop), counts: countsAt(each, box) }))
       .filter(({ counts }) => sumOf(counts) > 0)
   await keepLecture(id, {
     ...lecture,

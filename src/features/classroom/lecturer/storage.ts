@@ -1,8 +1,8 @@
 import * as v from 'valibot'
 import { stopSchema } from '../../../core/engine/scenario.ts'
 import { countSchema, shortListSchema, numberSchema, type DeepReadonly } from '../../../core/engine/schema.ts'
-import type { Lecturer } from '../../../runtime/classroom/lecturer.ts'
-import { parsed } from '../../../runtime/classroom/messages.ts'
+import type { LecturerState } from '../../../runtime/classroom/lecturer.ts'
+import { parseJsonMessage } from '../../../runtime/classroom/messages.ts'
 import { partSchema } from '../../../runtime/lecture/lecture.ts'
 import { inputLimits } from '../../../core/engine/input-limits.ts'
 import { webStorageItem } from '../../../ui/browser/web-storage.ts'
@@ -40,15 +40,15 @@ export type Kept = DeepReadonly<v.InferOutput<typeof keptSchema>>
 export type Asked = Kept['asked'][number]
 
 export const readKept = (text: string | null): Kept | undefined =>
-  parsed(keptSchema, text ?? '', inputLimits.workFileBytes)
+  parseJsonMessage(keptSchema, text ?? '', inputLimits.workFileBytes)
 
 export const entriesOf = <Value>(all: ReadonlyMap<number, ReadonlyMap<string, Value>>) =>
   [...all].map(([id, phones]): [number, [string, Value][]] => [id, [...phones]])
 
-export const boxOf = ({ votes = [], handIns = [] }: Partial<Kept>): Lecturer['box'] => ({
-  here: new Set(),
+export const boxOf = ({ votes = [], handIns = [] }: Partial<Kept>): LecturerState['inbox'] => ({
+  connected: new Set(),
   votes: mapsOf(votes),
-  handIns: mapsOf(handIns),
+  submissions: mapsOf(handIns),
 })
 
 const mapsOf = <Value>(all: readonly (readonly [number, readonly (readonly [string, Value])[]])[]) =>
@@ -60,7 +60,7 @@ const forGood = webStorageItem('localStorage', 'faultline.broker')
 
 /** Never that of another broker: a copy of the page on the same host may name one. */
 export function loginAt(broker: string): Login | undefined {
-  const kept = parsed(loginSchema, forTab.read() ?? forGood.read() ?? '', inputLimits.paragraphChars)
+  const kept = parseJsonMessage(loginSchema, forTab.read() ?? forGood.read() ?? '', inputLimits.paragraphChars)
   return kept?.url === broker ? { username: kept.username, password: kept.password } : undefined
 }
 

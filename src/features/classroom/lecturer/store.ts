@@ -1,6 +1,6 @@
 import { create } from 'zustand'
-import { cleared, countsOf, type Inbox } from '../../../runtime/classroom/inbox.ts'
-import { isEnded, lecturerOf, type Lecturer } from '../../../runtime/classroom/lecturer.ts'
+import { clearResponses, countVotesByOption, type Inbox } from '../../../runtime/classroom/inbox.ts'
+import { hasSessionEnded, createLecturerState, type LecturerState } from '../../../runtime/classroom/lecturer.ts'
 import { newSecret, type Login } from '../connection.ts'
 import { broker, keptRoom, useRole } from '../state.ts'
 import { host, type Host, type Trouble } from './host.ts'
@@ -8,7 +8,7 @@ import { boxOf, entriesOf, loginAt, readKept, type Asked, type Kept } from './st
 
 export interface Room extends Pick<Kept, 'isCountingHands' | 'asked' | 'exercises'> {
   /** Null: no room is open or opening. */
-  readonly lecturer: Lecturer | null
+  readonly lecturer: LecturerState | null
   readonly host: Host | null
   readonly trouble: Trouble | 'moved' | undefined
   /** It outlasts the room: marks are looked at afterwards. */
@@ -33,7 +33,7 @@ export const useRoom = create<Room>()(() => ({
 
 /** Of phones and hands together, for each option. */
 export const countsAt = ({ id, stop, hands }: Asked, box: Inbox): readonly number[] =>
-  countsOf(box, id, stop.options?.length ?? 0).map((votes, place) => votes + (hands[place] ?? 0))
+  countVotesByOption(box, id, stop.options?.length ?? 0).map((votes, place) => votes + (hands[place] ?? 0))
 
 /** `login`: for a broker that is not the embedded one. `kept`: the room that this tab had before it was loaded again. */
 export function openRoom(login?: Login, kept?: Kept['room']): void {
@@ -42,11 +42,11 @@ export function openRoom(login?: Login, kept?: Kept['room']): void {
   const { box: old } = useRoom.getState()
   if (!kept && old.votes.size > 0) useRoom.setState({ asked: [], box: { ...old, votes: new Map() } })
   const { secret = newSecret(), turn = 0, isOwn = false } = kept ?? {}
-  const first = lecturerOf(secret, { turn, isOwn, box: useRoom.getState().box })
+  const first = createLecturerState(secret, { turn, isOwn, inbox: useRoom.getState().box })
   const opened = host(first, { url: broker.url, login: broker.isEmbedded ? 'key' : login }, (lecturer, trouble) => {
     if (useRoom.getState().host !== opened) return
-    const { status, box } = lecturer
-    if (!isEnded(lecturer)) return useRoom.setState({ lecturer, trouble, box })
+    const { status, inbox: box } = lecturer
+    if (!hasSessionEnded(lecturer)) return useRoom.setState({ lecturer, trouble, box })
     useRoom.setState({ lecturer: null, host: null, box, trouble: status === 'moved' ? 'moved' : undefined })
     if (status === 'taken') openRoom(login)
   })
@@ -67,7 +67,7 @@ export function changeAsked(id: number, change: Partial<Pick<Asked, 'hands' | 'i
 export function recount(id: number): void {
   const { host: open, box } = useRoom.getState()
   if (open) open.recount(id)
-  else useRoom.setState({ box: cleared(box, id) })
+  else useRoom.setState({ box: clearResponses(box, id) })
 }
 
 const KEEP_MS = 1000
@@ -75,7 +75,7 @@ const KEEP_MS = 1000
 const KEPT_LONGEST = 1_500_000
 let keeping: ReturnType<typeof setTimeout> | undefined
 
-function shortestOf(handIns: Inbox['handIns']): Kept['handIns'] {
+function shortestOf(handIns: Inbox['submissions']): Kept['handIns'] {
   const all = entriesOf(handIns)
   const lengths = all.flatMap(([, links]) => links.map(([, { link }]) => link.length)).toSorted((a, b) => a - b)
   let sum = 0
@@ -87,7 +87,7 @@ function keep(): void {
   keeping = undefined
   const { lecturer, box, isCountingHands, asked, exercises } = useRoom.getState()
   const room = lecturer && { secret: lecturer.secret, turn: lecturer.turn, isOwn: lecturer.isOwn }
-  const [votes, handIns] = [entriesOf(box.votes), shortestOf(box.handIns)]
+  const [votes, handIns] = [entriesOf(box.votes), shortestOf(box.submissions)]
   const kept: Kept = { isCountingHands, asked, exercises, votes, handIns, ...(room && { room }) }
   const isEmpty = !room && !isCountingHands && asked.length + exercises.length === 0
   keptRoom.write(isEmpty ? undefined : JSON.stringify(kept))

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
-import { typedOf } from '../../../runtime/classroom/room-code.ts'
-import type { Phone } from '../../../runtime/classroom/student.ts'
+import { shortRoomCode } from '../../../runtime/classroom/room-code.ts'
+import type { PhoneState } from '../../../runtime/classroom/student.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { useStableCallback } from '../../../ui/hooks/useStableCallback.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
@@ -23,10 +23,10 @@ export function InRoom() {
 }
 
 /** A question comes to the front, and an exercise opens, once each. Whoever is writing in a drawer is left alone. */
-function useLed(phone: Phone | null): void {
+function useLed(phone: PhoneState | null): void {
   const work = useWorkspace()
   const opener = useOpener()
-  const { question, exercise, moment } = phone?.said ?? {}
+  const { question, exercise, moment } = phone?.broadcast ?? {}
   const asked = question && !question.votes ? question.id : undefined
   useEffect(() => {
     if (asked !== undefined && useUi.getState().drawer === null)
@@ -46,11 +46,11 @@ function useLed(phone: Phone | null): void {
   }, [set, begin])
 }
 
-function Line({ phone: { seat, status, said } }: { phone: Phone }) {
+function Line({ phone: { session: seat, status, broadcast: said } }: { phone: PhoneState }) {
   const isFollowing = useView(({ lab }) => lab === 'following')
   const isAsked = said?.question !== undefined && !said.question.votes
   const here = isAsked ? strings.isAsked() : isFollowing ? strings.following() : strings.own()
-  const name = strings.bar({ code: typedOf(seat.code) })
+  const name = strings.bar({ code: shortRoomCode(seat.code) })
   return (
     <aside aria-label={name} className="room-line">
       <output className="min-w-0 flex-1 leading-tight">

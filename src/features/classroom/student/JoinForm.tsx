@@ -1,6 +1,6 @@
 import { useEffect, useState, type SyntheticEvent } from 'react'
-import { readCode, typedOf } from '../../../runtime/classroom/room-code.ts'
-import type { Phone } from '../../../runtime/classroom/student.ts'
+import { parseRoomCode, shortRoomCode } from '../../../runtime/classroom/room-code.ts'
+import type { PhoneState } from '../../../runtime/classroom/student.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { box } from '../../../ui/components/TextArea.tsx'
 import { loadMqtt } from '../connection.ts'
@@ -9,17 +9,17 @@ import { joinRoom } from './store.ts'
 import { strings } from './strings.ts'
 
 /** Until a lecturer is heard: the code, and why there is none. */
-export function JoinForm({ phone }: { phone: Phone | null }) {
+export function JoinForm({ phone }: { phone: PhoneState | null }) {
   const [given] = useState(() => roomInAddress.read() ?? '')
-  const [text, setText] = useState(typedOf(given))
-  const [isNoCode, setNoCode] = useState(given !== '' && readCode(given) === undefined)
+  const [text, setText] = useState(shortRoomCode(given))
+  const [isNoCode, setNoCode] = useState(given !== '' && parseRoomCode(given) === undefined)
   useEffect(() => {
     if (broker) loadMqtt().catch(() => undefined)
   }, [])
-  const isScanned = text !== given && text === typedOf(given) && readCode(given) !== undefined
+  const isScanned = text !== given && text === shortRoomCode(given) && parseRoomCode(given) !== undefined
   const join = (event: SyntheticEvent) => {
     event.preventDefault()
-    const code = readCode(isScanned ? given : text)
+    const code = parseRoomCode(isScanned ? given : text)
     setNoCode(code === undefined)
     if (code !== undefined) joinRoom(code)
   }
@@ -58,7 +58,9 @@ export function JoinForm({ phone }: { phone: Phone | null }) {
   )
 }
 
-function statusText({ status, seat }: Phone): string {
+function statusText({ status, session: seat }: PhoneState): string {
   if (status === 'unreachable') return strings.unreachable()
-  return status === 'nobody' || status === 'away' ? strings.nobody({ code: typedOf(seat.code) }) : strings.looking()
+  return status === 'nobody' || status === 'away'
+    ? strings.nobody({ code: shortRoomCode(seat.code) })
+    : strings.looking()
 }

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, type ReactNode } from 'react'
-import { TYPED_LENGTH, typedOf } from '../../../runtime/classroom/room-code.ts'
-import { choiceOf, isCounted, type Phone } from '../../../runtime/classroom/student.ts'
-import { questionIn } from '../../../runtime/classroom/question.ts'
+import { SHORT_CODE_LENGTH, shortRoomCode } from '../../../runtime/classroom/room-code.ts'
+import { getCurrentChoice, isVoteCounted, type PhoneState } from '../../../runtime/classroom/student.ts'
+import { decodeQuestionLink } from '../../../runtime/classroom/question.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Mark } from '../../../ui/components/Icon.tsx'
 import { Over } from '../../../ui/components/FullPageDialog.tsx'
@@ -18,7 +18,7 @@ import { strings } from './strings.ts'
 /** The room, over the whole page. */
 export function RoomPage() {
   const { phone, isElsewhere } = usePhone()
-  const isIn = phone?.said && phone.status !== 'over' && !isElsewhere
+  const isIn = phone?.broadcast && phone.status !== 'over' && !isElsewhere
   return (
     <Over
       aria-label={strings.page()}
@@ -27,7 +27,7 @@ export function RoomPage() {
     >
       <header className="flex min-h-13 shrink-0 items-center gap-3 border-b border-line pe-2 ps-4">
         <Mark />
-        <p className="flex-1 font-mono text-20 font-bold">{phone?.said && typedOf(phone.seat.code)}</p>
+        <p className="flex-1 font-mono text-20 font-bold">{phone?.broadcast && shortRoomCode(phone.session.code)}</p>
         <Button className="text-14" onClick={leaveRoom}>
           {strings.leave()}
         </Button>
@@ -35,7 +35,7 @@ export function RoomPage() {
       <div className="mx-auto flex w-full max-w-160 flex-1 flex-col gap-4 p-4">
         {phone && isElsewhere ? (
           <Told text={strings.elsewhere()}>
-            <Button look="filled" onClick={() => joinRoom(phone.seat.code)}>
+            <Button look="filled" onClick={() => joinRoom(phone.session.code)}>
               {strings.takePartHere()}
             </Button>
           </Told>
@@ -71,13 +71,13 @@ function Told({ text, children }: { text: string; children?: ReactNode }) {
 }
 
 /** Only of the embedded broker does the page know that it has rules. */
-const isUnguarded = () => broker?.isEmbedded === false && roomInAddress.read()?.length === TYPED_LENGTH
+const isUnguarded = () => broker?.isEmbedded === false && roomInAddress.read()?.length === SHORT_CODE_LENGTH
 
-function Inside({ phone }: { phone: Phone }) {
-  const { status, said, dropped } = phone
+function Inside({ phone }: { phone: PhoneState }) {
+  const { status, broadcast: said, dropped } = phone
   const { link, votes } = said?.question ?? {}
-  const stop = useMemo(() => (link === undefined ? undefined : questionIn(link)), [link])
-  const choice = choiceOf(phone)
+  const stop = useMemo(() => (link === undefined ? undefined : decodeQuestionLink(link)), [link])
+  const choice = getCurrentChoice(phone)
   const isAsked = stop !== undefined && !votes
   const trouble = status === 'in' ? undefined : status === 'away' ? strings.away() : strings.lost()
   return (
@@ -87,7 +87,7 @@ function Inside({ phone }: { phone: Phone }) {
       {isAsked && <p className="-mt-2 text-14 text-muted">{translate(stop.say)}</p>}
       {isAsked && <Ballot stop={stop} choice={choice} />}
       {stop && votes && <Outcome stop={stop} votes={votes} choice={choice} />}
-      {votes && choice !== undefined && !isCounted(phone) && (
+      {votes && choice !== undefined && !isVoteCounted(phone) && (
         <p className="text-14 font-semibold">{strings.notCounted()}</p>
       )}
       <output className={`text-center text-14 font-semibold ${trouble ? '' : 'text-muted'}`}>
@@ -100,13 +100,13 @@ function Inside({ phone }: { phone: Phone }) {
 }
 
 /** From the room into the lab. A run of one's own would give the answer away, so it is offered after a vote, and none during one. */
-function Ways({ phone, isAsked }: { phone: Phone; isAsked: boolean }) {
+function Ways({ phone, isAsked }: { phone: PhoneState; isAsked: boolean }) {
   const work = useWorkspace()
   const opener = useOpener()
   const hasOwn = useView(({ lab }) => lab === 'own')
   const last = useView((view) => view.exercise)
   // It can be handed in for as long as the room is open.
-  const { part, exercise = last, question } = phone.said ?? {}
+  const { part, exercise = last, question } = phone.broadcast ?? {}
   const toLab = (name: string, lab: 'taking' | 'following') => ({
     name,
     go: () => useView.setState({ isGivingWay: true, lab }),

@@ -1,5 +1,5 @@
-import { limits } from '../../../runtime/classroom/messages.ts'
-import { isReceived } from '../../../runtime/classroom/student.ts'
+import { classroomLimits } from '../../../runtime/classroom/messages.ts'
+import { isSubmissionReceived } from '../../../runtime/classroom/student.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { isExercise } from './lab.ts'
@@ -12,11 +12,11 @@ export function SubmitToRoom({ link }: { link: string }) {
   const { phone, attending } = usePhone()
   const exercise = useView((view) => view.exercise)
   if (!phone || !attending || !exercise || !isExercise(work, exercise.link)) return null
-  if (link.length > limits.link) return <p className="mb-5 text-14">{strings.tooLong()}</p>
-  const last = phone.seat.handIns.find((each) => each.exercise === exercise.id)
+  if (link.length > classroomLimits.link) return <p className="mb-5 text-14">{strings.tooLong()}</p>
+  const last = phone.session.handIns.find((each) => each.exercise === exercise.id)
   const isOver = phone.status === 'over'
   const arrival = last?.link === link ? strings.received() : strings.receivedEarlier()
-  const handIn = () => attending.send({ type: 'handIn', handIn: { exercise: exercise.id, link } })
+  const handIn = () => attending.send({ type: 'handIn', submission: { exercise: exercise.id, link } })
   return (
     <div className="mb-5 flex flex-col gap-2">
       {!isOver && (
@@ -25,7 +25,7 @@ export function SubmitToRoom({ link }: { link: string }) {
         </Button>
       )}
       <output className="text-14 font-semibold">
-        {last && (isReceived(phone, last) ? arrival : isOver ? strings.notReceived() : strings.onItsWay())}
+        {last && (isSubmissionReceived(phone, last) ? arrival : isOver ? strings.notReceived() : strings.onItsWay())}
       </output>
       {!last && <p className="text-14 text-muted">{isOver ? strings.over() : strings.nameIsOptional()}</p>}
     </div>

@@ -1,5 +1,5 @@
-import { sayTopic, voteTopic } from '../../../runtime/classroom/room-code.ts'
-import { phoneAfter, type Phone, type PhoneEvent } from '../../../runtime/classroom/student.ts'
+import { broadcastTopic, voteTopic } from '../../../runtime/classroom/room-code.ts'
+import { reducePhone, type PhoneState, type PhoneEvent } from '../../../runtime/classroom/student.ts'
 import { connect } from '../connection.ts'
 
 export interface Attending {
@@ -14,13 +14,13 @@ const RETAINED_MS = 700
 const KEEPALIVE_SECONDS = 30
 
 /** Carries out a phone's side of a room, until it is left or over. */
-export function attend(first: Phone, url: string, onChange: (phone: Phone) => void): Attending {
-  const { id, seat } = first
+export function attend(first: PhoneState, url: string, onChange: (phone: PhoneState) => void): Attending {
+  const { id, session: seat } = first
   let phone = first
   let waiting: ReturnType<typeof setTimeout> | undefined
 
   function send(event: PhoneEvent): void {
-    const [next, statements] = phoneAfter(phone, event)
+    const [next, statements] = reducePhone(phone, event)
     for (const statement of statements) connection.send(JSON.stringify(statement))
     if (next === phone) return
     phone = next
@@ -39,7 +39,7 @@ export function attend(first: Phone, url: string, onChange: (phone: Phone) => vo
       id,
       topic: voteTopic(seat.code, id),
       isRetained: false,
-      topics: [sayTopic(seat.code)],
+      topics: [broadcastTopic(seat.code)],
       keepaliveSeconds: KEEPALIVE_SECONDS,
     },
     {

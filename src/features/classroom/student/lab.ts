@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react'
 import type { Broadcast } from '../../../runtime/classroom/messages.ts'
-import { choiceOf } from '../../../runtime/classroom/student.ts'
+import { getCurrentChoice } from '../../../runtime/classroom/student.ts'
 import { encodeLecture } from '../../../runtime/share-link/lecture.ts'
 import { everyHalt } from '../../../runtime/player/sync.ts'
 import { isAfter } from '../../../runtime/player/moments.ts'
@@ -53,8 +53,8 @@ export function useFollowing(): void {
   const work = useWorkspace()
   const opener = useOpener()
   const { lab, isGivingWay } = useView()
-  const part = usePhone(({ phone }) => phone?.said?.part)
-  const where = usePhone(({ phone }) => JSON.stringify([phone?.said?.moment, phone?.said?.question?.link]))
+  const part = usePhone(({ phone }) => phone?.broadcast?.part)
+  const where = usePhone(({ phone }) => JSON.stringify([phone?.broadcast?.moment, phone?.broadcast?.question?.link]))
   const isWanted = lab === 'following' || lab === 'taking'
 
   useEffect(() => {
@@ -76,8 +76,8 @@ export function useFollowing(): void {
 
   useEffect(() => {
     const { phone } = usePhone.getState()
-    if (!isWanted || !phone?.said || part === undefined || followed.get(work.player) !== part) return
-    standAt(work, phone.said, choiceOf(phone), lab === 'taking')
+    if (!isWanted || !phone?.broadcast || part === undefined || followed.get(work.player) !== part) return
+    standAt(work, phone.broadcast, getCurrentChoice(phone), lab === 'taking')
     if (lab === 'taking') useView.setState({ lab: 'own' })
     if (isGivingWay) useView.setState({ isInFront: false, isGivingWay: false })
     // oxlint-disable-next-line react/exhaustive-effect-dependencies -- receipts change what was said, and move nothing
@@ -126,7 +126,7 @@ export async function doExercise(exercise: NonNullable<Broadcast['exercise']>, p
   if (askedNow() === asked) useView.setState({ isInFront: false })
 }
 
-const askedNow = () => usePhone.getState().phone?.said?.question?.id
+const askedNow = () => usePhone.getState().phone?.broadcast?.question?.id
 
 /** Whether that work is the one part of the lecture that the link holds. */
 export function isExercise(work: Workspace, link: string): boolean {

@@ -1,8 +1,8 @@
 import { create } from 'zustand'
 import { createJSONStorage, persist } from 'zustand/middleware'
-import { idIn, readCode, typedOf } from '../../../runtime/classroom/room-code.ts'
-import type { Shown } from '../../../runtime/classroom/messages.ts'
-import { phoneOf, type Phone } from '../../../runtime/classroom/student.ts'
+import { deriveMqttClientId, parseRoomCode, shortRoomCode } from '../../../runtime/classroom/room-code.ts'
+import type { BroadcastContent } from '../../../runtime/classroom/messages.ts'
+import { createPhoneState, type PhoneState } from '../../../runtime/classroom/student.ts'
 import { webStorageItem } from '../../../ui/browser/web-storage.ts'
 import { newSecret } from '../connection.ts'
 import { broker, roomInAddress, useRole } from '../state.ts'
@@ -10,7 +10,7 @@ import { attend, type Attending } from './client.ts'
 
 interface Joined {
   /** Null: no code has been given yet. */
-  readonly phone: Phone | null
+  readonly phone: PhoneState | null
   readonly attending: Attending | null
   /** A browser has one vote, so one of its tabs takes part: the last to join. */
   readonly isElsewhere: boolean
@@ -30,7 +30,7 @@ interface View {
   /** What the lab shows: `taking` is the lecturer's run on its way to become one's own. */
   readonly lab: 'nothing' | 'following' | 'taking' | 'own'
   /** The last one that this phone was put into. */
-  readonly exercise: NonNullable<Shown['exercise']> | null
+  readonly exercise: NonNullable<BroadcastContent['exercise']> | null
 }
 
 const firstView: View = { room: '', isInFront: true, isGivingWay: false, lab: 'nothing', exercise: null }
@@ -46,18 +46,18 @@ const TAB = 'faultline.tab'
 
 const secret = keptSecret.read() ?? newSecret()
 
-/** `code`: as `readCode` gives it. */
+/** `code`: as `parseRoomCode` gives it. */
 export function joinRoom(code: string): void {
   if (!broker) return
   usePhone.getState().attending?.leave()
   keptSecret.write(secret)
   webStorageItem('localStorage', TAB).write(newSecret())
   roomInAddress.write(code)
-  if (useView.getState().room !== typedOf(code)) useView.setState({ ...firstView, room: typedOf(code) })
-  const first = phoneOf(idIn(code, secret), code, keptSeat.read() ?? '')
+  if (useView.getState().room !== shortRoomCode(code)) useView.setState({ ...firstView, room: shortRoomCode(code) })
+  const first = createPhoneState(deriveMqttClientId(code, secret), code, keptSeat.read() ?? '')
   const attending = attend(first, broker.url, (phone) => {
     // A mistyped code does not take the place of the room that this browser is in.
-    if (phone.said) keptSeat.write(phone.status === 'over' ? undefined : JSON.stringify(phone.seat))
+    if (phone.broadcast) keptSeat.write(phone.status === 'over' ? undefined : JSON.stringify(phone.session))
     usePhone.setState({ phone })
   })
   usePhone.setState({ phone: first, attending, isElsewhere: false })
@@ -74,7 +74,7 @@ export function leaveRoom(): void {
 
 /** Joins the room that the address names, and looks after the connection, until the returned function is called. */
 export function takePart(): () => void {
-  const code = readCode(roomInAddress.read() ?? '')
+  const code = parseRoomCode(roomInAddress.read() ?? '')
   if (code !== undefined && !usePhone.getState().phone) joinRoom(code)
   const listening = new AbortController()
   const { signal } = listening
