@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../core/engine/interventions.ts'
 import type { Scenario } from '../core/engine/scenario.ts'
-import { triedAt } from '../runtime/exercise-grading/attempt.ts'
+import { evaluateAttempt } from '../runtime/exercise-grading/attempt.ts'
 import { Run } from '../runtime/run.ts'
 import { runToEnd } from '../runtime/verdicts.ts'
 import { verdictsOf } from '../view-model/narration/compare/verdict.ts'
@@ -107,9 +107,9 @@ describe('acknowledged writes on diverged replicas', () => {
     expect(runToEnd(scenario, primaryBackup).censored).toMatchObject({ ackedLost: 0 })
     const { run, moment } = createFinishedRun(scenario)
     expect(ledgerOf(run, moment).filter(({ fate: risk }) => risk === 'atRisk')).toHaveLength(39)
-    expect(triedAt(run, moment, scenario, { expect: [{ measure: 'ackedLost', max: 0 }] })).toMatchObject({
+    expect(evaluateAttempt(run, moment, scenario, { expect: [{ measure: 'ackedLost', max: 0 }] })).toMatchObject({
       state: 'missed',
-      lacks: [{ is: 'atRisk' }],
+      unmet: [{ is: 'atRisk' }],
     })
     expect(verdictsOf({ run, moment }, createFinishedRun(healed))?.[0].text).toMatch(/at risk/)
   })

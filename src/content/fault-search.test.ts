@@ -141,7 +141,7 @@ describe.runIf(isFullSearch)('full search', { timeout: 3_600_000 }, () => {
       if (par === 0) return
       const seed = Number(process.env['FIRST_SEED'] ?? 0)
       const { found: simpler } = findSimplestSolution(
-        { told: authored, goal: { ...goal, faultsMax: par - 1 } },
+        { authored, goal: { ...goal, faultsMax: par - 1 } },
         await loadProtocol(authored.protocol),
         { seconds: 3, seed },
       )

@@ -2,7 +2,7 @@ import { expose } from 'comlink'
 import { LimitExceededError } from '../../core/engine/errors.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
-import { playDone, type Done, type Exercise } from '../../runtime/exercise-grading/grade.ts'
+import { replaySolution, type ExerciseSolution, type ExerciseSpec } from '../../runtime/exercise-grading/grade.ts'
 import { runWithSeed, type RunOutcome } from '../../runtime/batch/outcome.ts'
 import { extendedBudget } from '../../core/engine/budget.ts'
 
@@ -64,7 +64,8 @@ async function play(batch: Batch, from: number, every: number): Promise<Played> 
 }
 
 /** What was handed in to an exercise. */
-const playOne = async (done: Done, exercise: Exercise) => playDone(done, exercise, await loadProtocolFor(exercise.told))
+const playOne = async (done: ExerciseSolution, exercise: ExerciseSpec) =>
+  replaySolution(done, exercise, await loadProtocolFor(exercise.authored))
 
 const player = { play, playOne }
 export type RunPlayer = typeof player

@@ -1,7 +1,7 @@
 import { expose } from 'comlink'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
-import type { Exercise } from '../../runtime/exercise-grading/grade.ts'
+import type { ExerciseSpec } from '../../runtime/exercise-grading/grade.ts'
 import { search, type Progress, type SearchRequest } from '../../runtime/fault-search/search.ts'
 import { findSimplestSolution } from '../../runtime/fault-search/goal-solver.ts'
 
@@ -38,8 +38,8 @@ async function breakIt(quest: SearchRequest, library: readonly Scenario[], seed:
 
 const WAY_SECONDS = 2
 
-async function reach(exercise: Exercise, seed: number, tell: Tell) {
-  const protocol = await loadProtocolFor(exercise.told)
+async function reach(exercise: ExerciseSpec, seed: number, tell: Tell) {
+  const protocol = await loadProtocolFor(exercise.authored)
   return findSimplestSolution(exercise, protocol, { seed, seconds: WAY_SECONDS, onProgress: seldom(tell) })
 }
 

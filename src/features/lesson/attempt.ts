@@ -1,5 +1,10 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
-import { strangeIn, triedAt, type Tried, type Lack } from '../../runtime/exercise-grading/attempt.ts'
+import {
+  findChangedLockedFields,
+  evaluateAttempt,
+  type AttemptResult,
+  type UnmetRequirement,
+} from '../../runtime/exercise-grading/attempt.ts'
 import type { RunEntry } from '../../runtime/player/run-list.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { strings as runNames } from './counterfactual/strings.ts'
@@ -19,8 +24,8 @@ export type Attempt =
   | { readonly kind: 'solution' }
   | {
       readonly kind: 'attempt'
-      readonly effort: Tried['effort']
-      readonly state: Tried['state']
+      readonly effort: AttemptResult['changeCount']
+      readonly state: AttemptResult['state']
       /** What is not as it should be, in words. */
       readonly why: string
       readonly isUntouched: boolean
@@ -35,8 +40,8 @@ export function standingOf(work: Workspace): Attempt {
   if (entry.kind === 'solution') return { kind: 'solution' }
   if (!isAttempt(entry, origin, task)) return { kind: 'none' }
   const { run } = entry
-  const tried = triedAt(run, moment, task.told, task.reached)
-  const { state, effort } = tried
+  const tried = evaluateAttempt(run, moment, task.told, task.reached)
+  const { state, changeCount: effort } = tried
   const isUntouched = ownOf(run.plan.scenario) === ownOf(task.told)
   return { kind: 'attempt', effort, state, why: whyNot(tried), isUntouched }
 }
@@ -47,7 +52,7 @@ function isAttempt({ run, source, variant, kind, title }: RunEntry, origin: Scen
   if (variant !== task.variant || (source?.origin ?? origin).id !== origin.id) return false
   // The original run gets a title when it is added again beside the learner's run.
   if (title !== undefined && title !== runNames.story() && kind !== 'attempt') return false
-  return strangeIn(run.plan.scenario, task.told).length === 0
+  return findChangedLockedFields(run.plan.scenario, task.told).length === 0
 }
 
 /** From the beginning, in a run of its own that asks and tells nothing. */
@@ -71,13 +76,13 @@ export function showSolution(work: Workspace): void {
 }
 
 /** Why a run does not reach its goal: the first thing that has to be taken back, or that is not as the goal wants it. */
-export function whyNot({ excess, lacks }: Pick<Tried, 'excess' | 'lacks'>): string {
+export function whyNot({ excess, unmet: lacks }: Pick<AttemptResult, 'excess' | 'unmet'>): string {
   const [tooMuch] = excess
   const [lack] = lacks
   return tooMuch ? excessText(tooMuch) : lack ? lackText(lack) : ''
 }
 
-function excessText(excess: Tried['excess'][number]): string {
+function excessText(excess: AttemptResult['excess'][number]): string {
   const title = translate(excess.title ?? '')
   switch (excess.is) {
     case 'faults':
@@ -102,7 +107,7 @@ function excessText(excess: Tried['excess'][number]): string {
   }
 }
 
-function lackText(lack: Lack): string {
+function lackText(lack: UnmetRequirement): string {
   const title = translate(lack.title ?? '')
   if (lack.is === 'atRisk') return strings.writesAtRisk()
   if (lack.whyUndecided !== undefined) return strings.undecided({ promise: title, why: lack.whyUndecided })

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { loadProtocol, loadProtocolFor } from '../../content/protocol-registry.ts'
-import { gradeLink, playDone } from '../../runtime/exercise-grading/grade.ts'
+import { gradeLink, replaySolution } from '../../runtime/exercise-grading/grade.ts'
 import { decodeLecture } from '../../runtime/share-link/lecture.ts'
 import { makeLink, openLink } from '../../runtime/share-link/share.ts'
 import { addressBytesMax } from './code.ts'
@@ -47,10 +47,10 @@ test.each<[string, Scenario, boolean]>([
   const { scenario: told } = await openLink(run, catalog)
   const acts = { script: [...script, { atMs: 3000, do: 'crash', node: 'n3' } as const] }
   const answer = makeLink({ ...opened, scenario: { ...opened.scenario, ...acts }, ...made }, protocol)
-  const judged = await gradeLink(answer, { goal: goal.reached, told }, catalog, async (...done) =>
-    playDone(...done, protocol),
+  const judged = await gradeLink(answer, { goal: goal.reached, authored: told }, catalog, async (...done) =>
+    replaySolution(...done, protocol),
   )
-  expect(judged).toMatchObject({ kind: 'judged', effort: { faults: 1 } })
+  expect(judged).toMatchObject({ kind: 'judged', changeCount: { faults: 1 } })
 })
 
 test('a run that is too long by itself has none', () => {

@@ -6,7 +6,7 @@ import { toProgramFields } from '../../core/engine/user-program.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { createProgramScenario } from '../../core/sandbox/testing/run-program.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
-import { gradeLink, playDone } from '../../runtime/exercise-grading/grade.ts'
+import { gradeLink, replaySolution } from '../../runtime/exercise-grading/grade.ts'
 import { makeLink } from '../../runtime/share-link/share.ts'
 import { runToEnd } from '../../runtime/verdicts.ts'
 import { openShared } from '../../ui/state/workspace.ts'
@@ -51,11 +51,14 @@ test('as the editor’s text, where a mistake in it is told with the program’s
 })
 
 test('handed in to an exercise, unless it is another program than the one that was given', async () => {
-  const exercise = { told: scenario, goal: { expect: [] } }
+  const exercise = { authored: scenario, goal: { expect: [] } }
   const catalog = { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor }
   const judge = (run: Scenario) =>
-    gradeLink(linkOf(run), exercise, catalog, async (done, by) => playDone(done, by, protocol))
+    gradeLink(linkOf(run), exercise, catalog, async (done, by) => replaySolution(done, by, protocol))
   const done = { ...scenario, script: [] }
   expect(await judge(done)).toMatchObject({ kind: 'judged' })
-  expect(await judge({ ...done, ...toProgramFields('') })).toMatchObject({ kind: 'strange', strange: ['program'] })
+  expect(await judge({ ...done, ...toProgramFields('') })).toMatchObject({
+    kind: 'strange',
+    changedFields: ['program'],
+  })
 })

@@ -9,85 +9,85 @@ import { momentAt } from '../player/session.ts'
 import type { Run } from '../run.ts'
 import { runToEnd, metricAt, metricsAt, verdictsAt } from '../verdicts.ts'
 
-/** With what people call the promise, the measure, the setting or the request that it is about, if there is a name for it. */
-type Named<T> = T & { readonly title?: string | undefined }
+/** Adds the display name of the guarantee, metric, setting or operation concerned, if it has one. */
+type WithTitle<T> = T & { readonly title?: string | undefined }
 
-/** What a goal wants and a run has not. */
-export type Lack = Named<UnmetCondition> & {
-  /** The message of an expected check that cannot read the data of a program. */
+export type UnmetRequirement = WithTitle<UnmetCondition> & {
+  /** The checker's message if a required check cannot read the program's data. */
   readonly whyUndecided?: string
 }
 
-/** How a run stands to a goal at a moment. */
-export interface Tried {
+/** A run's progress toward a goal at a given moment. */
+export interface AttemptResult {
   readonly state: GoalAttempt['state']
-  readonly effort: ChangeCount
-  readonly excess: readonly Named<DisallowedChange>[]
-  readonly lacks: readonly Lack[]
+  readonly changeCount: ChangeCount
+  readonly excess: readonly WithTitle<DisallowedChange>[]
+  readonly unmet: readonly UnmetRequirement[]
 }
 
-/** A run that nobody has touched. */
-interface Story {
-  /** With its lines as every run has them. */
+interface AuthoredRun {
+  /** The scenario as normalized by `createPlan`. */
   readonly scenario: Scenario
-  /** The promises that are broken at its end. */
-  readonly broken: () => readonly string[]
+  /** Returns the ids of the guarantees that are violated at the end. Simulates the run on first use. */
+  readonly getViolations: () => readonly string[]
 }
 
-const storyOf = memoizeWeak((told: Scenario, { protocol, budget }: Plan): Story => {
-  let broken: readonly string[] | undefined
+const getAuthoredRun = memoizeWeak((authored: Scenario, { protocol, budget }: Plan): AuthoredRun => {
+  let violations: readonly string[] | undefined
   return {
-    scenario: createPlan(told, protocol).scenario,
-    broken: () => {
-      broken ??= runToEnd(told, protocol, told.seed, budget).verdicts.flatMap(({ check, holds }) =>
+    scenario: createPlan(authored, protocol).scenario,
+    getViolations: () => {
+      violations ??= runToEnd(authored, protocol, authored.seed, budget).verdicts.flatMap(({ check, holds }) =>
         holds === false ? [check] : [],
       )
-      return broken
+      return violations
     },
   }
 })
 
-/** `told`: the run in which the goal was set, without anybody's acts. */
-export function triedAt(run: Run, moment: Moment, told: Scenario, goal: GoalSpec): Tried {
+/** Evaluates `run` against `goal` at `moment`. `authored` is the exercise's scenario without user edits. */
+export function evaluateAttempt(run: Run, moment: Moment, authored: Scenario, goal: GoalSpec): AttemptResult {
   const { scenario, endsAt, protocol } = run.plan
   const isOver = moment.at >= endsAt
   const verdicts = verdictsAt(run, moment)
   const measures = isOver ? metricsAt(run, moment) : {}
-  const measureBy = (measure: string, client: string) => metricAt(run, moment, measure, { client })
-  const played = { run: scenario, result: { verdicts, measures }, metricForClient: measureBy, isOver }
-  const story = storyOf(told, run.plan)
-  const { state, disallowed: excess, unmet } = evaluateGoal(goal, played, story.scenario, story.broken)
-  const titleOf = titlesIn(protocol, verdicts)
+  const metricForClient = (measure: string, client: string) => metricAt(run, moment, measure, { client })
+  const current = { run: scenario, result: { verdicts, measures }, metricForClient, isOver }
+  const original = getAuthoredRun(authored, run.plan)
+  const { state, disallowed, unmet } = evaluateGoal(goal, current, original.scenario, original.getViolations)
+  const getTitle = createTitleLookup(protocol, verdicts)
   return {
     state,
-    effort: countChanges(scenario, story.scenario),
-    excess: excess.map((each) => ({ ...each, title: titleOf(each) })),
-    lacks: unmet.map((each) => {
-      const wanted = each.is === 'expected' && 'check' in each.condition ? each.condition.check : undefined
-      const lacking = verdicts.find(({ check, lacksData }) => lacksData && check === wanted)
-      return { ...each, title: titleOf(each), ...(lacking && { whyUndecided: lacking.why }) }
+    changeCount: countChanges(scenario, original.scenario),
+    excess: disallowed.map((item) => ({ ...item, title: getTitle(item) })),
+    unmet: unmet.map((item) => {
+      const checkId = item.is === 'expected' && 'check' in item.condition ? item.condition.check : undefined
+      const lacking = verdicts.find(({ check, lacksData }) => lacksData && check === checkId)
+      return { ...item, title: getTitle(item), ...(lacking && { whyUndecided: lacking.why }) }
     }),
   }
 }
 
-function titlesIn(
-  { knobs, rules, operations, metrics: measures }: Protocol,
+function createTitleLookup(
+  { knobs, rules, operations, metrics }: Protocol,
   verdicts: ReturnType<typeof verdictsAt>,
-): (of: UnmetCondition | DisallowedChange) => string | undefined {
-  const promise = (id: string) => verdicts.find(({ check }) => check === id)?.title
-  const setting = (name: string) => knobs[name]?.label ?? rules.find(({ id }) => id === name)?.title
-  return (of) => {
-    switch (of.is) {
+): (item: UnmetCondition | DisallowedChange) => string | undefined {
+  const checkTitle = (id: string) => verdicts.find(({ check }) => check === id)?.title
+  const settingTitle = (name: string) => knobs[name]?.label ?? rules.find(({ id }) => id === name)?.title
+  return (item) => {
+    switch (item.is) {
       case 'set':
       case 'setting':
-        return setting(of.name)
+        return settingTitle(item.name)
       case 'asked':
-        return operations.find(({ op }) => op === of.op)?.label
+        return operations.find(({ op }) => op === item.op)?.label
       case 'broken':
-        return promise(of.check)
+        return checkTitle(item.check)
       case 'expected': {
-        const { condition: wanted } = of
-        return 'check' in wanted ? promise(wanted.check) : measures.find(({ id }) => id === wanted.measure)?.title
+        const { condition } = item
+        return 'check' in condition
+          ? checkTitle(condition.check)
+          : metrics.find(({ id }) => id === condition.measure)?.title
       }
       default:
         return undefined
@@ -95,16 +95,16 @@ function titlesIn(
   }
 }
 
-/** Whether a run as it was given is at the goal already: then there is nothing to do in it. */
-export function isReachedAtOnce(run: Run, goal: GoalSpec): boolean {
+/** Returns true if the unedited run already reaches the goal, leaving nothing to solve. */
+export function isGoalAlreadyReached(run: Run, goal: GoalSpec): boolean {
   const { timeline, plan } = run
-  return triedAt(run, momentAt(timeline, plan.endsAt), plan.scenario, goal).state === 'reached'
+  return evaluateAttempt(run, momentAt(timeline, plan.endsAt), plan.scenario, goal).state === 'reached'
 }
 
-/** All that belongs to the exercise, and not to whoever does it. */
-const given = ['nodes', 'clients', 'network', 'seed', 'workload', 'program'] as const
-export type Given = (typeof given)[number]
+/** The scenario fields that an exercise fixes and a student may not change. */
+const LOCKED_FIELDS = ['nodes', 'clients', 'network', 'seed', 'workload', 'program'] as const
+export type LockedField = (typeof LOCKED_FIELDS)[number]
 
-/** In what another world than the one that was given a run takes place. */
-export const strangeIn = (run: Scenario, told: Scenario): readonly Given[] =>
-  given.filter((field) => JSON.stringify(run[field]) !== JSON.stringify(told[field]))
+/** Returns the locked fields in which `run` differs from the authored scenario. */
+export const findChangedLockedFields = (run: Scenario, authored: Scenario): readonly LockedField[] =>
+  LOCKED_FIELDS.filter((field) => JSON.stringify(run[field]) !== JSON.stringify(authored[field]))

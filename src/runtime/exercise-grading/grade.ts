@@ -6,79 +6,95 @@ import { inWords, LinkError } from '../share-link/error.ts'
 import { openLink, type Catalog, type OpenedRun } from '../share-link/share.ts'
 import { momentAt } from '../player/session.ts'
 import { Run } from '../run.ts'
-import { strangeIn, triedAt, type Given, type Tried } from './attempt.ts'
+import { findChangedLockedFields, evaluateAttempt, type LockedField, type AttemptResult } from './attempt.ts'
 
-/** What is to be reached, in which run: as whoever set it has it. */
-export interface Exercise {
+/** An exercise's goal and the scenario in which it must be reached. */
+export interface ExerciseSpec {
   readonly goal: GoalSpec
-  readonly told: Scenario
+  readonly authored: Scenario
 }
 
-/** What has become of a link that was handed in. */
-export type Judgement = Partial<HandedIn> &
+/**
+ * The grade of a submitted link. `broken`: the link is invalid. `elsewhere`: it is for another scenario. `strange`: it
+ * changes locked fields. `judged`: it was replayed.
+ */
+export type SubmissionGrade = Partial<HandedIn> &
   (
     | { readonly kind: 'broken'; readonly problem: string }
     | { readonly kind: 'elsewhere'; readonly title: string }
-    | { readonly kind: 'strange'; readonly strange: readonly Given[] }
-    /** Nobody has done anything in it. */
+    | { readonly kind: 'strange'; readonly changedFields: readonly LockedField[] }
+    /** The student made no changes. */
     | { readonly kind: 'untouched' }
-    | Judged
+    | GradedSubmission
   )
 
-interface Judged extends Tried {
+interface GradedSubmission extends AttemptResult {
   readonly kind: 'judged'
-  readonly done: Done
-  /** It played otherwise where it was made: with another Faultline. */
-  readonly isOtherwise: boolean
+  readonly solution: ExerciseSolution
+  /** True if the replay differs from the student's run, which was then made with another Faultline version. */
+  readonly hasChecksumMismatch: boolean
 }
 
-/** What somebody has done in a run, and how it was set. */
-export type Done = Required<Pick<Scenario, 'script' | 'knobs' | 'rulesOff'>>
+/** The parts of a scenario that a student may change. */
+export type ExerciseSolution = Required<Pick<Scenario, 'script' | 'knobs' | 'rulesOff'>>
 
-interface Played extends Tried {
+interface ReplayResult extends AttemptResult {
   readonly checksum: string
 }
 
-/** Plays what was done in the run of the exercise: here, or where the page does not wait for it. */
-type Play = (done: Done, exercise: Exercise) => Promise<Played>
+/** Simulates a solution in the exercise's scenario, either directly or in a worker. */
+type ReplaySolution = (solution: ExerciseSolution, exercise: ExerciseSpec) => Promise<ReplayResult>
 
 /**
- * Judges what was handed in by playing it. Of the link it takes the acts alone: world, end and goal are those of the exercise, and what the
- * link says of its own run counts for nothing.
+ * Grades a submitted link by replaying it. Only the script and settings come from the link. The cluster, end time and
+ * goal come from the exercise, and results claimed by the link are ignored.
  */
-export async function gradeLink(link: string, exercise: Exercise, catalog: Catalog, play: Play): Promise<Judgement> {
+export async function gradeLink(
+  link: string,
+  exercise: ExerciseSpec,
+  registry: Catalog,
+  replay: ReplaySolution,
+): Promise<SubmissionGrade> {
   try {
-    const opened = await openLink(link, catalog)
-    return { ...opened.handedIn, ...(await judgeRun(opened, exercise, play)) }
+    const opened = await openLink(link, registry)
+    return { ...opened.handedIn, ...(await gradeOpenedRun(opened, exercise, replay)) }
   } catch (error) {
-    const told = inWords(error)
-    if (told instanceof LinkError) return { kind: 'broken', problem: told.message }
+    const linkError = inWords(error)
+    if (linkError instanceof LinkError) return { kind: 'broken', problem: linkError.message }
     throw error
   }
 }
 
-async function judgeRun({ scenario, shared }: OpenedRun, exercise: Exercise, play: Play): Promise<Judgement> {
-  const { told } = exercise
-  if (scenario.id !== told.id || scenario.protocol !== told.protocol) {
+async function gradeOpenedRun(
+  { scenario, shared }: OpenedRun,
+  exercise: ExerciseSpec,
+  replay: ReplaySolution,
+): Promise<SubmissionGrade> {
+  const { authored } = exercise
+  if (scenario.id !== authored.id || scenario.protocol !== authored.protocol) {
     return { kind: 'elsewhere', title: scenario.title }
   }
-  const strange = strangeIn(scenario, told)
-  if (strange.length > 0) return { kind: 'strange', strange }
+  const changedFields = findChangedLockedFields(scenario, authored)
+  if (changedFields.length > 0) return { kind: 'strange', changedFields }
   const { script, knobs = {}, rulesOff = [] } = scenario
-  const done = { script, knobs, rulesOff }
-  const given = { script: told.script, knobs: told.knobs ?? {}, rulesOff: told.rulesOff ?? [] }
-  if (isSame(done, given)) return { kind: 'untouched' }
-  const { checksum, ...tried } = await play(done, exercise)
-  // Whoever has played on past the end has another run to compare with.
-  const isComparable = shared !== undefined && scenario.endMs === told.endMs
-  const isOtherwise = isComparable && shared.checksum !== checksum
-  return { kind: 'judged', ...tried, done, isOtherwise }
+  const solution = { script, knobs, rulesOff }
+  const original = { script: authored.script, knobs: authored.knobs ?? {}, rulesOff: authored.rulesOff ?? [] }
+  if (isSame(solution, original)) return { kind: 'untouched' }
+  const { checksum, ...result } = await replay(solution, exercise)
+  // Checksums are comparable only if the student did not extend the run.
+  const isComparable = shared !== undefined && scenario.endMs === authored.endMs
+  const hasChecksumMismatch = isComparable && shared.checksum !== checksum
+  return { kind: 'judged', ...result, solution, hasChecksumMismatch }
 }
 
-/** Throws a `ScenarioError` for a run that may never end. */
-export function playDone(done: Done, { told, goal }: Exercise, protocol: Protocol): Played {
-  const run = Run.create({ ...told, stops: [], beats: [], ...done }, protocol)
+/** Simulates and evaluates a solution. Throws `ScenarioError` if the run exceeds the step budget. */
+export function replaySolution(
+  solution: ExerciseSolution,
+  { authored, goal }: ExerciseSpec,
+  protocol: Protocol,
+): ReplayResult {
+  const run = Run.create({ ...authored, stops: [], beats: [], ...solution }, protocol)
   const { timeline, plan } = run
-  const tried = triedAt(run, momentAt(timeline, plan.endsAt), told, goal)
-  return { ...tried, checksum: timeline.checksum() }
+  const result = evaluateAttempt(run, momentAt(timeline, plan.endsAt), authored, goal)
+  return { ...result, checksum: timeline.checksum() }
 }

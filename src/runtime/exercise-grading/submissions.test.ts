@@ -1,39 +1,43 @@
 import { expect, test } from 'vitest'
-import { alikeIn, withJudgement, withLinks } from './submissions.ts'
+import { findDuplicateSubmissions, withSubmissionGrade, addSubmissions } from './submissions.ts'
 
-const kill = (node: string) =>
+const gradeWithCrash = (node: string) =>
   ({
     kind: 'judged',
     state: 'reached',
-    effort: { faults: 1, kinds: ['crash'], faultsRemoved: 0, settings: 0 },
+    changeCount: { faults: 1, kinds: ['crash'], faultsRemoved: 0, settings: 0 },
     excess: [],
-    lacks: [],
-    done: { script: [{ atMs: 100, do: 'crash', node }], knobs: {}, rulesOff: [] },
-    isOtherwise: false,
+    unmet: [],
+    solution: { script: [{ atMs: 100, do: 'crash', node }], knobs: {}, rulesOff: [] },
+    hasChecksumMismatch: false,
   }) as const
 
-const by = (link: string, beside = '') => ({ link, beside })
+const submission = (link: string, label = '') => ({ link, beside: label })
 
-test('a link that is handed in twice has one row, which says so and keeps what became of it', () => {
-  const once = withJudgement(withLinks([], [by('a', 'Ana'), by('b')]), 'a', kill('n1'))
-  const twice = withLinks(once, [by('a', 'Ben'), by('c')])
-  expect(twice.map(({ link, times }) => [link, times])).toEqual([
+test('counts a repeated link in its existing row and keeps its grade', () => {
+  const once = withSubmissionGrade(
+    addSubmissions([], [submission('a', 'Ana'), submission('b')]),
+    'a',
+    gradeWithCrash('n1'),
+  )
+  const twice = addSubmissions(once, [submission('a', 'Ben'), submission('c')])
+  expect(twice.map(({ link, count }) => [link, count])).toEqual([
     ['a', 2],
     ['b', 1],
     ['c', 1],
   ])
-  expect(twice[0]).toMatchObject({ judgement: kill('n1'), beside: ['Ana', 'Ben'] })
+  expect(twice[0]).toMatchObject({ grade: gradeWithCrash('n1'), labels: ['Ana', 'Ben'] })
 })
 
-test('who has done the very same as somebody before, or bears their name, is told by their number', () => {
-  const judgements = [
-    { ...kill('n1'), name: 'Ana' },
-    { ...kill('n2'), name: 'Ben' },
-    { ...kill('n1'), name: 'Cem' },
+test('points to the earlier row with the same solution or the same name', () => {
+  const grades = [
+    { ...gradeWithCrash('n1'), name: 'Ana' },
+    { ...gradeWithCrash('n2'), name: 'Ben' },
+    { ...gradeWithCrash('n1'), name: 'Cem' },
     { kind: 'untouched', name: ' ana' },
     { kind: 'broken', problem: 'cut short' },
     { kind: 'broken', problem: 'cut short' },
   ] as const
-  const rows = judgements.map((judgement, at) => ({ link: `${at}`, times: 1, beside: [], judgement }))
-  expect(alikeIn(rows)).toEqual([{}, {}, { sameActs: 1 }, { sameName: 1 }, {}, {}])
+  const rows = grades.map((grade, index) => ({ link: `${index}`, count: 1, labels: [], grade }))
+  expect(findDuplicateSubmissions(rows)).toEqual([{}, {}, { sameSolution: 1 }, { sameName: 1 }, {}, {}])
 })

@@ -1,48 +1,49 @@
 import type { Found } from '../share-link/find.ts'
-import type { Judgement } from './grade.ts'
+import type { SubmissionGrade } from './grade.ts'
 
-/** A link that was handed in, and what became of it. */
-export interface Row {
+export interface SubmissionRow {
   readonly link: string
-  /** How often that very link was handed in. */
-  readonly times: number
-  /** What stood beside it, each once. */
-  readonly beside: readonly string[]
-  /** Left out: nobody has played it yet. */
-  readonly judgement?: Judgement | undefined
+  /** How many times this exact link was submitted. */
+  readonly count: number
+  /** The distinct texts found next to the link, such as a student's name. */
+  readonly labels: readonly string[]
+  /** Undefined until the link has been graded. */
+  readonly grade?: SubmissionGrade | undefined
 }
 
-/** In the order in which they came; a link that is there already counts once more. */
-export function withLinks(rows: readonly Row[], links: readonly Found[]): readonly Row[] {
+/** Appends new links in order. A link that is already listed only increments its `count`. */
+export function addSubmissions(rows: readonly SubmissionRow[], links: readonly Found[]): readonly SubmissionRow[] {
   const all = new Map(rows.map((row) => [row.link, row]))
   for (const { link, beside: text } of links) {
-    const there = all.get(link) ?? { link, times: 0, beside: [] }
-    const beside = text === '' || there.beside.includes(text) ? there.beside : [...there.beside, text]
-    all.set(link, { ...there, times: there.times + 1, beside })
+    const existing = all.get(link) ?? { link, count: 0, labels: [] }
+    const labels = text === '' || existing.labels.includes(text) ? existing.labels : [...existing.labels, text]
+    all.set(link, { ...existing, count: existing.count + 1, labels })
   }
   return [...all.values()]
 }
 
-export const withJudgement = (rows: readonly Row[], link: string, judgement: Judgement | undefined): readonly Row[] =>
-  rows.map((row) => (row.link === link ? { ...row, judgement } : row))
+export const withSubmissionGrade = (
+  rows: readonly SubmissionRow[],
+  link: string,
+  grade: SubmissionGrade | undefined,
+): readonly SubmissionRow[] => rows.map((row) => (row.link === link ? { ...row, grade } : row))
 
-/** Earlier rows that have something in common with one, by their numbers from 1. */
-export interface Alike {
-  readonly sameActs?: number | undefined
+/** The 1-based numbers of earlier rows that have the same solution or the same name. */
+export interface SubmissionDuplicates {
+  readonly sameSolution?: number | undefined
   readonly sameName?: number | undefined
 }
 
-/** Of each row, the first in which the very same was done, and the first that bears the same name. */
-export function alikeIn(rows: readonly Row[]): readonly Alike[] {
-  const [acts, names] = [new Map<string, number>(), new Map<string, number>()]
-  return rows.map(({ judgement }, at) => ({
-    sameActs: firstWith(acts, judgement?.kind === 'judged' ? JSON.stringify(judgement.done) : '', at + 1),
-    sameName: firstWith(names, judgement?.name?.toLowerCase().trim().replaceAll(/\s+/g, ' ') ?? '', at + 1),
+export function findDuplicateSubmissions(rows: readonly SubmissionRow[]): readonly SubmissionDuplicates[] {
+  const [solutions, names] = [new Map<string, number>(), new Map<string, number>()]
+  return rows.map(({ grade }, index) => ({
+    sameSolution: recordFirst(solutions, grade?.kind === 'judged' ? JSON.stringify(grade.solution) : '', index + 1),
+    sameName: recordFirst(names, grade?.name?.toLowerCase().trim().replaceAll(/\s+/g, ' ') ?? '', index + 1),
   }))
 }
 
-function firstWith(known: Map<string, number>, key: string, number: number): number | undefined {
-  const first = known.get(key)
-  if (key !== '' && first === undefined) known.set(key, number)
+function recordFirst(firstRows: Map<string, number>, key: string, number: number): number | undefined {
+  const first = firstRows.get(key)
+  if (key !== '' && first === undefined) firstRows.set(key, number)
   return first
 }

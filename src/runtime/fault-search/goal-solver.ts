@@ -7,7 +7,7 @@ import { ignoreScenarioError } from '../../core/engine/errors.ts'
 import { interventionKinds, isFaultKind, type Intervention } from '../../core/engine/interventions.ts'
 import { sortByTime, createPlan } from '../../core/engine/plan.ts'
 import type { GoalSpec, Scenario } from '../../core/engine/scenario.ts'
-import { playDone, type Exercise } from '../exercise-grading/grade.ts'
+import { replaySolution, type ExerciseSpec } from '../exercise-grading/grade.ts'
 import { bare, TrialRunner, isCheaper, SECOND } from './trial-runner.ts'
 import { drawAnchor, drawFault } from './fault-generator.ts'
 import { runBaseline, type Baseline } from './baseline.ts'
@@ -37,7 +37,7 @@ interface Options {
 
 /** Every run is judged by what judges a learner's. Throws a `ScenarioError` where the exercise itself is wrong. */
 export function findSimplestSolution(
-  { goal, told: given }: Exercise,
+  { goal, authored: given }: ExerciseSpec,
   protocol: Protocol,
   { seed = 0, seconds, onProgress }: Options,
 ): { readonly found?: Way; readonly runs: number } {
@@ -58,7 +58,7 @@ export function findSimplestSolution(
     if (!isAllowed) return false
     runs++
     onProgress?.({ runs })
-    return ignoreScenarioError(() => playDone(done, { told, goal }, protocol))?.state === 'reached'
+    return ignoreScenarioError(() => replaySolution(done, { authored: told, goal }, protocol))?.state === 'reached'
   }
   const consider = (script: Script) => {
     if (!reaches(script)) return

@@ -11,7 +11,7 @@ import { createRandomScenario } from '../../content/protocols/testing/random-fau
 import { shrinkFaultScenario } from '../../content/protocols/testing/fault-tolerance-suite.ts'
 import { scenario as d11 } from '../../content/scenarios/d11-chandy-lamport-snapshots.ts'
 import { protocol as money } from '../../content/protocols/chandy-lamport/protocol.ts'
-import { playDone } from '../exercise-grading/grade.ts'
+import { replaySolution } from '../exercise-grading/grade.ts'
 import { TrialRunner } from './trial-runner.ts'
 import { isToBlame } from './blame.ts'
 import { actsIn, homeOf, search } from './search.ts'
@@ -163,9 +163,9 @@ test('a storm that fails is shrunk: of twenty faults and a stream of requests, h
 })
 
 test('the way that is found to a goal reaches it, with what the goal allows', () => {
-  const exercise = { told: d11, goal: d11.lesson?.reached ?? { expect: [] } }
+  const exercise = { authored: d11, goal: d11.lesson?.reached ?? { expect: [] } }
   const { found: way } = findSimplestSolution(exercise, money, { seconds: 0.3 })
   expect(way?.effort).toMatchObject({ faults: 1, kinds: ['hold'], settings: 0 })
   const done = { script: way?.script ?? [], knobs: d11.knobs ?? {}, rulesOff: d11.rulesOff ?? [] }
-  expect(playDone(done, exercise, money).state).toBe('reached')
+  expect(replaySolution(done, exercise, money).state).toBe('reached')
 })

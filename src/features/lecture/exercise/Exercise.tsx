@@ -1,6 +1,6 @@
 import { useId } from 'react'
 import type { GoalSpec } from '../../../core/engine/scenario.ts'
-import { isReachedAtOnce, strangeIn } from '../../../runtime/exercise-grading/attempt.ts'
+import { isGoalAlreadyReached, findChangedLockedFields } from '../../../runtime/exercise-grading/attempt.ts'
 import type { Goal } from '../../../runtime/lecture/lecture.ts'
 import { isSame } from '../../../runtime/share-link/edits.ts'
 import { momentAt } from '../../../runtime/player/session.ts'
@@ -42,7 +42,7 @@ export function Exercise({ place }: { place: PlacedPart }) {
       {goal ? (
         <>
           <GoalForm goal={goal} judges={judges} onChange={set} />
-          {isReachedAtOnce(run, goal.reached) ? (
+          {isGoalAlreadyReached(run, goal.reached) ? (
             <p role="alert" className="mt-2 text-14 font-semibold text-lost">
               {strings.isReachedAtOnce()}
             </p>
@@ -88,7 +88,7 @@ function goalOfScenario({ origin, player }: Workspace): Goal | undefined {
   const { scenario } = player.run().plan
   const { script, knobs = {}, rulesOff = [] } = scenario
   const isItsOwn =
-    strangeIn(scenario, origin).length === 0 &&
+    findChangedLockedFields(scenario, origin).length === 0 &&
     isSame([script, knobs, rulesOff], [origin.script, origin.knobs ?? {}, origin.rulesOff ?? []])
   return say !== undefined && reached && isItsOwn ? { say, reached } : undefined
 }

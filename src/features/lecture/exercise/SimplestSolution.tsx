@@ -9,7 +9,7 @@ import { doneText } from './grades.ts'
 
 /** Students will find the plainest way to a goal, and it may not be the one that was meant. `given`: the run in which it is set. */
 export function SimplestSolution({ goal, given }: { goal: GoalSpec; given: Plan }) {
-  const search = useSearch<Way>((seeker, seed, tell) => seeker.reach({ goal, told: given.scenario }, seed, tell))
+  const search = useSearch<Way>((seeker, seed, tell) => seeker.reach({ goal, authored: given.scenario }, seed, tell))
   const { state } = search
   const way = state?.is === 'found' ? state.found : undefined
   const count = way?.effort.faults ?? 0

@@ -1,6 +1,10 @@
 import { useMemo, useState, memo } from 'react'
 import type { Plan } from '../../../core/engine/plan.ts'
-import { alikeIn, type Row, type Alike } from '../../../runtime/exercise-grading/submissions.ts'
+import {
+  findDuplicateSubmissions,
+  type SubmissionRow,
+  type SubmissionDuplicates,
+} from '../../../runtime/exercise-grading/submissions.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Select } from '../../../ui/components/Select.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
@@ -16,7 +20,7 @@ import { useOpener } from '../../../ui/state/usePlayer.ts'
 import { isReached } from './grade.ts'
 
 interface HandInListProps {
-  readonly rows: readonly Row[]
+  readonly rows: readonly SubmissionRow[]
   /** The run of the exercise. */
   readonly given: Plan
   /** Where the list is shown: whoever has played a run comes back there. */
@@ -28,14 +32,14 @@ interface HandInListProps {
 export function SubmissionTable({ rows, given, drawer, onClear }: HandInListProps) {
   const [isByName, setByName] = useState(false)
   const entries = useMemo(() => {
-    const alike = alikeIn(rows)
+    const alike = findDuplicateSubmissions(rows)
     const all = rows.map((row, at) => ({ row, number: at + 1, alike: alike[at] ?? {} }))
     return isByName ? sortedByName(all) : all
   }, [rows, isByName])
   const count = {
     count: rows.length,
-    reached: rows.filter(({ judgement }) => isReached(judgement)).length,
-    open: rows.filter(({ judgement }) => !judgement).length,
+    reached: rows.filter(({ grade: judgement }) => isReached(judgement)).length,
+    open: rows.filter(({ grade: judgement }) => !judgement).length,
   }
   const copy = async () => {
     const table = marksOf(entries, given)
@@ -97,8 +101,8 @@ export function SubmissionTable({ rows, given, drawer, onClear }: HandInListProp
   )
 }
 
-interface HandInRowProps extends Alike, Pick<HandInListProps, 'drawer'> {
-  readonly row: Row
+interface HandInRowProps extends SubmissionDuplicates, Pick<HandInListProps, 'drawer'> {
+  readonly row: SubmissionRow
   /** From 1. */
   readonly number: number
   /** As the exercise gives it. */
@@ -109,10 +113,10 @@ const SHOWN = 12
 
 /** Who has handed in what, and what became of it. Remembered: a list may have hundreds, and one is judged after the other. */
 const HandInRow = memo(function HandInRow(props: HandInRowProps) {
-  const { row, number, sameActs, sameName, given, drawer } = props
-  const { link, judgement } = row
+  const { row, number, sameSolution: sameActs, sameName, given, drawer } = props
+  const { link, grade: judgement } = row
   const opener = useOpener()
-  const account = accountOf(row, { sameActs, sameName }, given)
+  const account = accountOf(row, { sameSolution: sameActs, sameName }, given)
   const { isReached: isDone, result, done, why, remarks } = account
   // By its beginning a link that is broken can be found where it came from.
   const name = account.name || (judgement?.kind === 'broken' ? `${link.slice(0, SHOWN)}…` : strings.noName())
@@ -133,7 +137,7 @@ const HandInRow = memo(function HandInRow(props: HandInRowProps) {
         <p className="flex flex-wrap items-baseline gap-x-3">
           {judgement && <span className="font-bold wrap-anywhere">{name}</span>}
           {judgement?.kind === 'judged' && (
-            <span className="text-14 text-muted">{strings.faultsAdded({ count: judgement.effort.faults })}</span>
+            <span className="text-14 text-muted">{strings.faultsAdded({ count: judgement.changeCount.faults })}</span>
           )}
         </p>
         <p className={isDone ? 'font-semibold' : ''}>

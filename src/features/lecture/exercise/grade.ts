@@ -1,6 +1,6 @@
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
-import { gradeLink, type Exercise, type Judgement } from '../../../runtime/exercise-grading/grade.ts'
+import { gradeLink, type ExerciseSpec, type SubmissionGrade } from '../../../runtime/exercise-grading/grade.ts'
 import { hirePlayer } from '../../batch/worker-pool.ts'
 import { strings } from './strings.ts'
 import { listOf } from '../../../view-model/scene/display-names.ts'
@@ -15,7 +15,7 @@ const LONGEST_MS = 30_000
 let player: ReturnType<typeof hirePlayer> | undefined
 
 /** Judges what was handed in, while the page goes on. */
-export async function judged(link: string, exercise: Exercise): Promise<Judgement> {
+export async function judged(link: string, exercise: ExerciseSpec): Promise<SubmissionGrade> {
   player ??= hirePlayer()
   const { api: call, guard: hear, terminate: dismiss } = player
   let timer: ReturnType<typeof setTimeout> | undefined
@@ -34,18 +34,18 @@ export async function judged(link: string, exercise: Exercise): Promise<Judgemen
   }
 }
 
-export const isReached = (judgement: Judgement | undefined): boolean =>
+export const isReached = (judgement: SubmissionGrade | undefined): boolean =>
   judgement?.kind === 'judged' && judgement.state === 'reached'
 
 /** Whether a run reaches the goal, and if not, what is missing. */
-export function judgementText(judgement: Judgement): string {
+export function judgementText(judgement: SubmissionGrade): string {
   switch (judgement.kind) {
     case 'broken':
       return translate(judgement.problem)
     case 'elsewhere':
       return strings.elsewhere({ title: translate(judgement.title) })
     case 'strange':
-      return strings.strange({ what: listOf(judgement.strange.map((each) => strings[each]())) })
+      return strings.strange({ what: listOf(judgement.changedFields.map((each) => strings[each]())) })
     case 'untouched':
       return strings.untouched()
     case 'judged':

@@ -3,8 +3,8 @@ import { loadScenario } from '../../../content/scenario-registry.ts'
 import { createPlan } from '../../../core/engine/plan.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { loadProtocol } from '../../../content/protocol-registry.ts'
-import { playDone } from '../../../runtime/exercise-grading/grade.ts'
-import { alikeIn, type Row } from '../../../runtime/exercise-grading/submissions.ts'
+import { replaySolution } from '../../../runtime/exercise-grading/grade.ts'
+import { findDuplicateSubmissions, type SubmissionRow } from '../../../runtime/exercise-grading/submissions.ts'
 import { marksOf, sortedByName } from './grades.ts'
 
 const scenario = await loadScenario('E3')
@@ -12,37 +12,37 @@ const protocol = await loadProtocol(scenario.protocol)
 const given = createPlan(scenario, protocol)
 const { reached: goal = { expect: [] }, solution = [] } = scenario.lesson ?? {}
 
-function handedIn(name: string, changes: Partial<Scenario>): Row {
+function handedIn(name: string, changes: Partial<Scenario>): SubmissionRow {
   const done = { script: scenario.script, knobs: scenario.knobs ?? {}, rulesOff: [], ...changes }
-  const { checksum: _, ...tried } = playDone(done, { goal, told: given.scenario }, protocol)
+  const { checksum: _, ...tried } = replaySolution(done, { goal, authored: given.scenario }, protocol)
   return {
     link: `#${name}`,
-    times: 1,
-    beside: [],
-    judgement: { kind: 'judged', ...tried, done, isOtherwise: false, name, why: `So says ${name}.` },
+    count: 1,
+    labels: [],
+    grade: { kind: 'judged', ...tried, solution: done, hasChecksumMismatch: false, name, why: `So says ${name}.` },
   }
 }
 
 test('whoever handed something in has a row: who, whether it is reached, how, and why', () => {
-  const rows: readonly Row[] = [
+  const rows: readonly SubmissionRow[] = [
     handedIn('Zoë', { script: solution }),
     {
       link: '#broken',
-      times: 2,
-      beside: ['Cleo'],
-      judgement: { kind: 'broken', problem: 'The link is cut short.' },
+      count: 2,
+      labels: ['Cleo'],
+      grade: { kind: 'broken', problem: 'The link is cut short.' },
     },
     handedIn('Émile', { script: scenario.script.slice(0, 1), knobs: { ...scenario.knobs, ack: 'majority' } }),
     handedIn('Ana', { script: solution }),
-    { link: '#open', times: 1, beside: [] },
+    { link: '#open', count: 1, labels: [] },
     {
       link: '#F1',
-      times: 1,
-      beside: [],
-      judgement: { kind: 'elsewhere', title: 'Split votes', name: 'ana', why: '' },
+      count: 1,
+      labels: [],
+      grade: { kind: 'elsewhere', title: 'Split votes', name: 'ana', why: '' },
     },
   ]
-  const alike = alikeIn(rows)
+  const alike = findDuplicateSubmissions(rows)
   const entries = rows.map((row, at) => ({ row, number: at + 1, alike: alike[at] ?? {} }))
   const [heading, ...marks] = marksOf(sortedByName(entries), given)
   const columns = ['Number', 'Name', 'Reached', 'Result', 'What was done', 'Why', 'Remarks', 'Link']

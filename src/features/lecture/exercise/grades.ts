@@ -1,5 +1,5 @@
 import { type Plan, createPlan } from '../../../core/engine/plan.ts'
-import type { Alike, Row } from '../../../runtime/exercise-grading/submissions.ts'
+import type { SubmissionDuplicates, SubmissionRow } from '../../../runtime/exercise-grading/submissions.ts'
 import { byName } from '../../../ui/browser/natural-sort.ts'
 import { addressOf } from '../../share/site.ts'
 import type { Table } from '../../../ui/browser/table-export.ts'
@@ -7,14 +7,14 @@ import { strings } from './strings.ts'
 import { isReached, judgementText } from './grade.ts'
 import { settingDifferences } from '../../../view-model/narration/compare/setting.ts'
 import { strings as compared } from '../../../view-model/narration/compare/strings.ts'
-import type { Done } from '../../../runtime/exercise-grading/grade.ts'
+import type { ExerciseSolution } from '../../../runtime/exercise-grading/grade.ts'
 
 /** A row of the list, and what it has in common with earlier ones. */
 export interface Entry {
-  readonly row: Row
+  readonly row: SubmissionRow
   /** From 1, in the order in which they came. */
   readonly number: number
-  readonly alike: Alike
+  readonly alike: SubmissionDuplicates
 }
 
 /** Those without a name come last: nobody would look for them elsewhere. */
@@ -39,13 +39,13 @@ export function marksOf(entries: readonly Entry[], given: Plan): Table {
   ]
   const cells = ({ row, number, alike }: Entry) => {
     const { name, result, done, why, remarks } = accountOf(row, alike, given)
-    const known = row.judgement ? result : ''
+    const known = row.grade ? result : ''
     return [String(number), name, reachedText(row), known, done, why, remarks.join(' '), addressOf(row.link)]
   }
   return [columns, ...entries.map(cells)]
 }
 
-function reachedText({ judgement }: Row): string {
+function reachedText({ grade: judgement }: SubmissionRow): string {
   if (!judgement) return strings.notYet()
   if (judgement.kind === 'broken') return strings.notJudgeable()
   return isReached(judgement) ? strings.yes() : strings.no()
@@ -64,33 +64,37 @@ interface Account {
 }
 
 /** As the link has it, else what stood beside it; empty where neither says anything. */
-const nameOf = ({ judgement, beside }: Pick<Row, 'judgement' | 'beside'>): string =>
+const nameOf = ({ grade: judgement, labels: beside }: Pick<SubmissionRow, 'grade' | 'labels'>): string =>
   judgement?.name ?? beside.join(', ')
 
 /** `given`: the run in which it was to be done. */
-export function accountOf({ judgement, times, beside }: Row, alike: Alike, given: Plan): Account {
-  const { sameActs, sameName } = alike
+export function accountOf(
+  { grade: judgement, count: times, labels: beside }: SubmissionRow,
+  alike: SubmissionDuplicates,
+  given: Plan,
+): Account {
+  const { sameSolution: sameActs, sameName } = alike
   // A link that cannot be read bears no name; and one that somebody took from another bears that one's.
   const others = beside.filter((text) => judgement?.name && !text.includes(judgement.name))
   const remarks = [
-    judgement?.kind === 'judged' && judgement.isOtherwise && strings.isOtherwise(),
+    judgement?.kind === 'judged' && judgement.hasChecksumMismatch && strings.isOtherwise(),
     times > 1 && strings.again({ times }),
     others.length > 0 && strings.besideIt({ text: others.join('”, “') }),
     sameName !== undefined && strings.sameName({ number: sameName }),
     sameActs !== undefined && strings.sameAs({ number: sameActs }),
   ]
   return {
-    name: nameOf({ judgement, beside }),
+    name: nameOf({ grade: judgement, labels: beside }),
     isReached: isReached(judgement),
     result: judgement ? judgementText(judgement) : strings.playing(),
-    done: judgement?.kind === 'judged' ? doneText(judgement.done, given) : '',
+    done: judgement?.kind === 'judged' ? doneText(judgement.solution, given) : '',
     why: judgement?.why ?? '',
     remarks: remarks.filter((remark) => remark !== false),
   }
 }
 
 /** Act by act, and setting by setting. */
-export function doneText(done: Partial<Done>, given: Plan): string {
+export function doneText(done: Partial<ExerciseSolution>, given: Plan): string {
   const plan = createPlan({ ...given.scenario, ...done }, given.protocol)
   const differences = settingDifferences(given, plan).map(({ what, a, b }) =>
     b === compared.absent() ? strings.without({ what, act: a }) : strings.didSo({ what, act: b }),

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
 import { loadProtocol, loadProtocolFor } from '../../../content/protocol-registry.ts'
-import { gradeLink, playDone } from '../../../runtime/exercise-grading/grade.ts'
+import { gradeLink, replaySolution } from '../../../runtime/exercise-grading/grade.ts'
 import type { Part } from '../../../runtime/lecture/lecture.ts'
 import { forAudience, decodeLecture, encodeLecture } from '../../../runtime/share-link/lecture.ts'
 import { handIn } from '../../../runtime/share-link/link.ts'
@@ -40,8 +40,13 @@ test.each<[string, Part]>([
   const link = handIn(await linkTo(work), { name: 'Ana', why: 'So.' })
 
   const told = (await openStory({ ...plays })).player.run().plan.scenario
-  const exercise = { goal: goal.reached, told }
-  const judgement = await gradeLink(link, exercise, catalog, async (...run) => playDone(...run, protocol))
-  expect(judgement).toMatchObject({ kind: 'judged', name: 'Ana', effort: { faults: 1 }, isOtherwise: false })
+  const exercise = { goal: goal.reached, authored: told }
+  const judgement = await gradeLink(link, exercise, catalog, async (...run) => replaySolution(...run, protocol))
+  expect(judgement).toMatchObject({
+    kind: 'judged',
+    name: 'Ana',
+    changeCount: { faults: 1 },
+    hasChecksumMismatch: false,
+  })
   expect(judgement).toMatchObject({ state: seen.kind === 'attempt' ? seen.state : 'none' })
 })

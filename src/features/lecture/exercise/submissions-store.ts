@@ -1,9 +1,13 @@
 import { create } from 'zustand'
 import type { Part } from '../../../runtime/lecture/lecture.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
-import { isReachedAtOnce } from '../../../runtime/exercise-grading/attempt.ts'
-import type { Exercise } from '../../../runtime/exercise-grading/grade.ts'
-import { withJudgement, withLinks, type Row } from '../../../runtime/exercise-grading/submissions.ts'
+import { isGoalAlreadyReached } from '../../../runtime/exercise-grading/attempt.ts'
+import type { ExerciseSpec } from '../../../runtime/exercise-grading/grade.ts'
+import {
+  withSubmissionGrade,
+  addSubmissions,
+  type SubmissionRow,
+} from '../../../runtime/exercise-grading/submissions.ts'
 import { isSame } from '../../../runtime/share-link/edits.ts'
 import { linksIn } from '../../../runtime/share-link/find.ts'
 import type { PlacedPart } from '../editor/store.ts'
@@ -14,12 +18,12 @@ import { others } from '../../../ui/state/time-slicing.ts'
 /** What was handed in to one part, as long as the page is there. */
 interface HandIns {
   readonly part: Part
-  readonly exercise: Exercise
+  readonly exercise: ExerciseSpec
   /** Its run. */
   readonly given: Plan
   /** Without any act: then it is no exercise. */
   readonly isReachedAtOnce: boolean
-  readonly rows: readonly Row[]
+  readonly rows: readonly SubmissionRow[]
 }
 
 interface Desk {
@@ -39,10 +43,14 @@ export async function openHandIns({ key, part }: PlacedPart): Promise<void> {
   if (there && isSameExercise(there.part, part)) return useHandIns.setState({ key })
   const run = (await openStory(part)).player.run()
   const given = run.plan
-  const exercise = { goal: part.goal.reached, told: given.scenario }
-  const set = { part, exercise, given, isReachedAtOnce: isReachedAtOnce(run, exercise.goal) }
+  const exercise = { goal: part.goal.reached, authored: given.scenario }
+  const set = { part, exercise, given, isReachedAtOnce: isGoalAlreadyReached(run, exercise.goal) }
   useHandIns.setState(({ all }) => {
-    const rows = (all[key]?.rows ?? []).map(({ link, times, beside }) => ({ link, times, beside }))
+    const rows = (all[key]?.rows ?? []).map(({ link, count: times, labels: beside }) => ({
+      link,
+      count: times,
+      labels: beside,
+    }))
     return { key, all: { ...all, [key]: { ...set, rows } } }
   })
   void judgeAll(key)
@@ -55,7 +63,7 @@ export const isSameExercise = (one: Part, other: Part): boolean => isSame(setIn(
 /** How many links there are in a text; they are judged one after the other. */
 export function takeHandIns(key: string, text: string): number {
   const links = linksIn(text)
-  change(key, (rows) => withLinks(rows, links))
+  change(key, (rows) => addSubmissions(rows, links))
   void judgeAll(key)
   return links.length
 }
@@ -63,19 +71,19 @@ export function takeHandIns(key: string, text: string): number {
 /** These links and no others; what was judged before is not played again. */
 export function replaceHandIns(key: string, links: readonly string[]): void {
   change(key, (before) => {
-    const judgements = new Map(before.map(({ link, judgement }) => [link, judgement]))
-    const rows = withLinks(
+    const judgements = new Map(before.map(({ link, grade: judgement }) => [link, judgement]))
+    const rows = addSubmissions(
       [],
       links.map((link) => ({ link, beside: '' })),
     )
-    return rows.map((row) => ({ ...row, judgement: judgements.get(row.link) }))
+    return rows.map((row) => ({ ...row, grade: judgements.get(row.link) }))
   })
   void judgeAll(key)
 }
 
 export const clearHandIns = (key: string): void => change(key, () => [])
 
-function change(key: string, how: (rows: readonly Row[]) => readonly Row[]): void {
+function change(key: string, how: (rows: readonly SubmissionRow[]) => readonly SubmissionRow[]): void {
   const { all } = useHandIns.getState()
   const there = all[key]
   if (there) useHandIns.setState({ all: { ...all, [key]: { ...there, rows: how(there.rows) } } })
@@ -88,14 +96,14 @@ async function judgeAll(key: string): Promise<void> {
   busy.add(key)
   for (;;) {
     const { exercise, rows = [] } = useHandIns.getState().all[key] ?? {}
-    const next = rows.find(({ judgement }) => !judgement)
+    const next = rows.find(({ grade: judgement }) => !judgement)
     if (!exercise || !next) break
     // A link that is rejected without a worker would otherwise never yield to the page.
     await others()
     const judgement = await judged(next.link, exercise)
     // The goal may have been changed meanwhile.
     if (useHandIns.getState().all[key]?.exercise === exercise)
-      change(key, (now) => withJudgement(now, next.link, judgement))
+      change(key, (now) => withSubmissionGrade(now, next.link, judgement))
   }
   busy.delete(key)
 }

@@ -7,7 +7,7 @@ import { loadProtocol } from '../../../content/protocol-registry.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { MessageId } from '../../../core/engine/trace.ts'
 import type { World } from '../../../core/engine/world.ts'
-import { playDone } from '../../../runtime/exercise-grading/grade.ts'
+import { replaySolution } from '../../../runtime/exercise-grading/grade.ts'
 import { Run } from '../../../runtime/run.ts'
 import type { Target } from '../../state/target.ts'
 
@@ -145,6 +145,6 @@ test.each(scenarioIds)('the goal of %s can be reached with what is on the screen
     for (const act of acts) run = run.intervene(worldOf(run, act.atMs).moment, act)
   }
   const { script, knobs = {}, rulesOff = [] } = run.plan.scenario
-  const { state } = playDone({ script, knobs, rulesOff }, { told: scenario, goal: reached }, protocol)
+  const { state } = replaySolution({ script, knobs, rulesOff }, { authored: scenario, goal: reached }, protocol)
   expect(state).toBe('reached')
 })
