@@ -1,7 +1,7 @@
 import { loadScenario, scenarioIds } from '../content/scenario-registry.ts'
 import { withSetting } from '../core/engine/setting.ts'
-import { withoutRule } from '../runtime/fault-search/suspect.ts'
-import { search, type Progress } from '../runtime/fault-search/search.ts'
+import { ruleUnderTest } from '../runtime/fault-search/setting-under-test.ts'
+import { searchForViolation, type FaultSearchProgress } from '../runtime/fault-search/search.ts'
 import { accountOf, triedText } from '../view-model/narration/search/found.ts'
 import { complain, oneNamed, print, printWhole, UsageError, type ExitStatus } from './command.ts'
 import type { Subject } from './open-input.ts'
@@ -12,7 +12,7 @@ export function withoutRules(subject: Subject, typed: readonly string[]): Subjec
   const { shared: _, protocol, ...rest } = subject
   const known = protocol.rules.map(({ id }) => id)
   if (known.length === 0) throw new UsageError(`--without: ${protocol.id} has no safety rule that can be switched off`)
-  const off = typed.map((rule) => withoutRule(oneNamed('without', rule, known)).now)
+  const off = typed.map((rule) => ruleUnderTest(oneNamed('without', rule, known)).current)
   return { ...rest, protocol, scenario: off.reduce(withSetting, subject.scenario), isEdited: true }
 }
 
@@ -22,11 +22,11 @@ export function withoutRules(subject: Subject, typed: readonly string[]): Subjec
  */
 export async function find({ scenario, protocol }: Subject, runsMost: number, json: boolean): Promise<ExitStatus> {
   const rule = scenario.rulesOff?.at(-1)
-  const quest = { scenario, suspect: rule === undefined ? undefined : withoutRule(rule) }
+  const quest = { scenario, underTest: rule === undefined ? undefined : ruleUnderTest(rule) }
   const library = await Promise.all(scenarioIds.map((id) => loadScenario(id)))
-  let undecided: Progress['undecided']
-  const onProgress = (progress: Progress) => void (undecided = progress.undecided)
-  const { found, runs } = search(quest, protocol, { library, runsMost, onProgress })
+  let undecided: FaultSearchProgress['undecided']
+  const onProgress = (progress: FaultSearchProgress) => void (undecided = progress.undecided)
+  const { found, runs } = searchForViolation(quest, protocol, { library, maxRuns: runsMost, onProgress })
   if (!found) {
     print([
       json ? JSON.stringify({ found: false, runs, undecided: undecided?.why }) : triedText({ runs, undecided }, true),

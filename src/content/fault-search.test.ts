@@ -9,8 +9,13 @@ import { clusterScenario } from './protocols/testing/scenario-builders.ts'
 import { loadProtocol, loadProtocolFor, protocolIds } from './protocol-registry.ts'
 import { makeLink, openLink } from '../runtime/share-link/share.ts'
 import { Run } from '../runtime/run.ts'
-import { search, type Found, type Progress, type SearchRequest } from '../runtime/fault-search/search.ts'
-import { withoutRule } from '../runtime/fault-search/suspect.ts'
+import {
+  searchForViolation,
+  type Counterexample,
+  type FaultSearchProgress,
+  type SearchRequest,
+} from '../runtime/fault-search/search.ts'
+import { ruleUnderTest } from '../runtime/fault-search/setting-under-test.ts'
 import { findSimplestSolution } from '../runtime/fault-search/goal-solver.ts'
 import { runToEnd, verdictsAt } from '../runtime/verdicts.ts'
 import { accountOf } from '../view-model/narration/search/found.ts'
@@ -43,7 +48,7 @@ function getViolations(scenario: Scenario, protocol: Protocol): readonly string[
 const cpuSeconds = (): number => (process.cpuUsage().user + process.cpuUsage().system) / 1e6
 
 interface TimedResult {
-  readonly found: Found
+  readonly found: Counterexample
   readonly runs: number
   /** CPU time on one core until shrinking began. `shrinkSeconds` is the time after that. */
   readonly seconds: number
@@ -63,13 +68,13 @@ function searchTwoSeeds(
   for (const seed of [0, 1]) {
     const startSeconds = cpuSeconds()
     let [seconds, runs] = [0, 0]
-    const onProgress = (progress: Progress) => {
+    const onProgress = (progress: FaultSearchProgress) => {
       if (progress.stage === 'shrinking') return
       ;[seconds, runs] = [cpuSeconds() - startSeconds, progress.runs]
       if (seconds > (best?.seconds ?? maxSeconds)) throw new SearchTimeout()
     }
     try {
-      const { found } = search(request, protocol, { library: scenarios, seed, onProgress })
+      const { found } = searchForViolation(request, protocol, { library: scenarios, seed, onProgress })
       if (found) best = { found, runs: runs + 1, seconds, shrinkSeconds: cpuSeconds() - startSeconds - seconds }
     } catch (error) {
       if (!(error instanceof SearchTimeout)) throw error
@@ -111,7 +116,7 @@ function recordResult(
 
 describe.runIf(isFullSearch)('full search', { timeout: 3_600_000 }, () => {
   test.each(rules)('%s: finds a violation in the default cluster without %s', (_id, rule, protocol) => {
-    const request = { scenario: clusterScenario(protocol), suspect: withoutRule(rule) }
+    const request = { scenario: clusterScenario(protocol), underTest: ruleUnderTest(rule) }
     const timed = searchTwoSeeds(request, protocol, library, 60)
     expect(timed).toBeDefined()
     if (timed && process.env['UPDATE_GOLDEN']) recordResult(rule, request, protocol, timed)
@@ -125,7 +130,7 @@ describe.runIf(isFullSearch)('full search', { timeout: 3_600_000 }, () => {
     const missed: string[] = []
     for (const scenario of withRulesOff) {
       const faultFree = { ...scenario, script: scenario.script.filter((intervention) => !startsFault(intervention)) }
-      const request = { scenario: faultFree, suspect: withoutRule(scenario.rulesOff?.[0] ?? '') }
+      const request = { scenario: faultFree, underTest: ruleUnderTest(scenario.rulesOff?.[0] ?? '') }
       const timed = searchTwoSeeds(request, await loadProtocol(scenario.protocol), [], 5)
       console.log(scenario.id, timed ? `${timed.found.check} after ${timed.seconds.toFixed(1)} s` : 'not within 5 s')
       if (!timed) missed.push(scenario.id)

@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from 'react'
 import { loadScenario } from '../../content/scenario-registry.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import type { Suspect } from '../../runtime/fault-search/suspect.ts'
-import type { Found, SearchRequest } from '../../runtime/fault-search/search.ts'
+import type { SettingUnderTest } from '../../runtime/fault-search/setting-under-test.ts'
+import type { Counterexample, SearchRequest } from '../../runtime/fault-search/search.ts'
 import { accountOf, triedText } from '../../view-model/narration/search/found.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useUi } from '../../ui/state/ui-store.ts'
@@ -16,15 +16,15 @@ import { strings } from './strings.ts'
 interface FindAWayProps {
   readonly scenario: Scenario
   /** Left out: all rules are on, and anything that breaks will do. */
-  readonly suspect?: Suspect
+  readonly suspect?: SettingUnderTest
   /** What people call the suspect. */
   readonly name?: string
 }
 
 /** Beside a rule that is off or a setting that was turned: the shortest story in which that breaks a promise. */
 export function FindViolation({ scenario, suspect, name }: FindAWayProps) {
-  const quest = { scenario, suspect }
-  const search = useSearch<Found>(async (seeker, seed, tell) =>
+  const quest = { scenario, underTest: suspect }
+  const search = useSearch<Counterexample>(async (seeker, seed, tell) =>
     seeker.breakIt(quest, suspect ? await libraryOf(quest.scenario.protocol) : [], seed, tell),
   )
   const { state } = search
@@ -48,7 +48,7 @@ async function libraryOf(protocol: string): Promise<readonly Scenario[]> {
   return Promise.all([...shelf.values()].filter((each) => each.protocol === protocol).map(({ id }) => loadScenario(id)))
 }
 
-function Story({ found, quest }: { found: Found; quest: SearchRequest }) {
+function Story({ found, quest }: { found: Counterexample; quest: SearchRequest }) {
   const { protocol, player } = useWorkspace()
   const opener = useOpener()
   const [{ headline, steps, why, remarks, scenario }] = useState(() =>
@@ -90,9 +90,9 @@ function Story({ found, quest }: { found: Found; quest: SearchRequest }) {
         <Button look="filled" onClick={() => open(scenario, false)}>
           {strings.watch()}
         </Button>
-        {quest.suspect && (
+        {quest.underTest && (
           <Button look="outline" onClick={() => open(scenario, true)}>
-            {strings[quest.suspect.now.rule === undefined ? 'besideKnob' : 'besideRule']()}
+            {strings[quest.underTest.current.rule === undefined ? 'besideKnob' : 'besideRule']()}
           </Button>
         )}
       </div>

@@ -1,11 +1,11 @@
 import { proxy, type Remote } from 'comlink'
 import { useEffect, useRef, useState } from 'react'
-import type { Progress } from '../../runtime/fault-search/search.ts'
+import type { FaultSearchProgress } from '../../runtime/fault-search/search.ts'
 import { createWorkerClient, getWorkerCount } from '../../ui/browser/worker-client.ts'
 import type { Seeker, Tell } from './worker.ts'
 
 /** How a search stands. `runs`: of all its workers, and of earlier tries at the same. */
-export type Searching<Found> = Progress &
+export type Searching<Found> = FaultSearchProgress &
   (
     | { readonly is: 'going' | 'stopped' }
     | { readonly is: 'found'; readonly found: Found }
@@ -44,7 +44,7 @@ export function useSearch<Found>(ask: Ask<Found>) {
       createWorkerClient<Seeker>(new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })),
     )
     const timer = setTimeout(stop, LONGEST_MS)
-    const heard = workers.map((): Progress => ({ runs: 0, stage: 'own' }))
+    const heard = workers.map((): FaultSearchProgress => ({ runs: 0, stage: 'own' }))
     const before = state?.is === 'stopped' ? state.runs : 0
     let [isOver, left] = [false, size]
     const end = () => {
@@ -52,7 +52,7 @@ export function useSearch<Found>(ask: Ask<Found>) {
       clearTimeout(timer)
       for (const { terminate: dismiss } of workers) dismiss()
     }
-    const show = (how: (all: Progress) => Searching<Found>) => {
+    const show = (how: (all: FaultSearchProgress) => Searching<Found>) => {
       if (isOver) return
       const next = how(sumOf(heard, before))
       setState(next)
@@ -80,9 +80,9 @@ export function useSearch<Found>(ask: Ask<Found>) {
   return { state, start, stop }
 }
 
-const stages: readonly Progress['stage'][] = ['shrinking', 'elsewhere', 'own']
+const stages: readonly FaultSearchProgress['stage'][] = ['shrinking', 'elsewhere', 'own']
 
-const sumOf = (heard: readonly Progress[], before: number): Progress => ({
+const sumOf = (heard: readonly FaultSearchProgress[], before: number): FaultSearchProgress => ({
   runs: heard.reduce((sum, { runs }) => sum + runs, before),
   stage: stages.find((stage) => heard.some((each) => each.stage === stage)) ?? 'own',
   undecided: heard.find(({ undecided }) => undecided)?.undecided,

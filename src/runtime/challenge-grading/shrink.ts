@@ -3,7 +3,7 @@ import { ignoreScenarioError } from '../../core/engine/errors.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import type { Challenge } from '../../content/challenges/challenge.ts'
 import { ddmin } from '../fault-search/ddmin.ts'
-import { fewerClients, shrink } from '../fault-search/shrink.ts'
+import { removeIdleClients, shrinkScenario } from '../fault-search/shrink.ts'
 import { gradeScenario, runTestCases, type GradedRun } from './grade.ts'
 
 /** The shrinking budget (a few seconds). Counted in simulation steps, so every machine gets the same result. */
@@ -40,11 +40,11 @@ export function shrinkFailure(challenge: Challenge, protocol: Protocol, run: Gra
   reproduces(truncateAtViolation(best))
   const { scenario: original } = best
   const script = ddmin(original.script, (subset) => reproduces({ ...original, script: subset }))
-  const shrunk = shrink({ ...original, script }, { protocol, home: original, holds: reproduces })
+  const shrunk = shrinkScenario({ ...original, script }, { protocol, original, reproduces })
   stepsUsed = 0
   reproduces(shrunk)
   // Also remove the challenge's own clients if they send no requests.
-  fewerClients(best.scenario, { protocol, home: { ...original, clients: 0 }, holds: reproduces })
+  removeIdleClients(best.scenario, { protocol, original: { ...original, clients: 0 }, reproduces })
   return best
 }
 

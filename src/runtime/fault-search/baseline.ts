@@ -4,36 +4,39 @@ import type { FaultTargets } from '../../core/engine/random-faults.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 
-/** A run that storms are let loose on, and what one calm play of it has shown. */
+/** The scenario that random faults are added to, with facts collected from one run without them. */
 export interface Baseline extends FaultTargets {
   readonly protocol: Protocol
   readonly scenario: Scenario
-  /** Those that its clients use. */
   readonly keys: readonly string[]
-  /** Those of them that are added or appended to, by what is done. */
+  /** The keys that the workload adds or appends to, with the operation used. */
   readonly collections: ReadonlyMap<string, OpSemantics>
-  /** Its timeouts and leases: a fault that is over before them shows nothing. */
-  readonly spansMs: readonly number[]
-  readonly anchors: readonly Anchor[]
+  /** The protocol's timeouts and lease durations. Faults shorter than these usually have no effect. */
+  readonly timeoutsMs: readonly number[]
+  readonly anchors: readonly FaultAnchor[]
 }
 
-/** Where and when something happened: faults are put next to it. */
-export interface Anchor {
+/** An event in the baseline run. Random faults are placed close to such events. */
+export interface FaultAnchor {
   readonly atMs: number
   readonly node: NodeId
   readonly message?: { readonly from: NodeId; readonly to: NodeId; readonly type: string }
-  /** Of this one and all before it. */
-  readonly weightSoFar: number
+  /** The sum of the sampling weights of this anchor and all earlier ones. */
+  readonly cumulativeWeight: number
 }
 
-export const collects = (does: OpSemantics | undefined): does is 'add' | 'append' => does === 'add' || does === 'append'
+export const isCollectionOp = (semantics: OpSemantics | undefined): semantics is 'add' | 'append' =>
+  semantics === 'add' || semantics === 'append'
 
-export function runBaseline(protocol: Protocol, scenario: Scenario, trace: readonly TraceEvent[] = []): Baseline {
-  const asked = [...(scenario.workload ?? []), ...scenario.script.filter((line) => line.do === 'op')]
+/** Builds a baseline from a scenario and the trace of its run. Without a trace, it has no anchors. */
+export function buildBaseline(protocol: Protocol, scenario: Scenario, trace: readonly TraceEvent[] = []): Baseline {
+  const requests = [...(scenario.workload ?? []), ...scenario.script.filter((entry) => entry.do === 'op')]
   const servers = toNodeSpecs('n', scenario.nodes).map(({ id }) => id)
-  const plain = asked.filter(({ op }) => !protocol.operations.some((each) => each.op === op && each.serverArgument))
+  const dataRequests = requests.filter(
+    ({ op }) => !protocol.operations.some((operation) => operation.op === op && operation.serverArgument),
+  )
   const keys = new Set(
-    plain.flatMap(({ key, txn = [] }) => [key, ...txn.map((step) => step.key)].flatMap((each) => each ?? [])),
+    dataRequests.flatMap(({ key, txn = [] }) => [key, ...txn.map((step) => step.key)].flatMap((name) => name ?? [])),
   )
   return {
     protocol,
@@ -43,46 +46,46 @@ export function runBaseline(protocol: Protocol, scenario: Scenario, trace: reado
     timers: protocol.timers.filter((timer) => timer !== 'request'),
     keys: keys.size > 0 ? [...keys] : ['x', 'y'],
     collections: new Map(
-      plain.flatMap(({ op, key }) => {
-        const { semantics: does } = protocol.operations.find((each) => each.op === op) ?? {}
-        return key !== undefined && collects(does) ? [[key, does] as const] : []
+      dataRequests.flatMap(({ op, key }) => {
+        const { semantics } = protocol.operations.find((operation) => operation.op === op) ?? {}
+        return key !== undefined && isCollectionOp(semantics) ? [[key, semantics] as const] : []
       }),
     ),
-    spansMs: spansOf(protocol, scenario.knobs).filter((ms) => ms < scenario.endMs),
-    anchors: anchorsOf(trace),
+    timeoutsMs: getTimeoutsMs(protocol, scenario.knobs).filter((ms) => ms < scenario.endMs),
+    anchors: findAnchors(trace),
   }
 }
 
 const BURST_MS = 30
 
-/** The same with only what happens about then: some rules matter only where several faults meet one request. */
-export function around(ground: Baseline, { atMs }: Anchor): Baseline {
-  const near = ground.anchors.filter((each) => Math.abs(each.atMs - atMs) <= BURST_MS)
-  return { ...ground, anchors: near.map((each, i) => ({ ...each, weightSoFar: i + 1 })) }
+/** Keeps only the anchors close to the given one. Some bugs need several faults to hit the same request. */
+export function narrowToAnchor(baseline: Baseline, { atMs }: FaultAnchor): Baseline {
+  const near = baseline.anchors.filter((anchor) => Math.abs(anchor.atMs - atMs) <= BURST_MS)
+  return { ...baseline, anchors: near.map((anchor, i) => ({ ...anchor, cumulativeWeight: i + 1 })) }
 }
 
-/** The durations that a protocol lives by under these settings, in ms. */
-export const spansOf = ({ knobs }: Protocol, set: Scenario['knobs'] = {}): readonly number[] =>
+/** Returns the values of the protocol's millisecond knobs, using the upper end of ranges. */
+export const getTimeoutsMs = ({ knobs }: Protocol, overrides: Scenario['knobs'] = {}): readonly number[] =>
   Object.entries(knobs)
     .filter(([, { unit }]) => unit === 'ms')
-    .map(([name, knob]) => [set[name] ?? knob.default].flat().at(-1))
+    .map(([name, knob]) => [overrides[name] ?? knob.default].flat().at(-1))
     .filter((ms): ms is number => typeof ms === 'number' && ms > 0)
 
-/** The first few of a kind matter more than the hundredth heartbeat. */
-function anchorsOf(trace: readonly TraceEvent[]): readonly Anchor[] {
-  const anchors: Anchor[] = []
+/** Weights the nth event of each kind by 1/n, so that rare events are not drowned out by heartbeats. */
+function findAnchors(trace: readonly TraceEvent[]): readonly FaultAnchor[] {
+  const anchors: FaultAnchor[] = []
   const seen = new Map<string, number>()
-  let weightSoFar = 0
+  let cumulativeWeight = 0
   for (const event of trace) {
     const kind = kindOf(event)
     if (kind === undefined || event.kind === 'script') continue
     const count = (seen.get(kind) ?? 0) + 1
     seen.set(kind, count)
-    weightSoFar += (event.kind === 'send' ? 1 : 1.5) / count
+    cumulativeWeight += (event.kind === 'send' ? 1 : 1.5) / count
     anchors.push({
       atMs: microsToMs(event.at),
       node: event.node,
-      weightSoFar,
+      cumulativeWeight,
       ...(event.kind === 'send' && { message: event.birth }),
     })
   }

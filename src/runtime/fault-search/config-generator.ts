@@ -2,41 +2,41 @@ import type { Knob, Protocol } from '../../core/engine/protocol.ts'
 import type { KeyedRng } from '../../core/engine/keyed-rng.ts'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import { bare } from './trial-runner.ts'
-import { spansOf } from './baseline.ts'
+import { stripNarration } from './trial-runner.ts'
+import { getTimeoutsMs } from './baseline.ts'
 
-/** Other settings than the learner's own: they matter more than clever faults. */
+/** Generates random configurations, which expose more violations than sophisticated faults do. */
 
-/** One of the library's runs. What a rule guards may exist only where a scenario is mended, so its variants count. */
-export interface Shelved {
+/** A library scenario or variant. Variants count because some rules only matter in the fixed configuration. */
+export interface LibraryRun {
   readonly id: string
   readonly scenario: Scenario
 }
 
-export const shelvedOf = (library: readonly Scenario[]): readonly Shelved[] =>
-  library.flatMap((told) =>
-    [told, ...(told.variants ?? []).map(({ id }) => applyVariant(told, id))].map((each) => ({
-      id: told.id,
-      scenario: bare(each),
+export const getLibraryRuns = (library: readonly Scenario[]): readonly LibraryRun[] =>
+  library.flatMap((authored) =>
+    [authored, ...(authored.variants ?? []).map(({ id }) => applyVariant(authored, id))].map((scenario) => ({
+      id: authored.id,
+      scenario: stripNarration(scenario),
     })),
   )
 
-/** Two years, where a second stands for a day. */
-const YEARS_MS = 730_000
-const [SHORTEST_MS, LONGEST_MS] = [3000, 20_000]
+/** Two years, for protocols in which one second represents a day. */
+const TWO_YEARS_MS = 730_000
+const [MIN_RUN_MS, MAX_RUN_MS] = [3000, 20_000]
 
-/** A cluster to which nothing happens: some of its settings are drawn, and it lasts a few of its timeouts. */
-export function drawSetting(protocol: Protocol, like: Scenario, dice: KeyedRng): Scenario {
-  const share = dice.pick('turned', [0.1, 0.3, 0.6])
+/** Returns a fault-free scenario with some randomized knobs that lasts several times its longest timeout. */
+export function randomBaseScenario(protocol: Protocol, template: Scenario, rng: KeyedRng): Scenario {
+  const changeRate = rng.pick('turned', [0.1, 0.3, 0.6])
   const knobs = Object.fromEntries(
     Object.entries(protocol.knobs)
       .filter(([name, { kind }]) =>
-        dice.chance(`turns/${name}`, kind === 'number' || kind === 'range' ? share / 2 : share),
+        rng.chance(`turns/${name}`, kind === 'number' || kind === 'range' ? changeRate / 2 : changeRate),
       )
-      .map(([name, knob]) => [name, drawValue(knob, knob.default, dice.scope(name))]),
+      .map(([name, knob]) => [name, randomKnobValue(knob, knob.default, rng.scope(name))]),
   )
-  const longestMs = Math.max(0, ...spansOf(protocol, knobs).filter((ms) => 4 * ms <= LONGEST_MS))
-  const { v, id, title, chapter, question } = like
+  const longestMs = Math.max(0, ...getTimeoutsMs(protocol, knobs).filter((ms) => 4 * ms <= MAX_RUN_MS))
+  const { v, id, title, chapter, question } = template
   return {
     v,
     id,
@@ -46,50 +46,48 @@ export function drawSetting(protocol: Protocol, like: Scenario, dice: KeyedRng):
     sources: [],
     protocol: protocol.id,
     knobs,
-    nodes: dice.pick('nodes', [3, 3, 3, 3, 2, 4, 5]),
-    clients: dice.pick('clients', [1, 2, 2, 3]),
-    ...drawNetwork(protocol, dice),
-    seed: dice.integer('seed', 1, 999),
-    endMs: protocol.timeUnit === 'day' ? YEARS_MS : Math.max(SHORTEST_MS, 4 * longestMs),
+    nodes: rng.pick('nodes', [3, 3, 3, 3, 2, 4, 5]),
+    clients: rng.pick('clients', [1, 2, 2, 3]),
+    ...randomNetwork(protocol, rng),
+    seed: rng.integer('seed', 1, 999),
+    endMs: protocol.timeUnit === 'day' ? TWO_YEARS_MS : Math.max(MIN_RUN_MS, 4 * longestMs),
     script: [],
     expect: [],
   }
 }
 
-/** Mostly the calm one. A rough one tries a fault on every message at once, where the protocol is built for that. */
-function drawNetwork({ tolerates }: Protocol, dice: KeyedRng): Pick<Scenario, 'network'> {
-  const weather = dice.pick('weather', ['calm', 'calm', 'calm', 'uneven', 'rough', 'rough'])
-  if (weather === 'calm') return {}
-  const chance = {
-    ...(tolerates.includes('drop') && dice.chance('loses', 0.7) && { lossPct: 10 }),
+/** Returns the default network, a jittery one, or one with the random loss and duplication the protocol tolerates. */
+function randomNetwork({ tolerates }: Protocol, rng: KeyedRng): Pick<Scenario, 'network'> {
+  const profile = rng.pick('weather', ['calm', 'calm', 'calm', 'uneven', 'rough', 'rough'])
+  if (profile === 'calm') return {}
+  const faults = {
+    ...(tolerates.includes('drop') && rng.chance('loses', 0.7) && { lossPct: 10 }),
     ...(tolerates.includes('duplicate') && { duplicatePct: 15 }),
   }
-  return { network: { delayMs: [1, 30], clientDelayMs: [1, 20], ...(weather === 'rough' && chance) } }
+  return { network: { delayMs: [1, 30], clientDelayMs: [1, 20], ...(profile === 'rough' && faults) } }
 }
 
-/** Below this a whole number counts things, such as copies or retries: one more or less matters. */
-const FEW = 20
+/** Unitless integers below this are treated as counts (replicas, retries), where a difference of 1 matters. */
+const MAX_COUNT_KNOB = 20
 
-/** A value that the knob takes, not far from `now`. */
-export function drawValue(knob: Knob, now: unknown, dice: KeyedRng): unknown {
-  if (knob.kind === 'choice') return dice.pick('choice', knob.choices)
-  if (knob.kind === 'flag') return dice.chance('flag', 0.5)
-  const within = (value: number) => Math.min(knob.max, Math.max(knob.min, value))
+/** Returns a random valid value for `knob` near `current`. */
+export function randomKnobValue(knob: Knob, current: unknown, rng: KeyedRng): unknown {
+  if (knob.kind === 'choice') return rng.pick('choice', knob.choices)
+  if (knob.kind === 'flag') return rng.chance('flag', 0.5)
+  const clamp = (value: number) => Math.min(knob.max, Math.max(knob.min, value))
   const step = knob.kind === 'number' ? (knob.step ?? 1) : 1
   const scaled = (value: number, name: string) =>
-    within(
+    clamp(
       Number(
-        (Math.round((value * dice.pick(name, [0.1, 0.25, 0.5, 0.5, 0.8, 1.2, 2, 3, 10])) / step) * step).toPrecision(
-          12,
-        ),
+        (Math.round((value * rng.pick(name, [0.1, 0.25, 0.5, 0.5, 0.8, 1.2, 2, 3, 10])) / step) * step).toPrecision(12),
       ),
     )
   if (knob.kind === 'range') {
-    const [min, max] = now as readonly [number, number]
-    return [scaled(min, 'both'), scaled(max, dice.chance('together', 0.5) ? 'both' : 'max')].toSorted((a, b) => a - b)
+    const [min, max] = current as readonly [number, number]
+    return [scaled(min, 'both'), scaled(max, rng.chance('together', 0.5) ? 'both' : 'max')].toSorted((a, b) => a - b)
   }
-  const value = now as number
-  if (step === 1 && knob.unit === undefined && value < FEW)
-    return within(dice.integer('count', Math.ceil(knob.min), value + 3))
+  const value = current as number
+  if (step === 1 && knob.unit === undefined && value < MAX_COUNT_KNOB)
+    return clamp(rng.integer('count', Math.ceil(knob.min), value + 3))
   return scaled(value === 0 ? Math.min(100, knob.max / 10) : value, 'number')
 }

@@ -3,94 +3,100 @@ import type { KeyedRng } from '../../core/engine/keyed-rng.ts'
 import { buildRandomFault, getOtherNodes, type FaultPlacement } from '../../core/engine/random-faults.ts'
 import { getInterventionTraits, type Intervention } from '../../core/engine/interventions.ts'
 import { partitionPoint } from '../../lib/lists.ts'
-import type { Anchor, Baseline } from './baseline.ts'
+import type { FaultAnchor, Baseline } from './baseline.ts'
 
-/** Faults that come just after something has happened, and last about as long as the protocol waits. */
+/** Generates random faults that start just after a baseline event and last about as long as a timeout. */
 
-export type Kinds = Protocol['tolerates']
+export type FaultKinds = Protocol['tolerates']
 
-const SOON_MS = [0, 0, 1, 1, 2, 3, 5, 8, 10, 11, 15, 20, 30, 50, 100, 200, 400]
-const LONG_MS = [1, 5, 10, 20, 50, 100, 200, 300, 500, 800, 1000, 1500, 2000, 3000]
-/** Those lists are made for a run of this length; a longer one stretches them now and then. */
-const USUAL_MS = 5000
+const START_DELAYS_MS = [0, 0, 1, 1, 2, 3, 5, 8, 10, 11, 15, 20, 30, 50, 100, 200, 400]
+const DURATIONS_MS = [1, 5, 10, 20, 50, 100, 200, 300, 500, 800, 1000, 1500, 2000, 3000]
+/** The run length that the lists above are tuned for. Longer runs sometimes scale them up. */
+const TYPICAL_RUN_MS = 5000
 
-/** Some of them, and at least one: a storm of few kinds finds what one of all kinds drowns (swarm testing, Groce et al. 2012). */
-export function someOf<T>(items: readonly T[], dice: KeyedRng): readonly T[] {
-  const some = items.filter((_, i) => dice.chance(`${i}`, 0.45))
-  return some.length > 0 || items.length === 0 ? some : [dice.pick('one', items)]
+/** Returns a random non-empty subset. Using few fault kinds per run finds more bugs (swarm testing, Groce et al. 2012). */
+export function randomSubset<T>(items: readonly T[], rng: KeyedRng): readonly T[] {
+  const subset = items.filter((_, i) => rng.chance(`${i}`, 0.45))
+  return subset.length > 0 || items.length === 0 ? subset : [rng.pick('one', items)]
 }
 
-/** Mostly one at which something happened in the calm run. */
-export function drawAnchor({ anchors, servers, scenario }: Baseline, dice: KeyedRng): Anchor {
-  const weight = dice.fraction('anchor') * (anchors.at(-1)?.weightSoFar ?? 0)
-  const anchor = anchors[partitionPoint(anchors, ({ weightSoFar }) => weightSoFar < weight)]
-  if (anchor && dice.chance('anchored', 0.85)) return anchor
+/** Returns a weighted random baseline event, or occasionally an arbitrary time and server. */
+export function randomAnchor({ anchors, servers, scenario }: Baseline, rng: KeyedRng): FaultAnchor {
+  const weight = rng.fraction('anchor') * (anchors.at(-1)?.cumulativeWeight ?? 0)
+  const anchor = anchors[partitionPoint(anchors, ({ cumulativeWeight }) => cumulativeWeight < weight)]
+  if (anchor && rng.chance('anchored', 0.85)) return anchor
   return {
-    atMs: Math.floor(dice.fraction('at') * scenario.endMs * 0.7),
-    node: dice.pick('anywhere', servers),
-    weightSoFar: 0,
+    atMs: Math.floor(rng.fraction('at') * scenario.endMs * 0.7),
+    node: rng.pick('anywhere', servers),
+    cumulativeWeight: 0,
   }
 }
 
-/** The lines of one fault, with those that end it. */
-export function drawFault(ground: Baseline, kinds: Kinds, dice: KeyedRng): readonly Intervention[] {
+/** Returns the interventions that start and end one random fault. */
+export function randomFault(baseline: Baseline, kinds: FaultKinds, rng: KeyedRng): readonly Intervention[] {
   if (kinds.length === 0) return []
-  const kind = dice.pick('kind', kinds)
-  const aim = aimOf(ground, kind, dice)
-  if (!aim) return []
-  const aims = dice.chance('several', 0.3) ? several(aim, kind, ground, dice) : [aim]
+  const kind = rng.pick('kind', kinds)
+  const target = randomTarget(baseline, kind, rng)
+  if (!target) return []
+  const targets = rng.chance('several', 0.3) ? spreadTarget(target, kind, baseline, rng) : [target]
   if (kind === 'restart')
-    return aims.flatMap((each) => buildRandomFault('crash', { ...each, recoverAtMs: each.atMs + 1 }, ground, dice))
-  // A copy does harm when it comes late.
-  const isLate = kind === 'duplicate' && kinds.includes('hold') && dice.chance('late', 0.5)
-  const all: Kinds = isLate ? [kind, 'hold'] : [kind]
-  return aims.flatMap((each) => all.flatMap((one) => buildRandomFault(one, each, ground, dice)))
+    return targets.flatMap((item) => buildRandomFault('crash', { ...item, recoverAtMs: item.atMs + 1 }, baseline, rng))
+  // A duplicate is most harmful when it arrives late.
+  const isLate = kind === 'duplicate' && kinds.includes('hold') && rng.chance('late', 0.5)
+  const faultKinds: FaultKinds = isLate ? [kind, 'hold'] : [kind]
+  return targets.flatMap((item) => faultKinds.flatMap((faultKind) => buildRandomFault(faultKind, item, baseline, rng)))
 }
 
-/** Undefined: there is nobody at the other end of a link. */
-function aimOf(ground: Baseline, kind: Kinds[number], dice: KeyedRng): FaultPlacement | undefined {
-  const { servers, clients, spansMs, scenario } = ground
-  const all = [...servers, ...clients]
-  if (all.length < 2) return undefined
-  const { atMs: thenMs, node: there, message } = drawAnchor(ground, dice)
-  const stretch = dice.chance('stretched', 0.3) ? Math.max(1, scenario.endMs / USUAL_MS) : 1
-  // What is to meet a message must be there when it is sent.
-  const meets = ['link', 'message'].includes(getInterventionTraits(kind).target)
-  const soonMs = meets ? Math.floor(thenMs) : Math.ceil(thenMs + dice.pick('soon', SOON_MS) * stretch)
-  const atMs = Math.max(0, Math.min(soonMs, Math.floor(scenario.endMs) - 2))
-  const isOwn = spansMs.length > 0 && dice.chance('own', 0.35)
-  const heldMs = Math.ceil(
-    isOwn ? dice.pick('span', spansMs) * dice.pick('times', [0.9, 1.1, 1.5, 2]) : dice.pick('long', LONG_MS) * stretch,
+/** Picks the time, duration and nodes of a fault. Returns `undefined` if there are fewer than two nodes. */
+function randomTarget(baseline: Baseline, kind: FaultKinds[number], rng: KeyedRng): FaultPlacement | undefined {
+  const { servers, clients, timeoutsMs, scenario } = baseline
+  const nodes = [...servers, ...clients]
+  if (nodes.length < 2) return undefined
+  const { atMs: anchorMs, node: anchorNode, message } = randomAnchor(baseline, rng)
+  const stretch = rng.chance('stretched', 0.3) ? Math.max(1, scenario.endMs / TYPICAL_RUN_MS) : 1
+  // Link and message faults must already be active when the message is sent.
+  const hitsMessages = ['link', 'message'].includes(getInterventionTraits(kind).target)
+  const startMs = hitsMessages
+    ? Math.floor(anchorMs)
+    : Math.ceil(anchorMs + rng.pick('soon', START_DELAYS_MS) * stretch)
+  const atMs = Math.max(0, Math.min(startMs, Math.floor(scenario.endMs) - 2))
+  const usesTimeout = timeoutsMs.length > 0 && rng.chance('own', 0.35)
+  const holdMs = Math.ceil(
+    usesTimeout
+      ? rng.pick('span', timeoutsMs) * rng.pick('times', [0.9, 1.1, 1.5, 2])
+      : rng.pick('long', DURATIONS_MS) * stretch,
   )
-  const near = [there, message?.to].filter((id): id is string => id !== undefined && servers.includes(id))
-  const server = dice.pick('server', near.length > 0 && dice.chance('near', 0.75) ? near : servers)
-  const hitsClients = (kind === 'pause' || kind === 'skew' || kind === 'drift') && dice.chance('client', 0.3)
-  const from = message?.from ?? dice.pick('from', all)
+  const near = [anchorNode, message?.to].filter((id): id is string => id !== undefined && servers.includes(id))
+  const server = rng.pick('server', near.length > 0 && rng.chance('near', 0.75) ? near : servers)
+  const hitsClients = (kind === 'pause' || kind === 'skew' || kind === 'drift') && rng.chance('client', 0.3)
+  const from = message?.from ?? rng.pick('from', nodes)
   return {
     atMs,
-    recoverAtMs: Math.min(atMs + heldMs, Math.floor(scenario.endMs) - 1),
-    holdMs: heldMs,
-    node: hitsClients ? dice.pick('node', all) : server,
+    recoverAtMs: Math.min(atMs + holdMs, Math.floor(scenario.endMs) - 1),
+    holdMs,
+    node: hitsClients ? rng.pick('node', nodes) : server,
     isolated: server,
     from,
-    to: message && message.to !== from ? message.to : dice.pick('to', getOtherNodes(from, ground)),
+    to: message && message.to !== from ? message.to : rng.pick('to', getOtherNodes(from, baseline)),
     selector: message ? { type: message.type } : {},
   }
 }
 
-const SEVERAL_MOST = 8
+const MAX_SERVERS_HIT = 8
 
-/** The same to all servers at once, or to the messages to or from all of them; one may be spared. */
-function several(
-  aim: FaultPlacement,
-  kind: Kinds[number],
+/** Extends a crash or message fault to all servers, or all but one. */
+function spreadTarget(
+  target: FaultPlacement,
+  kind: FaultKinds[number],
   { servers }: Baseline,
-  dice: KeyedRng,
+  rng: KeyedRng,
 ): readonly FaultPlacement[] {
-  const spared = dice.chance('spares', 0.5) && dice.pick('spared', servers)
-  const hit = servers.filter((id) => id !== spared).slice(0, SEVERAL_MOST)
-  if (kind === 'crash' || kind === 'restart') return hit.map((node) => ({ ...aim, node }))
-  if (getInterventionTraits(kind).target !== 'message') return [aim]
-  const isToAll = dice.chance('toAll', 0.5)
-  return hit.map((id) => (isToAll ? { ...aim, to: id } : { ...aim, from: id })).filter(({ from, to }) => from !== to)
+  const spared = rng.chance('spares', 0.5) && rng.pick('spared', servers)
+  const hit = servers.filter((id) => id !== spared).slice(0, MAX_SERVERS_HIT)
+  if (kind === 'crash' || kind === 'restart') return hit.map((node) => ({ ...target, node }))
+  if (getInterventionTraits(kind).target !== 'message') return [target]
+  const isToAll = rng.chance('toAll', 0.5)
+  return hit
+    .map((id) => (isToAll ? { ...target, to: id } : { ...target, from: id }))
+    .filter(({ from, to }) => from !== to)
 }

@@ -8,196 +8,196 @@ import { interventionKinds, isFaultKind, type Intervention } from '../../core/en
 import { sortByTime, createPlan } from '../../core/engine/plan.ts'
 import type { GoalSpec, Scenario } from '../../core/engine/scenario.ts'
 import { replaySolution, type ExerciseSpec } from '../exercise-grading/grade.ts'
-import { bare, TrialRunner, isCheaper, SECOND } from './trial-runner.ts'
-import { drawAnchor, drawFault } from './fault-generator.ts'
-import { runBaseline, type Baseline } from './baseline.ts'
-import { drawOrder, drawRequests } from './workload-generator.ts'
-import { drawValue } from './config-generator.ts'
-import { ddmin, plainer, roundedIn, NUMBERS } from './ddmin.ts'
-
-/** Plays a goal as a learner may: the plainest way that is found is its par. A plainer one may exist. */
+import { stripNarration, TrialRunner, hasLowerCost, STEPS_PER_SECOND } from './trial-runner.ts'
+import { randomAnchor, randomFault } from './fault-generator.ts'
+import { buildBaseline, type Baseline } from './baseline.ts'
+import { randomOperatorCommand, randomRequests } from './workload-generator.ts'
+import { randomKnobValue } from './config-generator.ts'
+import { ddmin, simplifyEach, roundField, ROUNDABLE_FIELDS } from './ddmin.ts'
 
 type Script = Scenario['script']
 
-export interface Way {
-  /** The whole of it, with what is left of the story's own lines. Settings are lines, too. */
+export interface GoalSolution {
+  /** The complete script, including the remaining authored interventions and `set` interventions. */
   readonly script: Script
-  readonly effort: ChangeCount
-  /** Lines that were added, moved or taken away. */
-  readonly changes: number
+  readonly changeCount: ChangeCount
+  /** The number of interventions added, moved or removed. */
+  readonly editCount: number
 }
 
-interface Options {
+interface SolverOptions {
   readonly seed?: number
-  /** About so long on one core of a laptop; the same runs on every machine. */
+  /** The approximate search time on one laptop core. Converted to steps, so the result is deterministic. */
   readonly seconds: number
-  /** Is told after every run. */
   readonly onProgress?: (progress: { readonly runs: number }) => void
 }
 
-/** Every run is judged by what judges a learner's. Throws a `ScenarioError` where the exercise itself is wrong. */
+/** Searches for the smallest edit that reaches the goal. Throws `ScenarioError` if the exercise is invalid. */
 export function findSimplestSolution(
-  { goal, authored: given }: ExerciseSpec,
+  { goal, authored: scenario }: ExerciseSpec,
   protocol: Protocol,
-  { seed = 0, seconds, onProgress }: Options,
-): { readonly found?: Way; readonly runs: number } {
-  const told = createPlan(bare(given), protocol).scenario
-  const bench = new TrialRunner(protocol)
-  const trace = bench.traceOf(told) ?? []
-  const ground = runBaseline(protocol, told, trace)
+  { seed = 0, seconds, onProgress }: SolverOptions,
+): { readonly found?: GoalSolution; readonly runs: number } {
+  const authored = createPlan(stripNarration(scenario), protocol).scenario
+  const runner = new TrialRunner(protocol)
+  const trace = runner.recordTrace(authored) ?? []
+  const baseline = buildBaseline(protocol, authored, trace)
   let runs = 0
-  let best: Way | undefined
-  const reaches = (script: Script): boolean => {
-    const faultsMax = best?.effort.faults ?? Infinity
-    const done = { script, knobs: told.knobs ?? {}, rulesOff: told.rulesOff ?? [] }
-    // What is too much needs no run.
+  let best: GoalSolution | undefined
+  const reachesGoal = (script: Script): boolean => {
+    const faultsMax = best?.changeCount.faults ?? Infinity
+    const solution = { script, knobs: authored.knobs ?? {}, rulesOff: authored.rulesOff ?? [] }
+    // Skip candidates that exceed the goal's limits or use more faults than the best so far.
     const isAllowed =
-      findDisallowedChanges(done, told, goal).length === 0 && countChanges(done, told).faults <= faultsMax
-    // A run that is recorded costs about as much again.
-    bench.count(isAllowed ? trace.length : 0)
+      findDisallowedChanges(solution, authored, goal).length === 0 &&
+      countChanges(solution, authored).faults <= faultsMax
+    // Estimate the cost of the replay from the length of the baseline trace.
+    runner.addSteps(isAllowed ? trace.length : 0)
     if (!isAllowed) return false
     runs++
     onProgress?.({ runs })
-    return ignoreScenarioError(() => replaySolution(done, { authored: told, goal }, protocol))?.state === 'reached'
+    return ignoreScenarioError(() => replaySolution(solution, { authored, goal }, protocol))?.state === 'reached'
   }
   const consider = (script: Script) => {
-    if (!reaches(script)) return
-    const way = shortened(script, told, reaches)
-    if (!best || isCheaper(costsOf(way), costsOf(best))) best = way
+    if (!reachesGoal(script)) return
+    const candidate = shrinkSolution(script, authored, reachesGoal)
+    if (!best || hasLowerCost(costsOf(candidate), costsOf(best))) best = candidate
   }
-  const begun = [...wanted(goal, protocol), ...told.script]
-  consider(begun)
-  for (let i = 0; bench.work < seconds * SECOND; i++)
-    consider(drawWay(begun, ground, goal, createKeyedRng(seed).scope(i)))
+  const initial = [...requiredSettings(goal, protocol), ...authored.script]
+  consider(initial)
+  for (let i = 0; runner.stepsUsed < seconds * STEPS_PER_SECOND; i++)
+    consider(randomMutations(initial, baseline, goal, createKeyedRng(seed).scope(i)))
   return { ...(best && { found: best }), runs }
 }
 
-const costsOf = ({ effort, changes }: Way) => [effort.faults, effort.settings, changes]
+const costsOf = ({ changeCount, editCount }: GoalSolution) => [changeCount.faults, changeCount.settings, editCount]
 
-const settingOf = ({ knobs }: Protocol, name: string, value: unknown): Intervention =>
+const toSetIntervention = ({ knobs }: Protocol, name: string, value: unknown): Intervention =>
   Object.hasOwn(knobs, name)
     ? { atMs: 0, do: 'set', knob: name, value }
     : { atMs: 0, do: 'set', rule: name, on: value === true }
 
-/** The settings that the goal prescribes. */
-const wanted = ({ settings = {} }: GoalSpec, protocol: Protocol): Script =>
-  Object.entries(settings).flatMap(([name, value]) => (value === null ? [] : [settingOf(protocol, name, value)]))
+const requiredSettings = ({ settings = {} }: GoalSpec, protocol: Protocol): Script =>
+  Object.entries(settings).flatMap(([name, value]) =>
+    value === null ? [] : [toSetIntervention(protocol, name, value)],
+  )
 
-type Change = (script: Script, ground: Baseline, goal: GoalSpec, dice: KeyedRng) => Script
+type Mutation = (script: Script, baseline: Baseline, goal: GoalSpec, rng: KeyedRng) => Script
 
-function drawWay(begun: Script, ground: Baseline, goal: GoalSpec, dice: KeyedRng): Script {
+function randomMutations(initial: Script, baseline: Baseline, goal: GoalSpec, rng: KeyedRng): Script {
   const { may, faultsMax = Infinity } = goal
-  const changes = [
-    ...(faultsMax > 0 ? [addsFault, addsFault] : []),
-    ...(getMaxSettings(goal) > 0 ? [sets, sets] : []),
-    ...(begun.some((line) => mayChange(line, goal)) ? [meddles] : []),
-    ...(!may || may.ask?.length ? [asks] : []),
+  const mutations = [
+    ...(faultsMax > 0 ? [addFault, addFault] : []),
+    ...(getMaxSettings(goal) > 0 ? [changeSetting, changeSetting] : []),
+    ...(initial.some((entry) => mayChange(entry, goal)) ? [editIntervention] : []),
+    ...(!may || may.ask?.length ? [addRequest] : []),
   ]
-  let script = begun
-  for (let i = changes.length === 0 ? 0 : dice.pick('changes', [1, 1, 1, 2, 2, 3, 4, 5]); i > 0; i--) {
-    script = dice.pick(`change${i}`, changes)(script, ground, goal, dice.scope(i))
+  let script = initial
+  for (let i = mutations.length === 0 ? 0 : rng.pick('changes', [1, 1, 1, 2, 2, 3, 4, 5]); i > 0; i--) {
+    script = rng.pick(`change${i}`, mutations)(script, baseline, goal, rng.scope(i))
   }
   return sortByTime(script)
 }
 
-const addsFault: Change = (script, ground, { faultKinds = interventionKinds }, dice) => {
-  const lines = drawFault(ground, faultKinds.filter(isFaultKind), dice)
-  // Not every goal lets a fault be ended.
-  return [...script, ...(dice.chance('lasts', 0.3) ? lines.slice(0, 1) : lines)]
+const addFault: Mutation = (script, baseline, { faultKinds = interventionKinds }, rng) => {
+  const interventions = randomFault(baseline, faultKinds.filter(isFaultKind), rng)
+  // Some goals do not allow repairs, so sometimes leave out the end of the fault.
+  return [...script, ...(rng.chance('lasts', 0.3) ? interventions.slice(0, 1) : interventions)]
 }
 
-const sets: Change = (script, ground, { settings }, dice) => {
-  const { protocol, scenario } = ground
+const changeSetting: Mutation = (script, baseline, { settings }, rng) => {
+  const { protocol, scenario } = baseline
   const all = [...Object.keys(protocol.knobs), ...protocol.rules.map(({ id }) => id)]
   const names = all.filter((name) => !settings || settings[name] === null)
   if (names.length === 0) return script
-  const name = dice.pick('name', names)
+  const name = rng.pick('name', names)
   const knob = protocol.knobs[name]
   const value = knob
-    ? drawValue(knob, scenario.knobs?.[name] ?? knob.default, dice)
+    ? randomKnobValue(knob, scenario.knobs?.[name] ?? knob.default, rng)
     : (scenario.rulesOff ?? []).includes(name)
-  const atMs = dice.chance('later', 0.2) ? Math.ceil(drawAnchor(ground, dice).atMs) : 0
-  return [{ ...settingOf(protocol, name, value), atMs }, ...script]
+  const atMs = rng.chance('later', 0.2) ? Math.ceil(randomAnchor(baseline, rng).atMs) : 0
+  return [{ ...toSetIntervention(protocol, name, value), atMs }, ...script]
 }
 
-function mayChange(line: Intervention, { may }: GoalSpec): boolean {
+function mayChange(entry: Intervention, { may }: GoalSpec): boolean {
   const { move = [], alter = [], change = [], ask = [] } = may ?? {}
-  return line.do !== 'set' && (!may || [...move, ...alter, ...change, ...ask].includes(getInterventionName(line)))
+  return entry.do !== 'set' && (!may || [...move, ...alter, ...change, ...ask].includes(getInterventionName(entry)))
 }
 
-/** One line goes, hits another server, or comes at another time. */
-const meddles: Change = (script, ground, goal, dice) => {
-  const places = script.flatMap((line, place) => (mayChange(line, goal) ? [place] : []))
-  const place = places.length > 0 ? dice.pick('line', places) : -1
-  const line = script[place]
-  if (!line) return script
-  const how = dice.pick('how', ['away', 'other', 'other', 'near', 'near', 'anchored', 'anchored'])
-  if (how === 'away') return script.toSpliced(place, 1)
-  const other = dice.pick('other', ground.servers)
-  if (how === 'other' && line.do === 'op' && line.client !== undefined)
-    return script.with(place, { ...line, to: other })
-  if (how === 'other' && 'node' in line) return script.with(place, { ...line, node: other })
-  const near = line.atMs + dice.pick('sign', [-1, 1]) * dice.pick('by', [1, 5, 20, 50, 100, 300, 500, 1000])
-  const atMs = how === 'near' ? near : Math.ceil(drawAnchor(ground, dice).atMs) + dice.pick('after', [0, 1, 5, 20])
-  return script.with(place, { ...line, atMs: Math.min(ground.scenario.endMs - 1, Math.max(0, atMs)) })
+/** Removes one intervention, or changes its server or time. */
+const editIntervention: Mutation = (script, baseline, goal, rng) => {
+  const indexes = script.flatMap((entry, index) => (mayChange(entry, goal) ? [index] : []))
+  const index = indexes.length > 0 ? rng.pick('line', indexes) : -1
+  const entry = script[index]
+  if (!entry) return script
+  const edit = rng.pick('how', ['away', 'other', 'other', 'near', 'near', 'anchored', 'anchored'])
+  if (edit === 'away') return script.toSpliced(index, 1)
+  const other = rng.pick('other', baseline.servers)
+  if (edit === 'other' && entry.do === 'op' && entry.client !== undefined)
+    return script.with(index, { ...entry, to: other })
+  if (edit === 'other' && 'node' in entry) return script.with(index, { ...entry, node: other })
+  const nearbyMs = entry.atMs + rng.pick('sign', [-1, 1]) * rng.pick('by', [1, 5, 20, 50, 100, 300, 500, 1000])
+  const atMs =
+    edit === 'near' ? nearbyMs : Math.ceil(randomAnchor(baseline, rng).atMs) + rng.pick('after', [0, 1, 5, 20])
+  return script.with(index, { ...entry, atMs: Math.min(baseline.scenario.endMs - 1, Math.max(0, atMs)) })
 }
 
-const asks: Change = (script, ground, { may }, dice) => {
-  const allowed = ground.protocol.operations.filter(({ op }) => !may || may.ask?.includes(op))
+const addRequest: Mutation = (script, baseline, { may }, rng) => {
+  const allowed = baseline.protocol.operations.filter(({ op }) => !may || may.ask?.includes(op))
   if (allowed.length === 0) return script
-  const operation = dice.pick('operation', allowed)
-  if (operation.by === 'operator') return [...script, drawOrder(ground, [operation], dice)]
+  const operation = rng.pick('operation', allowed)
+  if (operation.by === 'operator') return [...script, randomOperatorCommand(baseline, [operation], rng)]
   return [
     ...script,
-    ...drawRequests(ground, [operation], dice.pick('count', [1, 1, 2, 3]), dice).map((request) => ({
+    ...randomRequests(baseline, [operation], rng.pick('count', [1, 1, 2, 3]), rng).map((request) => ({
       ...request,
       do: 'op' as const,
     })),
   ]
 }
 
-/** A line more, a line less, or one in place of another. */
-interface Difference {
+/** An added intervention, a removed one, or a replacement if both are set. */
+interface ScriptEdit {
   readonly added?: Intervention | undefined
-  readonly gone?: Intervention | undefined
+  readonly removed?: Intervention | undefined
 }
 
-function differencesOf(script: Script, told: Script): readonly Difference[] {
-  const left = [...subtractScript(told, script)]
-  const paired = subtractScript(script, told).map((added) => {
-    const place = left.findIndex((line) => getInterventionName(line) === getInterventionName(added))
-    return { added, gone: place < 0 ? undefined : left.splice(place, 1)[0] }
+function diffScripts(script: Script, authored: Script): readonly ScriptEdit[] {
+  const unpaired = [...subtractScript(authored, script)]
+  const paired = subtractScript(script, authored).map((added) => {
+    const index = unpaired.findIndex((entry) => getInterventionName(entry) === getInterventionName(added))
+    return { added, removed: index < 0 ? undefined : unpaired.splice(index, 1)[0] }
   })
-  return [...paired, ...left.map((gone) => ({ gone }))]
+  return [...paired, ...unpaired.map((removed) => ({ removed }))]
 }
 
-/** Without what it does not need, at times that can be read. */
-function shortened(first: Script, told: Scenario, reaches: (script: Script) => boolean): Way {
-  const scriptOf = (differences: readonly Difference[]): Script => {
-    const added = differences.flatMap((each) => each.added ?? [])
-    const kept = subtractScript(
-      told.script,
-      differences.flatMap((each) => each.gone ?? []),
+/** Removes unnecessary edits from a solution and rounds its numbers. */
+function shrinkSolution(first: Script, authored: Scenario, reachesGoal: (script: Script) => boolean): GoalSolution {
+  const scriptOf = (edits: readonly ScriptEdit[]): Script => {
+    const added = edits.flatMap((edit) => edit.added ?? [])
+    const unchanged = subtractScript(
+      authored.script,
+      edits.flatMap((edit) => edit.removed ?? []),
     )
-    // Of one instant, settings come first.
+    // Settings go first among interventions at the same time.
     return sortByTime([
-      ...added.filter((line) => line.do === 'set'),
-      ...kept,
-      ...added.filter((line) => line.do !== 'set'),
+      ...added.filter((entry) => entry.do === 'set'),
+      ...unchanged,
+      ...added.filter((entry) => entry.do !== 'set'),
     ])
   }
-  const holds = (differences: readonly Difference[]) => reaches(scriptOf(differences))
-  const all = differencesOf(first, told.script)
-  const shortest = NUMBERS.reduce(
+  const stillReaches = (edits: readonly ScriptEdit[]) => reachesGoal(scriptOf(edits))
+  const all = diffScripts(first, authored.script)
+  const shortest = ROUNDABLE_FIELDS.reduce(
     (best, field) =>
-      plainer(
+      simplifyEach(
         best,
-        (each) => (each.added ? roundedIn(field)(each.added).map((added) => ({ ...each, added })) : []),
-        holds,
+        (edit) => (edit.added ? roundField(field)(edit.added).map((added) => ({ ...edit, added })) : []),
+        stillReaches,
       ),
-    ddmin(all, holds),
+    ddmin(all, stillReaches),
   )
-  // Put together again, the lines of one instant may have another order.
+  // Keep the original if nothing shrank: rebuilding may reorder simultaneous interventions.
   const script = shortest === all ? first : scriptOf(shortest)
-  return { script, effort: countChanges({ ...told, script }, told), changes: shortest.length }
+  return { script, changeCount: countChanges({ ...authored, script }, authored), editCount: shortest.length }
 }

@@ -6,18 +6,18 @@ import { Simulation } from '../../core/engine/simulation.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 import { omit } from '../../lib/omit.ts'
 
-/** Whether its network loses or copies messages by itself. */
-export const hasChance = ({ network = {} }: Scenario): boolean =>
+/** Returns true if the network drops or duplicates messages at random. */
+export const hasRandomLoss = ({ network = {} }: Scenario): boolean =>
   [network, ...(network.links ?? [])].some(({ lossPct = 0, duplicatePct = 0 }) => lossPct + duplicatePct > 0)
 
-/** What the network has lost or copied by chance becomes a line each: so it is seen and counted, and what is not needed can go. */
-export function withChanceAsLines(story: Scenario, protocol: Protocol): Scenario {
+/** Converts random loss and duplication into explicit interventions, so that they can be shown and shrunk. */
+export function withScriptedLoss(scenario: Scenario, protocol: Protocol): Scenario {
   const trace: TraceEvent[] = []
-  new Simulation(createPlan(story, protocol), { trace }).runTo(msToMicros(story.endMs))
-  const lines = trace.flatMap((event): readonly Intervention[] => {
+  new Simulation(createPlan(scenario, protocol), { trace }).runTo(msToMicros(scenario.endMs))
+  const interventions = trace.flatMap((event): readonly Intervention[] => {
     const isLost = event.kind === 'gone' && event.why === 'lost'
-    const isCopy = event.kind === 'deliver' && event.birth.copy === 1
-    if (!isLost && !isCopy) return []
+    const isDuplicate = event.kind === 'deliver' && event.birth.copy === 1
+    if (!isLost && !isDuplicate) return []
     const { from, to, type, sentAt, k } = event.birth
     return [
       {
@@ -32,15 +32,14 @@ export function withChanceAsLines(story: Scenario, protocol: Protocol): Scenario
     ]
   })
   return {
-    ...story,
-    network: calmNetworkOf(story),
-    script: sortByTime([...story.script, ...lines]),
+    ...scenario,
+    network: getLosslessNetwork(scenario),
+    script: sortByTime([...scenario.script, ...interventions]),
   }
 }
 
-/** Its network, less what that loses or copies by chance. */
-export function calmNetworkOf({ network: given = {} }: Scenario): NetworkSpec {
-  const { links, ...network } = omit(given, 'lossPct', 'duplicatePct')
+export function getLosslessNetwork({ network: spec = {} }: Scenario): NetworkSpec {
+  const { links, ...network } = omit(spec, 'lossPct', 'duplicatePct')
   return {
     ...network,
     ...(links && { links: links.map((link) => omit(link, 'lossPct', 'duplicatePct')) }),

@@ -5,194 +5,219 @@ import type { Protocol } from '../../core/engine/protocol.ts'
 import { createPlan } from '../../core/engine/plan.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { withSetting } from '../../core/engine/setting.ts'
-import { bare, TrialRunner, isCheaper, SECOND } from './trial-runner.ts'
-import { breaks, isToBlame, NEAR_IN_HASTE, NEAR_KEPT } from './blame.ts'
-import type { Suspect } from './suspect.ts'
-import { shelvedOf } from './config-generator.ts'
-import { shrink } from './shrink.ts'
-import { roundsOf, type Origin, type Start } from './generator.ts'
-
-/** Finds a short story in which a promise breaks. Pure: the same quest and seed give the same story on every machine. */
+import { stripNarration, TrialRunner, hasLowerCost, STEPS_PER_SECOND } from './trial-runner.ts'
+import { violatesCheck, isCausedBySetting, QUICK_CONTROL_RUNS, CONTROL_RUNS } from './attribution.ts'
+import type { SettingUnderTest } from './setting-under-test.ts'
+import { getLibraryRuns } from './config-generator.ts'
+import { shrinkScenario } from './shrink.ts'
+import { generateSearchRounds, type ConfigOrigin, type GeneratorInput } from './scenario-generator.ts'
 
 export interface SearchRequest {
-  /** The learner's run. */
   readonly scenario: Scenario
-  /** What is to be blamed. Left out: any broken promise will do, under the settings as they are. */
-  readonly suspect?: Suspect | undefined
+  /** The setting that must cause the violation. If omitted, any violation under the current settings counts. */
+  readonly underTest?: SettingUnderTest | undefined
 }
 
-export interface Found {
-  /** Nothing is said in it. */
+/** A shrunk scenario that violates a guarantee. */
+export interface Counterexample {
+  /** The failing scenario, without narration. */
   readonly scenario: Scenario
   readonly check: string
-  /** Where the search came upon it; what it did not need of that setting is as in the learner's run. */
-  readonly origin: Origin
-  /** Of `OTHER_SEEDS`, those under which the same script breaks the same promise. */
-  readonly seedsBroken: number
+  /** The source of the configuration. Settings that the failure does not need are reset to the user's. */
+  readonly origin: ConfigOrigin
+  /** The number of other seeds, out of `REPRODUCTION_SEEDS`, with which the same violation occurs. */
+  readonly failingSeeds: number
 }
 
-export const OTHER_SEEDS = 10
+export const REPRODUCTION_SEEDS = 10
 
-export interface Progress {
-  /** Tried so far; not those that it takes to blame and shrink. */
+export interface FaultSearchProgress {
+  /** The number of runs tried, excluding those used for attribution and shrinking. */
   readonly runs: number
-  /** `elsewhere`: in other settings than the learner's, too. `shrinking`: something is found. */
+  /** `own`: the user's configuration; `elsewhere`: other configurations too; `shrinking`: a violation was found. */
   readonly stage: 'own' | 'elsewhere' | 'shrinking'
   /** A check that lacked its data in a run, and so could not have found a violation there. */
   readonly undecided?: Pick<Verdict, 'title' | 'why'> | undefined
 }
 
-interface Options {
-  /** Those of another protocol are left out. */
+interface SearchOptions {
+  /** Library scenarios to take configurations from. Those of other protocols are ignored. */
   readonly library: readonly Scenario[]
   /** Searches with different seeds try different runs. */
   readonly seed?: number
-  /** Left out: it goes on until it has found something. */
-  readonly runsMost?: number
-  /** Is told after every run. */
-  readonly onProgress?: (progress: Progress) => void
-  /** Once it says so, no shorter story is looked for than the one that there is. Left out, the search is the same on every machine. */
-  readonly isImpatient?: () => boolean
+  /** If omitted, the search continues until it finds a violation. */
+  readonly maxRuns?: number
+  readonly onProgress?: (progress: FaultSearchProgress) => void
+  /** Return true to accept the best counterexample so far. Using this makes the search non-deterministic. */
+  readonly shouldStop?: () => boolean
 }
 
-/** For so long most runs are asked only for the protocol's invariants. */
-const INVARIANTS_WORK = 6 * SECOND
-/** For taking out of a storm what hides whose fault it is. */
-const CALM_WORK = 0.15 * SECOND
+/** For this many simulation steps, most runs check only the protocol's invariants. */
+const INVARIANT_PHASE_STEPS = 6 * STEPS_PER_SECOND
+/** The step budget for removing unrelated faults that obscure the cause of a violation. */
+const ISOLATION_STEPS = 0.15 * STEPS_PER_SECOND
 
-/** From the first find on: for shrinking it, and for looking whether another is shorter, which is worth more where it is long. */
-const SHRINK_WORK = 1.2 * SECOND
-const betterWork = ({ scenario }: Found): number => (actsIn(scenario) > 1 ? 1.6 : 0.8) * SECOND
+/** The step budget for shrinking the first counterexample. `improvementSteps` limits the search for a shorter one. */
+const SHRINK_STEPS = 1.2 * STEPS_PER_SECOND
+const improvementSteps = ({ scenario }: Counterexample): number =>
+  (countFaultsAndCommands(scenario) > 1 ? 1.6 : 0.8) * STEPS_PER_SECOND
 
-/** Throws a `ScenarioError` where the quest's own scenario is wrong. That nothing is found proves nothing. */
-export function search(
-  quest: SearchRequest,
+/**
+ * Searches for a small scenario that violates a guarantee. Deterministic for a given request and seed. Finding nothing
+ * does not prove correctness. Throws `ScenarioError` if the request's scenario is invalid.
+ */
+export function searchForViolation(
+  request: SearchRequest,
   protocol: Protocol,
-  { library, seed = 0, runsMost = Infinity, onProgress, isImpatient }: Options,
-): { readonly found?: Found; readonly runs: number } {
-  const bench = new TrialRunner(protocol)
-  const start: Start = {
-    home: homeOf(quest, protocol),
-    suspect: quest.suspect,
-    shelf: shelvedOf(library.filter((each) => each.protocol === protocol.id)),
+  { library, seed = 0, maxRuns = Infinity, onProgress, shouldStop }: SearchOptions,
+): { readonly found?: Counterexample; readonly runs: number } {
+  const runner = new TrialRunner(protocol)
+  const input: GeneratorInput = {
+    original: getSearchScenario(request, protocol),
+    underTest: request.underTest,
+    libraryRuns: getLibraryRuns(library.filter((entry) => entry.protocol === protocol.id)),
     seed,
   }
-  let best: Found | undefined
-  let [runs, until, isElsewhere] = [0, Infinity, false]
-  const isOver = () => bench.work > until || (best !== undefined && isImpatient?.() === true)
-  for (const { origin, runs: round } of roundsOf(bench, start)) {
-    isElsewhere ||= origin.is !== 'own'
-    // Promises that have broken in this setting whatever is set.
-    const cleared = new Set<string>()
-    let place = 0
+  let best: Counterexample | undefined
+  let [runs, stepLimit, triedOtherConfigs] = [0, Infinity, false]
+  const isOver = () => runner.stepsUsed > stepLimit || (best !== undefined && shouldStop?.() === true)
+  for (const { origin, runs: round } of generateSearchRounds(runner, input)) {
+    triedOtherConfigs ||= origin.is !== 'own'
+    // Checks that fail in this configuration regardless of the setting under test.
+    const ruledOut = new Set<string>()
+    let index = 0
     for (const scenario of round) {
-      if (runs >= runsMost || isOver() || (best && isPlain(best))) return { ...(best && { found: best }), runs }
+      if (runs >= maxRuns || isOver() || (best && isMinimal(best))) return { ...(best && { found: best }), runs }
       runs++
-      // The general checks cost as much as the run. Where no invariant has broken for long, they may be the only ones that can.
-      const asked =
-        place++ % 3 === 0 || protocol.invariants.length === 0 || bench.work > INVARIANTS_WORK ? 'all' : 'invariants'
-      const blamed = blamedIn(bench, scenario, asked, start, cleared)
-      const stage = best || blamed ? 'shrinking' : isElsewhere ? 'elsewhere' : 'own'
-      onProgress?.({ runs, stage, ...(bench.undecided && { undecided: bench.undecided }) })
-      if (!blamed) continue
-      const begun = bench.work
-      const found = shortened(bench, { ...blamed, origin }, start, best && isOver)
-      if (!best) [best, until] = [found, begun + betterWork(found)]
-      else if (isCheaper(costsOf(found, bench), costsOf(best, bench))) best = found
+      // Full checking doubles the cost of a run, so use it for every third run until the invariant phase ends.
+      const selection =
+        index++ % 3 === 0 || protocol.invariants.length === 0 || runner.stepsUsed > INVARIANT_PHASE_STEPS
+          ? 'all'
+          : 'invariants'
+      const violation = findCausedViolation(runner, scenario, selection, input, ruledOut)
+      const stage = best || violation ? 'shrinking' : triedOtherConfigs ? 'elsewhere' : 'own'
+      onProgress?.({ runs, stage, ...(runner.undecided && { undecided: runner.undecided }) })
+      if (!violation) continue
+      const startSteps = runner.stepsUsed
+      const found = buildCounterexample(runner, { ...violation, origin }, input, best && isOver)
+      if (!best) [best, stepLimit] = [found, startSteps + improvementSteps(found)]
+      else if (hasLowerCost(costsOf(found, runner), costsOf(best, runner))) best = found
     }
   }
   return { runs }
 }
 
-/** The suspect is as it is now from the beginning to the end. */
-export function homeOf({ scenario, suspect }: SearchRequest, protocol: Protocol): Scenario {
-  const run = bare(scenario)
-  if (!suspect) return createPlan(run, protocol).scenario
-  const { knob, rule } = suspect.now
-  const script = run.script.filter((line) => line.do !== 'set' || line.knob !== knob || line.rule !== rule)
-  return createPlan(withSetting({ ...run, script }, suspect.now), protocol).scenario
+/** Returns the user's scenario with the setting under test applied for the whole run. */
+export function getSearchScenario({ scenario, underTest }: SearchRequest, protocol: Protocol): Scenario {
+  const run = stripNarration(scenario)
+  if (!underTest) return createPlan(run, protocol).scenario
+  const { knob, rule } = underTest.current
+  const script = run.script.filter((entry) => entry.do !== 'set' || entry.knob !== knob || entry.rule !== rule)
+  return createPlan(withSetting({ ...run, script }, underTest.current), protocol).scenario
 }
 
-type Blamed = Pick<Found, 'scenario' | 'check'>
+type Violation = Pick<Counterexample, 'scenario' | 'check'>
 
-/** The gravest promise that is broken through the suspect. `cleared` grows by those of which that was not so. */
-function blamedIn(
-  bench: TrialRunner,
+/** Returns the first violation caused by the setting under test. Adds checks with another cause to `ruledOut`. */
+function findCausedViolation(
+  runner: TrialRunner,
   scenario: Scenario,
-  asked: 'all' | 'invariants',
-  start: Start,
-  cleared: Set<string>,
-): Blamed | undefined {
-  const { suspect } = start
-  for (const { check } of bench.broken(scenario, asked) ?? []) {
-    if (!suspect) return { scenario, check }
-    if (cleared.has(check) || !isToBlame(bench, scenario, check, suspect, 0)) continue
-    if (isToBlame(bench, scenario, check, suspect)) return { scenario, check }
-    // In a storm, other faults may break the same promise by chance: without them it may be clear.
-    const calmer = shrunk(bench, { scenario, check }, start, after(bench, CALM_WORK), 0)
-    if (calmer !== scenario && isToBlame(bench, calmer, check, suspect)) return { scenario: calmer, check }
-    cleared.add(check)
+  selection: 'all' | 'invariants',
+  input: GeneratorInput,
+  ruledOut: Set<string>,
+): Violation | undefined {
+  const { underTest } = input
+  for (const { check } of runner.findViolations(scenario, selection) ?? []) {
+    if (!underTest) return { scenario, check }
+    if (ruledOut.has(check) || !isCausedBySetting(runner, scenario, check, underTest, 0)) continue
+    if (isCausedBySetting(runner, scenario, check, underTest)) return { scenario, check }
+    // Other faults may violate the same guarantee by chance, so remove them and test again.
+    const reduced = shrinkViolation(runner, { scenario, check }, input, createStepDeadline(runner, ISOLATION_STEPS), 0)
+    if (reduced !== scenario && isCausedBySetting(runner, reduced, check, underTest))
+      return { scenario: reduced, check }
+    ruledOut.add(check)
   }
   return undefined
 }
 
-/** Says when so much more work has been done. */
-function after(bench: TrialRunner, work: number): () => boolean {
-  const until = bench.work + work
-  return () => bench.work >= until
+/** Returns a function that becomes true once `steps` more steps have been used. */
+function createStepDeadline(runner: TrialRunner, steps: number): () => boolean {
+  const stepLimit = runner.stepsUsed + steps
+  return () => runner.stepsUsed >= stepLimit
 }
 
-function shrunk(
-  bench: TrialRunner,
-  { scenario, check }: Blamed,
-  { home, suspect }: Start,
+function shrinkViolation(
+  runner: TrialRunner,
+  { scenario, check }: Violation,
+  { original, underTest }: GeneratorInput,
   isOver: () => boolean,
-  nearKept: number,
+  controlRuns: number,
 ): Scenario {
-  const holds = (story: Scenario) =>
+  const reproduces = (candidate: Scenario) =>
     !isOver() &&
-    (!suspect || isSetSo(story, suspect)) &&
-    breaks(bench, story, check) === true &&
-    (!suspect || isToBlame(bench, story, check, suspect, nearKept))
-  return shrink(scenario, { protocol: bench.protocol, home, holds })
+    (!underTest || hasTestedSetting(candidate, underTest)) &&
+    violatesCheck(runner, candidate, check) === true &&
+    (!underTest || isCausedBySetting(runner, candidate, check, underTest, controlRuns))
+  return shrinkScenario(scenario, { protocol: runner.protocol, original, reproduces })
 }
 
-/** `isOver` left out: it is the first story, and each try at it has the work that it needs. */
-function shortened(bench: TrialRunner, first: Omit<Found, 'seedsBroken'>, start: Start, isOver?: () => boolean): Found {
+/** Shrinks a violation and tries it with other seeds. Without `isOver`, each shrink attempt gets a full budget. */
+function buildCounterexample(
+  runner: TrialRunner,
+  first: Omit<Counterexample, 'failingSeeds'>,
+  input: GeneratorInput,
+  isOver?: () => boolean,
+): Counterexample {
   const { check } = first
-  const { suspect } = start
-  const quick = shrunk(bench, first, start, isOver ?? after(bench, SHRINK_WORK), NEAR_IN_HASTE)
-  const isSound = !suspect || isToBlame(bench, quick, check, suspect)
-  const scenario = isSound ? quick : shrunk(bench, first, start, isOver ?? after(bench, SHRINK_WORK), NEAR_KEPT)
-  const others = Array.from({ length: OTHER_SEEDS }, (_, i) => ({ ...scenario, seed: scenario.seed + i + 1 }))
-  return { ...first, scenario, seedsBroken: others.filter((each) => breaks(bench, each, check)).length }
+  const { underTest } = input
+  const quick = shrinkViolation(
+    runner,
+    first,
+    input,
+    isOver ?? createStepDeadline(runner, SHRINK_STEPS),
+    QUICK_CONTROL_RUNS,
+  )
+  const isSound = !underTest || isCausedBySetting(runner, quick, check, underTest)
+  const scenario = isSound
+    ? quick
+    : shrinkViolation(runner, first, input, isOver ?? createStepDeadline(runner, SHRINK_STEPS), CONTROL_RUNS)
+  const others = Array.from({ length: REPRODUCTION_SEEDS }, (_, i) => ({ ...scenario, seed: scenario.seed + i + 1 }))
+  return {
+    ...first,
+    scenario,
+    failingSeeds: others.filter((reseeded) => violatesCheck(runner, reseeded, check)).length,
+  }
 }
 
-function isSetSo({ rulesOff = [], knobs = {} }: Scenario, { now: { rule, knob = '', value } }: Suspect): boolean {
+function hasTestedSetting(
+  { rulesOff = [], knobs = {} }: Scenario,
+  { current: { rule, knob = '', value } }: SettingUnderTest,
+): boolean {
   return rule === undefined ? isJsonEqual(knobs[knob], value) : rulesOff.includes(rule)
 }
 
-/** Faults, and what operators do. */
-export const actsIn = ({ script, workload = [] }: Scenario): number =>
+/** Counts the faults, operator commands, membership changes and setting changes in a scenario. */
+export const countFaultsAndCommands = ({ script, workload = [] }: Scenario): number =>
   script.filter(
-    (line) =>
-      startsFault(line) || (line.do === 'op' ? line.client === undefined : ['add', 'remove', 'set'].includes(line.do)),
+    (entry) =>
+      startsFault(entry) ||
+      (entry.do === 'op' ? entry.client === undefined : ['add', 'remove', 'set'].includes(entry.do)),
   ).length + workload.filter(({ node }) => node !== undefined).length
 
-/** Nothing much shorter can come. */
-const isPlain = ({ scenario, seedsBroken }: Found): boolean =>
-  actsIn(scenario) === 0 && seedsBroken === OTHER_SEEDS && (scenario.rulesOff?.length ?? 0) <= 1
+/** Returns true if a counterexample is so simple that the search can stop. */
+const isMinimal = ({ scenario, failingSeeds }: Counterexample): boolean =>
+  countFaultsAndCommands(scenario) === 0 && failingSeeds === REPRODUCTION_SEEDS && (scenario.rulesOff?.length ?? 0) <= 1
 
 /**
- * Better is, in this order: fewer rules off; fewer acts; the protocol's own promise; faults in place of an operator's acts; breaking under
- * other seeds; the learner's own setting; fewer lines.
+ * Ranks counterexamples. In order, prefers fewer disabled rules, fewer faults and commands, a protocol invariant,
+ * faults over commands, failing with other seeds, the user's configuration, and a shorter script.
  */
-const costsOf = ({ scenario, check, origin, seedsBroken }: Found, bench: TrialRunner): readonly number[] => [
+const costsOf = ({ scenario, check, origin, failingSeeds }: Counterexample, runner: TrialRunner): readonly number[] => [
   scenario.rulesOff?.length ?? 0,
-  actsIn(scenario),
-  Number(!bench.isInvariant(check)),
+  countFaultsAndCommands(scenario),
+  Number(!runner.isInvariant(check)),
   -scenario.script.filter(startsFault).length,
-  Number(seedsBroken < OTHER_SEEDS / 2),
+  Number(failingSeeds < REPRODUCTION_SEEDS / 2),
   Number(origin.is !== 'own'),
   scenario.script.length + (scenario.workload?.length ?? 0),
 ]

@@ -8,240 +8,260 @@ import type { OpSpec, Scenario } from '../../core/engine/scenario.ts'
 import { withSetting } from '../../core/engine/setting.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import { omit } from '../../lib/omit.ts'
-import { hasChance, withChanceAsLines } from './network-randomness.ts'
-import { ddmin, NUMBERS, plainer, roundedIn, type Holds } from './ddmin.ts'
+import { hasRandomLoss, withScriptedLoss } from './network-randomness.ts'
+import { ddmin, ROUNDABLE_FIELDS, simplifyEach, roundField, type ShrinkPredicate } from './ddmin.ts'
 
-/** The fewest and plainest faults and requests that still do it, at times that can be read. */
-
-interface Shrinking {
+interface ShrinkContext {
   readonly protocol: Protocol
-  /** Its settings, rules, cluster, network and seed are the plainest there are. */
-  readonly home: Scenario
-  readonly holds: Holds<Scenario>
+  /** The user's scenario. Shrinking moves settings, rules, cluster, network and seed back toward it. */
+  readonly original: Scenario
+  readonly reproduces: ShrinkPredicate<Scenario>
 }
-type Pass = (story: Scenario, shrinking: Shrinking) => Scenario
+type ShrinkPass = (scenario: Scenario, context: ShrinkContext) => Scenario
 
-const ROUNDS_MOST = 4
+const MAX_ROUNDS = 4
 
-/** `holds` is true of `story`, and of what is returned. Greedy: a shorter story of another kind may exist. */
-export function shrink(story: Scenario, shrinking: Shrinking): Scenario {
-  const through = (passes: readonly Pass[], from: Scenario) => passes.reduce((now, pass) => pass(now, shrinking), from)
-  let best = through([endsSooner, withoutChance], story)
-  for (let round = 0, before; round < ROUNDS_MOST && best !== before; round++) {
+/** Greedily shrinks `scenario` while `reproduces` stays true. The result may not be the global minimum. */
+export function shrinkScenario(scenario: Scenario, context: ShrinkContext): Scenario {
+  const applyPasses = (passes: readonly ShrinkPass[], from: Scenario) =>
+    passes.reduce((current, pass) => pass(current, context), from)
+  let best = applyPasses([trimEnd, removeRandomLoss], scenario)
+  for (let round = 0, before; round < MAX_ROUNDS && best !== before; round++) {
     before = best
-    best = through([endsSooner, fewerLines, fewerRequests, asAtHome, fewerClients, plainerFaults], best)
+    best = applyPasses(
+      [trimEnd, shrinkScript, shrinkWorkload, restoreSettings, removeIdleClients, simplifyFaults],
+      best,
+    )
   }
-  return through([beginsSooner, rounder, fewerLines, fewerRequests, endsSooner], best)
+  return applyPasses([trimStart, roundNumbers, shrinkScript, shrinkWorkload, trimEnd], best)
 }
 
-/** A pass over one of a story's lists. */
-const over =
+/** Creates a pass that shrinks the scenario's script or workload. */
+const createListPass =
   <Field extends 'script' | 'workload'>(
     field: Field,
     change: (
       items: NonNullable<Scenario[Field]>,
-      holds: Holds<NonNullable<Scenario[Field]>>,
+      reproduces: ShrinkPredicate<NonNullable<Scenario[Field]>>,
     ) => NonNullable<Scenario[Field]>,
-  ): Pass =>
-  (story, { holds }) => {
-    const items = story[field]
-    const best = items && change(items, (each) => holds({ ...story, [field]: each }))
-    return best === items ? story : { ...story, [field]: best }
+  ): ShrinkPass =>
+  (scenario, { reproduces }) => {
+    const items = scenario[field]
+    const best = items && change(items, (candidate) => reproduces({ ...scenario, [field]: candidate }))
+    return best === items ? scenario : { ...scenario, [field]: best }
   }
 
-const firstOf = (story: Scenario, candidates: readonly Scenario[], holds: Holds<Scenario>): Scenario =>
-  candidates.find((each) => holds(each)) ?? story
+const firstReproducing = (
+  scenario: Scenario,
+  candidates: readonly Scenario[],
+  reproduces: ShrinkPredicate<Scenario>,
+): Scenario => candidates.find((candidate) => reproduces(candidate)) ?? scenario
 
-const CHANCES_MOST = 8
+const MAX_SCRIPTED_LOSSES = 8
 
-/** Unless it takes so many of them that the story is better told by its network. */
-const withoutChance: Pass = (story, shrinking) => {
-  if (!hasChance(story)) return story
-  const spelt = withChanceAsLines(story, shrinking.protocol)
-  const least = shrinking.holds(spelt) ? fewerLines(spelt, shrinking) : story
-  return least.script.length <= story.script.length + CHANCES_MOST ? least : story
+/** Replaces random loss with explicit interventions, unless that takes too many of them. */
+const removeRandomLoss: ShrinkPass = (scenario, context) => {
+  if (!hasRandomLoss(scenario)) return scenario
+  const scripted = withScriptedLoss(scenario, context.protocol)
+  const minimal = context.reproduces(scripted) ? shrinkScript(scripted, context) : scenario
+  return minimal.script.length <= scenario.script.length + MAX_SCRIPTED_LOSSES ? minimal : scenario
 }
 
-/** First all that is done to one node or link: a crash goes with its restart. */
-const fewerLines = over('script', (lines, holds) => {
-  const at = (places: readonly string[]) => lines.filter((line) => places.includes(getInterventionTarget(line)))
-  const all = [...new Set(lines.map(getInterventionTarget))]
-  const needed = all.length < lines.length ? ddmin(all, (places) => holds(at(places))) : all
-  return ddmin(needed === all ? lines : at(needed), holds)
+/** Removes interventions, first grouped by node or link so that a crash is removed with its restart. */
+const shrinkScript = createListPass('script', (interventions, reproduces) => {
+  const forTargets = (targets: readonly string[]) =>
+    interventions.filter((entry) => targets.includes(getInterventionTarget(entry)))
+  const all = [...new Set(interventions.map(getInterventionTarget))]
+  const needed = all.length < interventions.length ? ddmin(all, (targets) => reproduces(forTargets(targets))) : all
+  return ddmin(needed === all ? interventions : forTargets(needed), reproduces)
 })
 
-export const isStream = ({ every, poissonPerSecond }: OpSpec): boolean =>
+export const isRecurringOp = ({ every, poissonPerSecond }: OpSpec): boolean =>
   every !== undefined || poissonPerSecond !== undefined
 
-const fewerSteps = over('workload', (requests, holds) =>
+const shrinkTransactions = createListPass('workload', (requests, reproduces) =>
   requests.reduce((best, request, i) => {
     const txn =
-      request.txn && ddmin(request.txn, (steps) => steps.length > 0 && holds(best.with(i, { ...request, txn: steps })))
+      request.txn &&
+      ddmin(request.txn, (steps) => steps.length > 0 && reproduces(best.with(i, { ...request, txn: steps })))
     return txn && txn !== request.txn ? best.with(i, { ...request, txn }) : best
   }, requests),
 )
 
-function fewerRequests(story: Scenario, shrinking: Shrinking): Scenario {
-  const fewerOf = over('workload', ddmin)
-  const less = fewerOf(story, shrinking)
-  const single = less.workload?.some(isStream)
-    ? firstOf(less, [oneByOne(less, shrinking.protocol)], shrinking.holds)
-    : less
-  return fewerSteps(single === less ? less : fewerOf(single, shrinking), shrinking)
+function shrinkWorkload(scenario: Scenario, context: ShrinkContext): Scenario {
+  const dropRequests = createListPass('workload', ddmin)
+  const smaller = dropRequests(scenario, context)
+  const expanded = smaller.workload?.some(isRecurringOp)
+    ? firstReproducing(smaller, [expandWorkload(smaller, context.protocol)], context.reproduces)
+    : smaller
+  return shrinkTransactions(expanded === smaller ? smaller : dropRequests(expanded, context), context)
 }
 
-/** What its clients asked for, as single requests: of a stream few are needed. */
-function oneByOne(story: Scenario, protocol: Protocol): Scenario {
-  const simulation = new Simulation(createPlan(story, protocol))
+/** Replaces recurring requests with the single requests that they produced, so that most can be removed. */
+function expandWorkload(scenario: Scenario, protocol: Protocol): Scenario {
+  const simulation = new Simulation(createPlan(scenario, protocol))
   simulation.runTo(simulation.plan.endsAt)
-  const asked = simulation.world().operations.map(({ op, client, calledAt }): OpSpec => ({
+  const requests = simulation.world().operations.map(({ op, client, calledAt }): OpSpec => ({
     atMs: microsToMs(calledAt),
     client,
     ...omit(op, 'id'),
   }))
   return {
-    ...story,
-    workload: [...(story.workload ?? []).filter(({ node }) => node !== undefined), ...asked],
-    script: story.script.filter((line) => line.do !== 'op' || line.client === undefined),
+    ...scenario,
+    workload: [...(scenario.workload ?? []).filter(({ node }) => node !== undefined), ...requests],
+    script: scenario.script.filter((entry) => entry.do !== 'op' || entry.client === undefined),
   }
 }
 
-/** Whatever is not needed is as the learner has it, and other rules are on again. */
-function asAtHome(story: Scenario, { protocol, home, holds }: Shrinking): Scenario {
-  const taken =
+/** Restores the original settings and re-enables safety rules wherever the result still reproduces. */
+function restoreSettings(scenario: Scenario, { protocol, original, reproduces }: ShrinkContext): Scenario {
+  const restoreFields =
     (...fields: readonly ('nodes' | 'clients' | 'network' | 'stakes' | 'seed' | 'quietMs')[]) =>
-    (now: Scenario) =>
+    (current: Scenario) =>
       ({
-        ...omit(now, ...fields),
-        ...Object.fromEntries(fields.filter((field) => field in home).map((field) => [field, home[field]])),
+        ...omit(current, ...fields),
+        ...Object.fromEntries(fields.filter((field) => field in original).map((field) => [field, original[field]])),
       }) as Scenario
-  const knobOf =
+  const restoreKnob =
     (name: string) =>
-    (now: Scenario): Scenario => ({
-      ...now,
+    (current: Scenario): Scenario => ({
+      ...current,
       knobs: {
-        ...omit(now.knobs ?? {}, name),
-        ...(home.knobs && name in home.knobs && { [name]: home.knobs[name] }),
+        ...omit(current.knobs ?? {}, name),
+        ...(original.knobs && name in original.knobs && { [name]: original.knobs[name] }),
       },
     })
-  const valuesOf = (now: Scenario) =>
-    Object.entries(protocol.knobs).map(([name, knob]) => now.knobs?.[name] ?? knob.default)
-  const runOf = (now: Scenario) => [
-    valuesOf(now),
-    now.rulesOff ?? [],
-    now.nodes,
-    now.clients,
-    now.network,
-    now.seed,
-    now.quietMs,
+  const knobValues = (current: Scenario) =>
+    Object.entries(protocol.knobs).map(([name, knob]) => current.knobs?.[name] ?? knob.default)
+  const runSettings = (current: Scenario) => [
+    knobValues(current),
+    current.rulesOff ?? [],
+    current.nodes,
+    current.clients,
+    current.network,
+    current.seed,
+    current.quietMs,
   ]
   const changes = [
-    ...(story.rulesOff ?? []).map((rule) => (now: Scenario) => withSetting(now, { do: 'set', rule, on: true })),
-    (now: Scenario) => ({ ...now, knobs: home.knobs ?? {} }),
-    ...Object.keys(protocol.knobs).map(knobOf),
-    taken('nodes', 'clients', 'network', 'stakes'),
-    taken('network'),
-    taken('clients'),
-    taken('seed'),
-    taken('quietMs'),
+    ...(scenario.rulesOff ?? []).map(
+      (rule) => (current: Scenario) => withSetting(current, { do: 'set', rule, on: true }),
+    ),
+    (current: Scenario) => ({ ...current, knobs: original.knobs ?? {} }),
+    ...Object.keys(protocol.knobs).map(restoreKnob),
+    restoreFields('nodes', 'clients', 'network', 'stakes'),
+    restoreFields('network'),
+    restoreFields('clients'),
+    restoreFields('seed'),
+    restoreFields('quietMs'),
   ]
   return changes.reduce((best, change) => {
     const changed = change(best)
-    const isPlainer = !isJsonEqual(runOf(changed), runOf(best)) && (hasChance(best) || !hasChance(changed))
-    return isPlainer && holds(changed) ? changed : best
-  }, story)
+    const isSimpler =
+      !isJsonEqual(runSettings(changed), runSettings(best)) && (hasRandomLoss(best) || !hasRandomLoss(changed))
+    return isSimpler && reproduces(changed) ? changed : best
+  }, scenario)
 }
 
-/** Clients that were drawn and ask for nothing leave the stage. */
-export function fewerClients(story: Scenario, { home, holds }: Shrinking): Scenario {
-  const { clients, script, workload = [] } = story
-  if (typeof clients !== 'number' || clients === home.clients) return story
-  const asks = ({ id }: { readonly id: string }) =>
-    [...script, ...workload].some((each) => 'client' in each && each.client === id)
-  const kept = toNodeSpecs('c', clients).slice(
+/** Removes trailing clients that send no requests, unless the client count is the original one. */
+export function removeIdleClients(scenario: Scenario, { original, reproduces }: ShrinkContext): Scenario {
+  const { clients, script, workload = [] } = scenario
+  if (typeof clients !== 'number' || clients === original.clients) return scenario
+  const isActive = ({ id }: { readonly id: string }) =>
+    [...script, ...workload].some((entry) => 'client' in entry && entry.client === id)
+  const remaining = toNodeSpecs('c', clients).slice(
     0,
-    Math.max(home.clients === 0 ? 0 : 1, toNodeSpecs('c', clients).findLastIndex(asks) + 1),
+    Math.max(original.clients === 0 ? 0 : 1, toNodeSpecs('c', clients).findLastIndex(isActive) + 1),
   )
-  const isThere = (id: string) => [...kept, ...toNodeSpecs('n', story.nodes)].some((each) => each.id === id)
-  const lines = script.map((line) =>
-    line.do === 'partition' ? { ...line, sides: line.sides.map((side) => side.filter(isThere)) } : line,
+  const exists = (id: string) => [...remaining, ...toNodeSpecs('n', scenario.nodes)].some((node) => node.id === id)
+  const interventions = script.map((entry) =>
+    entry.do === 'partition' ? { ...entry, sides: entry.sides.map((side) => side.filter(exists)) } : entry,
   )
-  return kept.length < clients ? firstOf(story, [{ ...story, clients: kept.length, script: lines }], holds) : story
+  return remaining.length < clients
+    ? firstReproducing(scenario, [{ ...scenario, clients: remaining.length, script: interventions }], reproduces)
+    : scenario
 }
 
-/** A link that is cut is easier told than one that is slow, lossy or narrow; a crash than a full disk or a slow server. */
-function plainerFaults(story: Scenario, shrinking: Shrinking): Scenario {
-  let whole = story
-  for (const line of story.script.filter((each) => startsFault(each) && getInterventionTraits(each.do).lasting)) {
-    const isOfIt = (each: Intervention) =>
-      each.do === line.do && getInterventionTarget(each) === getInterventionTarget(line)
-    const script = whole.script.map((each) => (isOfIt(each) ? blunt(each) : each))
-    if (!isJsonEqual(script, whole.script)) whole = firstOf(whole, [{ ...whole, script }], shrinking.holds)
+/** Prefers simple faults: a cut over a slow, lossy or throttled link; a crash over a full disk or slow node. */
+function simplifyFaults(scenario: Scenario, context: ShrinkContext): Scenario {
+  let best = scenario
+  for (const entry of scenario.script.filter(
+    (other) => startsFault(other) && getInterventionTraits(other.do).lasting,
+  )) {
+    const isSameFault = (other: Intervention) =>
+      other.do === entry.do && getInterventionTarget(other) === getInterventionTarget(entry)
+    const script = best.script.map((other) => (isSameFault(other) ? toBasicFault(other) : other))
+    if (!isJsonEqual(script, best.script)) best = firstReproducing(best, [{ ...best, script }], context.reproduces)
   }
-  return over('script', (lines, holds) => plainer(lines, plainerFormsOf, holds))(whole, shrinking)
+  return createListPass('script', (interventions, reproduces) =>
+    simplifyEach(interventions, getSimplerForms, reproduces),
+  )(best, context)
 }
 
-function blunt(line: Intervention): Intervention {
-  const { atMs } = line
-  if (line.do === 'lossy' || line.do === 'slowLink' || line.do === 'bandwidth') {
-    return { atMs, do: startsFault(line) ? 'cut' : 'heal', from: line.from, to: line.to }
+function toBasicFault(entry: Intervention): Intervention {
+  const { atMs } = entry
+  if (entry.do === 'lossy' || entry.do === 'slowLink' || entry.do === 'bandwidth') {
+    return { atMs, do: startsFault(entry) ? 'cut' : 'heal', from: entry.from, to: entry.to }
   }
-  if (line.do !== 'slow' && line.do !== 'diskFull') return line
-  return { atMs, do: startsFault(line) ? 'crash' : 'restart', node: line.node }
+  if (entry.do !== 'slow' && entry.do !== 'diskFull') return entry
+  return { atMs, do: startsFault(entry) ? 'crash' : 'restart', node: entry.node }
 }
 
-function plainerFormsOf(line: Intervention): readonly Intervention[] {
-  // The next one of its kind is also there under another seed.
-  if ('sentAtMs' in line)
-    return [{ ...omit(line, 'sentAtMs', 'k', 'copy'), atMs: Math.floor(line.sentAtMs ?? 0) } as Intervention]
-  if (line.do === 'hold') return [{ ...omit(line, 'forMs'), do: 'drop' }]
-  if (line.do === 'wipe') return [{ ...line, do: 'crash' }]
-  if ('oneWay' in line) return [omit(line, 'oneWay') as Intervention]
-  return line.do === 'op' && line.to !== undefined ? [omit(line, 'to')] : []
+function getSimplerForms(entry: Intervention): readonly Intervention[] {
+  // Targeting the next message of this type, rather than an exact one, also works with other seeds.
+  if ('sentAtMs' in entry)
+    return [{ ...omit(entry, 'sentAtMs', 'k', 'copy'), atMs: Math.floor(entry.sentAtMs ?? 0) } as Intervention]
+  if (entry.do === 'hold') return [{ ...omit(entry, 'forMs'), do: 'drop' }]
+  if (entry.do === 'wipe') return [{ ...entry, do: 'crash' }]
+  if ('oneWay' in entry) return [omit(entry, 'oneWay') as Intervention]
+  return entry.do === 'op' && entry.to !== undefined ? [omit(entry, 'to')] : []
 }
 
-function rounder(story: Scenario, shrinking: Shrinking): Scenario {
+function roundNumbers(scenario: Scenario, context: ShrinkContext): Scenario {
   const passes = [
-    over('workload', (requests, holds) =>
-      plainer(requests, (each) => (each.to === undefined ? [] : [omit(each, 'to')]), holds),
+    createListPass('workload', (requests, reproduces) =>
+      simplifyEach(requests, (request) => (request.to === undefined ? [] : [omit(request, 'to')]), reproduces),
     ),
-    over('workload', (requests, holds) => plainer(requests, roundedIn('atMs'), holds)),
-    ...NUMBERS.map((field) => over('script', (lines, holds) => plainer(lines, roundedIn(field), holds))),
+    createListPass('workload', (requests, reproduces) => simplifyEach(requests, roundField('atMs'), reproduces)),
+    ...ROUNDABLE_FIELDS.map((field) =>
+      createListPass('script', (interventions, reproduces) =>
+        simplifyEach(interventions, roundField(field), reproduces),
+      ),
+    ),
   ]
-  return passes.reduce((now, pass) => pass(now, shrinking), story)
+  return passes.reduce((current, pass) => pass(current, context), scenario)
 }
 
-const timesOf = ({ script, workload = [] }: Scenario): readonly number[] =>
+const getEventTimes = ({ script, workload = [] }: Scenario): readonly number[] =>
   [...script, ...workload, ...workload.flatMap(({ txn = [] }) => txn.filter(({ atMs }) => atMs !== undefined))].map(
     ({ atMs = 0 }) => atMs,
   )
 
-/** Nobody wants to watch a cluster to which nothing happens. */
-function beginsSooner(story: Scenario, { holds }: Shrinking): Scenario {
-  const firstMs = Math.min(...timesOf(story))
-  const sooner = (byMs: number): Scenario => {
-    const moved = <T extends { readonly atMs?: number | undefined }>(each: T): T =>
-      each.atMs === undefined ? each : { ...each, atMs: Number((each.atMs - byMs).toFixed(3)) }
-    const workload = (story.workload ?? []).map((each) => ({
-      ...moved(each),
-      ...(each.txn && { txn: each.txn.map(moved) }),
+/** Shifts all events earlier to remove idle time at the start. */
+function trimStart(scenario: Scenario, { reproduces }: ShrinkContext): Scenario {
+  const firstMs = Math.min(...getEventTimes(scenario))
+  const shiftBy = (byMs: number): Scenario => {
+    const shift = <T extends { readonly atMs?: number | undefined }>(item: T): T =>
+      item.atMs === undefined ? item : { ...item, atMs: Number((item.atMs - byMs).toFixed(3)) }
+    const workload = (scenario.workload ?? []).map((request) => ({
+      ...shift(request),
+      ...(request.txn && { txn: request.txn.map(shift) }),
     }))
-    return { ...story, script: story.script.map(moved), workload, endMs: story.endMs - byMs }
+    return { ...scenario, script: scenario.script.map(shift), workload, endMs: scenario.endMs - byMs }
   }
-  const by = [100, 500, 1000].map((leftMs) => Math.floor((firstMs - leftMs) / 100) * 100)
-  return firstOf(story, by.filter((ms) => ms > 0 && ms < story.endMs).map(sooner), holds)
+  const shifts = [100, 500, 1000].map((leftMs) => Math.floor((firstMs - leftMs) / 100) * 100)
+  return firstReproducing(scenario, shifts.filter((ms) => ms > 0 && ms < scenario.endMs).map(shiftBy), reproduces)
 }
 
-function endsSooner(story: Scenario, { holds }: Shrinking): Scenario {
-  const lastMs = Math.max(0, ...timesOf(story))
-  const ends = [lastMs + 500, lastMs + 1000, lastMs + 2000, story.endMs / 4, story.endMs / 2].map(
+function trimEnd(scenario: Scenario, { reproduces }: ShrinkContext): Scenario {
+  const lastMs = Math.max(0, ...getEventTimes(scenario))
+  const ends = [lastMs + 500, lastMs + 1000, lastMs + 2000, scenario.endMs / 4, scenario.endMs / 2].map(
     (ms) => Math.ceil(ms / 500) * 500,
   )
-  const sooner = [...new Set(ends)].filter((ms) => ms < story.endMs).toSorted((a, b) => a - b)
-  const until = (endMs: number): Scenario => ({
-    ...story,
+  const earlierEnds = [...new Set(ends)].filter((ms) => ms < scenario.endMs).toSorted((a, b) => a - b)
+  const endAt = (endMs: number): Scenario => ({
+    ...scenario,
     endMs,
-    script: story.script.filter(({ atMs }) => atMs <= endMs),
+    script: scenario.script.filter(({ atMs }) => atMs <= endMs),
   })
-  return firstOf(story, sooner.map(until), holds)
+  return firstReproducing(scenario, earlierEnds.map(endAt), reproduces)
 }

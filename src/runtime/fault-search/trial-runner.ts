@@ -11,31 +11,28 @@ import { omit } from '../../lib/omit.ts'
 import { buildFinalCheckInput } from '../check-input.ts'
 import { getSelectedVerdicts } from '../verdicts.ts'
 
-/** The same run with nothing that is said of it: none of that need be true of another one. */
-export const bare = (scenario: Scenario): Scenario => ({
+/** Removes narration, variants and expectations, which may not be true of a modified run. */
+export const stripNarration = (scenario: Scenario): Scenario => ({
   ...omit(scenario, 'stops', 'beats', 'lesson', 'variants', 'card', 'model', 'logs'),
   sources: [],
   expect: [],
 })
 
-/** Reading a scenario and judging its run take about as long as so many steps. */
-const STEPS_A_RUN = 150
+/** The approximate cost of parsing and checking one run, in simulation steps. */
+const RUN_OVERHEAD_STEPS = 150
 
-/** About so many steps are played and judged in a second, on one core of a laptop. */
-export const SECOND = 150_000
+/** The approximate number of steps that one laptop core simulates and checks per second. */
+export const STEPS_PER_SECOND = 150_000
 
-/** Costs in the order in which they count: the first that differs decides. */
-export const isCheaper = (one: readonly number[], other: readonly number[]): boolean =>
-  (one.map((cost, i) => cost - (other[i] ?? 0)).find((by) => by !== 0) ?? 0) < 0
+/** Returns true if cost vector `a` is lexicographically smaller than `b`. */
+export const hasLowerCost = (a: readonly number[], b: readonly number[]): boolean =>
+  (a.map((cost, i) => cost - (b[i] ?? 0)).find((diff) => diff !== 0) ?? 0) < 0
 
-/**
- * Plays the runs of one search, and counts the work in steps of the engine. That is the search's only clock, so it does the same on
- * every machine.
- */
+/** Runs the trials of a search and counts steps, its only measure of time, so results match on every machine. */
 export class TrialRunner {
   readonly protocol: Protocol
   private readonly suite: CheckerSuite
-  private spent = 0
+  private steps = 0
   /** The first verdict of a check that lacked its data. That check cannot find a violation. */
   undecided: Verdict | undefined
 
@@ -44,54 +41,57 @@ export class TrialRunner {
     this.suite = createCheckerSuite(protocol)
   }
 
-  get work(): number {
-    return this.spent
+  get stepsUsed(): number {
+    return this.steps
   }
 
   isInvariant(check: string): boolean {
     return this.protocol.invariants.some(({ id }) => id === check)
   }
 
-  /** The promises that are broken at the end, of those that are asked for. Undefined: no page would play it. */
-  broken(scenario: Scenario, asked: 'all' | 'invariants' | { readonly check: string }): readonly Verdict[] | undefined {
+  /** Returns the violations among the selected checks, or `undefined` if the scenario is invalid or too large. */
+  findViolations(
+    scenario: Scenario,
+    selection: 'all' | 'invariants' | { readonly check: string },
+  ): readonly Verdict[] | undefined {
     const suite = getScenarioSuite(this.suite, scenario)
-    const isAsked = (id: string) =>
-      asked === 'all' || (asked === 'invariants' ? this.isInvariant(id) : id === asked.check)
-    // What only the general checks look at takes as long as the run itself.
-    const isCheap = asked === 'invariants' || (asked !== 'all' && this.isInvariant(asked.check))
-    const cheapFolds = [
-      ...suite.invariants.map(({ monitor: watched }) => watched),
+    const isSelected = (id: string) =>
+      selection === 'all' || (selection === 'invariants' ? this.isInvariant(id) : id === selection.check)
+    // Skip the reducers that invariants do not need. They cost as much as the run itself.
+    const isCheap = selection === 'invariants' || (selection !== 'all' && this.isInvariant(selection.check))
+    const invariantReducers = [
+      ...suite.invariants.map(({ monitor }) => monitor),
       getReadabilityReducer(this.protocol) ?? [],
     ].flat()
-    const simulation = this.played(scenario, { reducers: isCheap ? cheapFolds : suite.reducers })
+    const simulation = this.simulate(scenario, { reducers: isCheap ? invariantReducers : suite.reducers })
     if (!simulation) return undefined
-    if (!isCheap) this.spent += simulation.steps
-    const verdicts = getSelectedVerdicts(buildFinalCheckInput(simulation.plan, suite, simulation), suite, isAsked)
+    if (!isCheap) this.steps += simulation.steps
+    const verdicts = getSelectedVerdicts(buildFinalCheckInput(simulation.plan, suite, simulation), suite, isSelected)
     this.undecided ??= verdicts.find(({ lacksData }) => lacksData)
     return verdicts.filter(({ holds }) => holds === false)
   }
 
-  /** What happens when. Undefined: no page would play it. */
-  traceOf(scenario: Scenario): readonly TraceEvent[] | undefined {
+  /** Returns the run's trace, or `undefined` if the scenario is invalid or too large. */
+  recordTrace(scenario: Scenario): readonly TraceEvent[] | undefined {
     const trace: TraceEvent[] = []
-    return this.played(scenario, { trace }) && trace
+    return this.simulate(scenario, { trace }) && trace
   }
 
-  /** For a run that was played elsewhere. */
-  count(steps: number): void {
-    this.spent += steps + STEPS_A_RUN
+  /** Adds the cost of one run, including one that was simulated elsewhere. */
+  addSteps(steps: number): void {
+    this.steps += steps + RUN_OVERHEAD_STEPS
   }
 
-  private played(scenario: Scenario, options: ConstructorParameters<typeof Simulation>[1]): Simulation | undefined {
+  private simulate(scenario: Scenario, options: ConstructorParameters<typeof Simulation>[1]): Simulation | undefined {
     let simulation: Simulation | undefined
-    // What is drawn need not fit together, and without a rule servers may answer each other for ever.
-    const played = ignoreScenarioError(() => {
+    // A random scenario may be invalid, and with a safety rule off, servers may exchange messages forever.
+    const finished = ignoreScenarioError(() => {
       const plan = createPlan(scenario, this.protocol)
       simulation = new Simulation(plan, options)
       simulation.runTo(plan.endsAt)
       return simulation
     })
-    this.count(simulation?.steps ?? 0)
-    return played
+    this.addSteps(simulation?.steps ?? 0)
+    return finished
   }
 }

@@ -3,104 +3,111 @@ import type { KeyedRng } from '../../core/engine/keyed-rng.ts'
 import type { Intervention, InterventionOf } from '../../core/engine/interventions.ts'
 import type { OpSpec } from '../../core/engine/scenario.ts'
 import { omit } from '../../lib/omit.ts'
-import { drawAnchor, someOf } from './fault-generator.ts'
-import { collects, type Baseline } from './baseline.ts'
+import { randomAnchor, randomSubset } from './fault-generator.ts'
+import { isCollectionOp, type Baseline } from './baseline.ts'
 
-/** What clients and operators ask for, drawn from what any protocol says of its operations. */
+/** Generates random client requests and operator commands from a protocol's operation specs. */
 
-/** A request that is made once. */
-type Request = Omit<InterventionOf<'op'>, 'do'>
+/** A request that is sent once, as opposed to a recurring one. */
+type SingleRequest = Omit<InterventionOf<'op'>, 'do'>
 
-const VALUE_MOST = 99
+const MAX_VALUE = 99
 
-export const askedBy = ({ operations }: Protocol, who: OperationSpec['by']): readonly OperationSpec[] =>
-  operations.filter(({ by }) => by === who)
+export const getOperationsBy = ({ operations }: Protocol, issuer: OperationSpec['by']): readonly OperationSpec[] =>
+  operations.filter(({ by }) => by === issuer)
 
 /**
- * `count` requests of a few kinds, and mostly reads after them: what nobody looks at breaks few promises. `isBusy`: each comes several
- * times, so that one of them comes at a bad moment.
+ * Generates `count` requests, most followed by a read, since many violations only show in a read. With `isRecurring`,
+ * each is repeated so that it is more likely to coincide with a fault.
  */
-export function drawWorkload(ground: Baseline, count: number, isBusy: boolean, dice: KeyedRng): readonly OpSpec[] {
-  const all = askedBy(ground.protocol, 'client')
-  const changes = someOf(
-    all.filter(({ semantics: does }) => does !== 'read'),
-    dice.scope('kinds'),
+export function randomWorkloadOps(
+  baseline: Baseline,
+  count: number,
+  isRecurring: boolean,
+  rng: KeyedRng,
+): readonly OpSpec[] {
+  const all = getOperationsBy(baseline.protocol, 'client')
+  const writes = randomSubset(
+    all.filter(({ semantics }) => semantics !== 'read'),
+    rng.scope('kinds'),
   )
-  const reads = all.filter(({ semantics: does }) => does === 'read')
-  const drawn = drawRequests(ground, changes.length > 0 ? changes : reads, count, dice)
-  const looks = drawn.flatMap(({ atMs, key }, i): readonly Request[] => {
-    const own = dice.scope(`look${i}`)
-    if (reads.length === 0 || !own.chance('looks', 0.6)) return []
-    const read = drawRequest(
-      ground,
+  const reads = all.filter(({ semantics }) => semantics === 'read')
+  const requests = randomRequests(baseline, writes.length > 0 ? writes : reads, count, rng)
+  const followUpReads = requests.flatMap(({ atMs, key }, i): readonly SingleRequest[] => {
+    const itemRng = rng.scope(`look${i}`)
+    if (reads.length === 0 || !itemRng.chance('looks', 0.6)) return []
+    const read = randomRequest(
+      baseline,
       reads,
-      { atMs: atMs + own.pick('after', [20, 50, 100, 300, 1000]), value: 1, earlier: [] },
-      own,
+      { atMs: atMs + itemRng.pick('after', [20, 50, 100, 300, 1000]), value: 1, earlier: [] },
+      itemRng,
     )
     return [key !== undefined && read.key !== undefined ? { ...read, key } : read]
   })
-  return [...drawn, ...looks].map((request, i) => (isBusy ? streamOf(request, dice.scope(i)) : request))
+  return [...requests, ...followUpReads].map((request, i) =>
+    isRecurring ? toRecurring(request, rng.scope(i)) : request,
+  )
 }
 
-/** Each time with a value of its own. */
-function streamOf(request: Request, dice: KeyedRng): OpSpec {
+/** Makes a request recurring. A numeric value is dropped so that each repetition gets its own. */
+function toRecurring(request: SingleRequest, rng: KeyedRng): OpSpec {
   if (request.txn) return request
-  const every = dice.pick('every', [50, 100, 200, 400])
-  const asked = typeof request.value === 'number' ? omit(request, 'value') : request
-  return { ...asked, every, untilMs: request.atMs + every * dice.integer('times', 2, 8) }
+  const every = rng.pick('every', [50, 100, 200, 400])
+  const base = typeof request.value === 'number' ? omit(request, 'value') : request
+  return { ...base, every, untilMs: request.atMs + every * rng.integer('times', 2, 8) }
 }
 
-/** `count` more after `before`: some close together, since races are made of that. Empty where there is nobody or nothing to ask. */
-export function drawRequests(
-  ground: Baseline,
+/** Generates `count` requests, some close together to cause races. Returns none without clients or operations. */
+export function randomRequests(
+  baseline: Baseline,
   operations: readonly OperationSpec[],
   count: number,
-  dice: KeyedRng,
-): readonly Request[] {
-  if (ground.clients.length === 0 || operations.length === 0) return []
-  const before = ground.scenario.workload ?? []
-  const drawn: Request[] = []
+  rng: KeyedRng,
+): readonly SingleRequest[] {
+  if (baseline.clients.length === 0 || operations.length === 0) return []
+  const before = baseline.scenario.workload ?? []
+  const requests: SingleRequest[] = []
   for (let i = 0; i < count; i++) {
-    const own = dice.scope(i)
-    const earlier = [...before, ...drawn]
-    const last = drawn.at(-1) ?? (before.length > 0 ? own.pick('last', before) : undefined)
-    const rivals = ground.clients.filter((id) => id !== last?.client)
-    const value = unusedValue(earlier, own)
-    const isRace = last?.client !== undefined && rivals.length > 0 && own.chance('race', 0.3)
-    drawn.push(
+    const itemRng = rng.scope(i)
+    const earlier = [...before, ...requests]
+    const last = requests.at(-1) ?? (before.length > 0 ? itemRng.pick('last', before) : undefined)
+    const otherClients = baseline.clients.filter((id) => id !== last?.client)
+    const value = unusedValue(earlier, itemRng)
+    const isRace = last?.client !== undefined && otherClients.length > 0 && itemRng.chance('race', 0.3)
+    requests.push(
       isRace
-        ? rivalOf(last, own.pick('rival', rivals), value, ground, own)
-        : drawRequest(ground, operations, { atMs: timeOf(ground, last, own), value, earlier }, own),
+        ? racingRequest(last, itemRng.pick('rival', otherClients), value, baseline, itemRng)
+        : randomRequest(baseline, operations, { atMs: randomTime(baseline, last, itemRng), value, earlier }, itemRng),
     )
   }
-  return drawn
+  return requests
 }
 
-/** Two writes of one value could not be told apart. */
-function unusedValue(earlier: readonly OpSpec[], dice: KeyedRng): number {
+/** Returns a value that no earlier request uses, so that every write can be identified. */
+function unusedValue(earlier: readonly OpSpec[], rng: KeyedRng): number {
   const used = new Set(earlier.flatMap(({ value, txn = [] }) => [value, ...txn.map((step) => step.value)].flat()))
-  let value = dice.integer('value', 1, VALUE_MOST)
+  let value = rng.integer('value', 1, MAX_VALUE)
   while (used.has(value)) value++
   return value
 }
 
-function timeOf({ scenario }: Baseline, last: OpSpec | undefined, dice: KeyedRng): number {
-  if (last && dice.chance('close', 0.5)) return (last.atMs ?? 0) + dice.pick('after', [0, 0, 5, 20, 50, 100, 200, 500])
-  return 10 * dice.integer('at', 2, Math.max(2, Math.floor(scenario.endMs * 0.065)))
+function randomTime({ scenario }: Baseline, last: OpSpec | undefined, rng: KeyedRng): number {
+  if (last && rng.chance('close', 0.5)) return (last.atMs ?? 0) + rng.pick('after', [0, 0, 5, 20, 50, 100, 200, 500])
+  return 10 * rng.integer('at', 2, Math.max(2, Math.floor(scenario.endMs * 0.065)))
 }
 
-/** Another client does the same at about the same time, with a value of its own; of a transaction, perhaps to another row. */
-function rivalOf(
+/** Returns a near-simultaneous copy of a request from another client, with a new value and possibly other rows. */
+function racingRequest(
   { atMs = 0, op, key, value: old, to, txn }: OpSpec,
   client: NodeId,
   value: number,
   { keys }: Baseline,
-  dice: KeyedRng,
-): Request {
-  const swaps = dice.chance('swaps', 0.5)
-  const otherThan = (row = '') => (swaps ? (keys.find((each) => each !== row) ?? row) : row)
+  rng: KeyedRng,
+): SingleRequest {
+  const swaps = rng.chance('swaps', 0.5)
+  const mapKey = (row = '') => (swaps ? (keys.find((candidate) => candidate !== row) ?? row) : row)
   return {
-    atMs: atMs + dice.pick('after', [0, 0, 1, 5, 10]),
+    atMs: atMs + rng.pick('after', [0, 0, 1, 5, 10]),
     client,
     op,
     ...(key !== undefined && { key }),
@@ -108,114 +115,127 @@ function rivalOf(
     ...(to !== undefined && { to }),
     ...(txn && {
       txn: txn.map((step, i) =>
-        step.do === 'write' && step.key !== undefined ? { ...step, key: otherThan(step.key), value: value + i } : step,
+        step.do === 'write' && step.key !== undefined ? { ...step, key: mapKey(step.key), value: value + i } : step,
       ),
     }),
   }
 }
 
-interface Occasion {
+interface RequestContext {
   readonly atMs: number
   readonly value: number
   readonly earlier: readonly OpSpec[]
 }
 
-function drawRequest(
-  ground: Baseline,
+function randomRequest(
+  baseline: Baseline,
   operations: readonly OperationSpec[],
-  { atMs, value, earlier }: Occasion,
-  dice: KeyedRng,
-): Request {
-  const changes = operations.filter(({ semantics: does }) => does !== 'read')
-  const operation = dice.pick('op', changes.length > 0 && dice.chance('changes', 0.6) ? changes : operations)
-  const { op, semantics: does, takes, serverArgument: names } = operation
-  const to = dice.chance('aimed', 0.5) ? dice.pick('to', ground.servers) : undefined
-  const asked = { atMs, client: dice.pick('client', ground.clients), op, ...(to !== undefined && { to }) }
-  if (does === 'txn' && takes.length === 0) return { ...asked, txn: stepsOf(ground, atMs, value, dice) }
-  // What is removed or compared is something that was there.
-  const known = earlier.flatMap((each) => (typeof each.value === 'number' ? [each.value] : []))
-  const old = known.length > 0 ? dice.pick('old', known) : null
-  const given =
-    does === 'cas'
-      ? [dice.pick('expected', [null, old]), value]
-      : does !== 'write' && dice.chance('again', 0.3)
+  { atMs, value, earlier }: RequestContext,
+  rng: KeyedRng,
+): SingleRequest {
+  const writes = operations.filter(({ semantics }) => semantics !== 'read')
+  const operation = rng.pick('op', writes.length > 0 && rng.chance('changes', 0.6) ? writes : operations)
+  const { op, semantics, takes, serverArgument } = operation
+  const to = rng.chance('aimed', 0.5) ? rng.pick('to', baseline.servers) : undefined
+  const base = { atMs, client: rng.pick('client', baseline.clients), op, ...(to !== undefined && { to }) }
+  if (semantics === 'txn' && takes.length === 0) return { ...base, txn: randomTxnSteps(baseline, atMs, value, rng) }
+  // Removals and compare-and-set should use a value that was written before.
+  const known = earlier.flatMap((request) => (typeof request.value === 'number' ? [request.value] : []))
+  const old = known.length > 0 ? rng.pick('old', known) : null
+  const argument =
+    semantics === 'cas'
+      ? [rng.pick('expected', [null, old]), value]
+      : semantics !== 'write' && rng.chance('again', 0.3)
         ? (old ?? value)
         : value
   return {
-    ...asked,
-    ...(takes.includes('value') && { value: given }),
-    ...(names ? named(operation, ground, to, dice) : takes.includes('key') && { key: keyOf(operation, ground, dice) }),
+    ...base,
+    ...(takes.includes('value') && { value: argument }),
+    ...(serverArgument
+      ? randomServerArgument(operation, baseline, to, rng)
+      : takes.includes('key') && { key: randomKey(operation, baseline, rng) }),
   }
 }
 
-/** Mostly the first that fits: requests must meet to go wrong. A key is a register, a set or a list, never two of them. */
-function keyOf({ semantics: does }: OperationSpec, { keys, collections }: Baseline, dice: KeyedRng): string {
-  const kind = collects(does) ? does : undefined
-  const fitting = keys.filter((key) => does === 'read' || collections.get(key) === kind)
+/** Picks a key of the matching type (register, set or list), usually the first so that requests conflict. */
+function randomKey({ semantics }: OperationSpec, { keys, collections }: Baseline, rng: KeyedRng): string {
+  const kind = isCollectionOp(semantics) ? semantics : undefined
+  const fitting = keys.filter((key) => semantics === 'read' || collections.get(key) === kind)
   if (fitting.length === 0) return { add: 'set', append: 'list', none: 'register' }[kind ?? 'none']
-  return dice.pick('key', dice.chance('first', 0.7) ? fitting.slice(0, 1) : fitting)
+  return rng.pick('key', rng.chance('first', 0.7) ? fitting.slice(0, 1) : fitting)
 }
 
-function stepsOf({ keys }: Baseline, fromMs: number, value: number, dice: KeyedRng): NonNullable<OpSpec['txn']> {
+function randomTxnSteps({ keys }: Baseline, fromMs: number, value: number, rng: KeyedRng): NonNullable<OpSpec['txn']> {
   let atMs = fromMs
-  return Array.from({ length: dice.integer('steps', 1, 4) }, (_, i) => {
-    const own = dice.scope(`step${i}`)
-    const waits = own.chance('waits', 0.3)
-    if (waits) atMs += own.pick('ms', [20, 50, 100, 200])
-    const [key, when] = [own.pick('key', keys), waits && { atMs }]
-    const does = own.pick('does', ['read', 'read', 'select', 'write', 'write', 'write'] as const)
-    if (does === 'select') return { do: does, value: true, ...when }
-    return { do: does, key, ...(does === 'write' && { value: value + i }), ...when }
+  return Array.from({ length: rng.integer('steps', 1, 4) }, (_, i) => {
+    const itemRng = rng.scope(`step${i}`)
+    const waits = itemRng.chance('waits', 0.3)
+    if (waits) atMs += itemRng.pick('ms', [20, 50, 100, 200])
+    const [key, when] = [itemRng.pick('key', keys), waits && { atMs }]
+    const action = itemRng.pick('does', ['read', 'read', 'select', 'write', 'write', 'write'] as const)
+    if (action === 'select') return { do: action, value: true, ...when }
+    return { do: action, key, ...(action === 'write' && { value: value + i }), ...when }
   })
 }
 
-/** A server, a pair of them, or a list: what the operation names. */
-function named(
-  { serverArgument: names }: OperationSpec,
+/** Picks the server, pair of servers or list of servers that the operation takes as its argument. */
+function randomServerArgument(
+  { serverArgument }: OperationSpec,
   { servers }: Baseline,
-  asked: NodeId | undefined,
-  dice: KeyedRng,
+  recipient: NodeId | undefined,
+  rng: KeyedRng,
 ): Pick<OpSpec, 'key' | 'value'> {
-  const spared = names?.except === 'first' ? servers[0] : names?.except && asked
-  const among = (ids: readonly NodeId[], but: NodeId | undefined) =>
-    ids.length > 1 ? ids.filter((id) => id !== but) : ids
-  const can = among(servers, spared)
-  const one = dice.pick('named', can)
-  if (names?.in === 'pair') return { key: `${one}>${dice.pick('other', among(can, one))}` }
-  return names?.in === 'value' ? { value: can.filter((id) => id === one || dice.chance(id, 0.5)) } : { key: one }
+  const spared = serverArgument?.except === 'first' ? servers[0] : serverArgument?.except && recipient
+  const exclude = (ids: readonly NodeId[], excluded: NodeId | undefined) =>
+    ids.length > 1 ? ids.filter((id) => id !== excluded) : ids
+  const candidates = exclude(servers, spared)
+  const server = rng.pick('named', candidates)
+  if (serverArgument?.in === 'pair') return { key: `${server}>${rng.pick('other', exclude(candidates, server))}` }
+  return serverArgument?.in === 'value'
+    ? { value: candidates.filter((id) => id === server || rng.chance(id, 0.5)) }
+    : { key: server }
 }
 
-/** One of these acts of an operator, at a moment at which something happens. */
-export function drawOrder(
-  ground: Baseline,
+/** Returns a random operator command, timed just after a baseline event. */
+export function randomOperatorCommand(
+  baseline: Baseline,
   operations: readonly OperationSpec[],
-  dice: KeyedRng,
+  rng: KeyedRng,
 ): InterventionOf<'op'> {
-  const operation = dice.pick('op', operations)
-  const node = dice.pick('by', dice.chance('first', 0.5) ? ground.servers.slice(0, 1) : ground.servers)
-  const { op, serverArgument: names, takes } = operation
+  const operation = rng.pick('op', operations)
+  const node = rng.pick('by', rng.chance('first', 0.5) ? baseline.servers.slice(0, 1) : baseline.servers)
+  const { op, serverArgument, takes } = operation
   return {
-    atMs: Math.ceil(drawAnchor(ground, dice).atMs) + dice.pick('after', [0, 1, 5, 20, 100]),
+    atMs: Math.ceil(randomAnchor(baseline, rng).atMs) + rng.pick('after', [0, 1, 5, 20, 100]),
     do: 'op',
     node,
     op,
-    ...(takes.includes('value') && { value: dice.integer('value', 1, VALUE_MOST) }),
-    ...(names
-      ? named(operation, ground, node, dice)
-      : takes.includes('key') && { key: keyOf(operation, ground, dice) }),
+    ...(takes.includes('value') && { value: rng.integer('value', 1, MAX_VALUE) }),
+    ...(serverArgument
+      ? randomServerArgument(operation, baseline, node, rng)
+      : takes.includes('key') && { key: randomKey(operation, baseline, rng) }),
   }
 }
 
-/** Now and then somebody reads, or writes and reads, soon after one of these lines. */
-export function drawLooks(ground: Baseline, lines: readonly Intervention[], dice: KeyedRng): readonly Request[] {
-  const { clients, protocol, scenario } = ground
-  const asked = askedBy(protocol, 'client')
-  const reads = asked.filter(({ semantics: does }) => does === 'read')
-  if (clients.length === 0 || reads.length === 0 || lines.length === 0) return []
+/** Returns up to two requests (reads, or any request and a read) shortly after a random intervention. */
+export function randomFollowUpReads(
+  baseline: Baseline,
+  interventions: readonly Intervention[],
+  rng: KeyedRng,
+): readonly SingleRequest[] {
+  const { clients, protocol, scenario } = baseline
+  const clientOps = getOperationsBy(protocol, 'client')
+  const reads = clientOps.filter(({ semantics }) => semantics === 'read')
+  if (clients.length === 0 || reads.length === 0 || interventions.length === 0) return []
   const earlier = scenario.workload ?? []
-  let { atMs } = dice.pick('after', lines)
-  return dice.pick('looks', [[], [], [reads], [reads, reads], [asked, reads]]).map((operations, i) => {
-    atMs += dice.pick(`pause${i}`, [10, 50, 100, 300, 500])
-    return drawRequest(ground, operations, { atMs, value: unusedValue(earlier, dice.scope(i)), earlier }, dice.scope(i))
+  let { atMs } = rng.pick('after', interventions)
+  return rng.pick('looks', [[], [], [reads], [reads, reads], [clientOps, reads]]).map((operations, i) => {
+    atMs += rng.pick(`pause${i}`, [10, 50, 100, 300, 500])
+    return randomRequest(
+      baseline,
+      operations,
+      { atMs, value: unusedValue(earlier, rng.scope(i)), earlier },
+      rng.scope(i),
+    )
   })
 }

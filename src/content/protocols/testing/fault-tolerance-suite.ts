@@ -5,9 +5,9 @@ import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import type { TestRun } from '../../../core/engine/testing/test-run.ts'
 import type { World } from '../../../core/engine/world.ts'
 import { encodeLink } from '../../../runtime/share-link/link.ts'
-import { TrialRunner, SECOND } from '../../../runtime/fault-search/trial-runner.ts'
-import { breaks } from '../../../runtime/fault-search/blame.ts'
-import { shrink } from '../../../runtime/fault-search/shrink.ts'
+import { TrialRunner, STEPS_PER_SECOND } from '../../../runtime/fault-search/trial-runner.ts'
+import { violatesCheck } from '../../../runtime/fault-search/attribution.ts'
+import { shrinkScenario } from '../../../runtime/fault-search/shrink.ts'
 import { runToEnd } from '../../../runtime/verdicts.ts'
 import type { GetWaivedChecks } from './waived-checks.ts'
 import { runWithChecks } from './run-checks.ts'
@@ -136,10 +136,10 @@ export function shrinkFaultScenario(
 ): Scenario {
   const runner = new TrialRunner(protocol)
   const reproduces = (candidate: Scenario) =>
-    runner.work < 10 * SECOND &&
-    breaks(runner, candidate, check) === true &&
+    runner.stepsUsed < 10 * STEPS_PER_SECOND &&
+    violatesCheck(runner, candidate, check) === true &&
     !getWaivedChecks?.(candidate, () => runTestScenario(candidate, protocol)).includes(check)
-  return shrink(failed, { protocol, home: { ...failed, network: {} }, holds: reproduces })
+  return shrinkScenario(failed, { protocol, original: { ...failed, network: {} }, reproduces })
 }
 
 /** Returns a link that opens the scenario at the moment of the violation. */

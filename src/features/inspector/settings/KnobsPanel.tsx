@@ -6,7 +6,12 @@ import { change } from './change.ts'
 import { isJsonEqual } from '../../../core/engine/user-edits.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import { knobName } from '../../../view-model/scene/intervention-labels.ts'
-import { setThroughout, turned, withoutRule, type Suspect } from '../../../runtime/fault-search/suspect.ts'
+import {
+  withFixedConfig,
+  knobUnderTest,
+  ruleUnderTest,
+  type SettingUnderTest,
+} from '../../../runtime/fault-search/setting-under-test.ts'
 import { lazily } from '../../../ui/components/lazy-component.tsx'
 import { ConfigWarnings, Knobs } from '../../../ui/components/knobs/Knobs.tsx'
 
@@ -20,7 +25,7 @@ export function KnobsPanel() {
   const { protocol } = plan
   const config = useView(() => player.world().config)
   const servers = useView(() => player.world().nodes.filter(({ client }) => !client).length)
-  const scenario = setThroughout(plan, config)
+  const scenario = withFixedConfig(plan, config)
   // What was found is about one run: it goes with it.
   const run = JSON.stringify(scenario)
   const below = (name: string) => {
@@ -43,12 +48,12 @@ function suspectOf(
   name: string,
   config: Config,
   { protocol, authored: story }: Plan,
-): { suspect: Suspect; name: string } | undefined {
+): { suspect: SettingUnderTest; name: string } | undefined {
   const rule = protocol.rules.find(({ id }) => id === name)
   if (rule)
-    return config.rules[name] === false ? { suspect: withoutRule(name), name: translate(rule.title) } : undefined
+    return config.rules[name] === false ? { suspect: ruleUnderTest(name), name: translate(rule.title) } : undefined
   const knob = protocol.knobs[name]
   const [value, before] = [config[name], story.knobs?.[name] ?? knob?.default]
   if (!knob || isJsonEqual(value, before)) return undefined
-  return { suspect: turned(name, value, before), name: knobName(knob) }
+  return { suspect: knobUnderTest(name, value, before), name: knobName(knob) }
 }

@@ -1,6 +1,6 @@
 import type { Plan } from '../../../core/engine/plan.ts'
 import type { GoalSpec } from '../../../core/engine/scenario.ts'
-import type { Way } from '../../../runtime/fault-search/goal-solver.ts'
+import type { GoalSolution } from '../../../runtime/fault-search/goal-solver.ts'
 import { numberText } from '../../../view-model/narration/measures.ts'
 import { SearchButton } from '../../fault-search/SearchButton.tsx'
 import { useSearch } from '../../fault-search/useSearch.ts'
@@ -9,10 +9,12 @@ import { doneText } from './grades.ts'
 
 /** Students will find the plainest way to a goal, and it may not be the one that was meant. `given`: the run in which it is set. */
 export function SimplestSolution({ goal, given }: { goal: GoalSpec; given: Plan }) {
-  const search = useSearch<Way>((seeker, seed, tell) => seeker.reach({ goal, authored: given.scenario }, seed, tell))
+  const search = useSearch<GoalSolution>((seeker, seed, tell) =>
+    seeker.reach({ goal, authored: given.scenario }, seed, tell),
+  )
   const { state } = search
   const way = state?.is === 'found' ? state.found : undefined
-  const count = way?.effort.faults ?? 0
+  const count = way?.changeCount.faults ?? 0
   return (
     <div className="mt-3">
       <SearchButton search={search} label={strings.findWay()}>

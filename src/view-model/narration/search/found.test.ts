@@ -3,8 +3,8 @@ import { applyVariant } from '../../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { protocol } from '../../../content/protocols/raft/protocol.ts'
 import { clusterScenario } from '../../../content/protocols/testing/scenario-builders.ts'
-import type { Found } from '../../../runtime/fault-search/search.ts'
-import { withoutRule } from '../../../runtime/fault-search/suspect.ts'
+import type { Counterexample } from '../../../runtime/fault-search/search.ts'
+import { ruleUnderTest } from '../../../runtime/fault-search/setting-under-test.ts'
 import { runToEnd } from '../../../runtime/verdicts.ts'
 import { accountOf, triedText } from './found.ts'
 
@@ -16,10 +16,10 @@ const story: Scenario = {
   endMs: 500,
   script: ['n1', 'n2'].map((node) => ({ atMs: 10, do: 'timeout', node, timer: 'election' })),
 }
-const told = (change: Partial<Scenario>, origin: Found['origin']) =>
+const told = (change: Partial<Scenario>, origin: Counterexample['origin']) =>
   accountOf(
-    { scenario: { ...story, ...change }, check: 'one-leader-per-term', origin, seedsBroken: 7 },
-    { scenario: home, suspect: withoutRule('vote-once-per-term') },
+    { scenario: { ...story, ...change }, check: 'one-leader-per-term', origin, failingSeeds: 7 },
+    { scenario: home, underTest: ruleUnderTest('vote-once-per-term') },
     protocol,
   )
 

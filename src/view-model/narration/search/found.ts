@@ -8,15 +8,15 @@ import { listOf, timeText } from '../../scene/display-names.ts'
 import { forPeople } from '../../scene/narrate.ts'
 import { describeIntervention, knobName, settingText } from '../../scene/intervention-labels.ts'
 import {
-  actsIn,
-  homeOf,
-  OTHER_SEEDS,
-  type Found,
-  type Progress,
+  countFaultsAndCommands,
+  getSearchScenario,
+  REPRODUCTION_SEEDS,
+  type Counterexample,
+  type FaultSearchProgress,
   type SearchRequest,
 } from '../../../runtime/fault-search/search.ts'
-import { calmNetworkOf, hasChance } from '../../../runtime/fault-search/network-randomness.ts'
-import { isStream } from '../../../runtime/fault-search/shrink.ts'
+import { getLosslessNetwork, hasRandomLoss } from '../../../runtime/fault-search/network-randomness.ts'
+import { isRecurringOp } from '../../../runtime/fault-search/shrink.ts'
 import { runToEnd } from '../../../runtime/verdicts.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { knobDifferences } from '../compare/setting.ts'
@@ -45,12 +45,17 @@ interface Step {
 /** At 1× the promise breaks within so many seconds. */
 const WATCHED_SECONDS = 25
 
-export function accountOf(found: Found, quest: SearchRequest, protocol: Protocol, budget?: RunBudget): Account {
+export function accountOf(
+  found: Counterexample,
+  quest: SearchRequest,
+  protocol: Protocol,
+  budget?: RunBudget,
+): Account {
   const { check } = found
   const { plan, verdicts } = runToEnd(found.scenario, protocol, found.scenario.seed, budget)
   const { title = check, why = '', at = plan.endsAt } = verdicts.find((each) => each.check === check) ?? {}
   const promise = translate(title)
-  const { suspect } = quest
+  const { underTest: suspect } = quest
   const pace = Math.ceil(microsToMs(at) / WATCHED_SECONDS)
   return {
     headline: headlineOf(plan.scenario, promise),
@@ -58,27 +63,27 @@ export function accountOf(found: Found, quest: SearchRequest, protocol: Protocol
     why: translate(forPeople(why, plan)),
     remarks: [
       ...blameOf(plan, quest),
-      ...elsewhere(found, plan, createPlan(homeOf(quest, protocol), protocol)),
-      ...(hasChance(plan.scenario) ? [strings.byChance()] : []),
+      ...elsewhere(found, plan, createPlan(getSearchScenario(quest, protocol), protocol)),
+      ...(hasRandomLoss(plan.scenario) ? [strings.byChance()] : []),
       seedsText(found),
       strings.shortest(),
     ],
     scenario: {
       ...plan.scenario,
       id: 'found',
-      title: titleOf(protocol, suspect?.now),
+      title: titleOf(protocol, suspect?.current),
       chapter: strings.chapter(),
       question: strings.question({ promise }),
       ...(pace > plan.pace && { pace }),
       expect: [{ check, holds: false }],
-      ...(suspect && { variants: [fixOf(plan, suspect.before, check)] }),
+      ...(suspect && { variants: [fixOf(plan, suspect.previous, check)] }),
     },
   }
 }
 
 /** How much was tried. It never says that there is no way. */
 export function triedText(
-  { runs, stage, undecided }: Pick<Progress, 'runs'> & Partial<Progress>,
+  { runs, stage, undecided }: Pick<FaultSearchProgress, 'runs'> & Partial<FaultSearchProgress>,
   isOver: boolean,
 ): string {
   if (isOver && stage === 'shrinking') return strings.interrupted()
@@ -91,8 +96,8 @@ export function triedText(
 function headlineOf(scenario: Scenario, promise: string): string {
   const { faults } = countChanges(scenario, { ...scenario, script: [] })
   if (faults > 0) return strings.breaks({ count: faults, promise })
-  if (hasChance(scenario)) return strings.breaksOnItsNetwork({ promise })
-  return strings[actsIn(scenario) > 0 ? 'breaksByOperator' : 'breaksByItself']({ promise })
+  if (hasRandomLoss(scenario)) return strings.breaksOnItsNetwork({ promise })
+  return strings[countFaultsAndCommands(scenario) > 0 ? 'breaksByOperator' : 'breaksByItself']({ promise })
 }
 
 /** All that is asked and done, by time. */
@@ -100,7 +105,7 @@ function stepsOf(plan: Plan): readonly Step[] {
   const asked = plan.workload.map((spec) => {
     const { atMs = 0 } = spec
     const request = describeIntervention({ ...spec, atMs, do: 'op' }, plan)
-    return { atMs, what: isStream(spec) ? strings.again({ request }) : request }
+    return { atMs, what: isRecurringOp(spec) ? strings.again({ request }) : request }
   })
   return [...asked, ...plan.script.map((line) => ({ atMs: line.atMs, what: describeIntervention(line, plan) }))]
     .toSorted((a, b) => a.atMs - b.atMs)
@@ -122,12 +127,12 @@ function titleOf(protocol: Protocol, now: Setting | undefined): string {
   return set ? strings.withKnob(set) : strings.withoutRule({ rule: ruleText(protocol, now.rule ?? '') })
 }
 
-function blameOf({ scenario, protocol }: Plan, { suspect }: SearchRequest): readonly string[] {
-  const off = (scenario.rulesOff ?? []).filter((id) => id !== suspect?.now.rule)
+function blameOf({ scenario, protocol }: Plan, { underTest: suspect }: SearchRequest): readonly string[] {
+  const off = (scenario.rulesOff ?? []).filter((id) => id !== suspect?.current.rule)
   const rules = listOf(off.map((id) => `“${ruleText(protocol, id)}”`))
   const others = off.length > 0 ? [strings.alsoOff({ count: off.length, rules })] : []
   if (suspect) {
-    const set = knobSet(protocol, suspect.before)
+    const set = knobSet(protocol, suspect.previous)
     return [set ? strings.keptWithKnob(set) : strings.keptWithRule(), ...others]
   }
   const isSwitched = scenario.script.some((line) => line.do === 'set' && line.rule !== undefined)
@@ -135,7 +140,7 @@ function blameOf({ scenario, protocol }: Plan, { suspect }: SearchRequest): read
 }
 
 /** Nothing where all that it needed of another setting is as in the learner's. */
-function elsewhere({ origin }: Found, plan: Plan, home: Plan): readonly string[] {
+function elsewhere({ origin }: Counterexample, plan: Plan, home: Plan): readonly string[] {
   const differs = (part: (each: Plan) => unknown) => !isJsonEqual(part(plan), part(home))
   const nodesOf =
     (areClients: boolean) =>
@@ -150,9 +155,9 @@ function elsewhere({ origin }: Found, plan: Plan, home: Plan): readonly string[]
     differs(serversOf) && strings.servers({ count: serversOf(plan) }),
     !differs(serversOf) && differs(nodesOf(false)) && strings.otherServers(),
     differs(nodesOf(true)) && strings.otherClients(),
-    differs(({ scenario }) => calmNetworkOf(scenario))
+    differs(({ scenario }) => getLosslessNetwork(scenario))
       ? strings.otherNetwork()
-      : hasChance(home.scenario) && !hasChance(plan.scenario) && strings.noChance(),
+      : hasRandomLoss(home.scenario) && !hasRandomLoss(plan.scenario) && strings.noChance(),
   ].filter((each) => each !== false)
   if (differences.length === 0) return []
   const all = { differences: differences.join('; ') }
@@ -160,9 +165,11 @@ function elsewhere({ origin }: Found, plan: Plan, home: Plan): readonly string[]
   return [strings[origin.is === 'own' ? 'fromOwn' : 'fromDrawn'](all)]
 }
 
-function seedsText({ seedsBroken: count }: Found): string {
-  if (count === 0) return strings.noSeed({ of: OTHER_SEEDS })
-  return count === OTHER_SEEDS ? strings.everySeed({ of: count }) : strings.someSeeds({ count, of: OTHER_SEEDS })
+function seedsText({ failingSeeds: count }: Counterexample): string {
+  if (count === 0) return strings.noSeed({ of: REPRODUCTION_SEEDS })
+  return count === REPRODUCTION_SEEDS
+    ? strings.everySeed({ of: count })
+    : strings.someSeeds({ count, of: REPRODUCTION_SEEDS })
 }
 
 function fixOf({ scenario, protocol, budget }: Plan, before: Setting, check: string): Variant {

@@ -15,7 +15,7 @@ import { describeIntervention } from '../../scene/intervention-labels.ts'
 import { requestText } from '../../scene/requests.ts'
 import { momentAt } from '../../../runtime/player/session.ts'
 import { Run } from '../../../runtime/run.ts'
-import { hasChance } from '../../../runtime/fault-search/network-randomness.ts'
+import { hasRandomLoss } from '../../../runtime/fault-search/network-randomness.ts'
 import { gradeScenario, type GradedRun } from '../../../runtime/challenge-grading/grade.ts'
 import { shrinkFailure } from '../../../runtime/challenge-grading/shrink.ts'
 import { translate } from '../../../lib/i18n.ts'
@@ -136,7 +136,7 @@ function sizeOf(scenario: Scenario, requests: number): string {
   const count = scenario.script.filter((line) => startsFault(line) || line.do === 'remove').length
   const faults = count === 0 ? strings.noFault() : strings.faults({ count })
   return strings.size({
-    faults: hasChance(scenario) ? strings.byChance({ faults }) : faults,
+    faults: hasRandomLoss(scenario) ? strings.byChance({ faults }) : faults,
     requests: requests === 0 ? strings.noRequest() : strings.requests({ count: requests }),
   })
 }
