@@ -23,7 +23,7 @@ import {
 } from '../../src/core/history-formats/read-shiviz.ts'
 import { parseShivizPattern } from '../../src/core/history-formats/shiviz-pattern.ts'
 import { loadProtocol, loadProtocolFor, protocolIds } from '../../src/content/protocol-registry.ts'
-import { readLecture } from '../../src/runtime/lecture/lecture.ts'
+import { parseLecture } from '../../src/runtime/lecture/lecture.ts'
 import { Writer } from '../../src/runtime/share-link/range-coder.ts'
 import { codeJson, type LinkDocument } from '../../src/runtime/share-link/document.ts'
 import { seal, unseal } from '../../src/runtime/share-link/envelope.ts'
@@ -114,7 +114,7 @@ const documentOf = (dice: Dice) =>
 const lectureOf = (dice: Dice) =>
   dice.oneIn(3)
     ? changed(dice.of(lectures), dice, [...lectures, ...works])
-    : accepted(dice.of(lectures), dice, lectures, readLecture)
+    : accepted(dice.of(lectures), dice, lectures, parseLecture)
 
 interface Clocked {
   readonly name: string
@@ -341,7 +341,7 @@ export const entryPoints: Readonly<Record<string, EntryPoint>> = {
     open: async ([text = ''], breathe) => {
       const record = JSON.parse(text) as unknown
       const [kept] = lecturesIn([record])
-      if (kept) readLecture(kept.lecture)
+      if (kept) parseLecture(kept.lecture)
       await breathe()
       const [named] = namedIn([record])
       return named ? look(await openNamed(named), breathe) : 'left out'

@@ -3,7 +3,7 @@ import { translate } from '../lib/i18n.ts'
 import { Button } from '../ui/components/Button.tsx'
 import { Icon } from '../ui/components/Icon.tsx'
 import { OpenerContext, useWorkspace } from '../ui/state/usePlayer.ts'
-import type { Part } from '../runtime/lecture/lecture.ts'
+import type { LecturePart } from '../runtime/lecture/lecture.ts'
 import { useTitle } from '../features/lecture/part-info.ts'
 import { goToPart, putInto } from '../features/lecture/playback/navigate.ts'
 import { isPart, useLecturePosition } from '../ui/state/lecture-position.ts'
@@ -104,7 +104,7 @@ const Way = ({ name, what, isFix = false, onClick }: WayProps) => (
 )
 
 /** At the end of a part of a lecture, the way to the next. */
-function NextPart({ part, onClick }: { part: Part; onClick: () => void }) {
+function NextPart({ part, onClick }: { part: LecturePart; onClick: () => void }) {
   return <Way name={strings.next()} what={useTitle(part)} onClick={onClick} />
 }
 

@@ -1,5 +1,5 @@
 import type { Stop } from '../../core/engine/scenario.ts'
-import type { Votes } from '../../runtime/lecture/lecture.ts'
+import type { RecordedVotes } from '../../runtime/lecture/lecture.ts'
 import { translate } from '../../lib/i18n.ts'
 import { dayText } from '../../ui/locale/calendar-day.ts'
 import { strings } from './strings.ts'
@@ -11,7 +11,7 @@ interface BarsProps {
   readonly options: Options
   readonly counts: readonly number[]
   /** What another hall answered. */
-  readonly before?: Votes | undefined
+  readonly before?: RecordedVotes | undefined
   /** The place of the answer that this phone gave. */
   readonly own?: number | undefined
 }

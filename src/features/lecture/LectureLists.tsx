@@ -5,7 +5,7 @@ import { Unreadable } from '../saved-work/Unreadable.tsx'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { strings } from '../library/strings.ts'
-import type { Lecture, Part } from '../../runtime/lecture/lecture.ts'
+import type { Lecture, LecturePart } from '../../runtime/lecture/lecture.ts'
 import { translate } from '../../lib/i18n.ts'
 import { minutesOf, useAbout } from './part-info.ts'
 import { openPart } from './open-part.ts'
@@ -80,7 +80,7 @@ function LectureRow({ lecture: { title, parts }, onOpen }: LectureRowProps) {
   )
 }
 
-function Small({ part }: { part: Part }) {
+function Small({ part }: { part: LecturePart }) {
   const opener = useOpener()
   const about = useAbout(part)
   const title = translate(about?.title ?? '')

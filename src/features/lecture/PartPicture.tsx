@@ -1,14 +1,14 @@
 import { Suspense, use } from 'react'
 import { ScenarioError } from '../../core/engine/errors.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
-import type { Part } from '../../runtime/lecture/lecture.ts'
+import type { LecturePart } from '../../runtime/lecture/lecture.ts'
 import { inBackground, record, createRun } from '../../ui/state/time-slicing.ts'
 import { ScenarioPicture, Small } from '../library/thumbnails/Picture.tsx'
 import type { Thumbnail } from '../library/thumbnails/thumbnail.ts'
 import { playedIn, type About } from './part-info.ts'
 
 interface PartPictureProps {
-  readonly part: Part
+  readonly part: LecturePart
   /** Null where it cannot be opened, undefined until it is known. */
   readonly about: About | null | undefined
   readonly className?: string
@@ -30,18 +30,18 @@ export function PartPicture({ part, about, className = '' }: PartPictureProps) {
   )
 }
 
-const Own = ({ part }: { part: Part }) => <Small picture={use(drawnOf(part))} />
+const Own = ({ part }: { part: LecturePart }) => <Small picture={use(drawnOf(part))} />
 
 const drawn = new Map<string | undefined, Promise<Thumbnail | undefined>>()
 
-function drawnOf(part: Part): Promise<Thumbnail | undefined> {
+function drawnOf(part: LecturePart): Promise<Thumbnail | undefined> {
   const known = drawn.get(part.run) ?? inBackground(() => draw(part))
   drawn.set(part.run, known)
   return known
 }
 
 /** None of a run that may never end: an older program may have kept one. */
-async function draw(part: Part): Promise<Thumbnail | undefined> {
+async function draw(part: LecturePart): Promise<Thumbnail | undefined> {
   const { scenario } = await playedIn(part)
   try {
     const run = createRun(scenario, await loadProtocolFor(scenario))

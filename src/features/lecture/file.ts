@@ -1,5 +1,5 @@
 import { isRecord } from '../../core/engine/errors.ts'
-import { readLecture, type Lecture, type Part } from '../../runtime/lecture/lecture.ts'
+import { parseLecture, type Lecture, type LecturePart } from '../../runtime/lecture/lecture.ts'
 import { LinkError } from '../../runtime/share-link/error.ts'
 import { translate } from '../../lib/i18n.ts'
 import { FileError } from '../saved-work/error.ts'
@@ -21,7 +21,7 @@ export async function readLectureFile(content: string, file: string): Promise<Le
   }
   let place = ''
   try {
-    const lecture = readLecture(json)
+    const lecture = parseLecture(json)
     await forEachWithProgress(lecture.parts, (part, at, task) => {
       place = `parts[${at}]`
       return tryPart(part, task)
@@ -37,7 +37,7 @@ export async function readLectureFile(content: string, file: string): Promise<Le
  * Whether a part of somebody else's lecture can be shown, and its run comes to an end. Throws a `LinkError` or a `ScenarioError` where not,
  * and an `AbortError` where somebody stops it.
  */
-export async function tryPart(part: Part, task: Task): Promise<void> {
+export async function tryPart(part: LecturePart, task: Task): Promise<void> {
   // The library's own were played when the page was built.
   if (part.run !== undefined) await openRecorded(part.run, task)
   await learn(part, task.signal)

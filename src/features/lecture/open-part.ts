@@ -1,5 +1,5 @@
-import type { Lecture, Part } from '../../runtime/lecture/lecture.ts'
-import { getSlides, type Slide, standAt } from '../../runtime/lecture/slides.ts'
+import type { Lecture, LecturePart } from '../../runtime/lecture/lecture.ts'
+import { getSlides, type Slide, goToSlide } from '../../runtime/lecture/slides.ts'
 import { everyHalt } from '../../runtime/player/sync.ts'
 import { stopsOf } from '../../runtime/player/stops.ts'
 import { openPreset, openShared, type Workspace } from '../../ui/state/workspace.ts'
@@ -14,7 +14,7 @@ import { type Task } from '../../ui/state/long-task.ts'
 import { inWords } from '../../runtime/share-link/error.ts'
 
 /** Stood still at its first scene. Throws a `LinkError` in words. */
-export async function openPart(part: Part): Promise<Workspace> {
+export async function openPart(part: LecturePart): Promise<Workspace> {
   const work = await openStory(part)
   tellsOf(work, work.player.run())
   holdAtStops(work)
@@ -24,7 +24,7 @@ export async function openPart(part: Part): Promise<Workspace> {
 }
 
 /** The run of a part, at its beginning. Throws a `LinkError` in words. */
-export const openStory = ({ scenario = '', variant, run }: Part): Promise<Workspace> =>
+export const openStory = ({ scenario = '', variant, run }: LecturePart): Promise<Workspace> =>
   run === undefined ? openPreset(scenario, variant) : openRecorded(run)
 
 /** Opens the link of a part, and also records the run with the fix if the lecture shows its stops. Throws a `LinkError`. */
@@ -59,7 +59,7 @@ export async function openIn(
   return work
 }
 
-export function scenesIn(work: Workspace, part: Part): readonly Slide[] {
+export function scenesIn(work: Workspace, part: LecturePart): readonly Slide[] {
   const story = work.player.getState().runs[storyPlace(work)]?.run ?? storyOf(work)
   const fixed = mendedOf(story, work)
   return getSlides(everyHalt(story), fixed && (stopsOf(fixed.plan).length > 0 ? everyHalt(fixed) : []), part)
@@ -72,9 +72,9 @@ export function showScene(work: Workspace, scene: Slide | undefined, answers?: L
   const story = () => storyPlace(work)
   if (story() < 0) addStory(player, storyOf(work))
   const session = () => ({ ...player.session(), ...(answers && { answers: new Map(answers) }) })
-  if (!scene.isFixed) return player.stand(standAt(session(), scene, story()), false)
+  if (!scene.isFixed) return player.stand(goToSlide(session(), scene, story()), false)
   player.show(story())
   if (fixBeside(work) < 0) addFix(work)
   player.show(story())
-  player.stand(standAt(session(), scene, story(), fixBeside(work)), false)
+  player.stand(goToSlide(session(), scene, story(), fixBeside(work)), false)
 }

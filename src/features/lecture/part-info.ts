@@ -4,7 +4,7 @@ import { ScenarioError, formatValue } from '../../core/engine/errors.ts'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
-import type { Part } from '../../runtime/lecture/lecture.ts'
+import type { LecturePart } from '../../runtime/lecture/lecture.ts'
 import { LinkError } from '../../runtime/share-link/error.ts'
 import { openLink } from '../../runtime/share-link/share.ts'
 import { everyHalt } from '../../runtime/player/sync.ts'
@@ -29,11 +29,11 @@ export interface About {
 const MINUTES = 5
 
 /** What is planned for a part, or what its scenario takes. */
-export const minutesOf = ({ minutes, scenario = '' }: Part): number =>
+export const minutesOf = ({ minutes, scenario = '' }: LecturePart): number =>
   minutes ?? scenarioCards.get(scenario)?.minutes ?? MINUTES
 
 /** Throws a `ScenarioError` or a `LinkError` for a part that cannot be opened. */
-async function aboutPart(part: Part, signal?: AbortSignal): Promise<About> {
+async function aboutPart(part: LecturePart, signal?: AbortSignal): Promise<About> {
   const { id, scenario, words } = await playedIn(part)
   const { from = 1, to = Infinity } = part
   const isWhole = from === 1 && to === Infinity
@@ -62,7 +62,7 @@ interface Played {
   readonly words?: Scenario
 }
 
-export async function playedIn({ scenario: id = '', variant, run }: Part): Promise<Played> {
+export async function playedIn({ scenario: id = '', variant, run }: LecturePart): Promise<Played> {
   if (run === undefined) {
     if (!scenarioCards.has(id))
       throw new ScenarioError('scenario', formatValue(id), 'the id of a scenario of the library')
@@ -75,20 +75,20 @@ export async function playedIn({ scenario: id = '', variant, run }: Part): Promi
 }
 
 const known = new Map<string, About | null>()
-const keyOf = ({ scenario, variant, run, from, to }: Part) => JSON.stringify([scenario, variant, run, from, to])
+const keyOf = ({ scenario, variant, run, from, to }: LecturePart) => JSON.stringify([scenario, variant, run, from, to])
 
 /** Known from then on, so that it is shown at once. Throws as `aboutPart` does. */
-export async function learn(part: Part, signal?: AbortSignal): Promise<Part> {
+export async function learn(part: LecturePart, signal?: AbortSignal): Promise<LecturePart> {
   const key = keyOf(part)
   if (!known.get(key)) known.set(key, await aboutPart(part, signal))
   return part
 }
 
 /** The scenario of the library whose picture stands for it, as far as it is known. */
-export const pictureOf = (part: Part): string | undefined => part.scenario ?? known.get(keyOf(part))?.id
+export const pictureOf = (part: LecturePart): string | undefined => part.scenario ?? known.get(keyOf(part))?.id
 
 /** What is known at once; null for what cannot be opened. */
-export function useAbout(part: Part): About | null | undefined {
+export function useAbout(part: LecturePart): About | null | undefined {
   const key = keyOf(part)
   const [, setLoaded] = useState('')
   useEffect(() => {
@@ -112,7 +112,7 @@ export function useAbout(part: Part): About | null | undefined {
 }
 
 /** What a part is called, in the language of the page. */
-export function useTitle(part: Part): string {
+export function useTitle(part: LecturePart): string {
   // The title does not depend on the range of stops, and resolving a range simulates the run.
   const whole = useMemo(() => omit(part, 'from', 'to'), [part])
   const about = useAbout(known.has(keyOf(part)) ? part : whole)
@@ -120,7 +120,7 @@ export function useTitle(part: Part): string {
 }
 
 /** A variant has a title of its own. */
-function fromShelf({ scenario = '', variant }: Part): About | undefined {
+function fromShelf({ scenario = '', variant }: LecturePart): About | undefined {
   const card = variant === undefined ? scenarioCards.get(scenario) : undefined
   return card && { title: card.title, id: card.id }
 }

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import { ScenarioError } from '../../core/engine/errors.ts'
-import { readLecture, type Lecture } from '../../runtime/lecture/lecture.ts'
+import { parseLecture, type Lecture } from '../../runtime/lecture/lecture.ts'
 import { lecturesIn, unreadIn, type KeptLecture } from '../saved-work/records.ts'
 import { describeStorageError } from '../saved-work/storage-errors.ts'
 import { workspaceDb as shelf } from '../saved-work/database.ts'
@@ -45,7 +45,7 @@ async function attempt(work: () => Promise<void>): Promise<void> {
 /** None where a newer program has made it, or it was damaged. */
 function readable(record: KeptLecture): readonly Kept[] {
   try {
-    return [{ ...record, lecture: readLecture(record.lecture) }]
+    return [{ ...record, lecture: parseLecture(record.lecture) }]
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error
     return []

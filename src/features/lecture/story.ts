@@ -1,5 +1,5 @@
 import { isAuthoredRun } from '../../core/engine/user-edits.ts'
-import { storyIn } from '../../runtime/lecture/slides.ts'
+import { findAuthoredRunIndex } from '../../runtime/lecture/slides.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import type { Run } from '../../runtime/run.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
@@ -20,4 +20,4 @@ export function storyOf(work: Workspace): Run {
 }
 
 /** Among the runs that there are; -1: an act took its place. */
-export const storyPlace = (work: Workspace): number => storyIn(work.player.getState().runs, storyOf(work))
+export const storyPlace = (work: Workspace): number => findAuthoredRunIndex(work.player.getState().runs, storyOf(work))

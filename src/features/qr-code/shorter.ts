@@ -3,7 +3,7 @@ import type { Run } from '../../runtime/run.ts'
 import { aloneAt, sourceOf, type Workspace } from '../../ui/state/workspace.ts'
 import { forAudience, encodeLecture } from '../../runtime/share-link/lecture.ts'
 import { decodeLink, encodeRun } from '../../runtime/share-link/link.ts'
-import type { Lecture, Part } from '../../runtime/lecture/lecture.ts'
+import type { Lecture, LecturePart } from '../../runtime/lecture/lecture.ts'
 
 /** The scenario that the shown run was made of, at the same moment and with nothing done to it. */
 export const untouched = (work: Workspace): Workspace => aloneAt(work.player.getState().at, work, madeOf(work))
@@ -36,20 +36,20 @@ export interface PartLink {
 }
 
 /** Undefined where its run alone is too long. Every part of the lecture must be one that links can hold. */
-export function linkOfPart(part: Part, fits: (link: string) => boolean): PartLink | undefined {
+export function linkOfPart(part: LecturePart, fits: (link: string) => boolean): PartLink | undefined {
   const whole = linkTo(part)
   if (fits(whole)) return { link: whole, isUntold: false }
   const short = linkTo(withoutStops(part))
   return fits(short) ? { link: short, isUntold: true } : undefined
 }
 
-const linkTo = (part: Part): string => {
+const linkTo = (part: LecturePart): string => {
   const alone: Lecture = { lecture: 1, title: '', parts: [part] }
   return encodeLecture(forAudience(alone))
 }
 
 /** A scenario of the library has its own again; which of them belong to the lecture was said of others. */
-function withoutStops({ from: _from, to: _to, ...part }: Part): Part {
+function withoutStops({ from: _from, to: _to, ...part }: LecturePart): LecturePart {
   if (part.run === undefined) return part
   const { retold: _retold, ...run } = decodeLink(part.run)
   const { stops: _stops, ...edits } = run.edits

@@ -3,8 +3,8 @@ import { createPlan } from '../../core/engine/plan.ts'
 import type { Stop } from '../../core/engine/scenario.ts'
 import { protocol } from '../../content/protocols/primary-backup/protocol.ts'
 import { scenario } from '../../content/scenarios/e3-write-concern.ts'
-import { readLecture } from '../lecture/lecture.ts'
-import { votesOn, withoutVotes, withVotes } from '../lecture/votes.ts'
+import { parseLecture } from '../lecture/lecture.ts'
+import { getRecordedVotes, withoutRecordedVotes, withRecordedVotes } from '../lecture/votes.ts'
 import { decodeLecture, encodeLecture, forAudience } from '../share-link/lecture.ts'
 import { decodeLink } from '../share-link/link.ts'
 import { makeLink } from '../share-link/share.ts'
@@ -42,11 +42,11 @@ test('keeps one vote result per day in a lecture link, and none in the audience 
     [1, 1],
     [1, 2],
   ].map((counts) => [{ day: 20_365, question: 7, counts }])
-  const part = withVotes(withVotes({ scenario: 'E3', votes: [lastYear] }, first ?? []), again ?? [])
-  const lecture = decodeLecture(encodeLecture(readLecture({ lecture: 1, title: 'Votes', parts: [part] })))
-  expect(votesOn(lecture.parts[0], 7).map(({ counts }) => counts)).toEqual([
+  const part = withRecordedVotes(withRecordedVotes({ scenario: 'E3', votes: [lastYear] }, first ?? []), again ?? [])
+  const lecture = decodeLecture(encodeLecture(parseLecture({ lecture: 1, title: 'Votes', parts: [part] })))
+  expect(getRecordedVotes(lecture.parts[0], 7).map(({ counts }) => counts)).toEqual([
     [1, 2],
     [3, 1],
   ])
-  expect(forAudience(lecture)).toEqual(withoutVotes(lecture))
+  expect(forAudience(lecture)).toEqual(withoutRecordedVotes(lecture))
 })

@@ -17,36 +17,36 @@ import {
 } from '../../core/engine/schema.ts'
 
 /**
- * A lecture: scenarios and own demos in an order. It is kept in the browser and in files as this JSON, `{ "lecture": 1, … }`, and goes
- * round as one link.
+ * The lecture format: an ordered list of library scenarios and custom runs. It is stored as JSON (`{ "lecture": 1, …
+ * }`) in the browser and in files, and shared as a single link.
  */
 
 const stopNumber = integerRangeSchema(1, 99)
 
-/** What students are to bring about in a run of a part. */
+/** An exercise goal: its description (`say`) and the conditions that a student's run must meet (`reached`). */
 const goalSchema = objectSchema({ say: textSchema, reached: goalSpecSchema })
 
-/** How many of a hall chose each answer to a question. */
+/** The recorded result of one classroom vote: the number of students who chose each option. */
 const votesSchema = objectSchema({
-  /** Since 1 January 1970. */
+  /** The date of the vote, in days since 1 January 1970. */
   day: countSchema,
-  /** A fingerprint of the question and its answers. */
+  /** A hash of the question and its options. */
   question: integerRangeSchema(0, 0xffff_ffff),
   counts: shortListSchema(countSchema),
 })
 
-export const partSchema = objectSchema({
-  /** A scenario of the library, as it is there. */
+export const lecturePartSchema = objectSchema({
+  /** The id of an unmodified library scenario. */
   scenario: v.optional(idSchema),
   variant: v.optional(idSchema),
-  /** In its place: a run of one's own, or a scenario with other questions, as a link from # on. */
+  /** A link fragment (from `#`) to a custom run or an edited scenario. Used instead of `scenario`. */
   run: v.optional(linkTextSchema),
-  /** The first and the last of its stops that belong to the lecture, in the order in which they come; left out: all. */
+  /** The first and last stop to include, counted from 1 in order of occurrence. Defaults to all stops. */
   from: v.optional(stopNumber),
   to: v.optional(stopNumber),
-  /** What is planned for it; left out: what the scenario takes. */
+  /** The planned duration. Defaults to the scenario's own estimate. */
   minutes: v.optional(integerRangeSchema(1, 600)),
-  /** For whoever gives the lecture, never for the audience. */
+  /** Speaker notes, never shown to the audience. */
   note: v.optional(boundedTextSchema(inputLimits.paragraphChars)),
   goal: v.optional(goalSchema),
   votes: v.optional(shortListSchema(votesSchema)),
@@ -55,32 +55,32 @@ export const partSchema = objectSchema({
 const lectureSchema = objectSchema({
   lecture: v.literal(1, '1, the version of the format'),
   title: textSchema,
-  parts: listSchema(partSchema),
+  parts: listSchema(lecturePartSchema),
 })
 
 export type Lecture = DeepReadonly<v.InferOutput<typeof lectureSchema>>
-export type Part = Lecture['parts'][number]
-export type Goal = NonNullable<Part['goal']>
-export type Votes = NonNullable<Part['votes']>[number]
+export type LecturePart = Lecture['parts'][number]
+export type ExerciseGoal = NonNullable<LecturePart['goal']>
+export type RecordedVotes = NonNullable<LecturePart['votes']>[number]
 
-export const partsMax = inputLimits.shortListItems
+export const MAX_LECTURE_PARTS = inputLimits.shortListItems
 
-/** Throws a `ScenarioError` that names the place. Whether its scenarios and links open is for whoever opens them to say. */
-export function readLecture(input: unknown): Lecture {
+/** Validates a lecture's structure, but not its scenario ids and links. Throws `ScenarioError`. */
+export function parseLecture(input: unknown): Lecture {
   const parts = isRecord(input) ? input['parts'] : undefined
-  if (Array.isArray(parts) && parts.length > partsMax) {
-    throw new ScenarioError('parts', `${parts.length} parts`, `at most ${partsMax}`)
+  if (Array.isArray(parts) && parts.length > MAX_LECTURE_PARTS) {
+    throw new ScenarioError('parts', `${parts.length} parts`, `at most ${MAX_LECTURE_PARTS}`)
   }
   const lecture = parseWithSchema(lectureSchema, input, '', inputLimits.linkChars)
-  for (const [place, part] of lecture.parts.entries()) checkPart(part, `parts[${place}]`)
+  for (const [index, part] of lecture.parts.entries()) assertValidPart(part, `parts[${index}]`)
   return lecture
 }
 
-/** In whatever order their fields were written. */
-export const isSameLecture = (one: Lecture, other: Lecture): boolean =>
-  JSON.stringify(readLecture(one)) === JSON.stringify(readLecture(other))
+/** Returns true if two lectures are equal, ignoring the order of their fields. */
+export const isSameLecture = (a: Lecture, b: Lecture): boolean =>
+  JSON.stringify(parseLecture(a)) === JSON.stringify(parseLecture(b))
 
-function checkPart({ scenario, variant, run, from = 1, to = Infinity, goal }: Part, path: string): void {
+function assertValidPart({ scenario, variant, run, from = 1, to = Infinity, goal }: LecturePart, path: string): void {
   if ((scenario === undefined) === (run === undefined)) {
     throw new ScenarioError(path, scenario === undefined ? 'neither' : 'both', 'either scenario or run')
   }
@@ -88,16 +88,16 @@ function checkPart({ scenario, variant, run, from = 1, to = Infinity, goal }: Pa
     throw new ScenarioError(`${path}.variant`, formatValue(variant), 'no variant: the run has its own')
   }
   if (from > to) throw new ScenarioError(`${path}.to`, formatValue(to), `${from} or more`)
-  if (goal) checkGoal(goal, `${path}.goal.reached.expect`)
+  if (goal) assertValidGoal(goal, `${path}.goal.reached.expect`)
 }
 
-/** One that asks nothing would be reached by everybody. */
-function checkGoal({ reached: { expect } }: Goal, path: string): void {
+/** Throws unless the goal has conditions that can be checked on one run. An empty goal would always be met. */
+function assertValidGoal({ reached: { expect } }: ExerciseGoal, path: string): void {
   if (expect.length === 0) throw new ScenarioError(path, 'nothing', 'what must come about')
-  for (const [place, each] of expect.entries()) {
-    const at = `${path}[${place}]`
-    if (each.over) throw new ScenarioError(`${at}.over`, 'many runs', 'what is true of one run')
-    if ('measure' in each && each.min === undefined && each.max === undefined) {
+  for (const [index, condition] of expect.entries()) {
+    const at = `${path}[${index}]`
+    if (condition.over) throw new ScenarioError(`${at}.over`, 'many runs', 'what is true of one run')
+    if ('measure' in condition && condition.min === undefined && condition.max === undefined) {
       throw new ScenarioError(at, 'neither min nor max', 'at least one of them')
     }
   }

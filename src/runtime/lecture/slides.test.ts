@@ -3,7 +3,15 @@ import { counterProtocol, counterScenario } from '../../core/engine/testing/coun
 import { everyHalt } from '../player/sync.ts'
 import { createPlayer } from '../player/player.ts'
 import { Run } from '../run.ts'
-import { placeIn, getSlides, turnFrom, type Slide, type Standing, type Turn, standAt } from './slides.ts'
+import {
+  getSlidePosition,
+  getSlides,
+  getSlideAction,
+  type Slide,
+  type SlideNavigation,
+  type SlideAction,
+  goToSlide,
+} from './slides.ts'
 
 const options = [{ say: 'this', right: true }, { say: 'that' }]
 const stops = [
@@ -12,74 +20,82 @@ const stops = [
   { when: 300, say: 'Three.', ask: 'And now?', options },
 ]
 const run = Run.create(counterScenario({ pace: 1000, stops }), counterProtocol)
-const halts = everyHalt(run)
-const names = (scenes: readonly Slide[]) =>
-  scenes
-    .map((scene) => `${scene.isFixed ? 'fixed ' : ''}${scene.kind}${'halt' in scene ? scene.halt + 1 : ''}`)
+const located = everyHalt(run)
+const names = (slides: readonly Slide[]) =>
+  slides
+    .map((slide) => `${slide.isFixed ? 'fixed ' : ''}${slide.kind}${'stopIndex' in slide ? slide.stopIndex + 1 : ''}`)
     .join(', ')
 
-describe('a part shows', () => {
+describe('getSlides', () => {
   test.each([
-    ['all of a scenario, and its fix', {}, [], 'begin, question1, answer1, said2, question3, answer3, end, fixed end'],
     [
-      'what is told of the fix, too',
+      'lists all slides of a scenario, then the end of the fixed run',
+      {},
+      [],
+      'begin, question1, answer1, said2, question3, answer3, end, fixed end',
+    ],
+    [
+      'includes the stops of the fixed run',
       { from: 3 },
-      halts.slice(0, 1),
+      located.slice(0, 1),
       'question3, answer3, end, fixed question1, fixed answer1, fixed end',
     ],
-    ['no fix where there is none', { from: 3 }, undefined, 'question3, answer3, end'],
-    ['no end where it stops before', { from: 2, to: 2 }, [], 'said2'],
-    ['the end, where it is to go further than the story', { from: 9 }, undefined, 'end'],
+    ['omits the fix if there is none', { from: 3 }, undefined, 'question3, answer3, end'],
+    ['omits the end if the part stops earlier', { from: 2, to: 2 }, [], 'said2'],
+    ['lists only the end if the part starts after the last stop', { from: 9 }, undefined, 'end'],
   ])('%s', (_, part, fixed, expected) => {
-    expect(names(getSlides(halts, fixed, part))).toBe(expected)
+    expect(names(getSlides(located, fixed, part))).toBe(expected)
   })
 })
 
-describe('a press', () => {
-  const scenes = getSlides(halts, [], {})
-  const played: Turn = { to: 'play' }
-  const at = (scene: number): Turn => ({ to: 'scene', scene })
-  test.each<[string, Partial<Standing>, 1 | -1, Turn]>([
-    ['plays from the beginning to the first question', { place: 0 }, 1, played],
-    ['is there at once while it plays', { place: 0.5, isPlaying: true }, 1, at(1)],
-    ['plays on where somebody has stopped it', { place: 0.5 }, 1, played],
-    ['shows the answer', { place: 1 }, 1, at(2)],
-    ['plays on to what came of it', { place: 2 }, 1, played],
-    ['plays on to the end', { place: 5 }, 1, played],
-    ['puts the fix beside the end', { place: 6 }, 1, at(7)],
-    ['opens the next part after the last scene', { place: 7 }, 1, { to: 'next' }],
-    ['stays at the end of the lecture', { place: 7, isLast: true }, 1, { to: 'nowhere' }],
-    ['back asks again', { place: 2 }, -1, at(1)],
-    ['back while it plays returns to where it began', { place: 2.5 }, -1, at(2)],
-    ['back from the fix returns to the end', { place: 7 }, -1, at(6)],
-    ['back from the beginning returns to the part before', { place: 0 }, -1, { to: 'before' }],
-    ['back stays at the beginning of the lecture', { place: 0, isFirst: true }, -1, { to: 'nowhere' }],
-  ])('%s', (_, standing, by, turn) => {
-    expect(turnFrom({ scenes, place: 0, isPlaying: false, isFirst: false, isLast: false, ...standing }, by)).toEqual(
-      turn,
-    )
+describe('getSlideAction', () => {
+  const slides = getSlides(located, [], {})
+  const play: SlideAction = { to: 'play' }
+  const at = (slide: number): SlideAction => ({ to: 'scene', slide })
+  test.each<[string, Partial<SlideNavigation>, 1 | -1, SlideAction]>([
+    ['next plays from the start to the first question', { position: 0 }, 1, play],
+    ['next jumps to the following slide during playback', { position: 0.5, isPlaying: true }, 1, at(1)],
+    ['next resumes playback when paused between slides', { position: 0.5 }, 1, play],
+    ['next reveals the answer to a question', { position: 1 }, 1, at(2)],
+    ['next plays from an answer to the following stop', { position: 2 }, 1, play],
+    ['next plays from the last answer to the end', { position: 5 }, 1, play],
+    ['next jumps from the end to the fixed run', { position: 6 }, 1, at(7)],
+    ['next opens the following part after the last slide', { position: 7 }, 1, { to: 'next' }],
+    ['next does nothing at the end of the lecture', { position: 7, isLast: true }, 1, { to: 'nowhere' }],
+    ['back returns from an answer to its question', { position: 2 }, -1, at(1)],
+    ['back between slides returns to the last one shown', { position: 2.5 }, -1, at(2)],
+    ['back returns from the fixed run to the end of the authored run', { position: 7 }, -1, at(6)],
+    ['back opens the previous part from the first slide', { position: 0 }, -1, { to: 'before' }],
+    ['back does nothing at the start of the lecture', { position: 0, isFirst: true }, -1, { to: 'nowhere' }],
+  ])('%s', (_, navigation, direction, expected) => {
+    expect(
+      getSlideAction(
+        { slides, position: 0, isPlaying: false, isFirst: false, isLast: false, ...navigation },
+        direction,
+      ),
+    ).toEqual(expected)
   })
 })
 
-test('every scene is known again where it is shown, and asks what it asked', () => {
-  const scenes = getSlides(halts, undefined, {})
+test('getSlidePosition finds every slide after goToSlide, forwards and backwards', () => {
+  const slides = getSlides(located, undefined, {})
   const player = createPlayer({ run, at: 0 })
-  const placeNow = () => {
+  const currentPosition = () => {
     const { moment, at, stop, status } = player.getState()
-    return placeIn(scenes, halts, {
+    return getSlidePosition(slides, located, {
       moment,
-      halt: stop?.at === at ? halts.findIndex(({ index }) => index === stop.index) : undefined,
+      stopIndex: stop?.at === at ? located.findIndex(({ index }) => index === stop.index) : undefined,
       isAnswered: stop?.answer !== undefined,
       isAtEnd: status === 'ended',
       isFixed: false,
       isPlaying: status === 'playing',
     })
   }
-  const there = [...scenes.keys()]
-  for (const place of [...there, ...there.toReversed()]) {
-    const scene = scenes[place]
-    if (scene) player.stand(standAt(player.session(), scene, 0), false)
-    expect(placeNow()).toBe(place)
-    expect(player.getState().status === 'asking').toBe(scene?.kind === 'question' || scene?.kind === 'said')
+  const indices = [...slides.keys()]
+  for (const i of [...indices, ...indices.toReversed()]) {
+    const slide = slides[i]
+    if (slide) player.stand(goToSlide(player.session(), slide, 0), false)
+    expect(currentPosition()).toBe(i)
+    expect(player.getState().status === 'asking').toBe(slide?.kind === 'question' || slide?.kind === 'said')
   }
 })

@@ -1,152 +1,160 @@
 import type { Moment } from '../../core/engine/timeline.ts'
 import { isAfter } from '../player/moments.ts'
 import { type Halt, keyOf, stopsOf } from '../player/stops.ts'
-import type { Part } from './lecture.ts'
+import type { LecturePart } from './lecture.ts'
 import { isSameRun } from '../../core/engine/user-edits.ts'
 import { everyHalt } from '../player/sync.ts'
 import type { RunEntry } from '../player/run-list.ts'
-import { answerStop, arrive, halt as haltAt, momentAt, type Session } from '../player/session.ts'
+import { answerStop, arrive, halt as pauseAtStop, momentAt, type Session } from '../player/session.ts'
 import type { Run } from '../run.ts'
 
-/** What a part of a lecture shows, one after the other, to whoever has two buttons. */
+/** One clicker step of a lecture part. */
 export type Slide = {
-  /** Of the run with the fix, which stands beside the story. */
+  /** True if the slide shows the run with the fix, side by side with the authored run. */
   readonly isFixed: boolean
 } & (
   | { readonly kind: 'begin' | 'end' }
   | {
       readonly kind: 'question' | 'answer' | 'said'
-      /** Its place among all that the run comes to. */
-      readonly halt: number
+      /** The index of the stop, in chronological order. */
+      readonly stopIndex: number
     }
 )
 
-type Halts = readonly Halt[]
+type Stops = readonly Halt[]
 
-/** From the scenario's own question to its fix, or what the part says. `fixed`: what the run with the fix comes to, if there is one. */
-export function getSlides(story: Halts, fixed: Halts | undefined, { from = 1, to = Infinity }: Part): readonly Slide[] {
-  const scenes: Slide[] = from === 1 && story[0]?.moment.at !== 0 ? [{ kind: 'begin', isFixed: false }] : []
-  scenes.push(...toldIn(story, false).filter(({ halt }) => halt + 1 >= from && halt + 1 <= to))
-  if (to >= story.length) {
-    scenes.push({ kind: 'end', isFixed: false })
-    if (fixed) scenes.push(...toldIn(fixed, true), { kind: 'end', isFixed: true })
+/** Returns the slides of a lecture part: the stops in its range, then those of the fixed run if there is one. */
+export function getSlides(
+  authored: Stops,
+  fixed: Stops | undefined,
+  { from = 1, to = Infinity }: LecturePart,
+): readonly Slide[] {
+  const slides: Slide[] = from === 1 && authored[0]?.moment.at !== 0 ? [{ kind: 'begin', isFixed: false }] : []
+  slides.push(...getStopSlides(authored, false).filter(({ stopIndex }) => stopIndex + 1 >= from && stopIndex + 1 <= to))
+  if (to >= authored.length) {
+    slides.push({ kind: 'end', isFixed: false })
+    if (fixed) slides.push(...getStopSlides(fixed, true), { kind: 'end', isFixed: true })
   }
-  return scenes
+  return slides
 }
 
-const toldIn = (halts: Halts, isFixed: boolean) =>
-  halts.flatMap(({ stop }, halt) => {
+const getStopSlides = (stops: Stops, isFixed: boolean) =>
+  stops.flatMap(({ stop }, stopIndex) => {
     const kinds =
       stop.ask === undefined
         ? (['said'] as const)
         : stop.options
           ? (['question', 'answer'] as const)
           : (['question'] as const)
-    return kinds.map((kind) => ({ kind, halt, isFixed }))
+    return kinds.map((kind) => ({ kind, stopIndex, isFixed }))
   })
 
-/** What stands on the page. */
-interface Shown {
+/** The player state from which the current slide is derived. */
+interface PlaybackState {
   readonly moment: Moment
-  /** The place of the stop that is shown among all, while the playhead is on it. */
-  readonly halt?: number | undefined
+  /** The chronological index of the stop that is shown, while the playhead is on it. */
+  readonly stopIndex?: number | undefined
   readonly isAnswered: boolean
   readonly isAtEnd: boolean
   readonly isFixed: boolean
   readonly isPlaying: boolean
 }
 
-/** The place of the scene that is shown; between two of them, half way. `halts`: those of the run that is shown. */
-export function placeIn(scenes: readonly Slide[], halts: Halts, shown: Shown): number {
-  const { moment, halt, isAnswered, isAtEnd, isFixed, isPlaying } = shown
-  const place = scenes.findIndex((scene) => {
-    if (scene.isFixed !== isFixed) return false
-    if (!('halt' in scene)) return halt === undefined && (scene.kind === 'end' ? isAtEnd : moment.at === 0)
-    return scene.halt === halt && (scene.kind === 'said' || (scene.kind === 'answer') === isAnswered)
+/** Returns the index of the current slide, plus 0.5 if the playhead is past it. */
+export function getSlidePosition(slides: readonly Slide[], stops: Stops, playback: PlaybackState): number {
+  const { moment, stopIndex, isAnswered, isAtEnd, isFixed, isPlaying } = playback
+  const index = slides.findIndex((slide) => {
+    if (slide.isFixed !== isFixed) return false
+    if (!('stopIndex' in slide)) return stopIndex === undefined && (slide.kind === 'end' ? isAtEnd : moment.at === 0)
+    return slide.stopIndex === stopIndex && (slide.kind === 'said' || (slide.kind === 'answer') === isAnswered)
   })
-  if (place >= 0) return isPlaying ? place + 0.5 : place
-  const passed = scenes.findLastIndex((scene) => {
-    if (scene.isFixed !== isFixed) return isFixed
-    const there = 'halt' in scene ? halts[scene.halt]?.moment : undefined
-    return there ? !isAfter(there, moment) : scene.kind === 'begin'
+  if (index >= 0) return isPlaying ? index + 0.5 : index
+  const passed = slides.findLastIndex((slide) => {
+    if (slide.isFixed !== isFixed) return isFixed
+    const stopMoment = 'stopIndex' in slide ? stops[slide.stopIndex]?.moment : undefined
+    return stopMoment ? !isAfter(stopMoment, moment) : slide.kind === 'begin'
   })
   return passed + 0.5
 }
 
-export type Turn =
-  /** The run plays, and stops there by itself. */
+export type SlideAction =
+  /** Resume playback, which pauses automatically at the next slide. */
   | { readonly to: 'play' }
-  | { readonly to: 'scene'; readonly scene: number }
-  /** The next part from its first scene on, the one before from its last. */
+  | { readonly to: 'scene'; readonly slide: number }
+  /** Go to the first slide of the next part, or the last slide of the previous one. */
   | { readonly to: 'next' | 'before' }
   | { readonly to: 'nowhere' }
 
 /**
- * The scene at which a lecture stands once that is shown, by its place: the run has come to it, or was put at a stop before. Whoever
- * just goes back in time looks at something again. `stood`: where it stood; null: nowhere yet. `place`: as `placeIn` has it.
+ * Returns the slide to record as the lecture's progress, given the `previous` one (or `null`) and the `position` from
+ * `getSlidePosition`. Progress moves back only when the playhead is on a stop; plain rewinding does not count.
  */
-export function standsAt(scenes: readonly Slide[], stood: number | null, place: number): number | null {
-  const here = Math.floor(place)
-  const isAtStop = here === place && 'halt' in (scenes[here] ?? {})
-  return isAtStop || here > (stood ?? 0) ? here : stood
+export function getSlideProgress(slides: readonly Slide[], previous: number | null, position: number): number | null {
+  const current = Math.floor(position)
+  const isAtStop = current === position && 'stopIndex' in (slides[current] ?? {})
+  return isAtStop || current > (previous ?? 0) ? current : previous
 }
 
-export interface Standing {
-  readonly scenes: readonly Slide[]
-  /** As `placeIn` has it. */
-  readonly place: number
+export interface SlideNavigation {
+  readonly slides: readonly Slide[]
+  readonly position: number
   readonly isPlaying: boolean
   readonly isFirst: boolean
   readonly isLast: boolean
 }
 
 /**
- * What a press leads to: keys, buttons and both windows ask here. What happens between two scenes is seen by whoever presses once; who
- * presses again while it plays is there at once.
+ * Returns the action for a "next" or "previous" press. Shared by the keys, the buttons and both windows. The first
+ * "next" plays to the following slide, and a second one during playback jumps there.
  */
-export function turnFrom({ scenes, place, isPlaying, isFirst, isLast }: Standing, by: 1 | -1): Turn {
-  if (by === -1) {
-    const scene = Math.ceil(place) - 1
-    return scene >= 0 ? { to: 'scene', scene } : { to: isFirst ? 'nowhere' : 'before' }
+export function getSlideAction(
+  { slides, position, isPlaying, isFirst, isLast }: SlideNavigation,
+  direction: 1 | -1,
+): SlideAction {
+  if (direction === -1) {
+    const slide = Math.ceil(position) - 1
+    return slide >= 0 ? { to: 'scene', slide } : { to: isFirst ? 'nowhere' : 'before' }
   }
-  const here = Math.floor(place)
-  const scene = here + 1
-  const next = scenes[scene]
+  const current = Math.floor(position)
+  const slide = current + 1
+  const next = slides[slide]
   if (!next) return { to: isLast ? 'nowhere' : 'next' }
-  const isPlayed = !isPlaying && next.kind !== 'answer' && scenes[here]?.isFixed === next.isFixed
-  return isPlayed ? { to: 'play' } : { to: 'scene', scene }
+  const shouldPlay = !isPlaying && next.kind !== 'answer' && slides[current]?.isFixed === next.isFixed
+  return shouldPlay ? { to: 'play' } : { to: 'scene', slide }
 }
 
-/** The place of the run that a lecture tells, among what has become of it and others; -1: an act took its place. */
-export const storyIn = (runs: readonly RunEntry[], story: Run): number =>
-  runs.findIndex(({ run, isPruned }) => !isPruned && (run === story || isSameStory(run, story)))
+/** Returns the index of the lecture's authored run in the run list, or -1 if a user edit has replaced it. */
+export const findAuthoredRunIndex = (runs: readonly RunEntry[], authoredRun: Run): number =>
+  runs.findIndex(
+    ({ run, isPruned: isHidden }) => !isHidden && (run === authoredRun || isSameAuthoredRun(run, authoredRun)),
+  )
 
-/** Somebody's own go, as yet untouched, is the same run and asks nothing. */
-const isSameStory = ({ plan }: Run, { plan: told }: Run): boolean =>
-  (stopsOf(plan).length > 0 || stopsOf(told).length === 0) && isSameRun(plan.scenario, told.scenario)
+/** Compares two runs. An unedited attempt has the authored run's events but no stops, so it must not match. */
+const isSameAuthoredRun = ({ plan }: Run, { plan: authored }: Run): boolean =>
+  (stopsOf(plan).length > 0 || stopsOf(authored).length === 0) && isSameRun(plan.scenario, authored.scenario)
 
 /**
- * One of its scenes, with what has been answered before and nothing of what comes after: going back asks again. Where nobody has
- * answered, it was shown. `place`: that of the story among the runs; `fixed`: that of the same with the fix, if the scene is one of it.
+ * Moves a session to a slide. Earlier stops count as answered (`'skip'` by default) and later answers are cleared, so
+ * going back asks again. `authoredIndex` and `fixedIndex` are the indices of the authored and the fixed run.
  */
-export function standAt(session: Session, scene: Slide, place: number, fixed = -1): Session {
-  const story = session.runs[place]
-  const shown = scene.isFixed ? fixed : place
+export function goToSlide(session: Session, slide: Slide, authoredIndex: number, fixedIndex = -1): Session {
+  const authored = session.runs[authoredIndex]
+  const shown = slide.isFixed ? fixedIndex : authoredIndex
   const run = session.runs[shown]?.run
-  if (!story || !run) return session
+  if (!authored || !run) return session
   const { timeline } = run
-  const halts = everyHalt(run)
-  const until = 'halt' in scene ? scene.halt : scene.kind === 'begin' ? 0 : halts.length
-  const before = [...(scene.isFixed ? everyHalt(story.run) : []), ...halts.slice(0, until)]
+  const stops = everyHalt(run)
+  const until = 'stopIndex' in slide ? slide.stopIndex : slide.kind === 'begin' ? 0 : stops.length
+  const before = [...(slide.isFixed ? everyHalt(authored.run) : []), ...stops.slice(0, until)]
   const answers = new Map(before.map(({ stop }) => [keyOf(stop), session.answers.get(keyOf(stop)) ?? 'skip']))
-  for (const { stop } of halts.slice(until)) answers.delete(keyOf(stop))
-  const beside = scene.isFixed ? story.id : null
-  const told: Session = { ...session, shown, beside, loop: null, stop: null, narration: 'each', answers }
-  const there = halts[until]
-  if (!there) return arrive(told, momentAt(timeline, scene.kind === 'begin' ? 0 : timeline.plan.endsAt))
-  if (!('halt' in scene)) return arrive(told, momentAt(timeline, 0))
-  // What was asked right before it is settled by what is said now.
-  const last = halts[until - 1]
-  const halted = haltAt(last ? haltAt(told, last) : told, there)
-  return scene.kind === 'answer' ? answerStop(halted, session.answers.get(keyOf(there.stop)) ?? 'skip') : halted
+  for (const { stop } of stops.slice(until)) answers.delete(keyOf(stop))
+  const beside = slide.isFixed ? authored.id : null
+  const reset: Session = { ...session, shown, beside, loop: null, stop: null, narration: 'each', answers }
+  const target = stops[until]
+  if (!target) return arrive(reset, momentAt(timeline, slide.kind === 'begin' ? 0 : timeline.plan.endsAt))
+  if (!('stopIndex' in slide)) return arrive(reset, momentAt(timeline, 0))
+  // Show the previous stop first, so that this stop can reveal the outcome of its question.
+  const last = stops[until - 1]
+  const atStop = pauseAtStop(last ? pauseAtStop(reset, last) : reset, target)
+  return slide.kind === 'answer' ? answerStop(atStop, session.answers.get(keyOf(target.stop)) ?? 'skip') : atStop
 }

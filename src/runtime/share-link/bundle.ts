@@ -7,7 +7,7 @@ import { Fields } from './fields.ts'
 import { primed } from './primer.ts'
 import { retoldSchema } from './stop-diff.ts'
 import { guessedJson } from './text-model.ts'
-import { partsMax } from '../lecture/lecture.ts'
+import { MAX_LECTURE_PARTS } from '../lecture/lecture.ts'
 
 /** Version C: a run with texts of its own, or a lecture as JSON and the runs that it names, one after the other. */
 export interface LinkBundle {
@@ -47,7 +47,7 @@ function codeParcel(fields: Fields, parcel?: LinkBundle): LinkBundle {
   const code = (run?: LinkDocument) => codeRun(fields, json, run)
   if (!fields.flag('lecture', parcel?.lecture !== undefined)) return { runs: [code(parcel?.runs[0])] }
   const lecture = json(fields, parcel?.lecture)
-  return { lecture, runs: fields.list('runs', parcel?.runs, code, partsMax) }
+  return { lecture, runs: fields.list('runs', parcel?.runs, code, MAX_LECTURE_PARTS) }
 }
 
 /** What is told of a run, apart from the run. */

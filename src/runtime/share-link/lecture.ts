@@ -1,4 +1,4 @@
-import { readLecture, type Lecture } from '../lecture/lecture.ts'
+import { parseLecture, type Lecture } from '../lecture/lecture.ts'
 import { unseal } from './envelope.ts'
 import { copyAgain, inWords, LinkError } from './error.ts'
 import { decodeLink, encodeRun } from './link.ts'
@@ -31,7 +31,7 @@ export function* decodeLectureInSteps(text: string): Generator<number, Lecture> 
   try {
     const { lecture, runs } = letter === 'C' ? unpackParcel(body) : { runs: [] }
     if (lecture === undefined) throw new LinkError('The link holds no lecture.', 'Open it in a page of its own.')
-    const read = readLecture(lecture)
+    const read = parseLecture(lecture)
     const links: string[] = []
     if (read.parts.filter(({ run }) => run !== undefined).length !== runs.length) {
       throw new LinkError('The link holds a lecture without all of its runs.', copyAgain)
@@ -44,7 +44,7 @@ export function* decodeLectureInSteps(text: string): Generator<number, Lecture> 
       ...part,
       ...(part.run !== undefined && { run: links.shift() }),
     }))
-    return readLecture({ ...read, parts })
+    return parseLecture({ ...read, parts })
   } catch (error) {
     throw inWords(error)
   }

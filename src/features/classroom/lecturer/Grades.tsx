@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { Part } from '../../../runtime/lecture/lecture.ts'
+import type { LecturePart } from '../../../runtime/lecture/lecture.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { FullPageDialog } from '../../../ui/components/FullPageDialog.tsx'
@@ -36,7 +36,7 @@ export function Grades() {
   )
 }
 
-function OfExercise({ id, part }: { id: number; part: Part }) {
+function OfExercise({ id, part }: { id: number; part: LecturePart }) {
   const key = `room ${id}`
   const links = useRoom(({ box }) => box.submissions.get(id))
   const { rows = [], given } = useHandIns(({ all }) => all[key]) ?? {}

@@ -2,8 +2,8 @@ import type { Inbox } from '../../../runtime/classroom/inbox.ts'
 import { hashToUint32 } from '../../../runtime/classroom/room-code.ts'
 import { classroomLimits, type BroadcastContent } from '../../../runtime/classroom/messages.ts'
 import { hashQuestion, createAudienceLink, createQuestionLink } from '../../../runtime/classroom/question.ts'
-import type { Lecture, Part } from '../../../runtime/lecture/lecture.ts'
-import { withoutVotes } from '../../../runtime/lecture/votes.ts'
+import type { Lecture, LecturePart } from '../../../runtime/lecture/lecture.ts'
+import { withoutRecordedVotes } from '../../../runtime/lecture/votes.ts'
 import { LinkError } from '../../../runtime/share-link/error.ts'
 import { encodeLecture, forAudience } from '../../../runtime/share-link/lecture.ts'
 import type { Run } from '../../../runtime/run.ts'
@@ -18,7 +18,9 @@ import { changeAsked, countsAt, useRoom } from './store.ts'
 
 /** What the page shows, as the room is told it. The room steers nothing: keys, clicker and speaker's window do, as they do without one. */
 
-export const numberOfLecture = memoizeWeak((lecture: Lecture) => hashToUint32(JSON.stringify(withoutVotes(lecture))))
+export const numberOfLecture = memoizeWeak((lecture: Lecture) =>
+  hashToUint32(JSON.stringify(withoutRecordedVotes(lecture))),
+)
 
 /** The question with answers to choose from that the run stands at, or has just come from. */
 export function questionOf(work: Workspace): { readonly asked: Asked; readonly isOpen: boolean } | undefined {
@@ -31,7 +33,7 @@ export function questionOf(work: Workspace): { readonly asked: Asked; readonly i
   return { asked: { id, lecture, part, stop, hands, isClosed }, isOpen: answer === undefined && !isClosed }
 }
 
-export function partOf(work: Workspace): Part | undefined {
+export function partOf(work: Workspace): LecturePart | undefined {
   const { lecture, part = 0 } = placeOf(work) ?? {}
   return lecture?.parts[part]
 }
@@ -47,7 +49,7 @@ function sendable(make: () => string): string | undefined {
   }
 }
 
-const exerciseOf = memoizeWeak((part: Part): BroadcastContent['exercise'] => {
+const exerciseOf = memoizeWeak((part: LecturePart): BroadcastContent['exercise'] => {
   const link = part.goal && sendable(() => encodeLecture(forAudience({ lecture: 1, title: '', parts: [part] })))
   return link === undefined ? undefined : { id: hashToUint32(link), link }
 })

@@ -1,6 +1,6 @@
 import { hashQuestion } from '../../../runtime/classroom/question.ts'
-import { isSameLecture, type Lecture, type Votes } from '../../../runtime/lecture/lecture.ts'
-import { votesOn, withoutVotes, withVotes } from '../../../runtime/lecture/votes.ts'
+import { isSameLecture, type Lecture, type RecordedVotes } from '../../../runtime/lecture/lecture.ts'
+import { getRecordedVotes, withoutRecordedVotes, withRecordedVotes } from '../../../runtime/lecture/votes.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { keepLecture, refreshLectures, useLectures } from '../../lecture/storage.ts'
 import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
@@ -16,16 +16,20 @@ export const isAskedIn = (lecture: Lecture | null, asked: Asked): lecture is Lec
   lecture !== null && asked.lecture === numberOfLecture(lecture)
 
 /** What the last hall before this one answered, as the lecture had it when it began. */
-export function votesBefore(asked: Asked): Votes | undefined {
+export function votesBefore(asked: Asked): RecordedVotes | undefined {
   const { lecture } = useLecturePosition.getState()
-  return isAskedIn(lecture, asked) ? votesOn(lecture.parts[asked.part], hashQuestion(asked.stop))[0] : undefined
+  return isAskedIn(lecture, asked)
+    ? getRecordedVotes(lecture.parts[asked.part], hashQuestion(asked.stop))[0]
+    : undefined
 }
 
 /** Into the lecture as this browser keeps it; one that it does not keep yet is kept from now on. */
 export async function saveVotes(given: Lecture): Promise<void> {
   await refreshLectures()
   const { id = newId(), lecture = given } =
-    useLectures.getState().kept.find((each) => isSameLecture(withoutVotes(each.lecture), withoutVotes(given))) ?? {}
+    useLectures
+      .getState()
+      .kept.find((each) => isSameLecture(withoutRecordedVotes(each.lecture), withoutRecordedVotes(given))) ?? {}
   const { asked, box } = useRoom.getState()
   const votesIn = (place: number) =>
     asked
@@ -34,7 +38,7 @@ export async function saveVotes(given: Lecture): Promise<void> {
       .filter(({ counts }) => sumOf(counts) > 0)
   await keepLecture(id, {
     ...lecture,
-    parts: lecture.parts.map((part, place) => withVotes(part, votesIn(place))),
+    parts: lecture.parts.map((part, place) => withRecordedVotes(part, votesIn(place))),
   })
   useUi.getState().showToast({ text: useLectures.getState().trouble ?? strings.saved() })
 }

@@ -3,7 +3,7 @@ import { stopSchema } from '../../../core/engine/scenario.ts'
 import { countSchema, shortListSchema, numberSchema, type DeepReadonly } from '../../../core/engine/schema.ts'
 import type { LecturerState } from '../../../runtime/classroom/lecturer.ts'
 import { parseJsonMessage } from '../../../runtime/classroom/messages.ts'
-import { partSchema } from '../../../runtime/lecture/lecture.ts'
+import { lecturePartSchema } from '../../../runtime/lecture/lecture.ts'
 import { inputLimits } from '../../../core/engine/input-limits.ts'
 import { webStorageItem } from '../../../ui/browser/web-storage.ts'
 import type { Login } from '../connection.ts'
@@ -27,7 +27,7 @@ const keptSchema = v.strictObject({
       isClosed: v.boolean(),
     }),
   ),
-  exercises: v.array(v.strictObject({ id: numberSchema, part: partSchema })),
+  exercises: v.array(v.strictObject({ id: numberSchema, part: lecturePartSchema })),
   votes: byPhone(countSchema),
   handIns: byPhone(v.strictObject({ link: v.string(), receipt: numberSchema })),
   /** Left out: no room is open. */

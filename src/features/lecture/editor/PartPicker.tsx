@@ -10,7 +10,7 @@ import { pictureOf, learn } from '../part-info.ts'
 import { dragType, type Carried } from './Parts.tsx'
 import { addPart, useMaking } from './store.ts'
 import { strings } from './strings.ts'
-import type { Part } from '../../../runtime/lecture/lecture.ts'
+import type { LecturePart } from '../../../runtime/lecture/lecture.ts'
 import { beginningOf, titleOf } from '../../../ui/state/run-title.ts'
 import { openNamed } from '../../saved-work/unpack.ts'
 import { useSaved } from '../../saved-work/state.ts'
@@ -144,4 +144,4 @@ function Yours() {
 }
 
 /** A lecture begins it at its beginning. */
-const runOf = async (work: Workspace): Promise<Part> => learn({ run: await linkTo(beginningOf(work)) })
+const runOf = async (work: Workspace): Promise<LecturePart> => learn({ run: await linkTo(beginningOf(work)) })

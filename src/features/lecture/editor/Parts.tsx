@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react'
 import { DropIndicator, GridList, GridListItem, useDragAndDrop, type DropItem } from 'react-aria-components'
-import type { Part } from '../../../runtime/lecture/lecture.ts'
+import type { LecturePart } from '../../../runtime/lecture/lecture.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { PartRow, type PartRowProps } from './PartRow.tsx'
 import { type Spot, addPart, moveParts, removeLecture, useIsKept, useMaking } from './store.ts'
@@ -10,7 +10,7 @@ import { strings } from './strings.ts'
 /** What a picture carries while it is dragged: a part, and what it is called. */
 export const dragType = 'application/x-faultline-part'
 export interface Carried {
-  readonly part: Part
+  readonly part: LecturePart
   readonly title: string
 }
 

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { Part } from '../../../runtime/lecture/lecture.ts'
+import type { LecturePart } from '../../../runtime/lecture/lecture.ts'
 import { editStop, isWriting } from '../../stop-editor/store.ts'
 import { listStops } from '../../stop-editor/stops.ts'
 import { linkTo } from '../../share/linkTo.ts'
@@ -68,7 +68,7 @@ export async function finish(): Promise<boolean> {
 }
 
 /** Each time the run is told otherwise, the part becomes that run; told as it was, it is what it was. */
-function follow(key: string, { scenario, variant, run: link }: Part, work: Workspace): void {
+function follow(key: string, { scenario, variant, run: link }: LecturePart, work: Workspace): void {
   const { player } = work
   const first = player.run()
   const before: Plays = {
@@ -90,10 +90,10 @@ function follow(key: string, { scenario, variant, run: link }: Part, work: Works
   })
 }
 
-type Plays = Pick<Part, 'scenario' | 'variant' | 'run'>
+type Plays = Pick<LecturePart, 'scenario' | 'variant' | 'run'>
 
 /** What was planned for a part stays when something else is played in it. */
-export function playing(part: Part, plays: Plays): Part {
+export function playing(part: LecturePart, plays: Plays): LecturePart {
   const { scenario: _, variant: __, run: ___, ...planned } = part
   return { minutes: minutesOf(part), ...planned, ...plays }
 }

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import { isSameLecture, partsMax, type Lecture, type Part } from '../../../runtime/lecture/lecture.ts'
+import { isSameLecture, MAX_LECTURE_PARTS, type Lecture, type LecturePart } from '../../../runtime/lecture/lecture.ts'
 import { newId } from '../../saved-work/records.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { dropLecture, keepLecture, refreshLectures, useLectures } from '../storage.ts'
@@ -29,7 +29,7 @@ export function useIsKept(): boolean {
 
 export const lectureNow = (): Lecture => lectureOf(useMaking.getState())
 
-const placeOf = (part: Part): PlacedPart => ({ key: newId(), part })
+const placeOf = (part: LecturePart): PlacedPart => ({ key: newId(), part })
 
 /** Shows a lecture to be changed. Without an id it is somebody else's, and becomes one's own with the first change. */
 export function showLecture({ title, parts }: Lecture, id = newId()): void {
@@ -87,9 +87,9 @@ const without = (gone: string) =>
   })
 
 /** `title`: as it is called on the page. */
-export function addPart(part: Part, title: string, spot?: Spot): void {
-  if (useMaking.getState().places.length >= partsMax) {
-    return useUi.getState().showToast({ text: strings.full({ most: partsMax }) })
+export function addPart(part: LecturePart, title: string, spot?: Spot): void {
+  if (useMaking.getState().places.length >= MAX_LECTURE_PARTS) {
+    return useUi.getState().showToast({ text: strings.full({ most: MAX_LECTURE_PARTS }) })
   }
   const place = placeOf(part)
   rearrange((places) => put(places, [place], spot))
@@ -106,7 +106,7 @@ export function removePart(place: PlacedPart, title: string): void {
   useUi.getState().showToast({ text: strings.removed({ title }), undo })
 }
 
-export const changePart = (key: string, how: (part: Part) => Part): void =>
+export const changePart = (key: string, how: (part: LecturePart) => LecturePart): void =>
   rearrange((places) => places.map((place) => (place.key === key ? { key, part: how(place.part) } : place)))
 
 /** The whole lecture; the page closes. */
@@ -127,7 +127,7 @@ export function removeLecture(): void {
 /** A part in its place; the key stays when the part is changed or moved. */
 export interface PlacedPart {
   readonly key: string
-  readonly part: Part
+  readonly part: LecturePart
 }
 
 /** Before or after the place with that key. */

@@ -1,7 +1,7 @@
 import { useId } from 'react'
 import type { GoalSpec } from '../../../core/engine/scenario.ts'
 import { isGoalAlreadyReached, findChangedLockedFields } from '../../../runtime/exercise-grading/attempt.ts'
-import type { Goal } from '../../../runtime/lecture/lecture.ts'
+import type { ExerciseGoal } from '../../../runtime/lecture/lecture.ts'
 import { isSame } from '../../../runtime/share-link/edits.ts'
 import { momentAt } from '../../../runtime/player/session.ts'
 import { metricsAt, verdictsAt } from '../../../runtime/verdicts.ts'
@@ -27,7 +27,8 @@ export function Exercise({ place }: { place: PlacedPart }) {
   const end = momentAt(run.timeline, run.plan.endsAt)
   const { protocol } = work
   const judges: Judges = { verdicts: verdictsAt(run, end), measures: metricsAt(run, end), protocol }
-  const set = (goal?: Goal) => changePart(key, ({ goal: _goal, ...before }) => ({ ...before, ...(goal && { goal }) }))
+  const set = (goal?: ExerciseGoal) =>
+    changePart(key, ({ goal: _goal, ...before }) => ({ ...before, ...(goal && { goal }) }))
   const { goal } = part
   const own = goalOfScenario(work)
   const begin = () => {
@@ -83,7 +84,7 @@ export function Exercise({ place }: { place: PlacedPart }) {
 }
 
 /** As long as the run is that of the scenario. */
-function goalOfScenario({ origin, player }: Workspace): Goal | undefined {
+function goalOfScenario({ origin, player }: Workspace): ExerciseGoal | undefined {
   const { goal: say, reached } = origin.lesson ?? {}
   const { scenario } = player.run().plan
   const { script, knobs = {}, rulesOff = [] } = scenario

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { inputLimits } from '../../../core/engine/input-limits.ts'
-import type { Goal } from '../../../runtime/lecture/lecture.ts'
+import type { ExerciseGoal } from '../../../runtime/lecture/lecture.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Select } from '../../../ui/components/Select.tsx'
 import { TextArea } from '../../../ui/components/TextArea.tsx'
@@ -18,9 +18,9 @@ import {
 import { strings } from './strings.ts'
 
 interface GoalFormProps {
-  readonly goal: Goal
+  readonly goal: ExerciseGoal
   readonly judges: Judges
-  readonly onChange: (goal: Goal) => void
+  readonly onChange: (goal: ExerciseGoal) => void
 }
 
 const LONGEST = inputLimits.lineChars
@@ -115,7 +115,7 @@ export function GoalForm({ goal, judges, onChange }: GoalFormProps) {
 }
 
 /** Undefined where nothing of the kind is said of this run, too. */
-function wishAmong({ verdicts, measures }: Judges, reached: Goal['reached']): Wish | undefined {
+function wishAmong({ verdicts, measures }: Judges, reached: ExerciseGoal['reached']): Wish | undefined {
   const wish = wishOf(reached)
   const isThere = wish && (isMeasured(wish) ? wish.id in measures : verdicts.some(({ check }) => check === wish.id))
   return isThere ? wish : undefined

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
 import { loadProtocol, loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { gradeLink, replaySolution } from '../../../runtime/exercise-grading/grade.ts'
-import type { Part } from '../../../runtime/lecture/lecture.ts'
+import type { LecturePart } from '../../../runtime/lecture/lecture.ts'
 import { forAudience, decodeLecture, encodeLecture } from '../../../runtime/share-link/lecture.ts'
 import { handIn } from '../../../runtime/share-link/link.ts'
 import { makeLink } from '../../../runtime/share-link/share.ts'
@@ -18,7 +18,7 @@ const linkOf = (changes: object, isPreset = true) =>
   makeLink({ origin, isPreset, scenario: { ...origin, ...changes }, ...shared }, protocol)
 const goal = { say: 'Lose nothing.', reached: { expect: [{ measure: 'ackedLost', max: 0 }], faultsMax: 1 } }
 
-test.each<[string, Part]>([
+test.each<[string, LecturePart]>([
   ['a scenario of the library', { scenario: 'E3' }],
   ['a variant', { scenario: 'E3', variant: 'fixed' }],
   ['a scenario with a question changed', { run: linkOf({ stops: [{ when: 3000, say: 'Look.', ask: 'Why?' }] }) }],

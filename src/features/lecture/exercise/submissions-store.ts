@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { Part } from '../../../runtime/lecture/lecture.ts'
+import type { LecturePart } from '../../../runtime/lecture/lecture.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import { isGoalAlreadyReached } from '../../../runtime/exercise-grading/attempt.ts'
 import type { ExerciseSpec } from '../../../runtime/exercise-grading/grade.ts'
@@ -17,7 +17,7 @@ import { others } from '../../../ui/state/time-slicing.ts'
 
 /** What was handed in to one part, as long as the page is there. */
 interface HandIns {
-  readonly part: Part
+  readonly part: LecturePart
   readonly exercise: ExerciseSpec
   /** Its run. */
   readonly given: Plan
@@ -56,9 +56,9 @@ export async function openHandIns({ key, part }: PlacedPart): Promise<void> {
   void judgeAll(key)
 }
 
-const setIn = ({ scenario, variant, run, goal }: Part) => [scenario, variant, run, goal?.reached]
+const setIn = ({ scenario, variant, run, goal }: LecturePart) => [scenario, variant, run, goal?.reached]
 /** Whatever is said of it. */
-export const isSameExercise = (one: Part, other: Part): boolean => isSame(setIn(one), setIn(other))
+export const isSameExercise = (one: LecturePart, other: LecturePart): boolean => isSame(setIn(one), setIn(other))
 
 /** How many links there are in a text; they are judged one after the other. */
 export function takeHandIns(key: string, text: string): number {

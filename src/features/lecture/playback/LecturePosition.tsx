@@ -1,5 +1,5 @@
 import { Button as Opener, Menu, MenuItem, MenuTrigger, Popover, Separator } from 'react-aria-components'
-import type { Lecture, Part } from '../../../runtime/lecture/lecture.ts'
+import type { Lecture, LecturePart } from '../../../runtime/lecture/lecture.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
@@ -94,7 +94,7 @@ async function change(lecture: Lecture): Promise<void> {
 }
 
 interface EntryProps {
-  readonly part: Part
+  readonly part: LecturePart
   readonly isHere: boolean
   readonly hasMinutes: boolean
   readonly onAction: () => void

@@ -1,4 +1,4 @@
-import { placeIn, getSlides, standsAt, type Slide } from '../../../runtime/lecture/slides.ts'
+import { getSlidePosition, getSlides, getSlideProgress, type Slide } from '../../../runtime/lecture/slides.ts'
 import { haltsOf } from '../../../runtime/player/stops.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
@@ -30,7 +30,7 @@ export function noteScene(work: Workspace): void {
   const isGiven = lecture ? isPart(work) : scene !== null || useUi.getState().theme === 'projector'
   if (!isGiven) return
   const shown = sceneShown(work)
-  const now = shown === undefined ? null : standsAt(scenesNow(work), scene, shown)
+  const now = shown === undefined ? null : getSlideProgress(scenesNow(work), scene, shown)
   if (now === null) return
   const given = [...work.player.session().answers]
   if (now === scene && JSON.stringify(given) === JSON.stringify(answers)) return
@@ -45,7 +45,7 @@ function scenesNow(work: Workspace): readonly Slide[] {
     : getSlides(haltsOf(work.player.run().timeline), undefined, {})
 }
 
-/** As `placeIn` has it; undefined: the page shows something that the lecture does not, or the fix before its time. */
+/** As `getSlidePosition` has it; undefined: the page shows something that the lecture does not, or the fix before its time. */
 export function sceneShown(work: Workspace): number | undefined {
   const { at, moment, stop, status, shown, beside } = work.player.getState()
   const story = storyPlace(work)
@@ -55,9 +55,9 @@ export function sceneShown(work: Workspace): number | undefined {
   if (beside && stood?.kind !== 'end' && !stood?.isFixed) return undefined
   const halts = haltsOf(work.player.run().timeline)
   const halt = halts.findIndex(({ index }) => index === stop?.index)
-  return placeIn(scenes, halts, {
+  return getSlidePosition(scenes, halts, {
     moment,
-    ...(stop?.at === at && halt >= 0 && { halt }),
+    ...(stop?.at === at && halt >= 0 && { stopIndex: halt }),
     isAnswered: stop?.answer !== undefined,
     isAtEnd: status === 'ended',
     isFixed: beside !== undefined,

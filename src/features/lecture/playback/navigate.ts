@@ -1,5 +1,5 @@
 import type { Lecture } from '../../../runtime/lecture/lecture.ts'
-import { turnFrom, type Slide } from '../../../runtime/lecture/slides.ts'
+import { getSlideAction, type Slide } from '../../../runtime/lecture/slides.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import type { Opener, Workspace } from '../../../ui/state/workspace.ts'
 import { markKept } from '../../saved-work/unsaved.ts'
@@ -45,10 +45,10 @@ export async function turn(work: Workspace, put: Put, by: 1 | -1): Promise<void>
     scenes[scene]?.isFixed === true && scene === scenes.length - 1 && scenes[shown ?? -1]?.kind === 'end'
   if (!isPutAway && (shown === undefined || Math.floor(shown) !== scene)) return comeBack(work)
   if (!lecture || !part) return player.stepStop(by)
-  const next = turnFrom(
+  const next = getSlideAction(
     {
-      scenes,
-      place: isPutAway && by === 1 ? scene : (shown ?? scene),
+      slides: scenes,
+      position: isPutAway && by === 1 ? scene : (shown ?? scene),
       isPlaying: player.getState().status === 'playing',
       isFirst: place === 0,
       isLast: place === lecture.parts.length - 1,
@@ -58,8 +58,8 @@ export async function turn(work: Workspace, put: Put, by: 1 | -1): Promise<void>
   if (next.to === 'nowhere') useUi.getState().showToast({ text: by === 1 ? strings.isOver() : strings.isBeginning() })
   else if (next.to === 'play') player.continueFromStop()
   else if (next.to === 'scene') {
-    showScene(work, scenes[next.scene])
-    useLecturePosition.setState({ scene: next.scene })
+    showScene(work, scenes[next.slide])
+    useLecturePosition.setState({ scene: next.slide })
   } else if (next.to === 'next') await goToPart(lecture, place + 1, put)
   else await goToPart(lecture, place - 1, put, (all) => all.length - 1)
 }

@@ -1,6 +1,6 @@
 import { ScenarioError } from '../../../core/engine/errors.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
-import { readLecture, type Part } from '../../../runtime/lecture/lecture.ts'
+import { parseLecture, type LecturePart } from '../../../runtime/lecture/lecture.ts'
 import { openStory } from '../open-part.ts'
 import { isPart, placeOf, putInto, useLecturePosition, enter } from '../../../ui/state/lecture-position.ts'
 import { tellsOf, storyOf, storyPlace } from '../story.ts'
@@ -14,7 +14,7 @@ import { setExercise } from '../../lesson/task.ts'
 import { keepGiven } from '../../saved-work/last-session.ts'
 
 /** What the work does not say: which of its acts are the story's, and what the audience is to do in it. */
-async function learnPart(work: Workspace, part: Part | undefined): Promise<void> {
+async function learnPart(work: Workspace, part: LecturePart | undefined): Promise<void> {
   if (!part?.goal && part?.run === undefined) return
   const story = await openStory(part)
   tellsOf(work, story.player.run())
@@ -46,7 +46,7 @@ export const course: Course = {
   },
   take: async (work, { lecture: told, part, scene = null, answers = [], isAside }) => {
     try {
-      const lecture = told === undefined ? useLecturePosition.getState().lecture : told && readLecture(told)
+      const lecture = told === undefined ? useLecturePosition.getState().lecture : told && parseLecture(told)
       const now = { lecture, part, scene, answers }
       useLecturePosition.setState(now)
       const isNew = placeOf(work) === undefined
