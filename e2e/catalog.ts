@@ -31,7 +31,7 @@ async function protocolOf(scenario: Scenario): Promise<Protocol> {
 /** In ms: where its story stops, when most messages with words are under way, and its end. */
 export async function momentsOf(id: string): Promise<{ stops: number[]; busiest: number; end: number }> {
   const { Run } = await import('../src/runtime/run.ts')
-  const { haltsOf } = await import('../src/runtime/player/stops.ts')
+  const { getLocatedStops: haltsOf } = await import('../src/runtime/player/stops.ts')
   const scenario = await loadPreset(id)
   const protocol = await protocolOf(scenario)
   const { timeline, plan } = Run.create(scenario, protocol)

@@ -59,7 +59,7 @@ export function NextSteps({ onBack }: { onBack: () => void }) {
         <Button
           look="link"
           onClick={() => {
-            player.home()
+            player.seekToStart()
             player.play()
           }}
         >

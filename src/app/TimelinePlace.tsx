@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from 'react'
-import type { Answer } from '../runtime/player/session.ts'
+import type { StopAnswer } from '../runtime/player/session.ts'
 import { lazily } from '../ui/components/lazy-component.tsx'
 import { useUi } from '../ui/state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../ui/state/usePlayer.ts'
@@ -28,7 +28,7 @@ export function TimelinePlace({ children }: { children: ReactNode }) {
     status === 'asking' && stop?.stop.ask !== undefined
       ? {
           options: (stop.stop.options ?? []).map(({ say }) => translate(say)),
-          onAnswer: (answer: Answer) => player.answer(answer),
+          onAnswer: (answer: StopAnswer) => player.answer(answer),
         }
       : aside
   if (asked) {

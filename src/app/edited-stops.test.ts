@@ -4,7 +4,7 @@ import type { Stop } from '../core/engine/scenario.ts'
 import { decodeLink } from '../runtime/share-link/link.ts'
 import { linkLengthMax } from '../runtime/share-link/share.ts'
 import { toStandaloneScenario } from '../core/engine/parse-scenario.ts'
-import { givenOf } from '../runtime/player/stops.ts'
+import { toPortableRun } from '../runtime/player/stops.ts'
 import { openPart } from '../features/lecture/open-part.ts'
 import { change } from '../features/inspector/settings/change.ts'
 import { packWork } from '../features/saved-work/pack.ts'
@@ -33,9 +33,9 @@ const title = 'Two deaths on a Tuesday'
 async function demo(): Promise<Workspace> {
   const work = await openPreset('E1')
   work.player.seek(1_000_000)
-  work.player.act({ do: 'crash', node: 'n2' })
-  work.player.retell({ title })
-  work.player.retell({ stops })
+  work.player.intervene({ do: 'crash', node: 'n2' })
+  work.player.annotate({ title })
+  work.player.annotate({ stops })
   return work
 }
 
@@ -63,12 +63,12 @@ test('so has a scenario file', async () => {
 test('an act in the past starts a run that has the stops too, and what is told there then is its own', async () => {
   const work = await demo()
   const { player } = work
-  player.end()
+  player.seekToEnd()
   player.seek(700_000)
-  player.act({ do: 'crash', node: 'n1' })
+  player.intervene({ do: 'crash', node: 'n1' })
   expect(player.getState().runs).toHaveLength(2)
   expect(toldBy(work)).toEqual({ title, stops })
-  player.retell({ title: 'B', stops: [] })
+  player.annotate({ title: 'B', stops: [] })
   player.show(0)
   expect(toldBy(work)).toEqual({ title, stops })
 })
@@ -77,11 +77,11 @@ test('an act in the past starts a run that has the stops too, and what is told t
 const doings: Readonly<Record<string, (work: Workspace, ms: number) => void>> = {
   'an act': ({ player }, ms) => {
     player.seek(ms * 1000)
-    player.act({ do: 'cut', from: 'n1', to: 'n2' })
+    player.intervene({ do: 'cut', from: 'n1', to: 'n2' })
   },
-  'another act right there': ({ player }) => player.act({ do: 'heal' }),
+  'another act right there': ({ player }) => player.intervene({ do: 'heal' }),
   'a setting from the start on': ({ player }) => {
-    player.home()
+    player.seekToStart()
     change(player, { do: 'set', knob: 'detectMs', value: 700 })
   },
   'a line of the script is deleted': ({ player }) => player.editScript(player.run().plan.script.slice(1)),
@@ -90,8 +90,8 @@ const doings: Readonly<Record<string, (work: Workspace, ms: number) => void>> = 
     player.redo()
   },
   'play on past the end': ({ player }) => {
-    player.end()
-    player.end()
+    player.seekToEnd()
+    player.seekToEnd()
     player.play()
     player.pause()
   },
@@ -112,7 +112,7 @@ const carriers: Readonly<Record<string, (work: Workspace) => Promise<Workspace>>
   'a lecture': async (work) => openPart({ run: await linkTo(beginningOf(work)) }),
   'saved work': (work) => openWork(packWork(work), 'slot'),
   'a scenario file': ({ player, isPreset }) =>
-    openText(JSON.stringify(toStandaloneScenario(givenOf(player.run()), isPreset)), 'demo.json'),
+    openText(JSON.stringify(toStandaloneScenario(toPortableRun(player.run()), isPreset)), 'demo.json'),
 }
 
 test('whatever is done after a stop was written, it stays, and goes along wherever the run goes', async () => {
@@ -135,14 +135,14 @@ test('cut, ask, heal: whoever opens the link is asked', async () => {
   const work = await openPreset('F2')
   const { player } = work
   player.seek(330_000)
-  player.act({ do: 'crash', node: 'n3' })
-  player.retell({ stops: [{ when: 330, say: 'S3 is dead.', ask: 'Who leads now?' }] })
+  player.intervene({ do: 'crash', node: 'n3' })
+  player.annotate({ stops: [{ when: 330, say: 'S3 is dead.', ask: 'Who leads now?' }] })
   // At that very moment it comes after the question, which is asked before anybody sees it.
-  player.act({ do: 'heal' })
+  player.intervene({ do: 'heal' })
   player.seek(400_000)
-  player.act({ do: 'restart', node: 'n3' })
+  player.intervene({ do: 'restart', node: 'n3' })
   const opened = await openShared(await linkTo(beginningOf(work)))
-  opened.player.end()
+  opened.player.seekToEnd()
   expect(opened.player.getState()).toMatchObject({ status: 'asking', at: 330_000 })
   expect(opened.player.world().sides).not.toEqual([])
   expect(listed(opened)).toEqual([{ when: 330, say: 'S3 is dead.', ask: 'Who leads now?' }])
@@ -152,12 +152,12 @@ test('what was written for a moment after a change may be untrue, and says so un
   const work = await demo()
   const { player } = work
   player.seek(700_000)
-  player.act({ do: 'pause', node: 'n1' })
+  player.intervene({ do: 'pause', node: 'n1' })
   const doubts = (of: Workspace) => listed(of).map((stop) => stop.mayBeUntrue === true)
   expect(doubts(work)).toEqual([false, true, true])
   const opened = await openShared(await linkTo(work))
   expect(doubts(opened)).toEqual([false, true, true])
-  player.retell({ stops })
+  player.annotate({ stops })
   expect(doubts(work)).toEqual([false, false, false])
 })
 
@@ -165,13 +165,13 @@ test('of a run that was changed, the scenario’s own stops are gone, and those 
   const work = await openPreset('E1')
   const { player, origin } = work
   const own = { when: 500, say: 'Look at S2.' }
-  player.retell({ stops: [...(origin.stops ?? []), own] })
+  player.annotate({ stops: [...(origin.stops ?? []), own] })
   expect(listed(work)).toHaveLength(3)
   player.seek(600_000)
-  player.act({ do: 'crash', node: 'n2' })
+  player.intervene({ do: 'crash', node: 'n2' })
   expect(listed(work)).toEqual([own])
-  player.home()
-  player.end()
+  player.seekToStart()
+  player.seekToEnd()
   expect(player.getState()).toMatchObject({ status: 'asking', at: 500_000 })
   expect(listed(await openShared(await linkTo(work)))).toEqual([own])
 })

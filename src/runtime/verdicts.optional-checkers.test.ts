@@ -11,7 +11,7 @@ import { protocol as swarm } from '../content/protocols/drone-swarm/protocol.ts'
 import { clusterScenario, readOp, writeOp } from '../content/protocols/testing/scenario-builders.ts'
 import { loadProtocolFor } from '../content/protocol-registry.ts'
 import { getOutcomeColumns } from './batch/outcome.ts'
-import { momentAt } from './player/session.ts'
+import { simulateToTime } from './player/session.ts'
 import { Run } from './run.ts'
 import { runToEnd, verdictsAt } from './verdicts.ts'
 
@@ -292,7 +292,7 @@ describe('no false violation', () => {
 
 describe('a liveness check', () => {
   const splitVotes = clusterScenario(raft, { knobs: { electionTimeoutMs: [150, 150] }, ...withCheck('somebody-leads') })
-  const lastVerdictAt = (run: Run, at: number) => verdictsAt(run, momentAt(run.timeline, at)).at(-1)
+  const lastVerdictAt = (run: Run, at: number) => verdictsAt(run, simulateToTime(run.timeline, at)).at(-1)
 
   test('is undecided until the run ends', () => {
     const run = Run.create(splitVotes, raft)
@@ -302,7 +302,7 @@ describe('a liveness check', () => {
 
   test('is vacuous if an intervention partitions all servers from each other', () => {
     const authored = Run.create(splitVotes, raft)
-    const run = authored.intervene(momentAt(authored.timeline, 500_000), partition(0, ['n1'], ['n2'], ['n3']))
+    const run = authored.intervene(simulateToTime(authored.timeline, 500_000), partition(0, ['n1'], ['n2'], ['n3']))
     expect(lastVerdictAt(run, run.plan.endsAt)).toMatchObject({ holds: null, isVacuous: true })
   })
 })

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { protocol } from '../protocols/service-calls/protocol.ts'
 import { faceOf } from '../../view-model/scene/node-face.ts'
-import { beatAt } from '../../runtime/player/pace.ts'
+import { cueAt } from '../../runtime/player/pace.ts'
 import { Run } from '../../runtime/run.ts'
 import { scenario as k1 } from './k1-load-balancing.ts'
 import { scenario as k2 } from './k2-session-state.ts'
@@ -19,7 +19,7 @@ test('K2: each caption about Ana’s basket matches the response she gets at tha
     .worldAt(timeline.frontier)
     .operations.filter(({ client, op }) => client === 'c1' && op.op === 'look')
   const mismatches = pageViews.flatMap(({ returnedAt = 0, value }) => {
-    const say = beatAt(plan, returnedAt)?.say ?? ''
+    const say = cueAt(plan, returnedAt)?.text ?? ''
     const claimed = /empty|gone/.test(say) ? 'empty' : /there is|back/.test(say) ? 'tea' : value
     return claimed === value ? [] : [`${say} But she is shown: ${String(value)}`]
   })

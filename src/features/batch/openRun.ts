@@ -45,7 +45,7 @@ function show({ player }: Workspace, { scenario, differs }: Series, seed: number
   if (place < 0)
     player.addRun(run, { title: differs ? strings.seedOf({ what: differs, seed }) : strings.seed({ seed }) })
   else {
-    if (player.getState().runs[place]?.isPruned) player.restore(place)
+    if (player.getState().runs[place]?.isHidden) player.restore(place)
     player.show(place)
   }
   const { runs, shown } = player.getState()

@@ -29,7 +29,7 @@ test.each([
   ['no stop at all', []],
 ])('%s: it is told otherwise', async (_, stops) => {
   const work = await openPreset('E1')
-  work.player.retell({ stops })
+  work.player.annotate({ stops })
   expect(isRetold(shownIn(work), work.origin)).toBe(true)
 })
 
@@ -37,9 +37,9 @@ test('a stop that was moved: it is told otherwise; with another note for the lec
   const work = await openPreset('E1')
   const [first, second] = work.origin.stops ?? []
   if (!first || !second) throw new Error('E1 has two stops')
-  work.player.retell({ stops: [first, { ...second, note: 'Wait for it.' }] })
+  work.player.annotate({ stops: [first, { ...second, note: 'Wait for it.' }] })
   expect(isRetold(shownIn(work), work.origin)).toBe(false)
-  work.player.retell({ stops: [{ ...first, when: 2000 }, second] })
+  work.player.annotate({ stops: [{ ...first, when: 2000 }, second] })
   expect(isRetold(shownIn(work), work.origin)).toBe(true)
 })
 
@@ -48,7 +48,7 @@ test('what somebody has prepared waits at each stop, question or not, whatever t
   const work = await openPreset('E1')
   const stop = keepNarration(work)
   expect(work.player.getState().narration).toBe('none')
-  work.player.retell({ stops: [{ when: 1000, say: 'Look.' }] })
+  work.player.annotate({ stops: [{ when: 1000, say: 'Look.' }] })
   expect(work.player.getState().narration).toBe('each')
   work.player.undo()
   expect(work.player.getState().narration).toBe('none')

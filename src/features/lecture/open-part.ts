@@ -1,7 +1,7 @@
 import type { Lecture, LecturePart } from '../../runtime/lecture/lecture.ts'
 import { getSlides, type Slide, goToSlide } from '../../runtime/lecture/slides.ts'
-import { everyHalt } from '../../runtime/player/sync.ts'
-import { stopsOf } from '../../runtime/player/stops.ts'
+import { locateAllStops } from '../../runtime/player/sync.ts'
+import { getActiveStops } from '../../runtime/player/stops.ts'
 import { openPreset, openShared, type Workspace } from '../../ui/state/workspace.ts'
 import { mendedOf } from '../../ui/state/variant.ts'
 import { addStory } from '../lesson/counterfactual/story.ts'
@@ -32,7 +32,7 @@ export async function openRecorded(link: string, task?: Task): Promise<Workspace
   const work = await openShared(link, task)
   const fixed = mendedOf(work.player.run(), work)
   try {
-    if (fixed && stopsOf(fixed.plan).length > 0) await playThrough(fixed, task)
+    if (fixed && getActiveStops(fixed.plan).length > 0) await playThrough(fixed, task)
   } catch (error) {
     throw inWords(error)
   }
@@ -62,7 +62,11 @@ export async function openIn(
 export function scenesIn(work: Workspace, part: LecturePart): readonly Slide[] {
   const story = work.player.getState().runs[storyPlace(work)]?.run ?? storyOf(work)
   const fixed = mendedOf(story, work)
-  return getSlides(everyHalt(story), fixed && (stopsOf(fixed.plan).length > 0 ? everyHalt(fixed) : []), part)
+  return getSlides(
+    locateAllStops(story),
+    fixed && (getActiveStops(fixed.plan).length > 0 ? locateAllStops(fixed) : []),
+    part,
+  )
 }
 
 /** The story comes back first, where an act took its place. */
@@ -72,9 +76,9 @@ export function showScene(work: Workspace, scene: Slide | undefined, answers?: L
   const story = () => storyPlace(work)
   if (story() < 0) addStory(player, storyOf(work))
   const session = () => ({ ...player.session(), ...(answers && { answers: new Map(answers) }) })
-  if (!scene.isFixed) return player.stand(goToSlide(session(), scene, story()), false)
+  if (!scene.isFixed) return player.setSession(goToSlide(session(), scene, story()), false)
   player.show(story())
   if (fixBeside(work) < 0) addFix(work)
   player.show(story())
-  player.stand(goToSlide(session(), scene, story(), fixBeside(work)), false)
+  player.setSession(goToSlide(session(), scene, story(), fixBeside(work)), false)
 }

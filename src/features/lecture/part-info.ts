@@ -7,8 +7,8 @@ import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import type { LecturePart } from '../../runtime/lecture/lecture.ts'
 import { LinkError } from '../../runtime/share-link/error.ts'
 import { openLink } from '../../runtime/share-link/share.ts'
-import { everyHalt } from '../../runtime/player/sync.ts'
-import { stopsOf } from '../../runtime/player/stops.ts'
+import { locateAllStops } from '../../runtime/player/sync.ts'
+import { getActiveStops } from '../../runtime/player/stops.ts'
 import { scenarioCards } from '../../content/scenario-cards.ts'
 import { translate } from '../../lib/i18n.ts'
 import { strings } from './playback/strings.ts'
@@ -43,8 +43,8 @@ async function aboutPart(part: LecturePart, signal?: AbortSignal): Promise<About
     // The order of the stops is known only once the run has been simulated.
     if (!isWhole) await record(run, () => signal?.throwIfAborted())
     asking = isWhole
-      ? stopsOf(run.plan)
-      : everyHalt(run)
+      ? getActiveStops(run.plan)
+      : locateAllStops(run)
           .slice(from - 1, to)
           .map(({ stop }) => stop)
   }

@@ -1,4 +1,4 @@
-import type { Answer } from '../../runtime/player/session.ts'
+import type { StopAnswer } from '../../runtime/player/session.ts'
 import { timeText } from '../../view-model/scene/display-names.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { usePlayer, usePlayerState } from '../../ui/state/usePlayer.ts'
@@ -9,7 +9,7 @@ import './lesson.css'
 
 interface AnswersProps {
   readonly options: readonly string[]
-  readonly onAnswer: (answer: Answer) => unknown
+  readonly onAnswer: (answer: StopAnswer) => unknown
 }
 
 /** Predict, then observe: what can be answered to the question that stands under the stage. */

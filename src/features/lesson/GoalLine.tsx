@@ -95,7 +95,7 @@ function Goal() {
           className="goal-act"
           onClick={() => {
             choose(work, { isTold: true })
-            work.player.home()
+            work.player.seekToStart()
           }}
         >
           {strings.tellMe()}

@@ -1,6 +1,6 @@
-import type { Status } from '../../runtime/player/player.ts'
+import type { PlayerStatus } from '../../runtime/player/player.ts'
 import type { ShownStop } from '../../runtime/player/session.ts'
-import { mayBeUntrue } from '../../runtime/player/stops.ts'
+import { isStopOutdated } from '../../runtime/player/stops.ts'
 import { Caption } from './caption/Caption.tsx'
 import { useInView, CaptionBox } from './caption/CaptionBox.tsx'
 import { usePlayer, usePlayerState, useView } from '../../ui/state/usePlayer.ts'
@@ -16,7 +16,7 @@ import { Button } from '../../ui/components/Button.tsx'
 interface LessonProps {
   /** Left out: the run is at its end. */
   readonly stop: ShownStop | undefined
-  readonly status: Status
+  readonly status: PlayerStatus
 }
 
 /** In place of the caption: what a stop asks, whether the answer was right, or just what it says; and in the end the rule. */
@@ -25,7 +25,7 @@ export function Lesson({ stop, status }: LessonProps) {
   const state = usePlayerState()
   const aside = useAside()
   const player = usePlayer()
-  const over = stop && mayBeUntrue(player.run().plan, stop) ? strings.writtenBefore() : undefined
+  const over = stop && isStopOutdated(player.run().plan, stop) ? strings.writtenBefore() : undefined
   if (stop && stop.stop.ask === undefined) return <Explanation stop={stop} over={over} />
   if (aside) return <Question {...aside} />
   if (stop && status === 'asking') {
@@ -38,7 +38,7 @@ export function Lesson({ stop, status }: LessonProps) {
 
 /** A stop that says something and asks nothing; where a question came before, this is what came of it. */
 function Explanation({ stop: shown, over }: { stop: ShownStop; over: string | undefined }) {
-  const { stop, settles } = shown
+  const { stop, question: settles } = shown
   const player = usePlayer()
   const callout = useView(
     () => settles && calloutOf(player, settles, settlingEvent(player.run(), shown, player.getState().moment)),

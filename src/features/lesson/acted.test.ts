@@ -12,7 +12,7 @@ const said = ({ player }: Workspace) => captionAt(player.run(), player.getState(
 async function actedUpon(id: string, atMs: number, act: UntimedIntervention): Promise<Workspace> {
   const work = await openPreset(id)
   work.player.seek(atMs * 1000)
-  work.player.act(act)
+  work.player.intervene(act)
   return work
 }
 
@@ -29,10 +29,10 @@ describe('a run that somebody has acted upon asks nothing and grades nobody, and
     const { player } = work
     player.seek(6_000_000)
     expect([player.getState().status, isTold(work)]).toEqual(['asking', true])
-    player.act({ do: 'crash', node: 'n1' })
+    player.intervene({ do: 'crash', node: 'n1' })
     expect([player.getState().status, isTold(work)]).toEqual(['paused', false])
     expect(said(work)).toBe('S1 crashes: only what is on its disk stays.')
-    player.end()
+    player.seekToEnd()
     expect([player.getState().status, isTold(work)]).toEqual(['ended', false])
     player.undo()
     expect([player.getState().status, isTold(work)]).toEqual(['asking', true])
@@ -42,7 +42,7 @@ describe('a run that somebody has acted upon asks nothing and grades nobody, and
     const dropped = await actedUpon('E3', 4900, { do: 'drop', from: 'c1', to: 'n1', nth: 1 })
     const spareless = await actedUpon('E1', 1000, { do: 'crash', node: 'n2' })
     for (const work of [dropped, spareless]) {
-      work.player.end()
+      work.player.seekToEnd()
       expect([work.player.getState().status, isTold(work)]).toEqual(['ended', false])
     }
   })

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import type { Player } from '../../runtime/player/player.ts'
-import type { Answer } from '../../runtime/player/session.ts'
+import type { StopAnswer } from '../../runtime/player/session.ts'
 import type { Run } from '../../runtime/run.ts'
 import { usePlayer } from '../../ui/state/usePlayer.ts'
 
@@ -11,7 +11,7 @@ interface Aside {
   readonly about: string
   readonly options: readonly string[]
   /** Returns what is to be said of it. */
-  readonly onAnswer: (answer: Answer) => string
+  readonly onAnswer: (answer: StopAnswer) => string
 }
 
 interface Asked {
@@ -40,7 +40,7 @@ export function useOutcome(): string {
 
 /** Until it is answered. */
 export function askAside(player: Player, aside: Aside): void {
-  const onAnswer = (answer: Answer) => {
+  const onAnswer = (answer: StopAnswer) => {
     const outcome = aside.onAnswer(answer)
     useStore.setState({ aside: null, outcome })
     return outcome

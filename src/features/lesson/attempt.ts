@@ -63,7 +63,7 @@ function open(work: Workspace, kind: 'attempt' | 'solution', script: Scenario['s
   const { told: story, variant } = task
   choose(work, { isTrying: true })
   player.compare(null)
-  player.home()
+  player.seekToStart()
   const run = player.run().derive({ ...story, stops: [], script: [...(script ?? story.script)] }, story)
   player.addRun(run, { kind, title: strings[kind](), source: { origin, isPreset, variant } })
 }

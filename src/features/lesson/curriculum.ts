@@ -1,4 +1,4 @@
-import type { Narration } from '../../runtime/player/stops.ts'
+import type { NarrationMode } from '../../runtime/player/stops.ts'
 import { scenarioCards, type ScenarioCard } from '../../content/scenario-cards.ts'
 import type { Done } from './progress/store.ts'
 
@@ -28,7 +28,7 @@ export function nextAfter(id: string): ScenarioCard | undefined {
  * Worked examples fade (Renkl & Atkinson 2003): of each chapter, the first that this learner comes to is told in full, of the others
  * what they ask, and what came of it. What is to be brought about comes after the story, never in its place.
  */
-export function narrationOf(id: string, done: Readonly<Record<string, Done>>): Narration {
+export function narrationOf(id: string, done: Readonly<Record<string, Done>>): NarrationMode {
   const chapter = chapters.find(({ cards }) => cards.some((card) => card.id === id))
   return chapter?.cards.some((card) => card.id !== id && done[card.id]?.seen) ? 'half' : 'full'
 }

@@ -42,7 +42,7 @@ function seeFix(work: Workspace): void {
 /** The place of the same run with the fix among all; -1: nobody has asked for it. */
 export function fixBeside({ player, origin, isPreset }: Workspace): number {
   const run = player.run()
-  const isIt = (entry: RunEntry) => !entry.isPruned && isMendedBy(run, entry.run, { origin, isPreset })
+  const isIt = (entry: RunEntry) => !entry.isHidden && isMendedBy(run, entry.run, { origin, isPreset })
   return player.getState().runs.findIndex(isIt)
 }
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { loadScenario } from '../../content/scenario-registry.ts'
 import { loadProtocol } from '../../content/protocol-registry.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
-import { mirror, standingOf } from '../../runtime/player/sync.ts'
+import { applyPlayerPosition, getPlayerPosition } from '../../runtime/player/sync.ts'
 import { createPlayer, type Player } from '../../runtime/player/player.ts'
 import { Run } from '../../runtime/run.ts'
 import { at, openingRun } from '../../view-model/narration/testing/opening.ts'
@@ -53,8 +53,8 @@ async function settled(answer: number | 'skip', id = 'E3', variant?: string): Pr
 
 const told = (player: Player) => {
   const { stop, moment } = player.getState()
-  if (!stop?.settles) throw new Error('it settles a question')
-  return calloutOf(player, stop.settles, settlingEvent(player.run(), stop, moment))
+  if (!stop?.question) throw new Error('it settles a question')
+  return calloutOf(player, stop.question, settlingEvent(player.run(), stop, moment))
 }
 
 describe('beside it stands', () => {
@@ -87,19 +87,19 @@ describe('beside it stands', () => {
   test('the same in a window that came later', async () => {
     const player = await settled(2)
     const other = createPlayer({ run: player.run(), at: 0 })
-    other.stand(mirror(other.session(), standingOf(player.session())), false)
+    other.setSession(applyPlayerPosition(other.session(), getPlayerPosition(player.session())), false)
     expect(told(other)).toEqual(told(player))
   })
 
   test('nothing where nothing decided it', async () => {
     const player = await settled(2)
     const { stop } = player.getState()
-    expect(stop?.settles && calloutOf(player, stop.settles, undefined)).toBeUndefined()
+    expect(stop?.question && calloutOf(player, stop.question, undefined)).toBeUndefined()
   })
 
   test('a message that ended on its way is on its link; one that a dead node refused, at that node', async () => {
     const player = await settled(2)
-    const { settles } = player.getState().stop ?? {}
+    const { question: settles } = player.getState().stop ?? {}
     const gone = player.run().timeline.trace.find(({ kind }) => kind === 'gone')
     if (gone?.kind !== 'gone' || !settles) throw new Error('the cut blocks messages')
     const { from, to } = gone.birth

@@ -89,5 +89,5 @@ export function settlingEvent(run: Run, stop: ShownStop, moment: Moment): TraceE
       if (event?.kind === 'note' && event.note === when.note) return event
     }
   }
-  return decidingEvent(run, stop.settles?.at ?? stop.at, moment) ?? toldUpTo(run, moment, 1)[0]
+  return decidingEvent(run, stop.question?.at ?? stop.at, moment) ?? toldUpTo(run, moment, 1)[0]
 }

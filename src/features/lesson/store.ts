@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import type { RunEntry } from '../../runtime/player/run-list.ts'
-import type { Narration } from '../../runtime/player/stops.ts'
+import type { NarrationMode } from '../../runtime/player/stops.ts'
 import { isHeldAtStops } from '../../ui/state/lecture-position.ts'
 import { useProgress } from './progress/store.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
@@ -32,7 +32,7 @@ export function choose(work: Workspace, choice: Omit<Desk, 'work'>): void {
 const isTheStory = ({ variant, title }: RunEntry) => variant === undefined && title === undefined
 
 /** How much the lesson tells of the run that is shown. In a lecture hall, and of a demo, the lecturer decides. */
-function narrationNow(work: Workspace): Narration {
+function narrationNow(work: Workspace): NarrationMode {
   if (isHeldAtStops(work)) return 'each'
   const { runs, shown } = work.player.getState()
   const entry = runs[shown]
@@ -49,7 +49,7 @@ export function keepNarration(work: Workspace): () => void {
   const { player } = work
   const update = () => {
     const narration = narrationNow(work)
-    if (player.getState().narration !== narration) player.narrate(narration)
+    if (player.getState().narration !== narration) player.setNarration(narration)
   }
   update()
   const stops = [player, useProgress, useDesk, useUi].map((each) => each.subscribe(update))

@@ -101,7 +101,7 @@ export function Welcome() {
   useEffect(() => {
     if (step === undefined) useUi.setState({ welcome: 'timeline' })
     if (step !== 'bet' && step !== 'lost' && step !== 'safe') return undefined
-    player.linger(SEEN_MS)
+    player.holdPlayback(SEEN_MS)
     const timer = setTimeout(() => player.pause(), SEEN_MS)
     return () => clearTimeout(timer)
   }, [step, player])

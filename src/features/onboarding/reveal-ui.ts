@@ -29,7 +29,7 @@ export function accompany(player: Player): () => void {
   player.play()
   const stops = [
     player.onFrame((at) => {
-      if (at >= LATEST_CUT && acts === 0 && useUi.getState().welcome === 'stage') player.stand(start, true)
+      if (at >= LATEST_CUT && acts === 0 && useUi.getState().welcome === 'stage') player.setSession(start, true)
     }),
     player.subscribe(look),
     useUi.subscribe(({ welcome, tool, theme, timeView, hasDetails, drawer }, before) => {

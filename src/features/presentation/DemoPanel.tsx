@@ -68,7 +68,7 @@ function Give() {
         <Button
           look="outline"
           onClick={() => {
-            player.home()
+            player.seekToStart()
             useUi.getState().openDrawer('qr')
           }}
         >
@@ -88,8 +88,8 @@ function Give() {
 
 /** What was answered while it was rehearsed is asked again. */
 function give({ player }: Workspace): void {
-  player.home()
-  player.stand({ ...player.session(), answers: new Map(), stop: null, isGiven: true }, false)
+  player.seekToStart()
+  player.setSession({ ...player.session(), answers: new Map(), stop: null, isPreparedDemo: true }, false)
   useUi.setState({ theme: 'projector', hasDetails: false, toast: null })
   openSpeaker()
 }

@@ -1,4 +1,4 @@
-import { everyHalt } from '../../runtime/player/sync.ts'
+import { locateAllStops } from '../../runtime/player/sync.ts'
 import { prepare } from '../stop-editor/store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Panel } from '../../ui/components/Panel.tsx'
@@ -20,7 +20,7 @@ export function Stops() {
     <Panel title={strings.stopsAndDemo()} onClose={close}>
       <Section title={strings.stops()}>
         <p className="mb-3 text-14 text-muted">
-          {everyHalt(player.run()).length === 0 ? stopStrings.noStopsInScenario() : strings.aboutStops()}
+          {locateAllStops(player.run()).length === 0 ? stopStrings.noStopsInScenario() : strings.aboutStops()}
         </p>
         <StopButtons onGone={close} />
         <p className="mt-5 mb-3 text-14">{strings.aboutPreparing()}</p>
@@ -39,7 +39,7 @@ export function StopButtons({ onGone }: { onGone?: () => void }) {
   return (
     <fieldset className="flex flex-wrap gap-2">
       <legend className="sr-only">{strings.stops()}</legend>
-      {everyHalt(player.run()).map(({ index }, place) => (
+      {locateAllStops(player.run()).map(({ index }, place) => (
         <Button
           key={index}
           look="outline"

@@ -58,10 +58,10 @@ test('a cluster of one’s own has one, with three stops, a question and two fau
   const raft = await loadProtocol('raft')
   const origin = addOp(fresh(raft).scenario, raft)
   const player = createPlayer({ run: Run.create(origin, raft), at: 500_000 })
-  player.act({ do: 'cut', from: 'n1', to: 'n3' }, { do: 'cut', from: 'n2', to: 'n3' })
+  player.intervene({ do: 'cut', from: 'n1', to: 'n3' }, { do: 'cut', from: 'n2', to: 'n3' })
   player.seek(691_001)
-  player.act({ do: 'heal' })
-  player.retell({
+  player.intervene({ do: 'heal' })
+  player.annotate({
     stops: [
       { when: 191.412, say: 'Two of three have voted for S3: it leads.' },
       {
@@ -74,7 +74,7 @@ test('a cluster of one’s own has one, with three stops, a question and two fau
       { when: 1511.568, say: 'S3 follows again and has erased the write. Ana has no answer.' },
     ],
   })
-  player.home()
+  player.seekToStart()
   const link = await linkWith('K7QX', { origin, isPreset: false, protocol: raft, player })
   expect(codeOf(`${HOST}${link}`)).toBeDefined()
 })
@@ -88,8 +88,8 @@ describe('every scenario has a code for the last row, at any moment, with a few 
       player.seek(Math.round(share * endsAt))
       const [first, second] = nodes
       if (!first || !second) throw new Error('a scenario has nodes')
-      player.act({ do: 'crash', node: first.id })
-      player.act({ do: 'cut', from: second.id, to: first.id })
+      player.intervene({ do: 'crash', node: first.id })
+      player.intervene({ do: 'cut', from: second.id, to: first.id })
       expect(codeOf(`${HOST}${await linkWith('K7QX', work)}`)).toBeDefined()
     }
   })

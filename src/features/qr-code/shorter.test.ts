@@ -17,8 +17,8 @@ const stops: readonly Stop[] = ['one', 'two', 'three'].map((name, place) => ({
 async function demo() {
   const work = await openPreset('E1')
   work.player.seek(1_000_000)
-  work.player.act({ do: 'crash', node: 'n2' })
-  work.player.retell({ title: 'Mine', stops })
+  work.player.intervene({ do: 'crash', node: 'n2' })
+  work.player.annotate({ title: 'Mine', stops })
   return work
 }
 
@@ -40,7 +40,7 @@ test('a cluster of one’s own goes without any texts', async () => {
   const raft = await loadProtocol('raft')
   const scenario = { ...fresh(raft).scenario, stops }
   const player = createPlayer({ run: Run.create(scenario, raft), at: 500_000 })
-  player.act({ do: 'crash', node: 'n2' })
+  player.intervene({ do: 'crash', node: 'n2' })
   const work: Workspace = { origin: scenario, isPreset: false, protocol: raft, player }
   const shorter = untold(work)
   if (!shorter) throw new Error('it has stops')
@@ -62,6 +62,6 @@ test('as it came, nothing was done in it', async () => {
 
 test('what is told as the scenario tells it has nothing to leave out', async () => {
   const work = await openPreset('E1')
-  work.player.act({ do: 'crash', node: 'n2' })
+  work.player.intervene({ do: 'crash', node: 'n2' })
   expect(untold(work)).toBeUndefined()
 })

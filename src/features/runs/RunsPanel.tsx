@@ -57,7 +57,7 @@ function Limb({ branch, group }: { branch: Branch<RunEntry>; group: string }) {
 function Pruned() {
   const player = usePlayer()
   const { runs } = usePlayerState()
-  const pruned = runs.flatMap((entry, index) => (entry.isPruned ? [{ entry, index }] : []))
+  const pruned = runs.flatMap((entry, index) => (entry.isHidden ? [{ entry, index }] : []))
   if (pruned.length === 0) return null
   return (
     <details className="mt-6 border-t border-line pt-2">
@@ -108,7 +108,7 @@ function Leaf({ entry, index, group }: LeafProps) {
   const [isRenaming, setRenaming] = useState(false)
   const { id, name, parent } = entry
   const isShown = index === shown
-  const isLast = runs.every((each, i) => each.isPruned || i === index)
+  const isLast = runs.every((each, i) => each.isHidden || i === index)
   const isCompared = beside?.index === index
   return (
     <div className="leaf">
@@ -224,7 +224,7 @@ function renameRun(player: Player, index: number, name: string): void {
 }
 
 function pruneRun(player: Player, index: number): void {
-  player.prune(index)
+  player.hide(index)
   tell(strings.isPruned({ id: idOf(player, index) }))
 }
 

@@ -5,12 +5,12 @@ import { treeOf, type Branch } from './tree.ts'
 interface Kin {
   readonly id: string
   readonly parent?: string
-  readonly isPruned: boolean
+  readonly isHidden: boolean
 }
 const run = (id: string, parent?: string, isPruned = false): Kin => ({
   id,
   ...(parent !== undefined && { parent }),
-  isPruned,
+  isHidden: isPruned,
 })
 /** `A(B(D) C)` */
 const text = (tree: readonly Branch<Kin>[]): string =>
@@ -35,7 +35,7 @@ test('whatever is pruned, every run in sight is in it once, with its own place',
       const found = flat(treeOf(runs))
       expect(found.map(({ entry }) => entry.id).toSorted()).toEqual(
         runs
-          .filter(({ isPruned }) => !isPruned)
+          .filter(({ isHidden: isPruned }) => !isPruned)
           .map(({ id }) => id)
           .toSorted(),
       )

@@ -16,7 +16,7 @@ import {
 import { isJsonTooDeep } from '../../core/history-formats/json-scanner.ts'
 import { FileError } from './error.ts'
 import { strings } from './strings.ts'
-import type { Answer } from '../../runtime/player/session.ts'
+import type { StopAnswer } from '../../runtime/player/session.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 
 /**
@@ -172,5 +172,5 @@ export const withAnswers = (file: WorkFile, { player }: Workspace): WorkFile => 
   answers: [...player.session().answers].map(([stop, given]) => ({ stop, given })),
 })
 
-export const answersIn = ({ answers = [] }: WorkFile): ReadonlyMap<string, Answer> =>
+export const answersIn = ({ answers = [] }: WorkFile): ReadonlyMap<string, StopAnswer> =>
   new Map(answers.map(({ stop, given }) => [stop, given]))

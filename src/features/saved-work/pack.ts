@@ -1,10 +1,10 @@
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { toStandaloneScenario } from '../../core/engine/parse-scenario.ts'
-import { givenOf } from '../../runtime/player/stops.ts'
+import { toPortableRun } from '../../runtime/player/stops.ts'
 import { LinkError } from '../../runtime/share-link/error.ts'
 import { makeLink } from '../../runtime/share-link/share.ts'
-import type { RunEntry, Source } from '../../runtime/player/run-list.ts'
+import type { RunEntry, RunSource } from '../../runtime/player/run-list.ts'
 import type { Run } from '../../runtime/run.ts'
 import { toLinkMoment } from '../../ui/state/link-moment.ts'
 import { inTurns } from '../../ui/state/time-slicing.ts'
@@ -32,10 +32,11 @@ export async function packInTurns(work: Workspace): Promise<WorkFile> {
   return file as WorkFile
 }
 
-const originOf = ({ origin, isPreset }: Pick<Source, 'origin' | 'isPreset'>): Origin => (isPreset ? origin.id : origin)
+const originOf = ({ origin, isPreset }: Pick<RunSource, 'origin' | 'isPreset'>): Origin =>
+  isPreset ? origin.id : origin
 
 function packRun(entry: RunEntry, work: Workspace, places: ReadonlyMap<string, number>): SavedRun {
-  const { run, variant, source, kind, title, name, parent, forkedAt, isPruned, frontier } = entry
+  const { run, variant, source, kind, title, name, parent, forkedAt, isHidden: isPruned, frontier } = entry
   const place = parent === undefined ? undefined : places.get(parent)
   return {
     plays: playsOf(run, source ?? work, variant),
@@ -53,14 +54,14 @@ function packRun(entry: RunEntry, work: Workspace, places: ReadonlyMap<string, n
 
 /** A run stays what it is, and its link takes a while: a checksum plays it to its end. */
 const playsOf = memoizeWeak(
-  (run: Run, source: Pick<Source, 'origin' | 'isPreset'>, variant: string | undefined): string | Scenario =>
-    linkOf(run, source, variant) ?? toStandaloneScenario(givenOf(run), source.isPreset),
+  (run: Run, source: Pick<RunSource, 'origin' | 'isPreset'>, variant: string | undefined): string | Scenario =>
+    linkOf(run, source, variant) ?? toStandaloneScenario(toPortableRun(run), source.isPreset),
 )
 
 /** Undefined for what is too large for any link. */
 function linkOf(
   run: Run,
-  { origin, isPreset }: Pick<Source, 'origin' | 'isPreset'>,
+  { origin, isPreset }: Pick<RunSource, 'origin' | 'isPreset'>,
   variant: string | undefined,
 ): string | undefined {
   const { protocol } = run.plan
@@ -74,7 +75,7 @@ function linkOf(
     origin,
     isPreset,
     ...(variant !== undefined && { variant }),
-    ...givenOf(run),
+    ...toPortableRun(run),
     ...made,
   }
   try {

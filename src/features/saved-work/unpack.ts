@@ -8,9 +8,9 @@ import type { Scenario } from '../../core/engine/scenario.ts'
 import { LinkError } from '../../runtime/share-link/error.ts'
 import { openLink } from '../../runtime/share-link/share.ts'
 import type { RunEntry, RunKind } from '../../runtime/player/run-list.ts'
-import { letterOf } from '../../runtime/player/undo-history.ts'
+import { getRunLetter } from '../../runtime/player/undo-history.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
-import { momentOf } from '../../runtime/player/session.ts'
+import { simulateToStep } from '../../runtime/player/session.ts'
 import { assertKnownCheckIds } from '../../runtime/verdicts.ts'
 import { translate } from '../../lib/i18n.ts'
 import { forEachWithProgress, createRun, playThrough } from '../../ui/state/time-slicing.ts'
@@ -108,17 +108,17 @@ async function entryOf(saved: SavedRun, place: number, own: Protocol, task: Task
     if (!isOwn || !(error instanceof LimitExceededError)) throw error
   })
   return {
-    id: letterOf(place),
+    id: getRunLetter(place),
     run,
     variant,
     ...(from && { source: { origin: from.origin, isPreset: from.isPreset, variant } }),
     ...(kind && { kind }),
     ...(title !== undefined && { title }),
     name,
-    ...(parent !== undefined && { parent: letterOf(parent) }),
+    ...(parent !== undefined && { parent: getRunLetter(parent) }),
     ...(forkedAt !== undefined && { forkedAt }),
-    isPruned,
-    frontier: momentOf(run.timeline, Math.min(seen.at, getReachableEnd(run)), seen.steps),
+    isHidden: isPruned,
+    frontier: simulateToStep(run.timeline, Math.min(seen.at, getReachableEnd(run)), seen.steps),
   }
 }
 

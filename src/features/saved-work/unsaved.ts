@@ -27,7 +27,7 @@ export function isUnsaved(work: Workspace): boolean {
 /** The same runs under the same names, however far each was shown. */
 export const areSame = (before: readonly RunEntry[], now: readonly RunEntry[]): boolean =>
   before.length === now.length &&
-  now.every(({ run, name, isPruned }, place) => {
+  now.every(({ run, name, isHidden: isPruned }, place) => {
     const then = before[place]
-    return then?.run === run && then.name === name && then.isPruned === isPruned
+    return then?.run === run && then.name === name && then.isHidden === isPruned
   })

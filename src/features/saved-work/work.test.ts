@@ -14,13 +14,13 @@ async function tried(id = 'F1'): Promise<Workspace> {
   const { player } = work
   player.seek(2_000_000)
   player.seek(1_000_000)
-  player.act({ do: 'crash', node: 'n1' })
+  player.intervene({ do: 'crash', node: 'n1' })
   player.rename(1, 'Without S1')
   player.seek(1_500_000)
   player.seek(500_000)
-  player.act({ do: 'pause', node: 'n2' })
+  player.intervene({ do: 'pause', node: 'n2' })
   player.show(1)
-  player.prune(2)
+  player.hide(2)
   return work
 }
 
@@ -50,7 +50,7 @@ describe('work that was saved and opened again', () => {
     for (let step = 0; step < 7; step++) work.player.step(1, 'message')
     const { player } = await throughFile(work)
     expect(facts(player)).toEqual(facts(work.player))
-    player.act({ do: 'crash', node: 'n1' })
+    player.intervene({ do: 'crash', node: 'n1' })
     expect(player.getState().runs).toHaveLength(1)
   })
 
@@ -79,7 +79,7 @@ describe('work that was saved and opened again', () => {
   test('a new run gets a letter that none has had', async () => {
     const { player } = await throughFile(await tried())
     player.seek(200_000)
-    player.act({ do: 'crash', node: 'n3' })
+    player.intervene({ do: 'crash', node: 'n3' })
     expect(player.getState().runs.map(({ id }) => id)).toEqual(['A', 'B', 'C', 'D'])
   })
 
@@ -100,9 +100,9 @@ describe('what was answered', () => {
     return work
   }
   const isAskedAgain = ({ player }: Workspace) => {
-    player.home()
+    player.seekToStart()
     player.stepEvent(1)
-    player.end()
+    player.seekToEnd()
     return player.getState().status === 'asking' && player.getState().stop?.stop.ask !== undefined
   }
 

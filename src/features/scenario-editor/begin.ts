@@ -2,7 +2,7 @@ import { loadProtocol, loadProtocolFor } from '../../content/protocol-registry.t
 import type { Protocol } from '../../core/engine/protocol.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { isSame } from '../../runtime/share-link/edits.ts'
-import { ownStops } from '../../runtime/player/stops.ts'
+import { getCustomStops } from '../../runtime/player/stops.ts'
 import type { Run } from '../../runtime/run.ts'
 import { begin, useDraft, type Draft } from './draft.ts'
 import { asOwn, withProtocol, freshScenario } from './edits/fresh.ts'
@@ -48,7 +48,7 @@ export async function beginWith({ plan }: Run, isPreset: boolean): Promise<void>
   const { scenario, protocol } = plan
   await remember()
   const titles = { chapter: strings.ownChapter(), question: strings.ownQuestion() }
-  const stops = ownStops(plan)
+  const stops = getCustomStops(plan)
   const own = { ...asOwn(scenario, titles), ...(stops.length > 0 && { stops }) }
   turnTo(byHand(isPreset ? own : scenario, protocol))
   useBuilding.setState({ tab: 'hand' })

@@ -59,7 +59,7 @@ const works = await Promise.all(
   ['E3', 'F1'].map(async (id) => {
     const work = await openPreset(id)
     work.player.seek(1_000_000)
-    work.player.act({ do: 'crash', node: 'n2' })
+    work.player.intervene({ do: 'crash', node: 'n2' })
     return packWork(work)
   }),
 )

@@ -1,5 +1,5 @@
 import { ignoreScenarioError, LimitExceededError } from '../../core/engine/errors.ts'
-import { givenOf } from '../../runtime/player/stops.ts'
+import { toPortableRun } from '../../runtime/player/stops.ts'
 import { LinkError } from '../../runtime/share-link/error.ts'
 import { playOut } from '../../ui/state/time-slicing.ts'
 import { sourceOf, type Workspace } from '../../ui/state/workspace.ts'
@@ -44,7 +44,7 @@ export async function linkWith(checksum: string, work: Workspace, protocolVersio
       origin,
       isPreset,
       ...(variant !== undefined && { variant }),
-      ...givenOf(run),
+      ...toPortableRun(run),
       moment: toLinkMoment(run.timeline, moment),
       protocolVersion: protocolVersion ?? protocol.version,
       checksum,

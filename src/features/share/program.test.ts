@@ -39,7 +39,7 @@ test('as a link it is the same run, and a stranger’s', async () => {
 
 test('as a file, and as saved work with an act in it', async () => {
   const work = await openText(JSON.stringify(scenario), 'mine.json')
-  work.player.act({ do: 'crash', node: 'n2' })
+  work.player.intervene({ do: 'crash', node: 'n2' })
   const saved = packWork(work)
   expect(packWork(await openText(JSON.stringify(saved), 'saved.json'))).toEqual(saved)
 })

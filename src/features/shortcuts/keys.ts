@@ -30,8 +30,8 @@ const moves: Readonly<Record<string, Handler>> = {
   'Shift+ArrowRight': (player) => stepSignificant(player, 1),
   PageUp: (_, turn) => turn(-1),
   PageDown: (_, turn) => turn(1),
-  Home: (player) => player.home(),
-  End: (player) => player.end(),
+  Home: (player) => player.seekToStart(),
+  End: (player) => player.seekToEnd(),
 }
 
 /** Only while the stage, what stands around it, or nothing has the focus; and they can be switched off (WCAG 2.1.4). */

@@ -1,5 +1,5 @@
 import { useEffect, useId, useRef, useState } from 'react'
-import { preparedIn } from '../../runtime/player/stops.ts'
+import { getStopsForExport } from '../../runtime/player/stops.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useReturnFocus } from '../../ui/hooks/useReturnFocus.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
@@ -9,7 +9,7 @@ import { problemsOf, refusedField, stopOf, type Draft, type Problems, answerFiel
 import { TextArea, box, Problem } from '../../ui/components/TextArea.tsx'
 import { type Listed, isSamePlace } from './stops.ts'
 import { strings } from './strings.ts'
-import { letterOf } from '../../runtime/player/undo-history.ts'
+import { getRunLetter } from '../../runtime/player/undo-history.ts'
 
 interface StopFormProps {
   readonly draft: Draft
@@ -47,7 +47,7 @@ export function StopForm({ draft, listed, title, done }: StopFormProps) {
   const save = () => {
     setChecked(true)
     if (Object.keys(problemsOf(draft)).length === 0) {
-      const stops = preparedIn(player.run().timeline)
+      const stops = getStopsForExport(player.run().timeline)
       const stop = stopOf(draft)
       const told = listed ? stops.with(listed.index, stop) : [...stops, stop]
       const refusal = retell(player, { stops: told }, done)
@@ -159,7 +159,7 @@ function Answers({ draft, problem, onChange }: AnswersProps) {
     <fieldset aria-describedby={problem === undefined ? undefined : `${id}-problem`} className="flex flex-col gap-2">
       <legend className="sr-only">{strings.answers()}</legend>
       {fields.map((answer, place) => {
-        const letter = letterOf(place)
+        const letter = getRunLetter(place)
         return (
           <div key={letter} className="flex items-center gap-2">
             <input

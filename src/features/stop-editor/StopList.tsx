@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import { flushSync } from 'react-dom'
-import { ownStops, preparedIn } from '../../runtime/player/stops.ts'
+import { getCustomStops, getStopsForExport } from '../../runtime/player/stops.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { usePlayer, usePlayerState } from '../../ui/state/usePlayer.ts'
 import { useDrafts, editStop, retellOrSay } from './store.ts'
@@ -31,7 +31,7 @@ export function StopList({ isAlone = false }: StopListProps) {
   const exchangeWith = (listed: Listed, at: number, by: 1 | -1) => {
     const other = stops[at + by]
     if (!listed.moment || !other?.moment) return undefined
-    const telling = { stops: exchange(preparedIn(run.timeline), listed.index, other.index) }
+    const telling = { stops: exchange(getStopsForExport(run.timeline), listed.index, other.index) }
     const [one, two] = [at + 1, at + by + 1].toSorted((a, b) => a - b) as [number, number]
     return (button: HTMLElement) => {
       flushSync(() => retellOrSay(player, telling, strings.exchanged({ one, other: two })))
@@ -76,10 +76,10 @@ export function StopList({ isAlone = false }: StopListProps) {
 function NoStops() {
   const player = usePlayer()
   const { runs } = usePlayerState()
-  const other = runs.find(({ run, isPruned }) => !isPruned && ownStops(run.plan).length > 0)
+  const other = runs.find(({ run, isHidden: isPruned }) => !isPruned && getCustomStops(run.plan).length > 0)
   if (!other) return <p className="text-14 text-muted">{strings.noStops()}</p>
   const copy = () => {
-    const stops = ownStops(other.run.plan).map((stop) => ({ ...stop, mayBeUntrue: true }))
+    const stops = getCustomStops(other.run.plan).map((stop) => ({ ...stop, mayBeUntrue: true }))
     retellOrSay(player, { stops }, strings.copied())
   }
   return (
@@ -119,7 +119,7 @@ function StopRow({ listed, number, isAlone, draft, onEarlier, onLater }: StopRow
     ...(stop.note === undefined ? [] : [strings.hasNote()]),
     ...(typeof stop.when === 'number' ? [] : [strings.follows()]),
   ]
-  const stops = () => preparedIn(player.run().timeline)
+  const stops = () => getStopsForExport(player.run().timeline)
   const { mayBeUntrue = false, ...sure } = stop
   const move = () => {
     const { at } = player.getState()

@@ -5,7 +5,7 @@ import { counterProtocol, counterScenario } from '../../core/engine/testing/coun
 import { Run } from '../../runtime/run.ts'
 import { exchange, listStops, isSamePlace, placesAt } from './stops.ts'
 import type { Moment } from '../../core/engine/timeline.ts'
-import { everyHalt } from '../../runtime/player/sync.ts'
+import { locateAllStops } from '../../runtime/player/sync.ts'
 import { openPreset } from '../../ui/state/workspace.ts'
 
 const runOf = (stops: readonly Stop[]) => Run.create(counterScenario({ stops: [...stops] }), counterProtocol)
@@ -105,7 +105,7 @@ test('a stop that follows an event is where that was told, each time of several'
   if (last?.kind !== 'note') throw new Error('E1 tells something')
   const place = placesAt(run, run.timeline.momentOfStep(last.step)).find(({ event }) => event !== undefined)
   if (!place) throw new Error('it can be followed')
-  const [halt] = everyHalt(run.annotate({ stops: [{ when: place.when, say: 'There.' }] }))
+  const [halt] = locateAllStops(run.annotate({ stops: [{ when: place.when, say: 'There.' }] }))
   expect(halt?.moment).toEqual(run.timeline.momentOfStep(last.step))
 })
 

@@ -1,6 +1,6 @@
 import type { Stop } from '../../core/engine/scenario.ts'
 import type { Moment } from '../../core/engine/timeline.ts'
-import { keyOf, placed, preparedIn } from '../../runtime/player/stops.ts'
+import { getStopKey, locateStops, getStopsForExport } from '../../runtime/player/stops.ts'
 import type { Run } from '../../runtime/run.ts'
 import { keysOf } from '../../ui/components/react-keys.ts'
 import { microsToMs } from '../../core/engine/protocol.ts'
@@ -19,10 +19,10 @@ export interface Listed {
 
 /** In the order in which the run comes to them, and last those to which it never does. Plays the run to its end. */
 export function listStops({ timeline }: Run): readonly Listed[] {
-  const stops = preparedIn(timeline)
-  const keys = keysOf(stops.map(keyOf))
+  const stops = getStopsForExport(timeline)
+  const keys = keysOf(stops.map(getStopKey))
   timeline.advanceTo(timeline.plan.endsAt)
-  const halts = placed(stops, timeline)
+  const halts = locateStops(stops, timeline)
   const places = [
     ...halts.map(({ index, moment }) => ({ index, moment })),
     ...stops.flatMap((_, index) => (halts.some((halt) => halt.index === index) ? [] : [{ index }])),

@@ -98,7 +98,7 @@ export function goOnWriting(player: Player, kept: readonly unknown[]): void {
 export function retell(player: Player, telling: Annotations, done: string): ScenarioError | undefined {
   try {
     assertXmlSafeText(telling)
-    player.retell(telling)
+    player.annotate(telling)
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error
     return error

@@ -58,6 +58,6 @@ function showAtOnce(player: Player, line: number): void {
   const next = nextAt(player.run(), line, player.getState().moment)
   if (!next) return useUi.getState().showToast({ text: strings.neverAt({ line }) })
   useUi.getState().select(null)
-  player.travelTo(next)
+  player.seekToMoment(next)
   showSide('run')
 }

@@ -5,7 +5,7 @@ import { type Plan, createPlan } from '../../core/engine/plan.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { GoalSpec, Scenario } from '../../core/engine/scenario.ts'
 import type { Moment } from '../../core/engine/timeline.ts'
-import { momentAt } from '../player/session.ts'
+import { simulateToTime } from '../player/session.ts'
 import type { Run } from '../run.ts'
 import { runToEnd, metricAt, metricsAt, verdictsAt } from '../verdicts.ts'
 
@@ -98,7 +98,7 @@ function createTitleLookup(
 /** Returns true if the unedited run already reaches the goal, leaving nothing to solve. */
 export function isGoalAlreadyReached(run: Run, goal: GoalSpec): boolean {
   const { timeline, plan } = run
-  return evaluateAttempt(run, momentAt(timeline, plan.endsAt), plan.scenario, goal).state === 'reached'
+  return evaluateAttempt(run, simulateToTime(timeline, plan.endsAt), plan.scenario, goal).state === 'reached'
 }
 
 /** The scenario fields that an exercise fixes and a student may not change. */

@@ -4,7 +4,7 @@ import type { HandedIn } from '../share-link/document.ts'
 import { isSame } from '../share-link/edits.ts'
 import { inWords, LinkError } from '../share-link/error.ts'
 import { openLink, type Catalog, type OpenedRun } from '../share-link/share.ts'
-import { momentAt } from '../player/session.ts'
+import { simulateToTime } from '../player/session.ts'
 import { Run } from '../run.ts'
 import { findChangedLockedFields, evaluateAttempt, type LockedField, type AttemptResult } from './attempt.ts'
 
@@ -95,6 +95,6 @@ export function replaySolution(
 ): ReplayResult {
   const run = Run.create({ ...authored, stops: [], beats: [], ...solution }, protocol)
   const { timeline, plan } = run
-  const result = evaluateAttempt(run, momentAt(timeline, plan.endsAt), authored, goal)
+  const result = evaluateAttempt(run, simulateToTime(timeline, plan.endsAt), authored, goal)
   return { ...result, checksum: timeline.checksum() }
 }

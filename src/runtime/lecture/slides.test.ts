@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { counterProtocol, counterScenario } from '../../core/engine/testing/counter-protocol.ts'
-import { everyHalt } from '../player/sync.ts'
+import { locateAllStops } from '../player/sync.ts'
 import { createPlayer } from '../player/player.ts'
 import { Run } from '../run.ts'
 import {
@@ -20,7 +20,7 @@ const stops = [
   { when: 300, say: 'Three.', ask: 'And now?', options },
 ]
 const run = Run.create(counterScenario({ pace: 1000, stops }), counterProtocol)
-const located = everyHalt(run)
+const located = locateAllStops(run)
 const names = (slides: readonly Slide[]) =>
   slides
     .map((slide) => `${slide.isFixed ? 'fixed ' : ''}${slide.kind}${'stopIndex' in slide ? slide.stopIndex + 1 : ''}`)
@@ -94,7 +94,7 @@ test('getSlidePosition finds every slide after goToSlide, forwards and backwards
   const indices = [...slides.keys()]
   for (const i of [...indices, ...indices.toReversed()]) {
     const slide = slides[i]
-    if (slide) player.stand(goToSlide(player.session(), slide, 0), false)
+    if (slide) player.setSession(goToSlide(player.session(), slide, 0), false)
     expect(currentPosition()).toBe(i)
     expect(player.getState().status === 'asking').toBe(slide?.kind === 'question' || slide?.kind === 'said')
   }

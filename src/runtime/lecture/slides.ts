@@ -1,11 +1,17 @@
 import type { Moment } from '../../core/engine/timeline.ts'
-import { isAfter } from '../player/moments.ts'
-import { type Halt, keyOf, stopsOf } from '../player/stops.ts'
+import { isMomentAfter } from '../player/stepping.ts'
+import { type LocatedStop, getStopKey, getActiveStops } from '../player/stops.ts'
 import type { LecturePart } from './lecture.ts'
 import { isSameRun } from '../../core/engine/user-edits.ts'
-import { everyHalt } from '../player/sync.ts'
+import { locateAllStops } from '../player/sync.ts'
 import type { RunEntry } from '../player/run-list.ts'
-import { answerStop, arrive, halt as pauseAtStop, momentAt, type Session } from '../player/session.ts'
+import {
+  answerStop,
+  setPlayhead,
+  showStop as pauseAtStop,
+  simulateToTime,
+  type PlayerSession,
+} from '../player/session.ts'
 import type { Run } from '../run.ts'
 
 /** One clicker step of a lecture part. */
@@ -21,7 +27,7 @@ export type Slide = {
     }
 )
 
-type Stops = readonly Halt[]
+type Stops = readonly LocatedStop[]
 
 /** Returns the slides of a lecture part: the stops in its range, then those of the fixed run if there is one. */
 export function getSlides(
@@ -72,7 +78,7 @@ export function getSlidePosition(slides: readonly Slide[], stops: Stops, playbac
   const passed = slides.findLastIndex((slide) => {
     if (slide.isFixed !== isFixed) return isFixed
     const stopMoment = 'stopIndex' in slide ? stops[slide.stopIndex]?.moment : undefined
-    return stopMoment ? !isAfter(stopMoment, moment) : slide.kind === 'begin'
+    return stopMoment ? !isMomentAfter(stopMoment, moment) : slide.kind === 'begin'
   })
   return passed + 0.5
 }
@@ -125,36 +131,35 @@ export function getSlideAction(
 
 /** Returns the index of the lecture's authored run in the run list, or -1 if a user edit has replaced it. */
 export const findAuthoredRunIndex = (runs: readonly RunEntry[], authoredRun: Run): number =>
-  runs.findIndex(
-    ({ run, isPruned: isHidden }) => !isHidden && (run === authoredRun || isSameAuthoredRun(run, authoredRun)),
-  )
+  runs.findIndex(({ run, isHidden }) => !isHidden && (run === authoredRun || isSameAuthoredRun(run, authoredRun)))
 
 /** Compares two runs. An unedited attempt has the authored run's events but no stops, so it must not match. */
 const isSameAuthoredRun = ({ plan }: Run, { plan: authored }: Run): boolean =>
-  (stopsOf(plan).length > 0 || stopsOf(authored).length === 0) && isSameRun(plan.scenario, authored.scenario)
+  (getActiveStops(plan).length > 0 || getActiveStops(authored).length === 0) &&
+  isSameRun(plan.scenario, authored.scenario)
 
 /**
  * Moves a session to a slide. Earlier stops count as answered (`'skip'` by default) and later answers are cleared, so
  * going back asks again. `authoredIndex` and `fixedIndex` are the indices of the authored and the fixed run.
  */
-export function goToSlide(session: Session, slide: Slide, authoredIndex: number, fixedIndex = -1): Session {
+export function goToSlide(session: PlayerSession, slide: Slide, authoredIndex: number, fixedIndex = -1): PlayerSession {
   const authored = session.runs[authoredIndex]
   const shown = slide.isFixed ? fixedIndex : authoredIndex
   const run = session.runs[shown]?.run
   if (!authored || !run) return session
   const { timeline } = run
-  const stops = everyHalt(run)
+  const stops = locateAllStops(run)
   const until = 'stopIndex' in slide ? slide.stopIndex : slide.kind === 'begin' ? 0 : stops.length
-  const before = [...(slide.isFixed ? everyHalt(authored.run) : []), ...stops.slice(0, until)]
-  const answers = new Map(before.map(({ stop }) => [keyOf(stop), session.answers.get(keyOf(stop)) ?? 'skip']))
-  for (const { stop } of stops.slice(until)) answers.delete(keyOf(stop))
+  const before = [...(slide.isFixed ? locateAllStops(authored.run) : []), ...stops.slice(0, until)]
+  const answers = new Map(before.map(({ stop }) => [getStopKey(stop), session.answers.get(getStopKey(stop)) ?? 'skip']))
+  for (const { stop } of stops.slice(until)) answers.delete(getStopKey(stop))
   const beside = slide.isFixed ? authored.id : null
-  const reset: Session = { ...session, shown, beside, loop: null, stop: null, narration: 'each', answers }
+  const reset: PlayerSession = { ...session, shown, beside, loop: null, stop: null, narration: 'each', answers }
   const target = stops[until]
-  if (!target) return arrive(reset, momentAt(timeline, slide.kind === 'begin' ? 0 : timeline.plan.endsAt))
-  if (!('stopIndex' in slide)) return arrive(reset, momentAt(timeline, 0))
+  if (!target) return setPlayhead(reset, simulateToTime(timeline, slide.kind === 'begin' ? 0 : timeline.plan.endsAt))
+  if (!('stopIndex' in slide)) return setPlayhead(reset, simulateToTime(timeline, 0))
   // Show the previous stop first, so that this stop can reveal the outcome of its question.
   const last = stops[until - 1]
   const atStop = pauseAtStop(last ? pauseAtStop(reset, last) : reset, target)
-  return slide.kind === 'answer' ? answerStop(atStop, session.answers.get(keyOf(target.stop)) ?? 'skip') : atStop
+  return slide.kind === 'answer' ? answerStop(atStop, session.answers.get(getStopKey(target.stop)) ?? 'skip') : atStop
 }

@@ -5,47 +5,47 @@ import { makeLink, openLink } from '../share-link/share.ts'
 import { Run } from '../run.ts'
 import { createPlayer, type Player } from './player.ts'
 
-async function playerOf(id: string): Promise<Player> {
+async function loadPlayer(id: string): Promise<Player> {
   const scenario = await loadScenario(id)
   return createPlayer({ run: Run.create(scenario, await loadProtocol(scenario.protocol)), at: 0 })
 }
 
-/** Where a clicker stops, in seconds, until it goes no further. */
-function clicked(player: Player, by: 1 | -1): readonly number[] {
+/** Steps from stop to stop until the playhead no longer moves, and returns the times in seconds. */
+function stopTimes(player: Player, direction: 1 | -1): readonly number[] {
   const times = [player.getState().at]
-  for (player.stepStop(by); player.getState().at !== times.at(-1); player.stepStop(by)) {
+  for (player.stepStop(direction); player.getState().at !== times.at(-1); player.stepStop(direction)) {
     times.push(player.getState().at)
   }
   return times.map((at) => Math.round(at / 10_000) / 100)
 }
 
-// S2 takes over, the network is whole again, the run is over.
-const withoutS1 = [5.06, 5.57, 8.05, 11]
+// The times in seconds of S1's crash, S2's election, the heal, and the end of the run.
+const autoStopSeconds = [5.06, 5.57, 8.05, 11]
 
-test('in a run that was acted upon the stop keys go from one telling moment to the next, and back', async () => {
-  const player = await playerOf('E3')
+test('steps through automatic stops in both directions in an edited run', async () => {
+  const player = await loadPlayer('E3')
   player.seek(5_060_000)
-  player.act({ do: 'crash', node: 'n1' })
-  expect(clicked(player, 1)).toEqual(withoutS1)
-  expect(clicked(player, -1)).toEqual([...withoutS1.toReversed(), 0])
+  player.intervene({ do: 'crash', node: 'n1' })
+  expect(stopTimes(player, 1)).toEqual(autoStopSeconds)
+  expect(stopTimes(player, -1)).toEqual([...autoStopSeconds.toReversed(), 0])
 })
 
-test('once the act is undone they go to what is told of the story again', async () => {
-  const player = await playerOf('E3')
+test('steps to the authored stops again after the intervention is undone', async () => {
+  const player = await loadPlayer('E3')
   player.stepStop(1)
   const { at, stop } = player.getState()
-  player.act({ do: 'crash', node: 'n1' })
+  player.intervene({ do: 'crash', node: 'n1' })
   player.undo()
   player.stepStop(-1)
   player.stepStop(1)
   expect(player.getState()).toMatchObject({ at, stop: { index: stop?.index } })
 })
 
-test('whoever opens the link of such a run is led to the same moments', async () => {
+test('finds the same automatic stops in an edited run opened from a link', async () => {
   const origin = await loadScenario('E3')
   const protocol = await loadProtocol(origin.protocol)
-  const story = Run.create(origin, protocol)
-  const run = story.edit([...story.plan.script, { atMs: 5060, do: 'crash', node: 'n1' }])
+  const authoredRun = Run.create(origin, protocol)
+  const run = authoredRun.edit([...authoredRun.plan.script, { atMs: 5060, do: 'crash', node: 'n1' }])
   const link = makeLink(
     {
       origin,
@@ -57,48 +57,52 @@ test('whoever opens the link of such a run is led to the same moments', async ()
     },
     protocol,
   )
-  const { scenario, told } = await openLink(link, { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor })
-  const player = createPlayer({ run: Run.create(scenario, protocol, told), at: 5_060_000 })
-  expect(clicked(player, 1)).toEqual(withoutS1)
+  const { scenario, told: authored } = await openLink(link, {
+    ids: scenarioIds,
+    loadScenario,
+    protocolOf: loadProtocolFor,
+  })
+  const player = createPlayer({ run: Run.create(scenario, protocol, authored), at: 5_060_000 })
+  expect(stopTimes(player, 1)).toEqual(autoStopSeconds)
 })
 
-describe('a demo', () => {
-  /** Somebody kills S3 and asks a question; after that there is nothing but heartbeats. */
-  async function demo(isGiven: boolean): Promise<Player> {
+describe('a prepared demo', () => {
+  /** Creates a demo with one crash and one question, followed only by heartbeats. */
+  async function demo(isPreparedDemo: boolean): Promise<Player> {
     const scenario = await loadScenario('F2')
     const run = Run.create(scenario, await loadProtocol(scenario.protocol))
       .intervene({ at: 1_000_000, step: 0 }, { atMs: 0, do: 'crash', node: 'n3' })
       .annotate({ stops: [{ when: 1000, say: 'S3 is dead.', ask: 'Who notices?' }] })
     run.timeline.advanceTo(run.plan.endsAt)
-    return createPlayer({ run, at: 1_000_000, isGiven })
+    return createPlayer({ run, at: 1_000_000, isPreparedDemo })
   }
-  /** In seconds, to the end of the run. */
-  function watched(player: Player): number {
+  /** Plays to the end of the run and returns the real time that it took. */
+  function secondsToEnd(player: Player): number {
     player.continueFromStop()
     let ms = 0
     for (; player.getState().status === 'playing'; ms += 20) player.tick(20)
     return ms / 1000
   }
 
-  test('that is given ends soon after the last thing in it, and plays on for whoever wants more', async () => {
+  test('ends soon after its last event, and can be played past the end', async () => {
     const player = await demo(true)
-    expect(watched(player)).toBeLessThan(6)
+    expect(secondsToEnd(player)).toBeLessThan(6)
     expect(player.getState()).toMatchObject({ status: 'ended', at: 3_500_000 })
     player.play()
     for (let ms = 0; ms < 1000; ms += 20) player.tick(20)
     expect(player.getState().status).toBe('playing')
   })
 
-  test('takes its time for whoever prepares it, and once somebody acts in it', async () => {
-    expect(watched(await demo(false))).toBeGreaterThan(60)
+  test('plays at the normal pace for its author, and after an intervention', async () => {
+    expect(secondsToEnd(await demo(false))).toBeGreaterThan(60)
     const player = await demo(true)
-    player.act({ do: 'restart', node: 'n3' })
-    expect(watched(player)).toBeGreaterThan(60)
+    player.intervene({ do: 'restart', node: 'n3' })
+    expect(secondsToEnd(player)).toBeGreaterThan(60)
   })
 })
 
-test('a question that was passed over when a run was opened later is asked of whoever goes back', async () => {
-  const run = (await playerOf('A1')).run()
+test('asks a question that was skipped on opening when the user steps back to it', async () => {
+  const run = (await loadPlayer('A1')).run()
   const player = createPlayer({ run, at: run.plan.endsAt })
   player.stepStop(-1)
   player.stepStop(-1)

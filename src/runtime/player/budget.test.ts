@@ -10,7 +10,7 @@ import { Simulation } from '../../core/engine/simulation.ts'
 import { Run } from '../run.ts'
 import { runToEnd } from '../verdicts.ts'
 import { createPlayer } from './player.ts'
-import { everyHalt } from './sync.ts'
+import { locateAllStops } from './sync.ts'
 
 const { variants: _variants, stops: _stops, lesson: _lesson, ...scenario } = await loadScenario('E3')
 const protocol = await loadProtocol(scenario.protocol)
@@ -22,11 +22,11 @@ describe('an endless run exceeds its budget', () => {
   test.each<[string, (run: Run) => unknown]>([
     ['in advanceTo', ({ timeline, plan }) => timeline.advanceTo(plan.endsAt)],
     ['in checksum', ({ timeline }) => timeline.checksum()],
-    ['in a search for its stops', everyHalt],
-    ['in a fork', (run) => everyHalt(run.intervene({ at: 0, step: 0 }, { atMs: 0, do: 'crash', node: 'n3' }))],
-    ['in a derived run', (run) => everyHalt(run.derive({ ...endless, seed: 2 }))],
+    ['in a search for its stops', locateAllStops],
+    ['in a fork', (run) => locateAllStops(run.intervene({ at: 0, step: 0 }, { atMs: 0, do: 'crash', node: 'n3' }))],
+    ['in a derived run', (run) => locateAllStops(run.derive({ ...endless, seed: 2 }))],
     ['in a bare simulation', ({ plan }) => new Simulation(plan).runTo(plan.endsAt)],
-    ['in finish', () => runToEnd(endless, protocol, 1, small)],
+    ['in runToEnd', () => runToEnd(endless, protocol, 1, small)],
   ])('%s', (_, simulate) => {
     expect(() => simulate(createEndlessRun())).toThrow('more than 1000 steps')
   })
@@ -34,7 +34,7 @@ describe('an endless run exceeds its budget', () => {
 
 test('a player keeps its position and stays usable after a jump exceeds the budget', () => {
   const player = createPlayer({ run: createEndlessRun(), at: 5000 })
-  expect(() => player.end()).toThrow(LimitExceededError)
+  expect(() => player.seekToEnd()).toThrow(LimitExceededError)
   expect(player.getState()).toMatchObject({ at: 5000, status: 'paused' })
   player.seek(9000)
   expect(player.getState().at).toBe(9000)
@@ -43,7 +43,7 @@ test('a player keeps its position and stays usable after a jump exceeds the budg
 test('an intervention cannot add more nodes than the budget allows', () => {
   const { nodes } = Run.create(scenario, protocol).plan
   const run = Run.create(scenario, protocol, undefined, { ...defaultBudget, maxNodes: nodes.length })
-  expect(() => createPlayer({ run, at: 0 }).act({ do: 'add', node: 'n9' })).toThrow(LimitExceededError)
+  expect(() => createPlayer({ run, at: 0 }).intervene({ do: 'add', node: 'n9' })).toThrow(LimitExceededError)
 })
 
 test('playing past the end extends the budget, up to a fixed limit', () => {
@@ -65,8 +65,8 @@ test('time slices of any length give the same run', () => {
       const scheduler = createScheduler({ turnFuel: 0, nowMs: () => nowMs++, afterPause() {}, retry() {} })
       const run = Run.create(scenario, protocol, undefined, { ...defaultBudget, scheduler })
       const simulate = () => {
-        everyHalt(run)
-        everyHalt(run.extend())
+        locateAllStops(run)
+        locateAllStops(run.extend())
         run.extend().timeline.checksum()
       }
       let interruptions = 0

@@ -6,29 +6,29 @@ import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { Run } from '../run.ts'
 import { createPlayer } from './player.ts'
 
-/** A page that lets a program compute for two or three of these events at a time. */
-async function onAPage(name: string) {
+/** Creates a player whose scheduler interrupts a student program after every two or three events. */
+async function createSlicedPlayer(name: string) {
   const scenario = createProgramScenario(
     `every('${name}', 50, () => { state.at = Date.now(); Array(2000).includes(1) })`,
   )
-  const waiting: { attempt: () => void; stopped: (() => void) | undefined }[] = []
+  const retries: { attempt: () => void; stopped: (() => void) | undefined }[] = []
   const scheduler = createScheduler({
     nowMs: () => 0,
     turnFuel: 50_000,
     afterPause: () => {},
-    retry: (attempt, stopped) => waiting.push({ attempt, stopped }),
+    retry: (attempt, stopped) => retries.push({ attempt, stopped }),
   })
   const run = Run.create(scenario, await loadProtocolFor(scenario), undefined, { ...defaultBudget, scheduler })
-  const wait = () => {
-    let turns = 1
-    while (!scheduler.attempt(waiting[0]!.attempt)) turns++
-    return turns
+  const drain = () => {
+    let slices = 1
+    while (!scheduler.attempt(retries[0]!.attempt)) slices++
+    return slices
   }
-  return { run, player: createPlayer({ run, at: 0 }), waiting, wait }
+  return { run, player: createPlayer({ run, at: 0 }), retries, drain }
 }
 
-test('a run that was interrupted again and again is the run that was not', async () => {
-  const { run } = await onAPage('a')
+test('a repeatedly interrupted run has the same trace as an uninterrupted one', async () => {
+  const { run } = await createSlicedPlayer('a')
   expect(() => run.timeline.advanceTo(run.plan.endsAt)).toThrow(Interrupted)
   while (!run.plan.budget.scheduler.attempt(() => run.timeline.advanceTo(run.plan.endsAt)));
   const { timeline } = Run.create(run.plan.scenario, run.plan.protocol)
@@ -36,28 +36,28 @@ test('a run that was interrupted again and again is the run that was not', async
   expect(run.timeline.trace).toEqual(timeline.trace)
 })
 
-test('a jump takes its turns, and what was asked meanwhile follows it', async () => {
-  const { player, wait } = await onAPage('b')
+test('a seek spans several time slices, and later commands wait for it', async () => {
+  const { player, drain } = await createSlicedPlayer('b')
   player.seek(900_000)
   player.play()
   expect(player.getState()).toMatchObject({ at: 0, status: 'paused' })
-  expect(wait()).toBeGreaterThan(1)
+  expect(drain()).toBeGreaterThan(1)
   expect(player.getState()).toMatchObject({ at: 900_000, status: 'playing' })
 })
 
-test.each(['stops it', 'acts'])('whoever %s stays where the playhead is', async (how) => {
-  const { player, waiting, wait } = await onAPage(how)
-  player.end()
-  if (how === 'acts') player.act({ do: 'crash', node: 'n1' })
-  else waiting[0]?.stopped?.()
-  wait()
+test.each(['cancels it', 'intervenes'])('a pending seek is discarded if the user %s', async (action) => {
+  const { player, retries, drain } = await createSlicedPlayer(action)
+  player.seekToEnd()
+  if (action === 'intervenes') player.intervene({ do: 'crash', node: 'n1' })
+  else retries[0]?.stopped?.()
+  drain()
   expect(player.getState().at).toBe(0)
   player.seek(1000)
   expect(player.getState().at).toBe(1000)
 })
 
-test('a frame that would take too long leaves the playhead standing, and a later one moves it', async () => {
-  const { player } = await onAPage('c')
+test('an interrupted tick leaves the playhead in place, and later ticks continue', async () => {
+  const { player } = await createSlicedPlayer('c')
   player.play()
   player.tick(100_000)
   expect(player.getState()).toMatchObject({ at: 0, status: 'playing' })

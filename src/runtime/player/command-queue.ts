@@ -1,47 +1,46 @@
 import { Interrupted, type Scheduler } from '../../core/engine/cooperative-scheduler.ts'
 
-/** Delivers a player's events in order, even if the simulation that one of them needs takes many turns. */
-export class InOrder<Event> {
+/** Delivers player events in order, even if simulating one of them takes several time slices. */
+export class CommandQueue<Event> {
   readonly #scheduler: Scheduler
   readonly #prepare: (event: Event) => void
   readonly #deliver: (event: Event) => void
-  #waiting: Event[] = []
+  #pending: Event[] = []
 
-  /** `prepare` plays all that an event needs, and may be interrupted; `deliver` must not be. */
+  /** `prepare` simulates what an event needs and may be interrupted. `deliver` must not be interrupted. */
   constructor(scheduler: Scheduler, prepare: (event: Event) => void, deliver: (event: Event) => void) {
     this.#scheduler = scheduler
     this.#prepare = prepare
     this.#deliver = deliver
   }
 
-  get isWaiting(): boolean {
-    return this.#waiting.length > 0
+  get hasPending(): boolean {
+    return this.#pending.length > 0
   }
 
   send(event: Event): void {
-    if (this.isWaiting) return void this.#waiting.push(event)
+    if (this.hasPending) return void this.#pending.push(event)
     if (this.#scheduler.attempt(() => this.#prepare(event))) return this.#deliver(event)
-    const waiting = (this.#waiting = [event])
+    const pending = (this.#pending = [event])
     this.#scheduler.retry(
-      () => this.#work(waiting),
-      () => void waiting.splice(0),
+      () => this.#drain(pending),
+      () => void pending.splice(0),
     )
   }
 
-  /** What still waits will not happen. */
-  forget(): void {
-    this.#waiting.splice(0)
+  clear(): void {
+    this.#pending.splice(0)
   }
 
-  #work(waiting: Event[]): void {
+  #drain(pending: Event[]): void {
     try {
-      for (let [next] = waiting; next !== undefined; [next] = waiting) {
+      for (let [next] = pending; next !== undefined; [next] = pending) {
         this.#prepare(next)
-        waiting.shift()
+        pending.shift()
         this.#deliver(next)
       }
     } catch (error) {
-      if (!(error instanceof Interrupted)) waiting.splice(0)
+      if (!(error instanceof Interrupted)) pending.splice(0)
       throw error
     }
   }

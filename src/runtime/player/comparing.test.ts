@@ -2,71 +2,71 @@ import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { counterProtocol, counterScenario } from '../../core/engine/testing/counter-protocol.ts'
 import { Run } from '../run.ts'
-import { findDivergence, sharedSteps } from './divergence.ts'
+import { findDivergence, countSharedSteps } from './divergence.ts'
 import { createPlayer, type Player } from './player.ts'
 
-/** One virtual second takes one second of watching; beats at 50, 100, … ms; a client adds at 5, 105, … ms. */
-const playerOf = (change: Partial<Scenario> = {}): Player =>
+/** Creates a real-time player. Heartbeats are at 50, 100, … ms, and a client adds at 5, 105, … ms. */
+const createTestPlayer = (change: Partial<Scenario> = {}): Player =>
   createPlayer({ run: Run.create(counterScenario({ pace: 1000, ...change }), counterProtocol), at: 0 })
-const watch = (player: Player, seconds: number) => {
+const playFor = (player: Player, seconds: number) => {
   for (let frame = 0; frame < seconds * 50; frame++) player.tick(20)
 }
-/** A has been played to its end; B parts from it at 300 ms, where n1 crashes. B is shown, at 300 ms. */
-function forked(): Player {
-  const player = playerOf()
-  player.end()
+/** Creates a player with run A played to its end, and shows fork B at 300 ms, where n1 crashes. */
+function createForkedPlayer(): Player {
+  const player = createTestPlayer()
+  player.seekToEnd()
   player.seek(300_000)
-  player.act({ do: 'crash', node: 'n1' })
+  player.intervene({ do: 'crash', node: 'n1' })
   return player
 }
-const besideWorld = (player: Player) => {
+const comparedWorld = (player: Player) => {
   const { beside, runs } = player.getState()
   return beside && runs[beside.index]?.run.timeline.worldAt(beside.moment)
 }
 
-describe('where two runs part', () => {
-  test('a fork shares every event up to its own act', () => {
-    const player = forked()
-    player.end()
+describe('findDivergence', () => {
+  test('a fork shares every event before its intervention', () => {
+    const player = createForkedPlayer()
+    player.seekToEnd()
     const [a, b] = player.getState().runs.map(({ run }) => run.timeline)
-    const place = findDivergence(a!, b!)!
-    expect(b!.trace[place]).toMatchObject({ kind: 'script', at: 300_000 })
-    expect(a!.trace.slice(0, place)).toEqual(b!.trace.slice(0, place))
+    const index = findDivergence(a!, b!)!
+    expect(b!.trace[index]).toMatchObject({ kind: 'script', at: 300_000 })
+    expect(a!.trace.slice(0, index)).toEqual(b!.trace.slice(0, index))
   })
 
-  test('runs that have gone the same way so far have not parted', () => {
-    const [one, other] = [playerOf(), playerOf()]
-    one.seek(200_000)
-    other.seek(400_000)
-    expect(findDivergence(one.run().timeline, other.run().timeline)).toBeUndefined()
-    expect(sharedSteps(one.run().timeline, other.run().timeline)).toBe(one.getState().moment.step)
+  test('returns undefined for runs that are identical so far', () => {
+    const [first, second] = [createTestPlayer(), createTestPlayer()]
+    first.seek(200_000)
+    second.seek(400_000)
+    expect(findDivergence(first.run().timeline, second.run().timeline)).toBeUndefined()
+    expect(countSharedSteps(first.run().timeline, second.run().timeline)).toBe(first.getState().moment.step)
   })
 
-  test('a run that was made anew parts where it first goes another way', () => {
+  test('finds the first differing event of two independent runs', () => {
     const script = [{ atMs: 200, do: 'pause', node: 'n2' }] as const
-    const [one, other] = [playerOf(), playerOf({ script })]
-    one.end()
-    other.end()
-    const [a, b] = [one.run().timeline, other.run().timeline]
-    const place = findDivergence(a, b)!
-    expect(b.trace[place]).toMatchObject({ kind: 'script', at: 200_000 })
-    expect(a.trace.slice(0, place)).toEqual(b.trace.slice(0, place))
+    const [first, second] = [createTestPlayer(), createTestPlayer({ script })]
+    first.seekToEnd()
+    second.seekToEnd()
+    const [a, b] = [first.run().timeline, second.run().timeline]
+    const index = findDivergence(a, b)!
+    expect(b.trace[index]).toMatchObject({ kind: 'script', at: 200_000 })
+    expect(a.trace.slice(0, index)).toEqual(b.trace.slice(0, index))
   })
 
-  test('the step in which they part is not shared any more', () => {
-    const player = forked()
-    player.end()
+  test('the step in which runs diverge does not count as shared', () => {
+    const player = createForkedPlayer()
+    player.seekToEnd()
     const [a, b] = player.getState().runs.map(({ run }) => run.timeline)
-    const place = findDivergence(a!, b!)!
-    const parted = Math.min(a!.trace[place]!.step, b!.trace[place]!.step)
-    expect(sharedSteps(a!, b!)).toBe(parted - 1)
+    const index = findDivergence(a!, b!)!
+    const divergentStep = Math.min(a!.trace[index]!.step, b!.trace[index]!.step)
+    expect(countSharedSteps(a!, b!)).toBe(divergentStep - 1)
   })
 })
 
-describe('comparing', () => {
-  test('within an instant that they do not share, the other one is at its end', () => {
-    const player = playerOf()
-    // From here on n1 beats in the one run only.
+describe('comparing two runs', () => {
+  test('within an instant that differs, the compared run is at the end of that instant', () => {
+    const player = createTestPlayer()
+    // From 40 ms on, n1 sends heartbeats in only one of the runs.
     player.addRun(
       Run.create(counterScenario({ pace: 1000, script: [{ atMs: 40, do: 'pause', node: 'n1' }] }), counterProtocol),
       { title: 'paused' },
@@ -81,26 +81,26 @@ describe('comparing', () => {
     expect(beside?.moment).toEqual({ at: 50_000, step: b!.momentAt(50_000).step })
   })
 
-  test('a run that is pruned is not compared any more', () => {
-    const player = forked()
+  test('a hidden run is not compared until it is restored', () => {
+    const player = createForkedPlayer()
     player.compare(0)
-    player.prune(0)
+    player.hide(0)
     expect(player.getState().beside).toBeUndefined()
     player.restore(0)
     expect(player.getState().beside?.index).toBe(0)
   })
 
-  test('two runs stand under one playhead', () => {
-    const player = forked()
+  test('both runs follow one playhead', () => {
+    const player = createForkedPlayer()
     player.compare(0)
     player.seek(500_000)
     expect(player.getState().beside).toMatchObject({ index: 0, moment: { at: 500_000 } })
     expect(player.world().nodes[0]?.state.up).toBe('down')
-    expect(besideWorld(player)?.nodes[0]?.state.up).toBe('up')
+    expect(comparedWorld(player)?.nodes[0]?.state.up).toBe('up')
   })
 
-  test('while both are still one run, both are at the very step', () => {
-    const player = forked()
+  test('both runs are at the same step until they diverge', () => {
+    const player = createForkedPlayer()
     player.compare(0)
     player.seek(49_999)
     for (let i = 0; i < 3; i++) {
@@ -109,50 +109,50 @@ describe('comparing', () => {
     }
   })
 
-  test('what was seen beside counts as shown', () => {
-    const player = playerOf()
+  test('playback advances the frontier of the compared run too', () => {
+    const player = createTestPlayer()
     player.seek(300_000)
     player.addRun(Run.create(counterScenario({ pace: 1000, seed: 2 }), counterProtocol), { title: 'the fix' })
     player.compare(0)
     player.play()
-    watch(player, 0.4)
+    playFor(player, 0.4)
     expect(player.getState().runs.map(({ frontier }) => frontier.at)).toEqual([700_000, 700_000])
   })
 
-  test('with an instant over in the one, it is over in the other too', () => {
-    const player = playerOf()
-    player.end()
+  test('at the end of an instant in one run, the other is also at its end', () => {
+    const player = createTestPlayer()
+    player.seekToEnd()
     player.seek(5_000)
-    player.act({ do: 'crash', node: 'n1' })
+    player.intervene({ do: 'crash', node: 'n1' })
     player.compare(0)
     player.show(0)
     expect(player.world().nodes[0]?.state.up).toBe('up')
-    expect(besideWorld(player)?.nodes[0]?.state.up).toBe('down')
+    expect(comparedWorld(player)?.nodes[0]?.state.up).toBe('down')
   })
 
-  test('while both play, the other one is shown without a stop', () => {
-    const player = forked()
+  test('switching runs during playback does not pause', () => {
+    const player = createForkedPlayer()
     player.compare(0)
     player.play()
-    watch(player, 0.1)
+    playFor(player, 0.1)
     player.show(0)
     expect(player.getState()).toMatchObject({ status: 'playing', shown: 0, beside: { index: 1 } })
   })
 
-  test('showing the other one changes places, not the time', () => {
-    const player = forked()
+  test('switching to the compared run swaps the two and keeps the playhead', () => {
+    const player = createForkedPlayer()
     player.compare(0)
     player.seek(500_000)
     player.show(0)
     expect(player.getState()).toMatchObject({ shown: 0, at: 500_000, beside: { index: 1 } })
   })
 
-  test('an act in the past starts a third run, and is compared with the same one', () => {
-    const player = forked()
+  test('an intervention in the past forks a third run and keeps the comparison', () => {
+    const player = createForkedPlayer()
     player.compare(0)
     player.seek(500_000)
     player.seek(400_000)
-    player.act({ do: 'crash', node: 'n2' })
+    player.intervene({ do: 'crash', node: 'n2' })
     expect(player.getState().runs.map(({ id, parent }) => [id, parent])).toEqual([
       ['A', undefined],
       ['B', 'A'],
@@ -161,8 +161,8 @@ describe('comparing', () => {
     expect(player.getState()).toMatchObject({ shown: 2, beside: { index: 0 } })
   })
 
-  test('undo takes the compared run away with the act that made it', () => {
-    const player = forked()
+  test('undoing a fork also ends the comparison with it', () => {
+    const player = createForkedPlayer()
     player.show(0)
     player.compare(1)
     player.undo()
@@ -172,8 +172,8 @@ describe('comparing', () => {
     expect(player.getState().runs).toHaveLength(2)
   })
 
-  test('it ends when nothing is compared, and nothing is compared with itself', () => {
-    const player = forked()
+  test('null ends the comparison, and a run cannot be compared with itself', () => {
+    const player = createForkedPlayer()
     player.compare(1)
     expect(player.getState().beside).toBeUndefined()
     player.compare(0)
@@ -182,9 +182,9 @@ describe('comparing', () => {
   })
 })
 
-describe('branches', () => {
-  test('a run can be named, which is undone like an act; the time stays', () => {
-    const player = forked()
+describe('run list', () => {
+  test('renaming a run can be undone without moving the playhead', () => {
+    const player = createForkedPlayer()
     player.rename(1, 'n1 dies')
     expect(player.getState().runs[1]?.name).toBe('n1 dies')
     player.undo()
@@ -192,18 +192,18 @@ describe('branches', () => {
     expect(player.getState().at).toBe(300_000)
   })
 
-  test('a fork of a named run has no name of its own', () => {
-    const player = forked()
+  test('a fork does not inherit its parent’s name', () => {
+    const player = createForkedPlayer()
     player.rename(1, 'n1 dies')
-    player.end()
+    player.seekToEnd()
     player.seek(400_000)
-    player.act({ do: 'crash', node: 'n2' })
+    player.intervene({ do: 'crash', node: 'n2' })
     expect(player.getState().runs[2]?.name).toBe('')
   })
 
-  test('a pruned run is out of sight, and comes back', () => {
-    const player = forked()
-    player.prune(1)
+  test('a hidden run cannot be shown or compared until it is restored', () => {
+    const player = createForkedPlayer()
+    player.hide(1)
     expect(player.getState().shown).toBe(0)
     player.show(1)
     player.compare(1)
@@ -214,33 +214,33 @@ describe('branches', () => {
     expect(player.getState().shown).toBe(1)
   })
 
-  test('the last one in sight stays', () => {
-    const player = forked()
-    player.prune(0)
-    player.prune(1)
-    expect(player.getState().runs.map(({ isPruned }) => isPruned)).toEqual([true, false])
+  test('the last visible run cannot be hidden', () => {
+    const player = createForkedPlayer()
+    player.hide(0)
+    player.hide(1)
+    expect(player.getState().runs.map(({ isHidden }) => isHidden)).toEqual([true, false])
     expect(player.getState().shown).toBe(1)
   })
 })
 
-describe('going about in time', () => {
-  test('a loop is played again and again', () => {
-    const player = playerOf()
+describe('navigation', () => {
+  test('a loop repeats until it is cleared', () => {
+    const player = createTestPlayer()
     player.seek(200_000)
     player.loop({ from: 200_000, to: 400_000 })
     player.play()
-    watch(player, 0.22)
+    playFor(player, 0.22)
     expect(player.getState().at).toBeLessThan(300_000)
-    watch(player, 2)
+    playFor(player, 2)
     expect(player.getState().at).toBeGreaterThanOrEqual(200_000)
     expect(player.getState().at).toBeLessThan(400_000)
     player.loop(null)
-    watch(player, 0.5)
+    playFor(player, 0.5)
     expect(player.getState().at).toBeGreaterThan(400_000)
   })
 
-  test('a step can go to the next end of a message, or to what happens to one node', () => {
-    const player = playerOf()
+  test('steps to the next message delivery or to the next event of one node', () => {
+    const player = createTestPlayer()
     const lastEvents = () => {
       const { timeline } = player.run()
       const { moment } = player.getState()
@@ -260,11 +260,11 @@ describe('going about in time', () => {
     expect(player.getState().moment).toEqual(moment)
   })
 
-  test('the playhead can be put on a step within an instant', () => {
-    const player = playerOf()
-    player.end()
+  test('seeks to a step within an instant', () => {
+    const player = createTestPlayer()
+    player.seekToEnd()
     const middle = player.run().timeline.momentOfStep(2)
-    player.travelTo(middle)
+    player.seekToMoment(middle)
     expect(player.getState().moment).toEqual(middle)
     expect(player.getState().runs[0]?.frontier.at).toBeGreaterThan(middle.at)
   })

@@ -1,34 +1,40 @@
 import { assign, setup } from 'xstate'
-import { answerStop, extend, isAsking, isAtEnd, leaveStop, playOn, type Answer, type Session } from './session.ts'
+import {
+  answerStop,
+  extendShownRun,
+  isWaitingAtStop,
+  isPlayheadAtEnd,
+  leaveStop,
+  advancePlayhead,
+  type StopAnswer,
+  type PlayerSession,
+} from './session.ts'
 
-type Change = (session: Session) => Session
+type SessionUpdate = (session: PlayerSession) => PlayerSession
 
 export type PlayerEvent =
   | { type: 'play' | 'pause' | 'leaveStop' }
-  /** `us`: virtual microseconds to move on, a fraction included. */
+  /** Advances the playhead by `us` simulated microseconds, which may be fractional. */
   | { type: 'tick'; us: number }
-  /** The playhead is put somewhere, or another run under it: what plays stands still then, unless it is to play on. */
-  | { type: 'move'; change: Change; isPlaying: boolean }
-  /** Whatever plays plays on. */
-  | { type: 'change'; change: Change }
-  | { type: 'answer'; given: Answer }
+  /** Moves the playhead or switches the run. Pauses playback unless `isPlaying` is set. */
+  | { type: 'move'; change: SessionUpdate; isPlaying: boolean }
+  /** Changes the session without pausing playback. */
+  | { type: 'change'; change: SessionUpdate }
+  | { type: 'answer'; answer: StopAnswer }
 
-/**
- * Playing a run: paused, playing, asking (a lesson stop waits for its answer) or ended. What time it is outside comes in as
- * `tick`; there is no other clock.
- */
+/** The player's state machine. `asking` means waiting at a lesson stop. Time advances only through `tick`. */
 export const playerMachine = setup({
   types: {
-    context: {} as Session,
+    context: {} as PlayerSession,
     events: {} as PlayerEvent,
-    input: {} as Session,
+    input: {} as PlayerSession,
   },
   actions: {
     skip: assign(({ context }) => leaveStop(context)),
   },
   guards: {
-    isAsking: ({ context }) => isAsking(context),
-    isAtEnd: ({ context }) => isAtEnd(context),
+    isAsking: ({ context }) => isWaitingAtStop(context),
+    isAtEnd: ({ context }) => isPlayheadAtEnd(context),
   },
 }).createMachine({
   id: 'player',
@@ -54,7 +60,7 @@ export const playerMachine = setup({
     },
     playing: {
       on: {
-        tick: { actions: assign(({ context, event }) => playOn(context, event.us)) },
+        tick: { actions: assign(({ context, event }) => advancePlayhead(context, event.us)) },
         pause: 'paused',
       },
       always: [
@@ -64,27 +70,26 @@ export const playerMachine = setup({
     },
     asking: {
       on: {
-        // Whether that is right, and why, stands there until somebody goes on.
+        // After a real answer, stay paused so that the learner can read the feedback.
         answer: [
           {
-            guard: ({ event }) => event.given === 'skip',
+            guard: ({ event }) => event.answer === 'skip',
             target: 'playing',
-            actions: assign(({ context, event }) => answerStop(context, event.given)),
+            actions: assign(({ context, event }) => answerStop(context, event.answer)),
           },
           {
             target: 'paused',
-            actions: assign(({ context, event }) => answerStop(context, event.given)),
+            actions: assign(({ context, event }) => answerStop(context, event.answer)),
           },
         ],
         leaveStop: { target: 'playing', actions: 'skip' },
-        // After an act the question leaves: it was about the run without this.
+        // An intervention dismisses the question, which was about the unedited run.
         change: { target: 'arriving', actions: assign(({ context, event }) => event.change(context)) },
-        // Whoever presses Play instead would rather see it.
         play: { target: 'playing', actions: 'skip' },
       },
     },
     ended: {
-      on: { play: { target: 'playing', actions: assign(({ context }) => extend(context)) } },
+      on: { play: { target: 'playing', actions: assign(({ context }) => extendShownRun(context)) } },
     },
   },
 })

@@ -3,135 +3,136 @@ import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
 import type { Plan } from '../../core/engine/plan.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { CueFocus } from '../../core/engine/scenario.ts'
-import { standsOf, type SlowInterval } from './slow-motion.ts'
+import { getScriptedSlowIntervals, type SlowInterval } from './slow-motion.ts'
 
-/** A sentence of the story, and from when on it stands there. */
-interface Beat {
+/** A caption and the simulated time at which it appears. */
+interface Cue {
   readonly at: Micros
-  readonly say: string
+  readonly text: string
   readonly isBroken: boolean
-  readonly eye: CueFocus | undefined
+  readonly focus: CueFocus | undefined
 }
 
-/** What is said of a run while it plays; nothing where it is not the one that this was written for. */
-export const beatsOf = memoizeWeak((plan: Plan): readonly Beat[] => {
-  const beats: Beat[] = []
-  for (const { atMs, say, isBroken = false, eye } of (isAuthoredRun(plan) && plan.scenario.beats) || []) {
-    // Of several at one instant, each has its turn.
-    beats.push({ at: Math.max(msToMicros(atMs), (beats.at(-1)?.at ?? -1) + 1), say, isBroken, eye })
+/** Returns the caption cues of a run, or none if the run differs from the authored one. */
+export const getCues = memoizeWeak((plan: Plan): readonly Cue[] => {
+  const cues: Cue[] = []
+  for (const { atMs, say: text, isBroken = false, eye: focus } of (isAuthoredRun(plan) && plan.scenario.beats) || []) {
+    // Cues with the same time are spaced 1 µs apart, so that each one is shown.
+    cues.push({ at: Math.max(msToMicros(atMs), (cues.at(-1)?.at ?? -1) + 1), text, isBroken, focus })
   }
-  return beats
+  return cues
 })
 
-/** The sentence that stands there at a time; undefined before the first one. */
-export const beatAt = (plan: Plan, at: Micros): Beat | undefined => beatsOf(plan).findLast((beat) => beat.at <= at)
+/** Returns the caption cue shown at time `at`, or `undefined` before the first cue. */
+export const cueAt = (plan: Plan, at: Micros): Cue | undefined => getCues(plan).findLast((cue) => cue.at <= at)
 
-/** The one before it was said then: what has happened since is what a sentence tells. */
-export const saidBefore = (plan: Plan, { at }: Beat): Micros => beatsOf(plan).findLast((beat) => beat.at < at)?.at ?? 0
+/** Returns the time of the previous cue, or 0. A caption describes what has happened since that time. */
+export const getPreviousCueTime = (plan: Plan, { at }: Cue): Micros =>
+  getCues(plan).findLast((cue) => cue.at < at)?.at ?? 0
 
-/** As people read from a wall. */
-const READ_PER_SECOND = 17
-const LEAST_MS = 1500
-/** That a promise is broken, and which one. */
-const BROKEN_MS = 1000
-/** Before the first sentence, from a question to what follows it, and after the last one. */
+/** The assumed reading speed for captions on a projector. */
+const CHARS_PER_SECOND = 17
+const MIN_CAPTION_MS = 1500
+/** Extra reading time for a caption that announces a violated guarantee. */
+const VIOLATION_EXTRA_MS = 1000
+/** The real time allowed before the first caption, after a question, and after the last caption. */
 const BRIEF_MS = 900
-/** However long it stands. */
-const LEAST_MOVING = 0.4
-/** Before a promise breaks the run slows down. */
-const BEFORE_BREAK = { lastsMs: 400, share: 1 / 4 }
+/** The minimum fraction of a segment's real time in which playback advances, however long it waits for animations. */
+const MIN_MOVING_FRACTION = 0.4
+/** Playback slows down for this long just before a guarantee is violated. */
+const BEFORE_VIOLATION = { durationMs: 400, speedFactor: 1 / 4 }
 
-interface Stretch {
+interface Segment {
   readonly from: number
   readonly to: number
-  /** µs of the run in a ms of watching. */
-  readonly perMs: number
+  /** Playback speed, in simulated µs per real ms. */
+  readonly usPerMs: number
 }
 
-/**
- * From sentence to sentence, each as long as its reading takes: what is seen standing is seen while it is read. A question comes when the
- * sentence before it has been read.
- */
-const stretchesOf = memoizeWeak((plan: Plan): readonly Stretch[] => {
-  const beats = beatsOf(plan)
-  const asked = (plan.scenario.stops ?? []).flatMap(({ when, ask }) =>
+/** Splits a run at its cues and questions, pacing each segment to the reading time of its caption. */
+const getSegments = memoizeWeak((plan: Plan): readonly Segment[] => {
+  const cues = getCues(plan)
+  const questionTimes = (plan.scenario.stops ?? []).flatMap(({ when, ask }) =>
     ask !== undefined && typeof when === 'number' ? [msToMicros(when)] : [],
   )
   const marks = [
-    { at: 0, lastsMs: BRIEF_MS },
-    ...asked.map((at) => ({ at, lastsMs: BRIEF_MS })),
-    ...beats.map(({ at, say, isBroken }) => ({
+    { at: 0, durationMs: BRIEF_MS },
+    ...questionTimes.map((at) => ({ at, durationMs: BRIEF_MS })),
+    ...cues.map(({ at, text, isBroken }) => ({
       at,
-      lastsMs: Math.max(LEAST_MS, (say.length / READ_PER_SECOND) * 1000) + (isBroken ? BROKEN_MS : 0),
+      durationMs:
+        Math.max(MIN_CAPTION_MS, (text.length / CHARS_PER_SECOND) * 1000) + (isBroken ? VIOLATION_EXTRA_MS : 0),
     })),
   ].toSorted((a, b) => a.at - b.at)
-  return marks.flatMap(({ at, lastsMs }, i): readonly Stretch[] => {
+  return marks.flatMap(({ at, durationMs }, i): readonly Segment[] => {
     const next = marks[i + 1]
     const to = next?.at ?? plan.endsAt
     if (to <= at) return []
-    const stoodMs = standsOf(plan).reduce(
-      (sum, { from, leastMs }) => sum + (from >= at && from < to ? leastMs : 0),
+    const heldMs = getScriptedSlowIntervals(plan).reduce(
+      (sum, { from, minDurationMs }) => sum + (from >= at && from < to ? minDurationMs : 0),
       next ? 0 : -BRIEF_MS,
     )
-    const watchedMs = Math.max(lastsMs - stoodMs, lastsMs * LEAST_MOVING)
-    const perMs = (to - at) / watchedMs
-    if (!beats.some((beat) => beat.at === to && beat.isBroken)) return [{ from: at, to, perMs }]
-    const slow = to - BEFORE_BREAK.lastsMs * BEFORE_BREAK.share * perMs
+    const movingMs = Math.max(durationMs - heldMs, durationMs * MIN_MOVING_FRACTION)
+    const usPerMs = (to - at) / movingMs
+    if (!cues.some((cue) => cue.at === to && cue.isBroken)) return [{ from: at, to, usPerMs }]
+    const slowFrom = to - BEFORE_VIOLATION.durationMs * BEFORE_VIOLATION.speedFactor * usPerMs
     return [
-      { from: at, to: slow, perMs: (slow - at) / (watchedMs - BEFORE_BREAK.lastsMs) },
-      { from: slow, to, perMs: perMs * BEFORE_BREAK.share },
+      { from: at, to: slowFrom, usPerMs: (slowFrom - at) / (movingMs - BEFORE_VIOLATION.durationMs) },
+      { from: slowFrom, to, usPerMs: usPerMs * BEFORE_VIOLATION.speedFactor },
     ]
   })
 })
 
-/** At a time the run goes so fast, until then. */
+/** A playback speed in simulated µs per real ms, and the simulated time until which it applies. */
 interface Pace {
-  readonly perMs: number
+  readonly usPerMs: number
   readonly until: number
 }
 
-/** What is left of a demo once nothing more comes in it. */
-const REST_MS = 1500
+/** The maximum real time spent on the idle remainder of a run without captions. */
+const IDLE_TAIL_MS = 1500
 
-function paceAt(plan: Plan, at: number, over: Micros): Pace {
-  if (beatsOf(plan).length === 0) {
-    if (at < over) return { perMs: plan.pace, until: over }
-    return { perMs: Math.max(plan.pace, (plan.endsAt - over) / REST_MS), until: Infinity }
+function paceAt(plan: Plan, at: number, idleFrom: Micros): Pace {
+  if (getCues(plan).length === 0) {
+    if (at < idleFrom) return { usPerMs: plan.pace, until: idleFrom }
+    return { usPerMs: Math.max(plan.pace, (plan.endsAt - idleFrom) / IDLE_TAIL_MS), until: Infinity }
   }
-  const stretch = stretchesOf(plan).find(({ to }) => to > at)
-  return stretch ? { perMs: stretch.perMs, until: stretch.to } : { perMs: plan.pace, until: Infinity }
+  const segment = getSegments(plan).find(({ to }) => to > at)
+  return segment ? { usPerMs: segment.usPerMs, until: segment.to } : { usPerMs: plan.pace, until: Infinity }
 }
 
 /**
- * So many µs of the run go by in so many ms on the clock on the wall, from `at` on. `unhurried`: what takes its time on the way; in fast
- * motion it takes less, in slow motion no more. `over`: from then on nothing comes that is worth waiting for.
+ * Returns how many simulated µs playback advances from `at` during `elapsedMs` of real time.
+ *
+ * A `speed` above 1 shortens the `slowIntervals`, but a speed below 1 does not lengthen them. `idleFrom` is the time
+ * after which nothing of interest happens, so playback may speed up.
  */
-export function playedIn(
+export function getPlaybackAdvance(
   plan: Plan,
   at: number,
   elapsedMs: number,
   {
     speed = 1,
-    unhurried = standsOf(plan),
-    over = Infinity,
-  }: { speed?: number; unhurried?: readonly SlowInterval[]; over?: Micros } = {},
+    slowIntervals = getScriptedSlowIntervals(plan),
+    idleFrom = Infinity,
+  }: { speed?: number; slowIntervals?: readonly SlowInterval[]; idleFrom?: Micros } = {},
 ): number {
   let now = at
-  for (let left = elapsedMs; left > 0;) {
-    const pace = paceAt(plan, now, over)
+  for (let remainingMs = elapsedMs; remainingMs > 0;) {
+    const pace = paceAt(plan, now, idleFrom)
     let { until } = pace
-    let perMs = pace.perMs * speed
-    for (const { from, to, leastMs } of unhurried) {
+    let usPerMs = pace.usPerMs * speed
+    for (const { from, to, minDurationMs } of slowIntervals) {
       if (from > now) until = Math.min(until, from)
       else if (to > now) {
         until = Math.min(until, to)
-        perMs = Math.min(perMs, ((to - from) / leastMs) * Math.max(speed, 1))
+        usPerMs = Math.min(usPerMs, ((to - from) / minDurationMs) * Math.max(speed, 1))
       }
     }
-    const goal = Math.min(until, now + left * perMs)
-    left -= (goal - now) / perMs
-    if (goal === now) break
-    now = goal
+    const target = Math.min(until, now + remainingMs * usPerMs)
+    remainingMs -= (target - now) / usPerMs
+    if (target === now) break
+    now = target
   }
   return now - at
 }

@@ -6,211 +6,213 @@ import type { Stop } from '../../core/engine/scenario.ts'
 import type { Moment, Timeline } from '../../core/engine/timeline.ts'
 import type { World } from '../../core/engine/world.ts'
 import type { Run } from '../run.ts'
-import { besideOf, shownEntry, type Beside, type RunEntry, type Added } from './run-list.ts'
+import { locateSideBySideRun, getShownEntry, type SideBySideRun, type RunEntry, type AddedRunInfo } from './run-list.ts'
 import {
-  acted,
-  actingAt,
+  applyInterventionRun,
+  getInterventionTime,
   addRun,
-  compare,
-  edited,
-  prune,
-  redo,
-  rename,
-  restore,
-  retold,
+  compareWithRun,
+  applyEditedRun,
+  hideRun,
+  redoEdit,
+  renameRun,
+  restoreRun,
+  applyAnnotatedRun,
   showRun,
-  undo,
+  undoEdit,
 } from './undo-history.ts'
-import { InOrder } from './command-queue.ts'
+import { CommandQueue } from './command-queue.ts'
 import { playerMachine, type PlayerEvent } from './machine.ts'
-import type { Stride } from './moments.ts'
-import { playedIn } from './pace.ts'
+import type { StepFilter } from './stepping.ts'
+import { getPlaybackAdvance } from './pace.ts'
 import {
-  begin,
-  extend,
-  playOn,
-  step,
-  stepStop,
-  travel,
-  travelTo,
-  type Answer,
-  type Loop,
-  type Opening,
-  type Session,
+  createPlayerSession,
+  extendShownRun,
+  advancePlayhead,
+  stepPlayhead,
+  stepToStop,
+  seekToTime,
+  seekToMoment,
+  type StopAnswer,
+  type LoopInterval,
+  type PlayerOptions,
+  type PlayerSession,
   type ShownStop,
 } from './session.ts'
-import { keyOf, type Narration } from './stops.ts'
-import { overSince } from './auto-stops.ts'
-import { flightsOf, standsOf, STANDING } from './slow-motion.ts'
+import { getStopKey, type NarrationMode } from './stops.ts'
+import { findIdleStart } from './auto-stops.ts'
+import { getMessageSlowIntervals, getScriptedSlowIntervals, HOLD_SPEED } from './slow-motion.ts'
 
-/** A line of the script before it has a time. */
 export type UntimedIntervention = {
   [K in InterventionKind]: Omit<InterventionOf<K>, 'atMs'>
 }[InterventionKind]
 
-const SLOWEST = 0.001
-const FASTEST = 100
+const MIN_SPEED = 0.001
+const MAX_SPEED = 100
 
-export type Status = 'paused' | 'playing' | 'asking' | 'ended'
+export type PlayerStatus = 'paused' | 'playing' | 'asking' | 'ended'
 
 export interface PlayerState {
-  readonly status: Status
-  /** The playhead; it moves on between events while playing. */
+  readonly status: PlayerStatus
+  /** The playhead time, which also advances between events during playback. */
   readonly at: Micros
-  /** The last engine step at or before it. */
+  /** The last simulation step at or before the playhead. */
   readonly moment: Moment
   readonly speed: number
   readonly runs: readonly RunEntry[]
   readonly shown: number
-  /** The run that is compared with the shown one, and where it is. */
-  readonly beside?: Beside
-  readonly loop?: Loop
+  readonly beside?: SideBySideRun
+  readonly loop?: LoopInterval
   readonly stop?: ShownStop
-  readonly narration: Narration
+  readonly narration: NarrationMode
   readonly canUndo: boolean
   readonly canRedo: boolean
-  /** Raised by everything but the playhead's motion while playing. */
+  /** A counter that increases on every change except the playhead's motion during playback. */
   readonly version: number
 }
 
-/** Plays runs: the one door between what people do and what runs are. It has no clock; the page calls `tick`. */
+/** The interface through which the UI plays and edits runs. It has no clock; the page must call `tick`. */
 export interface Player {
   getState(): PlayerState
-  /** Calls back after discrete changes, never once a frame. */
+  /** Subscribes to discrete state changes. The listener is not called on every frame. */
   readonly subscribe: (listener: () => void) => () => void
-  /** Calls back whenever the playhead has moved or the world has changed. */
+  /** Subscribes to every change of the playhead or the world. */
   readonly onFrame: (listener: (at: Micros) => void) => () => void
   run(): Run
-  /** At the playhead; the same object until the next engine step. */
+  /** Returns the world at the playhead. The same object is returned until the next simulation step. */
   world(): World
   tick(elapsedMs: number): void
-  /** For so many ms of watching the run stands, while it plays: something is shown that nobody knew beforehand. */
-  linger(lastsMs: number): void
+  /** Holds playback for `durationMs` of real time, to show an event that could not be scheduled in advance. */
+  holdPlayback(durationMs: number): void
   play(): void
   pause(): void
   toggle(): void
   seek(at: Micros): void
-  /** To a moment that the shown run's timeline has reached. */
-  travelTo(moment: Moment): void
-  step(by: 1 | -1, stride: Stride): void
-  stepEvent(by: 1 | -1): void
-  stepSignificant(by: 1 | -1): void
-  stepStop(by: 1 | -1): void
-  home(): void
-  end(): void
-  /** 0.001 to 100. */
-  setSpeed(x: number): void
-  /** One act at the playhead, of several lines maybe; behind the frontier it starts another run. A malformed line throws a `ScenarioError`. */
-  act(...lines: readonly UntimedIntervention[]): void
-  /** Deletes or moves lines, and keeps the others as the objects they are. */
-  editScript(lines: readonly Intervention[]): void
-  /** Changes what the shown run tells and where it stops, and nothing that happens in it. A malformed stop throws a `ScenarioError`. */
-  retell(telling: Annotations): void
+  /** Seeks to a moment that the shown run has already simulated. */
+  seekToMoment(moment: Moment): void
+  step(direction: 1 | -1, filter: StepFilter): void
+  stepEvent(direction: 1 | -1): void
+  stepSignificant(direction: 1 | -1): void
+  stepStop(direction: 1 | -1): void
+  seekToStart(): void
+  seekToEnd(): void
+  /** Sets the playback speed, clamped to between 0.001 and 100. */
+  setSpeed(speed: number): void
+  /** Adds interventions at the playhead as one undo step, forking if rewound. Throws `ScenarioError`. */
+  intervene(...interventions: readonly UntimedIntervention[]): void
+  /** Replaces the script. Unchanged interventions must keep their object identity. */
+  editScript(interventions: readonly Intervention[]): void
+  /** Changes the shown run's title and stops, but not its events. Throws `ScenarioError` if a stop is invalid. */
+  annotate(annotations: Annotations): void
   undo(): void
   redo(): void
-  /** Puts another run beside the present one, at the same time. */
-  addRun(run: Run, added?: Added): void
+  /** Adds and shows another run at the same playhead. */
+  addRun(run: Run, added?: AddedRunInfo): void
   show(runIndex: number): void
-  /** Two runs under one playhead; null ends it. */
+  /** Compares a run with the shown one under one playhead. `null` ends the comparison. */
   compare(runIndex: number | null): void
-  /** Without a name it is known by its letter alone. */
+  /** Names a run. With an empty name, the run is shown by its letter. */
   rename(runIndex: number, name: string): void
-  /** Puts a run out of sight until it is restored. */
-  prune(runIndex: number): void
+  /** Hides a run until it is restored. */
+  hide(runIndex: number): void
   restore(runIndex: number): void
-  loop(stretch: Loop | null): void
-  answer(option: Answer): void
-  /** Answers a question of the story that this run, acted upon, does not ask. */
-  answerTold(stop: Stop, given: Answer): void
+  loop(interval: LoopInterval | null): void
+  answer(option: StopAnswer): void
+  /** Records the answer to an authored question that the edited run no longer asks. */
+  answerAuthored(stop: Stop, answer: StopAnswer): void
   continueFromStop(): void
-  /** How much a lesson tells by itself from here on. */
-  narrate(narration: Narration): void
-  /** All that it knows; what is made of it is put back by `stand`. */
-  session(): Session
-  stand(session: Session, isPlaying: boolean): void
+  /** Sets which lesson stops pause playback from now on. */
+  setNarration(narration: NarrationMode): void
+  /** Returns the complete session. A modified copy can be applied with `setSession`. */
+  session(): PlayerSession
+  setSession(session: PlayerSession, isPlaying: boolean): void
 }
 
-export function createPlayer(opening: Opening): Player {
-  const actor = createActor(playerMachine, { input: begin(opening) }).start()
-  const { scheduler } = opening.run.plan.budget
+export function createPlayer(options: PlayerOptions): Player {
+  const actor = createActor(playerMachine, { input: createPlayerSession(options) }).start()
+  const { scheduler } = options.run.plan.budget
   const listeners = new Set<() => void>()
   const frameListeners = new Set<(at: Micros) => void>()
-  // `arriving` is left at once, so nobody ever sees it.
-  const statusOf = () => actor.getSnapshot().value as Status
-  const shownRun = () => shownEntry(actor.getSnapshot().context).run
-  let state = present(actor.getSnapshot().context, statusOf(), 0)
-  let lingersMs = 0
-  let last: { readonly timeline: Timeline; readonly world: World } | undefined
+  // The `arriving` state is transient, so it is never observed here.
+  const getStatus = () => actor.getSnapshot().value as PlayerStatus
+  const shownRun = () => getShownEntry(actor.getSnapshot().context).run
+  let state = toPlayerState(actor.getSnapshot().context, getStatus(), 0)
+  let holdMs = 0
+  let worldCache: { readonly timeline: Timeline; readonly world: World } | undefined
 
-  /** A simulation may be interrupted or exceed its budget, and an error would stop the actor. So an event is simulated beforehand. */
+  /** Simulates ahead for an event, because an interruption or budget error would stop the actor. */
   function prepare(event: PlayerEvent): void {
-    const session = foreseen(actor.getSnapshot().context, state.status, event)
-    besideOf(session, session.beside)
+    const session = previewEvent(actor.getSnapshot().context, state.status, event)
+    locateSideBySideRun(session, session.beside)
   }
-  const events = new InOrder(scheduler, prepare, deliver)
+  const events = new CommandQueue(scheduler, prepare, deliver)
   const send = (event: PlayerEvent) => events.send(event)
 
   function deliver(event: PlayerEvent): void {
     const before = state
-    const was = actor.getSnapshot().context
+    const previous = actor.getSnapshot().context
     scheduler.withoutYielding(() => actor.send(event))
     const session = actor.getSnapshot().context
-    const status = statusOf()
-    if (session === was && status === before.status) return
-    const isMotion = event.type === 'tick' && status === before.status && session.stop === was.stop
-    scheduler.withoutYielding(() => (state = present(session, status, isMotion ? before.version : before.version + 1)))
+    const status = getStatus()
+    if (session === previous && status === before.status) return
+    const isMotion = event.type === 'tick' && status === before.status && session.stop === previous.stop
+    scheduler.withoutYielding(
+      () => (state = toPlayerState(session, status, isMotion ? before.version : before.version + 1)),
+    )
     const errors: unknown[] = []
-    const tell = (listener: (at: Micros) => void) => {
+    const notify = (listener: (at: Micros) => void) => {
       try {
         scheduler.outsideAttempt(() => listener(state.at))
       } catch (error) {
         errors.push(error)
       }
     }
-    if (state.at !== before.at || state.moment !== before.moment || session.runs !== was.runs) {
-      frameListeners.forEach(tell)
+    if (state.at !== before.at || state.moment !== before.moment || session.runs !== previous.runs) {
+      frameListeners.forEach(notify)
     }
     if (!isMotion) {
-      lingersMs = 0
-      listeners.forEach(tell)
+      holdMs = 0
+      listeners.forEach(notify)
     }
-    // A listener that fails keeps nobody else from hearing.
+    // Rethrow only now, so that one failing listener does not block the others.
     if (errors.length > 0) throw errors[0]
   }
 
-  const change = (how: (session: Session) => Session) => send({ type: 'change', change: how })
-  const move = (how: (session: Session) => Session, isPlaying = false) => send({ type: 'move', change: how, isPlaying })
+  const change = (update: (session: PlayerSession) => PlayerSession) => send({ type: 'change', change: update })
+  const move = (update: (session: PlayerSession) => PlayerSession, isPlaying = false) =>
+    send({ type: 'move', change: update, isPlaying })
 
   function world(): World {
     const { timeline } = shownRun()
-    if (last && last.timeline === timeline && last.world.step === state.moment.step) return last.world
-    const now = timeline.worldAt(state.moment)
-    last = { timeline, world: now }
-    return now
+    if (worldCache && worldCache.timeline === timeline && worldCache.world.step === state.moment.step)
+      return worldCache.world
+    const current = timeline.worldAt(state.moment)
+    worldCache = { timeline, world: current }
+    return current
   }
 
-  /** How far the playhead moves in so many ms of watching. */
-  function usIn(elapsedMs: number): number {
-    if (lingersMs > 0) {
-      lingersMs -= elapsedMs
-      return elapsedMs * STANDING
+  /** Returns how many simulated µs the playhead advances in `elapsedMs` of real time. */
+  function getAdvanceUs(elapsedMs: number): number {
+    if (holdMs > 0) {
+      holdMs -= elapsedMs
+      return elapsedMs * HOLD_SPEED
     }
-    const { exactAt, isGiven } = actor.getSnapshot().context
+    const { exactAt, isPreparedDemo } = actor.getSnapshot().context
     const run = shownRun()
     const { timeline } = run
     const { plan } = timeline
     const { speed } = state
-    // What sets out on the way may be worth seeing: then it does not go as far.
-    const over = isGiven ? overSince(run) : Infinity
-    const us = playedIn(plan, exactAt, elapsedMs, { speed, over })
+    // Simulate ahead first: a message sent during this frame may add a slow interval and shorten the advance.
+    const idleFrom = isPreparedDemo ? findIdleStart(run) : Infinity
+    const us = getPlaybackAdvance(plan, exactAt, elapsedMs, { speed, idleFrom })
     timeline.advanceTo(Math.min(Math.floor(exactAt + us), plan.endsAt))
-    const unhurried = [...standsOf(plan), ...flightsOf(timeline)]
-    return playedIn(plan, exactAt, elapsedMs, { speed, unhurried, over })
+    const slowIntervals = [...getScriptedSlowIntervals(plan), ...getMessageSlowIntervals(timeline)]
+    return getPlaybackAdvance(plan, exactAt, elapsedMs, { speed, slowIntervals, idleFrom })
   }
 
-  /** Another script is made for the playhead that is shown, not for one that is still waited for. */
-  const runNow = () => {
-    events.forget()
+  /** Returns the shown run and drops pending commands, so that an edit applies to the visible playhead. */
+  const getRunForEdit = () => {
+    events.clear()
     return shownRun()
   }
 
@@ -227,73 +229,76 @@ export function createPlayer(opening: Opening): Player {
     run: shownRun,
     world,
     tick: (elapsedMs) => {
-      if (state.status !== 'playing' || events.isWaiting) return
+      if (state.status !== 'playing' || events.hasPending) return
       const tick = { type: 'tick' as const, us: 0 }
       const playAhead = () => {
-        tick.us = usIn(elapsedMs)
+        tick.us = getAdvanceUs(elapsedMs)
         prepare(tick)
       }
-      // Else the playhead stands for this frame, and the run is played further in the next.
+      // If the simulation is interrupted, the playhead waits and the next frame continues it.
       if (scheduler.attempt(playAhead)) deliver(tick)
     },
-    linger: (lastsMs) => {
-      lingersMs = lastsMs
+    holdPlayback: (durationMs) => {
+      holdMs = durationMs
     },
     play: () => send({ type: 'play' }),
     pause: () => send({ type: 'pause' }),
     toggle: () => send({ type: state.status === 'playing' ? 'pause' : 'play' }),
-    seek: (to) => move((session) => travel(session, to)),
-    travelTo: (moment) => move((session) => travelTo(session, moment)),
-    step: (by, stride) => move((session) => step(session, by, stride)),
-    stepEvent: (by) => move((session) => step(session, by, 'event')),
-    stepSignificant: (by) => move((session) => step(session, by, 'significant')),
-    stepStop: (by) => move((session) => stepStop(session, by)),
-    home: () => move((session) => travel(session, 0)),
-    end: () => move((session) => travel(session, Infinity)),
-    setSpeed: (x) => change((session) => ({ ...session, speed: Math.min(Math.max(x, SLOWEST), FASTEST) })),
-    act: (...lines) => {
-      const at = actingAt(actor.getSnapshot().context)
-      const placed = lines.map((line) => ({ ...line, atMs: microsToMs(at) }))
-      const run = placed.reduce((before, line) => before.intervene({ ...state.moment, at }, line), runNow())
-      change((session) => acted(session, run))
+    seek: (to) => move((session) => seekToTime(session, to)),
+    seekToMoment: (moment) => move((session) => seekToMoment(session, moment)),
+    step: (direction, filter) => move((session) => stepPlayhead(session, direction, filter)),
+    stepEvent: (direction) => move((session) => stepPlayhead(session, direction, 'event')),
+    stepSignificant: (direction) => move((session) => stepPlayhead(session, direction, 'significant')),
+    stepStop: (direction) => move((session) => stepToStop(session, direction)),
+    seekToStart: () => move((session) => seekToTime(session, 0)),
+    seekToEnd: () => move((session) => seekToTime(session, Infinity)),
+    setSpeed: (speed) => change((session) => ({ ...session, speed: Math.min(Math.max(speed, MIN_SPEED), MAX_SPEED) })),
+    intervene: (...interventions) => {
+      const at = getInterventionTime(actor.getSnapshot().context)
+      const placed = interventions.map((intervention) => ({ ...intervention, atMs: microsToMs(at) }))
+      const run = placed.reduce(
+        (before, intervention) => before.intervene({ ...state.moment, at }, intervention),
+        getRunForEdit(),
+      )
+      change((session) => applyInterventionRun(session, run))
     },
-    editScript: (lines) => {
-      const run = runNow().edit(lines)
-      move((session) => edited(session, run))
+    editScript: (interventions) => {
+      const run = getRunForEdit().edit(interventions)
+      move((session) => applyEditedRun(session, run))
     },
-    retell: (telling) => {
-      const run = runNow().annotate(telling)
-      move((session) => retold(session, run))
+    annotate: (annotations) => {
+      const run = getRunForEdit().annotate(annotations)
+      move((session) => applyAnnotatedRun(session, run))
     },
-    undo: () => move(undo),
-    redo: () => move(redo),
+    undo: () => move(undoEdit),
+    redo: () => move(redoEdit),
     addRun: (run, added) => move((session) => addRun(session, run, added)),
-    // Of two compared runs that play, the other one goes on.
+    // Switching between two compared runs keeps playing.
     show: (index) =>
       move((session) => showRun(session, index), state.status === 'playing' && state.beside?.index === index),
-    compare: (index) => move((session) => compare(session, index)),
-    rename: (index, name) => change((session) => rename(session, index, name)),
-    prune: (index) => move((session) => prune(session, index)),
-    restore: (index) => change((session) => restore(session, index)),
+    compare: (index) => move((session) => compareWithRun(session, index)),
+    rename: (index, name) => change((session) => renameRun(session, index, name)),
+    hide: (index) => move((session) => hideRun(session, index)),
+    restore: (index) => change((session) => restoreRun(session, index)),
     loop: (loop) => change((session) => ({ ...session, loop })),
-    answer: (given) => send({ type: 'answer', given }),
-    answerTold: (stop, given) =>
-      change((session) => ({ ...session, answers: new Map(session.answers).set(keyOf(stop), given) })),
+    answer: (answer) => send({ type: 'answer', answer }),
+    answerAuthored: (stop, answer) =>
+      change((session) => ({ ...session, answers: new Map(session.answers).set(getStopKey(stop), answer) })),
     continueFromStop: () => send({ type: 'leaveStop' }),
-    narrate: (narration) => change((session) => ({ ...session, narration })),
+    setNarration: (narration) => change((session) => ({ ...session, narration })),
     session: () => actor.getSnapshot().context,
-    stand: (session, isPlaying) => move(() => session, isPlaying),
+    setSession: (session, isPlaying) => move(() => session, isPlaying),
   }
 }
 
-function foreseen(session: Session, status: Status, event: PlayerEvent): Session {
+function previewEvent(session: PlayerSession, status: PlayerStatus, event: PlayerEvent): PlayerSession {
   if (event.type === 'move' || event.type === 'change') return event.change(session)
-  if (event.type === 'tick') return playOn(session, event.us)
-  return event.type === 'play' && status === 'ended' ? extend(session) : session
+  if (event.type === 'tick') return advancePlayhead(session, event.us)
+  return event.type === 'play' && status === 'ended' ? extendShownRun(session) : session
 }
 
-function present(session: Session, status: Status, version: number): PlayerState {
-  const beside = besideOf(session, session.beside)
+function toPlayerState(session: PlayerSession, status: PlayerStatus, version: number): PlayerState {
+  const beside = locateSideBySideRun(session, session.beside)
   return {
     status,
     at: Math.floor(session.exactAt),

@@ -2,69 +2,85 @@ import type { Micros } from '../../core/engine/protocol.ts'
 import type { Stop } from '../../core/engine/scenario.ts'
 import type { Moment, Timeline } from '../../core/engine/timeline.ts'
 import type { Run } from '../run.ts'
-import { besideOf, shownEntry, withEntry, type RunEntry, type Saved } from './run-list.ts'
-import { isAfter, later, nextMoment, previousMoment, type Stride } from './moments.ts'
-import { halting, haltsOf, keyOf, stopsOf, toldStops, type Halt, type Narration } from './stops.ts'
-import { tellingMoments } from './auto-stops.ts'
+import { locateSideBySideRun, getShownEntry, withRunEntry, type RunEntry, type UndoableState } from './run-list.ts'
+import { isMomentAfter, laterMoment, findNextMoment, findPreviousMoment, type StepFilter } from './stepping.ts'
+import {
+  findAdjacentStop,
+  getLocatedStops,
+  getStopKey,
+  getActiveStops,
+  getPausingStops,
+  type LocatedStop,
+  type NarrationMode,
+} from './stops.ts'
+import { findAutoStops } from './auto-stops.ts'
 
-/** The number of an option, or that the learner would rather see it. */
-export type Answer = number | 'skip'
+/** An answer to a stop's question: the index of an option, or `'skip'` to see the outcome without answering. */
+export type StopAnswer = number | 'skip'
 
-/** The lesson stop that is being shown; without an answer it waits for one. */
+/** The lesson stop that is currently shown. Playback waits while `answer` is undefined. */
 export interface ShownStop {
   readonly index: number
   readonly stop: Stop
   readonly at: Micros
-  readonly answer?: Answer
-  /** The question answered before it, which a stop that only says something settles. */
-  readonly settles?: ShownStop
+  readonly answer?: StopAnswer
+  /** The preceding, answered question whose outcome this stop reveals. */
+  readonly question?: ShownStop
 }
 
-/** What undo brings back: the runs, and what was being told then. */
-export type Past = Saved & Pick<Session, 'stop'>
+/** An entry of the undo history: the runs, the playhead and the stop that was shown. */
+export type UndoEntry = UndoableState & Pick<PlayerSession, 'stop'>
 
-/** Everything that the player knows. Immutable; the runs inside only ever learn more of their own one future. */
-export interface Session extends Saved {
+/** The player's complete state. Immutable, except that the timelines of its runs are simulated lazily. */
+export interface PlayerSession extends UndoableState {
   readonly speed: number
-  readonly answers: ReadonlyMap<string, Answer>
+  readonly answers: ReadonlyMap<string, StopAnswer>
   readonly stop: ShownStop | null
-  readonly narration: Narration
-  /** The id of the run that is compared with the shown one. */
+  readonly narration: NarrationMode
+  /** The id of the run shown side by side with the current one, or `null`. */
   readonly beside: string | null
-  /** The stretch that is played again and again. */
-  readonly loop: Loop | null
-  /** It is shown as somebody has prepared it, and nobody works on it. */
-  readonly isGiven: boolean
-  readonly past: readonly Past[]
-  readonly future: readonly Past[]
+  /** The interval that plays repeatedly, if any. */
+  readonly loop: LoopInterval | null
+  /** True while the run is a demo that someone prepared for the viewer, who has not edited it yet. */
+  readonly isPreparedDemo: boolean
+  readonly past: readonly UndoEntry[]
+  readonly future: readonly UndoEntry[]
 }
 
-export interface Loop {
+export interface LoopInterval {
   readonly from: Micros
   readonly to: Micros
 }
 
 const START: Moment = { at: 0, step: 0 }
 
-export interface Opening {
+export interface PlayerOptions {
   readonly run: Run
   readonly variant?: string | undefined
   readonly at: Micros
-  /** How many steps of that very instant have been done; left out: all. */
+  /** The number of steps already done at time `at`. Defaults to all of them. */
   readonly steps?: number | undefined
-  /** All the runs of work that was kept, of which `run` is one; left out: there is no other. */
+  /** All runs of a saved workspace, including `run`. Defaults to `run` alone. */
   readonly runs?: readonly RunEntry[] | undefined
-  /** Given before; what they answer is not asked again. */
-  readonly answers?: ReadonlyMap<string, Answer> | undefined
-  /** Somebody has prepared it for whoever opens it. */
-  readonly isGiven?: boolean | undefined
+  /** Earlier answers. Their questions are not asked again. */
+  readonly answers?: ReadonlyMap<string, StopAnswer> | undefined
+  /** True if the run is a demo that someone prepared for the viewer. */
+  readonly isPreparedDemo?: boolean | undefined
 }
 
-/** A run opened paused at a moment; what was to be asked before it counts as shown. */
-export function begin({ run, variant, at, steps, runs, answers = new Map(), isGiven = false }: Opening): Session {
-  const moment = momentOf(run.timeline, at, steps)
-  const fresh: Session = {
-    runs: runs ?? [{ id: 'A', run, name: '', isPruned: false, frontier: START, variant }],
+/** Creates a session that is paused at the given moment, skipping any stops before it. */
+export function createPlayerSession({
+  run,
+  variant,
+  at,
+  steps,
+  runs,
+  answers = new Map(),
+  isPreparedDemo = false,
+}: PlayerOptions): PlayerSession {
+  const moment = simulateToStep(run.timeline, at, steps)
+  const fresh: PlayerSession = {
+    runs: runs ?? [{ id: 'A', run, name: '', isHidden: false, frontier: START, variant }],
     shown: Math.max(0, runs?.findIndex((entry) => entry.run === run) ?? 0),
     exactAt: 0,
     moment: START,
@@ -74,196 +90,199 @@ export function begin({ run, variant, at, steps, runs, answers = new Map(), isGi
     narration: 'full',
     beside: null,
     loop: null,
-    isGiven,
+    isPreparedDemo,
     past: [],
     future: [],
   }
-  let session = onward(fresh, moment)
-  while (session.stop && isAsking(session) && session.stop.at < at) {
-    session = onward(leaveStop(session), moment)
+  let session = moveForward(fresh, moment)
+  while (session.stop && isWaitingAtStop(session) && session.stop.at < at) {
+    session = moveForward(leaveStop(session), moment)
   }
-  // What lies before that moment was passed over, not answered: it is asked of whoever goes back.
+  // Do not record the skipped stops as answered, so that they are asked if the user rewinds.
   return session === fresh ? session : { ...session, answers }
 }
 
-const timelineOf = (session: Saved) => shownEntry(session).run.timeline
+const timelineOf = (session: UndoableState) => getShownEntry(session).run.timeline
 
-export const isAsking = ({ stop }: Session): boolean => stop !== null && stop.answer === undefined
+export const isWaitingAtStop = ({ stop }: PlayerSession): boolean => stop !== null && stop.answer === undefined
 
-export const isAtEnd = (session: Session): boolean => session.exactAt >= shownEntry(session).run.plan.endsAt
+export const isPlayheadAtEnd = (session: PlayerSession): boolean =>
+  session.exactAt >= getShownEntry(session).run.plan.endsAt
 
-/** Puts the playhead on a moment that the timeline has reached, without asking anything on the way. */
-export function arrive(session: Session, moment: Moment, exactAt: number = moment.at): Session {
-  const moved = seen({ ...session, moment, exactAt }, session.shown, moment)
-  const beside = besideOf(moved, moved.beside)
-  return beside ? seen(moved, beside.index, beside.moment) : moved
+/** Moves the playhead to an already simulated moment, ignoring any stops in between. */
+export function setPlayhead(session: PlayerSession, moment: Moment, exactAt: number = moment.at): PlayerSession {
+  const moved = markSeen({ ...session, moment, exactAt }, session.shown, moment)
+  const beside = locateSideBySideRun(moved, moved.beside)
+  return beside ? markSeen(moved, beside.index, beside.moment) : moved
 }
 
-/** That run has been shown up to there. */
-function seen(session: Session, index: number, moment: Moment): Session {
+/** Records that the run at `index` has been shown up to `moment`. */
+function markSeen(session: PlayerSession, index: number, moment: Moment): PlayerSession {
   const entry = session.runs[index]
   if (!entry) return session
-  const frontier = later(entry.frontier, moment)
-  return frontier === entry.frontier ? session : withEntry(session, { ...entry, frontier }, index)
+  const frontier = laterMoment(entry.frontier, moment)
+  return frontier === entry.frontier ? session : withRunEntry(session, { ...entry, frontier }, index)
 }
 
-/** Takes back the stop that is shown, once the playhead is before it. */
-function withoutLaterStop(session: Session): Session {
+/** Hides the current stop if the playhead has moved back before it. */
+function withoutLaterStop(session: PlayerSession): PlayerSession {
   const { stop, exactAt } = session
   return stop && exactAt < stop.at ? { ...session, stop: null } : session
 }
 
-/** Puts the playhead on a stop, and shows it. */
-export function halt(session: Session, { index, stop, moment }: Halt): Session {
-  const answer = session.answers.get(keyOf(stop))
+export function showStop(session: PlayerSession, { index, stop, moment }: LocatedStop): PlayerSession {
+  const answer = session.answers.get(getStopKey(stop))
   const before = session.stop
-  const settles = stop.ask === undefined && before?.stop.ask !== undefined ? before : undefined
+  const question = stop.ask === undefined && before?.stop.ask !== undefined ? before : undefined
   return {
-    ...arrive(session, moment),
+    ...setPlayhead(session, moment),
     stop: {
       index,
       stop,
       at: moment.at,
       ...(answer !== undefined && { answer }),
-      ...(settles?.answer !== undefined && { settles }),
+      ...(question?.answer !== undefined && { question }),
     },
   }
 }
 
 /**
- * Forward to a moment, unless an unanswered stop on the way holds the playhead. One right here was not come to: somebody has just put
- * it there. At the beginning, and where another one was shown here, it is the next.
+ * Moves the playhead forward to `moment`, or to the first unanswered stop before it.
+ *
+ * A stop at the current moment is skipped, because the user has just created it there, unless `includesCurrent` is set.
+ * That is the default at time 0 and when another stop was just shown.
  */
-function onward(
-  session: Session,
+function moveForward(
+  session: PlayerSession,
   moment: Moment,
   exactAt?: number,
-  isNext = session.moment.at === 0 || session.stop !== null,
-): Session {
-  if (isAsking(session)) return goneOn(session, moment, exactAt)
+  includesCurrent = session.moment.at === 0 || session.stop !== null,
+): PlayerSession {
+  if (isWaitingAtStop(session)) return moveFromStop(session, moment, exactAt)
   const timeline = timelineOf(session)
-  const told = toldStops(timeline.plan, session.narration)
-  const held = haltsOf(timeline).find(
-    ({ stop, moment: place }) =>
-      told.includes(stop) &&
-      (isNext ? !isAfter(session.moment, place) : isAfter(place, session.moment)) &&
-      !isAfter(place, moment) &&
-      !session.answers.has(keyOf(stop)),
+  const pausing = getPausingStops(timeline.plan, session.narration)
+  const blocking = getLocatedStops(timeline).find(
+    ({ stop, moment: stopMoment }) =>
+      pausing.includes(stop) &&
+      (includesCurrent ? !isMomentAfter(session.moment, stopMoment) : isMomentAfter(stopMoment, session.moment)) &&
+      !isMomentAfter(stopMoment, moment) &&
+      !session.answers.has(getStopKey(stop)),
   )
-  return held ? halt(session, held) : arrive(session, moment, exactAt)
+  return blocking ? showStop(session, blocking) : setPlayhead(session, moment, exactAt)
 }
 
-/** Whoever goes on from something that was only said has read it; a question waits for its answer. */
-function goneOn(session: Session, moment: Moment, exactAt: number | undefined): Session {
-  if (session.stop?.stop.ask !== undefined || !isAfter(moment, session.moment)) return session
-  const left = leaveStop(session)
-  return isAsking(left) ? left : onward(left, moment, exactAt)
+/** Moves forward from the current stop. A plain stop is dismissed; an unanswered question blocks. */
+function moveFromStop(session: PlayerSession, moment: Moment, exactAt: number | undefined): PlayerSession {
+  if (session.stop?.stop.ask !== undefined || !isMomentAfter(moment, session.moment)) return session
+  const dismissed = leaveStop(session)
+  return isWaitingAtStop(dismissed) ? dismissed : moveForward(dismissed, moment, exactAt)
 }
 
-/** For a playhead that was put somewhere at once: what is shown goes, and an unanswered stop right here asks. */
-export const settle = (session: Session): Session =>
-  onward({ ...session, stop: null }, session.moment, session.exactAt, true)
+/** Hides the current stop after a jump, and shows any unanswered stop at the new position. */
+export const refreshStop = (session: PlayerSession): PlayerSession =>
+  moveForward({ ...session, stop: null }, session.moment, session.exactAt, true)
 
-/** The end of an instant, played as far as that if need be. */
-export function momentAt(timeline: Timeline, at: Micros): Moment {
+/** Simulates up to time `at` and returns the moment after all steps at that time. */
+export function simulateToTime(timeline: Timeline, at: Micros): Moment {
   timeline.advanceTo(at)
   return { at, step: timeline.momentAt(at).step }
 }
 
-/** So many steps within an instant, played as far as that if need be; left out: the instant is over. */
-export function momentOf(timeline: Timeline, at: Micros, steps?: number): Moment {
-  const over = momentAt(timeline, at)
-  if (steps === undefined) return over
+/** Simulates up to time `at` and returns the moment after `steps` of the steps at that time (by default, all). */
+export function simulateToStep(timeline: Timeline, at: Micros, steps?: number): Moment {
+  const instantEnd = simulateToTime(timeline, at)
+  if (steps === undefined) return instantEnd
   const before = at === 0 ? 0 : timeline.momentAt(at - 1).step
-  return { at, step: Math.min(before + steps, over.step) }
+  return { at, step: Math.min(before + steps, instantEnd.step) }
 }
 
-/** Plays on, or goes back, to a time. */
-export function travel(session: Session, exactAt: number): Session {
+/** Moves the playhead to a time. Going forward, it halts at the first unanswered stop. */
+export function seekToTime(session: PlayerSession, exactAt: number): PlayerSession {
   const timeline = timelineOf(session)
-  const goal = Math.min(Math.max(exactAt, 0), timeline.plan.endsAt)
-  const moment = momentAt(timeline, Math.floor(goal))
-  return isAfter(session.moment, moment)
-    ? withoutLaterStop(arrive(session, moment, goal))
-    : onward(session, moment, goal)
+  const target = Math.min(Math.max(exactAt, 0), timeline.plan.endsAt)
+  const moment = simulateToTime(timeline, Math.floor(target))
+  return isMomentAfter(session.moment, moment)
+    ? withoutLaterStop(setPlayhead(session, moment, target))
+    : moveForward(session, moment, target)
 }
 
-/** Plays on by so much; at the end of the loop it begins again. */
-export function playOn(session: Session, us: number): Session {
+/** Advances the playhead by `us` microseconds, and wraps around at the end of the loop. */
+export function advancePlayhead(session: PlayerSession, us: number): PlayerSession {
   const { exactAt, loop } = session
-  const isRound = loop !== null && exactAt < loop.to && exactAt + us >= loop.to
-  return travel(session, isRound ? loop.from : exactAt + us)
+  const wraps = loop !== null && exactAt < loop.to && exactAt + us >= loop.to
+  return seekToTime(session, wraps ? loop.from : exactAt + us)
 }
 
-/** To a moment that the timeline has reached, or that lies behind. */
-export function travelTo(session: Session, moment: Moment): Session {
-  return isAfter(session.moment, moment) ? withoutLaterStop(arrive(session, moment)) : onward(session, moment)
+/** Moves the playhead to an already simulated moment. Going forward, it halts at the first unanswered stop. */
+export function seekToMoment(session: PlayerSession, moment: Moment): PlayerSession {
+  return isMomentAfter(session.moment, moment)
+    ? withoutLaterStop(setPlayhead(session, moment))
+    : moveForward(session, moment)
 }
 
-export function step(session: Session, by: 1 | -1, stride: Stride): Session {
+export function stepPlayhead(session: PlayerSession, direction: 1 | -1, filter: StepFilter): PlayerSession {
   const timeline = timelineOf(session)
   const at = Math.floor(session.exactAt)
-  if (by === -1) {
-    const moment = previousMoment(timeline, at, session.moment, stride)
-    return moment ? withoutLaterStop(arrive(session, moment)) : travel(session, 0)
+  if (direction === -1) {
+    const moment = findPreviousMoment(timeline, at, session.moment, filter)
+    return moment ? withoutLaterStop(setPlayhead(session, moment)) : seekToTime(session, 0)
   }
-  const moment = nextMoment(timeline, session.moment, stride)
-  if (!moment) return travel(session, timeline.plan.endsAt)
-  return onward(session, moment)
+  const moment = findNextMoment(timeline, session.moment, filter)
+  if (!moment) return seekToTime(session, timeline.plan.endsAt)
+  return moveForward(session, moment)
 }
 
 /**
- * To the next or previous lesson stop, told or not; where the run has none, to where something telling happens; without one, to the end or
- * the beginning. Between a question and what comes next stands its answer.
+ * Moves to the next or previous stop, regardless of the narration mode. Revealing a question's answer is one step. A
+ * run without stops uses automatic ones. If there is no further stop, moves to the end or the start.
  */
-export function stepStop(session: Session, by: 1 | -1): Session {
+export function stepToStop(session: PlayerSession, direction: 1 | -1): PlayerSession {
   const timeline = timelineOf(session)
   const { stop: shown } = session
   if (shown?.stop.options && shown.at === session.exactAt) {
-    if (by === 1 && isAsking(session)) return answerStop(session, 'skip')
-    if (by === -1 && !isAsking(session)) return askAgain(session, shown)
+    if (direction === 1 && isWaitingAtStop(session)) return answerStop(session, 'skip')
+    if (direction === -1 && !isWaitingAtStop(session)) return askAgain(session, shown)
   }
-  if (stopsOf(timeline.plan).length === 0) {
-    const telling = tellingMoments(shownEntry(session).run)
+  if (getActiveStops(timeline.plan).length === 0) {
+    const autoStops = findAutoStops(getShownEntry(session).run)
     const next =
-      by === 1
-        ? telling.find((moment) => isAfter(moment, session.moment))
-        : telling.findLast((moment) => isAfter(session.moment, moment))
-    return travel(session, next?.at ?? (by === 1 ? timeline.plan.endsAt : 0))
+      direction === 1
+        ? autoStops.find((moment) => isMomentAfter(moment, session.moment))
+        : autoStops.findLast((moment) => isMomentAfter(session.moment, moment))
+    return seekToTime(session, next?.at ?? (direction === 1 ? timeline.plan.endsAt : 0))
   }
-  const { frontier } = shownEntry(session)
-  const reached = haltsOf(timeline).filter(({ moment }) => !isAfter(moment, frontier))
-  const halted = halting(reached, by, session.moment, session.stop?.index)
-  if (by === -1) return halted ? halt(session, halted) : travel(session, 0)
-  const left = isAsking(session) ? leaveStop(session) : session
-  if (halted) return halt(left, halted)
+  const { frontier } = getShownEntry(session)
+  const reached = getLocatedStops(timeline).filter(({ moment }) => !isMomentAfter(moment, frontier))
+  const adjacent = findAdjacentStop(reached, direction, session.moment, session.stop?.index)
+  if (direction === -1) return adjacent ? showStop(session, adjacent) : seekToTime(session, 0)
+  const dismissed = isWaitingAtStop(session) ? leaveStop(session) : session
+  if (adjacent) return showStop(dismissed, adjacent)
   const { narration } = session
-  return { ...travel({ ...left, narration: 'each' }, timeline.plan.endsAt), narration }
+  return { ...seekToTime({ ...dismissed, narration: 'each' }, timeline.plan.endsAt), narration }
 }
 
-/** Files the answer; `undefined` leaves a question that is not being asked. */
-export function answerStop(session: Session, given: Answer): Session {
+/** Records the answer to the current stop. Does nothing if no stop is shown. */
+export function answerStop(session: PlayerSession, answer: StopAnswer): PlayerSession {
   if (!session.stop) return session
-  const answers = new Map(session.answers).set(keyOf(session.stop.stop), given)
-  return { ...session, answers, stop: { ...session.stop, answer: given } }
+  const answers = new Map(session.answers).set(getStopKey(session.stop.stop), answer)
+  return { ...session, answers, stop: { ...session.stop, answer } }
 }
 
-/** Leaves the stop that is shown, for the next one at the same moment if there is one; that may settle what was asked. */
-export function leaveStop(session: Session): Session {
-  const left = answerStop(session, session.stop?.answer ?? 'skip')
-  const stop = left.stop?.stop.ask === undefined ? null : left.stop
-  return onward({ ...left, stop }, left.moment, left.exactAt, true)
+/** Dismisses the current stop, and shows the next one if it is at the same moment. */
+export function leaveStop(session: PlayerSession): PlayerSession {
+  const dismissed = answerStop(session, session.stop?.answer ?? 'skip')
+  const stop = dismissed.stop?.stop.ask === undefined ? null : dismissed.stop
+  return moveForward({ ...dismissed, stop }, dismissed.moment, dismissed.exactAt, true)
 }
 
-/** Asks once more what was answered here. */
-function askAgain(session: Session, { index, stop, at }: ShownStop): Session {
+/** Clears the answer to the current stop, so that its question is asked again. */
+function askAgain(session: PlayerSession, { index, stop, at }: ShownStop): PlayerSession {
   const answers = new Map(session.answers)
-  answers.delete(keyOf(stop))
+  answers.delete(getStopKey(stop))
   return { ...session, answers, stop: { index, stop, at } }
 }
 
-/** Plays on past the end. */
-export function extend(session: Session): Session {
-  const entry = shownEntry(session)
-  return withEntry(session, { ...entry, run: entry.run.extend() })
+export function extendShownRun(session: PlayerSession): PlayerSession {
+  const entry = getShownEntry(session)
+  return withRunEntry(session, { ...entry, run: entry.run.extend() })
 }

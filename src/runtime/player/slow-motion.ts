@@ -6,87 +6,91 @@ import { memoizeWeak } from '../../lib/memoize.ts'
 import type { Timeline } from '../../core/engine/timeline.ts'
 import type { TraceEventOf } from '../../core/engine/trace.ts'
 
-/** A stretch of a run in which something is to be seen: it takes at least so long to watch. */
+/** An interval of simulated time that must take at least `minDurationMs` of real time to play. */
 export interface SlowInterval {
   readonly from: Micros
   readonly to: Micros
-  readonly leastMs: number
+  readonly minDurationMs: number
 }
 
-/** How long the stage draws what happens in no time at all, in ms of watching. */
-export const LASTS_MS = { crack: 250, cut: 400, crash: 300, clash: 850, tear: 300 }
+/** Durations of the stage's animations for instantaneous events, in real-time ms. */
+export const ANIMATION_MS = { crack: 250, cut: 400, crash: 300, conflict: 850, tear: 300 }
 
-const STANDS: Partial<Record<InterventionKind, number>> = {
-  partition: LASTS_MS.cut,
-  heal: LASTS_MS.cut,
-  crash: LASTS_MS.crash,
+const HOLD_MS_BY_KIND: Partial<Record<InterventionKind, number>> = {
+  partition: ANIMATION_MS.cut,
+  heal: ANIMATION_MS.cut,
+  crash: ANIMATION_MS.crash,
 }
-/** More than this of one kind is repetition. */
-const MOST_ALIKE = 3
-/** From rim to rim. */
+/** Playback pauses briefly (a hold) for only this many interventions of each kind. */
+const MAX_HOLDS_PER_KIND = 3
+/** The minimum real time that a slowed message takes from sender to receiver. */
 const FLIGHT_MS = 500
-/** What an own act leads to is followed at a quarter of the speed, for so long. */
-const AFTERMATH = { lastsMs: 1500, share: 1 / 4 }
-/** µs of the run in a ms of watching: it hardly moves, but the views go on looking at it. */
-export const STANDING = 0.1
+/** Playback runs at quarter speed for this long after a user edit. */
+const AFTER_EDIT = { durationMs: 1500, speedFactor: 1 / 4 }
+/** Playback speed while it waits for an animation, in simulated µs per real ms. Not 0, so views keep updating. */
+export const HOLD_SPEED = 0.1
 
-const standing = (at: Micros, leastMs: number): SlowInterval => ({
+const holdAt = (at: Micros, minDurationMs: number): SlowInterval => ({
   from: at,
-  to: at + Math.ceil(leastMs * STANDING),
-  leastMs,
+  to: at + Math.ceil(minDurationMs * HOLD_SPEED),
+  minDurationMs,
 })
 
-/** What the script does, what a learner has done, and where the story says that a promise breaks: all known beforehand. */
-export const standsOf = memoizeWeak((plan: Plan): readonly SlowInterval[] => {
+/** Returns the slow intervals known before playback: scripted faults, announced violations and user edits. */
+export const getScriptedSlowIntervals = memoizeWeak((plan: Plan): readonly SlowInterval[] => {
   const counts = new Map<InterventionKind, number>()
   const faults = plan.script.flatMap(({ atMs, do: kind }): readonly SlowInterval[] => {
-    const leastMs = STANDS[kind]
+    const minDurationMs = HOLD_MS_BY_KIND[kind]
     const count = (counts.get(kind) ?? 0) + 1
     counts.set(kind, count)
-    return leastMs === undefined || count > MOST_ALIKE ? [] : [standing(msToMicros(atMs), leastMs)]
+    return minDurationMs === undefined || count > MAX_HOLDS_PER_KIND ? [] : [holdAt(msToMicros(atMs), minDurationMs)]
   })
-  const breaks = ((isAuthoredRun(plan) && plan.scenario.beats) || []).flatMap(({ atMs, isBroken }) =>
-    isBroken ? standing(msToMicros(atMs), LASTS_MS.clash) : [],
+  const violations = ((isAuthoredRun(plan) && plan.scenario.beats) || []).flatMap(({ atMs, isBroken }) =>
+    isBroken ? holdAt(msToMicros(atMs), ANIMATION_MS.conflict) : [],
   )
-  const aftermaths = getUserEdits(plan).flatMap(
-    ({ intervention: line, isRemoved: isTakenAway }): readonly SlowInterval[] => {
-      const { lastsMs, share } = AFTERMATH
-      const from = msToMicros(line.atMs)
-      return isTakenAway ? [] : [{ from, to: from + Math.ceil(lastsMs * share * plan.pace), leastMs: lastsMs }]
-    },
-  )
-  return [...faults, ...breaks, ...aftermaths]
+  const afterEdits = getUserEdits(plan).flatMap(({ intervention, isRemoved }): readonly SlowInterval[] => {
+    const { durationMs, speedFactor } = AFTER_EDIT
+    const from = msToMicros(intervention.atMs)
+    return isRemoved
+      ? []
+      : [{ from, to: from + Math.ceil(durationMs * speedFactor * plan.pace), minDurationMs: durationMs }]
+  })
+  return [...faults, ...violations, ...afterEdits]
 })
 
-interface Flights {
-  seen: number
-  readonly kinds: Set<string>
-  readonly slow: SlowInterval[]
+interface SlowMessageCache {
+  scannedCount: number
+  readonly seenTypes: Set<string>
+  readonly intervals: SlowInterval[]
 }
 
-const flightsIn = memoizeWeak((_timeline: Timeline): Flights => ({ seen: 0, kinds: new Set(), slow: [] }))
+const getMessageCache = memoizeWeak((_timeline: Timeline): SlowMessageCache => ({
+  scannedCount: 0,
+  seenTypes: new Set(),
+  intervals: [],
+}))
 
-const none: readonly SlowInterval[] = []
+const NO_INTERVALS: readonly SlowInterval[] = []
 
 /**
- * In a story that has sentences the first message of each kind, and those that bring what it tells, as far as the timeline has been played.
- * Counts on from where it left off.
+ * Returns slow intervals for the first message of each type and for messages that arrive at a caption cue. Applies only
+ * to an authored run with captions. Incremental: scans only the trace events added since the last call.
  */
-export function flightsOf(timeline: Timeline): readonly SlowInterval[] {
+export function getMessageSlowIntervals(timeline: Timeline): readonly SlowInterval[] {
   const { trace, plan } = timeline
-  if (!isAuthoredRun(plan) || !plan.scenario.beats) return none
-  const flights = flightsIn(timeline)
-  for (; flights.seen < trace.length; flights.seen++) {
-    const event = trace[flights.seen]
+  if (!isAuthoredRun(plan) || !plan.scenario.beats) return NO_INTERVALS
+  const cache = getMessageCache(timeline)
+  for (; cache.scannedCount < trace.length; cache.scannedCount++) {
+    const event = trace[cache.scannedCount]
     if (event?.kind !== 'send') continue
     const { type, sentAt } = event.birth
-    if (flights.kinds.has(type) && !isDecisive(event, plan)) continue
-    flights.kinds.add(type)
-    flights.slow.push({ from: sentAt, to: event.arrivesAt, leastMs: FLIGHT_MS })
+    if (cache.seenTypes.has(type) && !arrivesAtCue(event, plan)) continue
+    cache.seenTypes.add(type)
+    cache.intervals.push({ from: sentAt, to: event.arrivesAt, minDurationMs: FLIGHT_MS })
   }
-  return flights.slow
+  return cache.intervals
 }
 
-/** Times are written in whole milliseconds. */
-const isDecisive = ({ arrivesAt }: TraceEventOf<'send'>, plan: Plan): boolean =>
+/** Returns true if a message arrives within 1 ms of a caption cue. Cue times are whole milliseconds. */
+const arrivesAtCue = ({ arrivesAt }: TraceEventOf<'send'>, plan: Plan): boolean =>
   isAuthoredRun(plan) && (plan.scenario.beats ?? []).some(({ atMs }) => Math.abs(msToMicros(atMs) - arrivesAt) < 1000)

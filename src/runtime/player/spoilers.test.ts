@@ -6,28 +6,28 @@ import { Run } from '../run.ts'
 import { createPlayer } from './player.ts'
 import { isOutcomeHidden } from './spoilers.ts'
 
-test('two runs that are compared are veiled alike: the story and its fix may each ask something', async () => {
+test('hides the outcome of both compared runs until the question is answered', async () => {
   const scenario = await loadScenario('E2')
   const protocol = await loadProtocol(scenario.protocol)
   const player = createPlayer({ run: Run.create(scenario, protocol), at: 0 })
   player.addRun(Run.create(applyVariant(scenario, 'fixed'), protocol), { title: 'fixed' })
-  const seen = () => [0, 1].map((index) => (player.show(index), isOutcomeHidden(player)))
+  const hiddenPerRun = () => [0, 1].map((index) => (player.show(index), isOutcomeHidden(player)))
   player.compare(0)
-  expect(seen()).toEqual([true, true])
+  expect(hiddenPerRun()).toEqual([true, true])
   const question = scenario.stops?.find(({ ask }) => ask !== undefined)
-  if (question) player.answerTold(question, 'skip')
-  expect(seen()).toEqual([false, false])
+  if (question) player.answerAuthored(question, 'skip')
+  expect(hiddenPerRun()).toEqual([false, false])
 })
 
-test('whoever has just written a question goes on and sees what comes of it', async () => {
+test('does not hide the outcome after a question that the user has just written', async () => {
   const scenario = await loadScenario('E2')
   const player = createPlayer({
     run: Run.create(scenario, await loadProtocol(scenario.protocol)),
     at: 500_000,
   })
-  player.retell({ stops: [{ when: 500, say: 'Look.', ask: 'What now?' }] })
+  player.annotate({ stops: [{ when: 500, say: 'Look.', ask: 'What now?' }] })
   player.step(1, 'event')
   expect(isOutcomeHidden(player)).toBe(false)
-  player.home()
+  player.seekToStart()
   expect(isOutcomeHidden(player)).toBe(true)
 })

@@ -2,39 +2,39 @@ import { msToMicros, type Micros, type NodeId } from '../../core/engine/protocol
 import type { Plan } from '../../core/engine/plan.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { Player } from './player.ts'
-import { isAfter } from './moments.ts'
-import { haltsOf, toldStops } from './stops.ts'
+import { isMomentAfter } from './stepping.ts'
+import { getLocatedStops, getPausingStops } from './stops.ts'
 
-/** Red would give the answer away: the first question of the story is still to come, or open. Two runs that are compared are drawn alike. */
+/** Returns true if violations must be hidden, because they would give away the answer to the first question. */
 export function isOutcomeHidden(player: Player): boolean {
   const { answers, narration } = player.session()
   if (answers.size > 0) return false
   const { runs, beside, moment } = player.getState()
   const compared = beside && runs[beside.index]
   return [player.run(), ...(compared ? [compared.run] : [])].some(({ plan, timeline }) => {
-    // Whoever is past a question has written it just now, or passed over it.
-    const passed = haltsOf(timeline).filter((halt) => isAfter(moment, halt.moment))
-    return toldStops(plan, narration).some(
-      (stop) => stop.ask !== undefined && passed.every((halt) => halt.stop !== stop),
+    // Ignore questions behind the playhead: the user has either skipped them or just written them.
+    const passed = getLocatedStops(timeline).filter((located) => isMomentAfter(moment, located.moment))
+    return getPausingStops(plan, narration).some(
+      (stop) => stop.ask !== undefined && passed.every((located) => located.stop !== stop),
     )
   })
 }
 
-/** What has become of these nodes since then is what the question asks for. */
-export interface Hidden {
+/** The nodes whose state is hidden from time `since`, because a question asks about it. */
+export interface HiddenNodes {
   readonly nodes: ReadonlySet<NodeId>
   readonly since: Micros
 }
 
-const nothing: Hidden = { nodes: new Set(), since: Infinity }
+const NONE_HIDDEN: HiddenNodes = { nodes: new Set(), since: Infinity }
 
-const hiddenIn = memoizeWeak(({ scenario }: Plan): Hidden => {
-  const beat = scenario.beats?.find(({ hides }) => hides)
-  return beat ? { nodes: new Set(beat.hides), since: msToMicros(beat.atMs) } : nothing
+const getNodesToHide = memoizeWeak(({ scenario }: Plan): HiddenNodes => {
+  const cue = scenario.beats?.find(({ hides }) => hides)
+  return cue ? { nodes: new Set(cue.hides), since: msToMicros(cue.atMs) } : NONE_HIDDEN
 })
 
-/** The same object as long as the same is hidden. */
-export function hiddenAt(player: Player, at = player.getState().at): Hidden {
-  const hidden = hiddenIn(player.run().plan)
-  return at >= hidden.since && isOutcomeHidden(player) ? hidden : nothing
+/** Returns the nodes hidden at time `at`. The same object is returned while nothing changes. */
+export function getHiddenNodes(player: Player, at = player.getState().at): HiddenNodes {
+  const hidden = getNodesToHide(player.run().plan)
+  return at >= hidden.since && isOutcomeHidden(player) ? hidden : NONE_HIDDEN
 }

@@ -5,132 +5,134 @@ import { createStopMatcher, type SharedScenario } from '../../core/engine/parse-
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { Stop } from '../../core/engine/scenario.ts'
 import type { Moment, Timeline } from '../../core/engine/timeline.ts'
-import { isAfter } from './moments.ts'
+import { isMomentAfter } from './stepping.ts'
 import type { Run } from '../run.ts'
 
-/** What a question's answer is filed under: runs of one scenario share it, however often the scenario is read anew. */
-export const keyOf = (stop: Stop): string => `${stop.say}\n${stop.ask ?? ''}`
+/** Returns the key under which a stop's answer is stored. The key is its text, so it survives a reload. */
+export const getStopKey = (stop: Stop): string => `${stop.say}\n${stop.ask ?? ''}`
 
 /**
- * How much a lesson tells by itself: all of it, its questions and what came of them, or nothing; `each` stop, to whoever steps from one to
- * the next.
+ * Which stops pause playback: `full` is the normal lesson, `half` only questions and the stops right after them, and
+ * `NO_STOPS` no stops. `each` pauses at every stop, for stepping through a lecture.
  */
-export type Narration = 'each' | 'full' | 'half' | 'none'
+export type NarrationMode = 'each' | 'full' | 'half' | 'none'
 
-export interface Halt {
+export interface LocatedStop {
   readonly index: number
   readonly stop: Stop
   readonly moment: Moment
 }
 
-const noteCounts = memoizeWeak((_timeline: Timeline) => ({ seen: 0, steps: new Map<string, number[]>() }))
+const getNoteIndex = memoizeWeak((_timeline: Timeline) => ({ scannedCount: 0, steps: new Map<string, number[]>() }))
 
-/** The steps in which each note was told, as far as the timeline has been played. Counts on from where it left off. */
-function stepsOfNote(timeline: Timeline, note: string): readonly number[] {
-  const known = noteCounts(timeline)
-  for (; known.seen < timeline.trace.length; known.seen++) {
-    const event = timeline.trace[known.seen]
+/** Returns the steps at which a note has occurred so far. Scans only the trace events added since the last call. */
+function getNoteSteps(timeline: Timeline, note: string): readonly number[] {
+  const index = getNoteIndex(timeline)
+  for (; index.scannedCount < timeline.trace.length; index.scannedCount++) {
+    const event = timeline.trace[index.scannedCount]
     if (event?.kind !== 'note') continue
-    const steps = known.steps.get(event.note)
+    const steps = index.steps.get(event.note)
     if (steps) steps.push(event.step)
-    else known.steps.set(event.note, [event.step])
+    else index.steps.set(event.note, [event.step])
   }
-  return known.steps.get(note) ?? []
+  return index.steps.get(note) ?? []
 }
 
-/** Where the run halts for a stop: with the instant `when` over, or right after the nth note. Undefined: not played so far. */
-function placeOf(stop: Stop, timeline: Timeline): Moment | undefined {
+/** Returns the moment of a stop (the end of its instant, or just after its note), or `undefined` if not reached. */
+function findStopMoment(stop: Stop, timeline: Timeline): Moment | undefined {
   if (typeof stop.when === 'number') {
     const at = msToMicros(stop.when)
     return at <= timeline.frontier.at ? { ...timeline.momentAt(at), at } : undefined
   }
-  const step = stepsOfNote(timeline, stop.when.note)[(stop.when.nth ?? 1) - 1]
+  const step = getNoteSteps(timeline, stop.when.note)[(stop.when.nth ?? 1) - 1]
   return step === undefined ? undefined : timeline.momentOfStep(step)
 }
 
-const none: readonly Stop[] = []
+const NO_STOPS: readonly Stop[] = []
 
-/** What somebody wrote for the run, and not its scenario: it stays whatever is done. */
-export const ownStops = memoizeWeak(({ scenario, authored: told }: Plan): readonly Stop[] => {
-  const isTheStorys = createStopMatcher(told.stops)
-  return (scenario.stops ?? none).filter((stop) => !isTheStorys(stop))
+/** Returns the stops that a user added. Unlike the authored stops, they remain after the run is edited. */
+export const getCustomStops = memoizeWeak(({ scenario, authored }: Plan): readonly Stop[] => {
+  const isAuthored = createStopMatcher(authored.stops)
+  return (scenario.stops ?? NO_STOPS).filter((stop) => !isAuthored(stop))
 })
 
-/** What a run has to tell and to ask. What its scenario says is true of the run as it is told, and leaves with the first change. */
-export const stopsOf = (plan: Plan): readonly Stop[] =>
-  isAuthoredRun(plan) ? (plan.scenario.stops ?? none) : ownStops(plan)
+/** Returns the stops that apply to a run: all of them for the authored run, otherwise only the custom ones. */
+export const getActiveStops = (plan: Plan): readonly Stop[] =>
+  isAuthoredRun(plan) ? (plan.scenario.stops ?? NO_STOPS) : getCustomStops(plan)
 
-/** Whether something was changed before a stop since it was written, and nobody has said that it is true all the same. */
-export const mayBeUntrue = (plan: Plan, { stop, at }: { readonly stop: Stop; readonly at: Micros }): boolean =>
+/** Returns true if the run was edited before a stop, and the stop has not been confirmed since. */
+export const isStopOutdated = (plan: Plan, { stop, at }: { readonly stop: Stop; readonly at: Micros }): boolean =>
   stop.mayBeUntrue === true || at >= getFirstEditTime(plan)
 
-/** The same as `stopsOf`, as it is listed, kept and given away: what may be untrue says so. */
-export function preparedIn(timeline: Timeline): readonly Stop[] {
+/** Returns the active stops for listing, saving and sharing, with `mayBeUntrue` set on outdated ones. */
+export function getStopsForExport(timeline: Timeline): readonly Stop[] {
   const { plan } = timeline
-  const stops = stopsOf(plan)
-  const changed = getFirstEditTime(plan)
-  if (stops.length === 0 || changed === Infinity) return stops
-  timeline.advanceTo(Math.min(changed, plan.endsAt))
-  const places = new Map(placed(stops, timeline).map(({ index, moment }) => [index, moment.at]))
+  const stops = getActiveStops(plan)
+  const firstEditAt = getFirstEditTime(plan)
+  if (stops.length === 0 || firstEditAt === Infinity) return stops
+  timeline.advanceTo(Math.min(firstEditAt, plan.endsAt))
+  const times = new Map(locateStops(stops, timeline).map(({ index, moment }) => [index, moment.at]))
   return stops.map((stop, index) =>
-    !stop.mayBeUntrue && mayBeUntrue(plan, { stop, at: places.get(index) ?? Infinity })
+    !stop.mayBeUntrue && isStopOutdated(plan, { stop, at: times.get(index) ?? Infinity })
       ? { ...stop, mayBeUntrue: true }
       : stop,
   )
 }
 
-/** The stops that hold a run which nobody steps from stop to stop. A story that speaks in sentences of its own is held by questions only. */
-export function toldStops(plan: Plan, narration: Narration): readonly Stop[] {
-  const stops = narration === 'none' ? none : stopsOf(plan)
+/** Returns the stops at which playback pauses. A run with captions normally pauses only at questions. */
+export function getPausingStops(plan: Plan, narration: NarrationMode): readonly Stop[] {
+  const stops = narration === 'none' ? NO_STOPS : getActiveStops(plan)
   if (narration === 'each') return stops
   if (isAuthoredRun(plan) && plan.scenario.beats) return stops.filter(({ ask }) => ask !== undefined)
   if (narration === 'full') return stops
-  return stops.filter((stop, place) => stop.ask !== undefined || stops[place - 1]?.ask !== undefined)
+  return stops.filter((stop, i) => stop.ask !== undefined || stops[i - 1]?.ask !== undefined)
 }
 
-/** What the story asks and nobody has answered: until then nothing is told that would give the answer away. */
-export const openQuestions = (
+/** Returns the unanswered questions. The UI hides anything that would reveal their answers. */
+export const getUnansweredQuestions = (
   { scenario }: Plan,
-  { answers, narration }: { readonly answers: ReadonlyMap<string, unknown>; readonly narration: Narration },
+  { answers, narration }: { readonly answers: ReadonlyMap<string, unknown>; readonly narration: NarrationMode },
 ): readonly Stop[] =>
-  // Where nothing is told, nothing is asked.
-  (narration === 'none' ? none : (scenario.stops ?? none)).filter(
-    (stop) => stop.ask !== undefined && stop.options && !answers.has(keyOf(stop)),
+  (narration === 'none' ? NO_STOPS : (scenario.stops ?? NO_STOPS)).filter(
+    (stop) => stop.ask !== undefined && stop.options && !answers.has(getStopKey(stop)),
   )
 
-/** Every stop that has a place so far, in order of their places. */
-export const haltsOf = (timeline: Timeline): readonly Halt[] => placed(stopsOf(timeline.plan), timeline)
+/** Returns the run's stops that have been reached so far, with their moments, in chronological order. */
+export const getLocatedStops = (timeline: Timeline): readonly LocatedStop[] =>
+  locateStops(getActiveStops(timeline.plan), timeline)
 
-/** Those of any stops that have a place in the run so far, in order of their places. */
-export function placed(stops: readonly Stop[], timeline: Timeline): readonly Halt[] {
+/** Finds the moments of the given stops and sorts by them. Omits stops that have not been reached yet. */
+export function locateStops(stops: readonly Stop[], timeline: Timeline): readonly LocatedStop[] {
   return stops
     .flatMap((stop, index) => {
-      const moment = placeOf(stop, timeline)
+      const moment = findStopMoment(stop, timeline)
       return moment ? [{ index, stop, moment }] : []
     })
-    .toSorted((a, b) => (isAfter(a.moment, b.moment) ? 1 : isAfter(b.moment, a.moment) ? -1 : 0))
+    .toSorted((a, b) => (isMomentAfter(a.moment, b.moment) ? 1 : isMomentAfter(b.moment, a.moment) ? -1 : 0))
 }
 
 /**
- * The halt before or after where a player stands; several at one moment come one after the other. `shown`: the number in the scenario
- * of the stop that is shown.
+ * Returns the next or previous stop from `moment`. Stops at the same moment are visited in order, starting from the one
+ * currently shown, whose index in the scenario is `shownIndex`.
  */
-export function halting(
-  halts: readonly Halt[],
-  by: 1 | -1,
+export function findAdjacentStop(
+  stops: readonly LocatedStop[],
+  direction: 1 | -1,
   moment: Moment,
-  shown: number | undefined,
-): Halt | undefined {
+  shownIndex: number | undefined,
+): LocatedStop | undefined {
   const { at, step } = moment
-  const here = halts.findIndex((halt) => halt.index === shown && halt.moment.at === at && halt.moment.step === step)
-  if (here >= 0) return halts[here + by]
-  return by === 1
-    ? halts.find((halt) => isAfter(halt.moment, moment))
-    : halts.findLast((halt) => isAfter(moment, halt.moment))
+  const current = stops.findIndex(
+    (located) => located.index === shownIndex && located.moment.at === at && located.moment.step === step,
+  )
+  if (current >= 0) return stops[current + direction]
+  return direction === 1
+    ? stops.find((located) => isMomentAfter(located.moment, moment))
+    : stops.findLast((located) => isMomentAfter(moment, located.moment))
 }
 
-/** A run as links, files, saved work and lectures hold it: what is told of it is what the page lists. */
-export const givenOf = ({ plan, timeline }: Run): SharedScenario => ({
-  scenario: { ...plan.scenario, stops: preparedIn(timeline) },
+/** Returns a run in the form that links, files, saved work and lectures store, with the stops that the UI lists. */
+export const toPortableRun = ({ plan, timeline }: Run): SharedScenario => ({
+  scenario: { ...plan.scenario, stops: getStopsForExport(timeline) },
   hasStaleText: !isAuthoredRun(plan),
 })

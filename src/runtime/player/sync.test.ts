@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { counterProtocol, counterScenario } from '../../core/engine/testing/counter-protocol.ts'
 import { Run } from '../run.ts'
 import type { RunEntry } from './run-list.ts'
-import { atStop, everyHalt, mirror, standingOf } from './sync.ts'
+import { jumpToStop, locateAllStops, applyPlayerPosition, getPlayerPosition } from './sync.ts'
 import { createPlayer, type Player } from './player.ts'
 
 const stops = [
@@ -12,41 +12,44 @@ const stops = [
   { when: 100, say: 'One.', ask: 'Well?', options: [{ say: 'yes' }, { say: 'no', right: true }] },
 ]
 const run = Run.create(counterScenario({ pace: 1000, stops }), counterProtocol)
-/** The same with a node that is down from the start, which stops nowhere: of another variant, as far as that matters here. */
+/** A second run without stops, in which one node is down from the start. Stands in for another variant. */
 const other = Run.create(
   counterScenario({ pace: 1000, script: [{ atMs: 0, do: 'crash', node: 'n2' }] }),
   counterProtocol,
 )
-const entryOf = (id: string, of: Run): RunEntry => ({
+const createEntry = (id: string, entryRun: Run): RunEntry => ({
   id,
-  run: of,
+  run: entryRun,
   variant: undefined,
   name: '',
-  isPruned: false,
+  isHidden: false,
   frontier: { at: 0, step: 0 },
 })
-const playerOf = (): Player => createPlayer({ run, at: 0, runs: [entryOf('A', run), entryOf('B', other)] })
+const createTestPlayer = (): Player =>
+  createPlayer({ run, at: 0, runs: [createEntry('A', run), createEntry('B', other)] })
 
-/** What the page shows of a player. */
-const shown = (player: Player) => {
-  const { status, at, moment, speed, narration, stop, shown: place, beside, loop } = player.getState()
-  return { status, at, moment, speed, narration, stop, place, beside, loop }
+const visibleState = (player: Player) => {
+  const { status, at, moment, speed, narration, stop, shown: shownIndex, beside, loop } = player.getState()
+  return { status, at, moment, speed, narration, stop, shownIndex, beside, loop }
 }
 
-const follow = (player: Player, leading: Player) =>
-  player.stand(mirror(player.session(), standingOf(leading.session())), leading.getState().status === 'playing')
+const follow = (player: Player, leader: Player) =>
+  player.setSession(
+    applyPlayerPosition(player.session(), getPlayerPosition(leader.session())),
+    leader.getState().status === 'playing',
+  )
 
 const moves = [
   (player: Player) => player.stepStop(1),
   (player: Player) => player.stepStop(-1),
   (player: Player) => player.stepEvent(1),
   (player: Player) => player.stepEvent(-1),
-  // Past the end it would be another run.
+  // Do not play past the end, which would create a different run.
   (player: Player) => player.getState().status !== 'ended' && player.toggle(),
   (player: Player) => player.answer(1),
   (player: Player) => player.continueFromStop(),
   (player: Player) => player.setSpeed(2),
-  (player: Player) => player.narrate('half'),
+  (player: Player) => player.setNarration('half'),
   (player: Player) => player.seek(250_000),
   (player: Player) => player.show(1 - player.getState().shown),
   (player: Player) => player.compare(1 - player.getState().shown),
@@ -56,122 +59,122 @@ const moves = [
   (player: Player) => Array.from({ length: 10 }, () => player.tick(20)),
 ]
 
-describe('in another player of the same run', () => {
-  test('whatever was done, the same is shown: runs, moment, status, speed, loop, stop and what was answered', () => {
+describe('syncing two players', () => {
+  test('the follower shows the same state after any sequence of commands', () => {
     fc.assert(
       fc.property(fc.array(fc.nat(moves.length - 1), { maxLength: 12 }), (choices) => {
-        const leading = playerOf()
-        const following = playerOf()
-        for (const choice of choices) moves[choice]?.(leading)
-        follow(following, leading)
-        expect(shown(following)).toEqual(shown(leading))
+        const leader = createTestPlayer()
+        const follower = createTestPlayer()
+        for (const choice of choices) moves[choice]?.(leader)
+        follow(follower, leader)
+        expect(visibleState(follower)).toEqual(visibleState(leader))
       }),
       { numRuns: 120 },
     )
   })
 
-  test('two compared runs stand side by side there too, and again one alone', () => {
-    const leading = playerOf()
-    const following = playerOf()
-    leading.narrate('none')
-    leading.seek(250_000)
-    leading.compare(1)
-    follow(following, leading)
-    expect(following.getState().beside).toMatchObject({ index: 1, moment: { at: 250_000 } })
-    leading.show(1)
-    follow(following, leading)
-    expect(following.getState()).toMatchObject({ shown: 1, beside: { index: 0 } })
-    leading.compare(null)
-    follow(following, leading)
-    expect(following.getState().beside).toBeUndefined()
+  test('syncs starting, swapping and ending a comparison', () => {
+    const leader = createTestPlayer()
+    const follower = createTestPlayer()
+    leader.setNarration('none')
+    leader.seek(250_000)
+    leader.compare(1)
+    follow(follower, leader)
+    expect(follower.getState().beside).toMatchObject({ index: 1, moment: { at: 250_000 } })
+    leader.show(1)
+    follow(follower, leader)
+    expect(follower.getState()).toMatchObject({ shown: 1, beside: { index: 0 } })
+    leader.compare(null)
+    follow(follower, leader)
+    expect(follower.getState().beside).toBeUndefined()
   })
 
-  test('what was answered in the run beside is known there, too', () => {
-    const leading = playerOf()
-    const following = playerOf()
-    leading.stepStop(1)
-    leading.answer(1)
-    leading.compare(1)
-    leading.show(1)
-    follow(following, leading)
-    expect([...following.session().answers.values()]).toEqual([1])
+  test('syncs answers while another run is shown', () => {
+    const leader = createTestPlayer()
+    const follower = createTestPlayer()
+    leader.stepStop(1)
+    leader.answer(1)
+    leader.compare(1)
+    leader.show(1)
+    follow(follower, leader)
+    expect([...follower.session().answers.values()]).toEqual([1])
   })
 
-  test('a loop begins again there as it does here', () => {
-    const leading = playerOf()
-    const following = playerOf()
-    leading.show(1)
-    leading.seek(150_000)
-    leading.loop({ from: 100_000, to: 200_000 })
-    leading.play()
-    follow(following, leading)
-    for (const player of [leading, following]) for (let i = 0; i < 12; i++) player.tick(10)
-    expect(following.getState().at).toBeLessThan(200_000)
-    expect(shown(following)).toEqual(shown(leading))
-    leading.loop(null)
-    follow(following, leading)
-    expect(following.getState().loop).toBeUndefined()
+  test('syncs a loop and its removal', () => {
+    const leader = createTestPlayer()
+    const follower = createTestPlayer()
+    leader.show(1)
+    leader.seek(150_000)
+    leader.loop({ from: 100_000, to: 200_000 })
+    leader.play()
+    follow(follower, leader)
+    for (const player of [leader, follower]) for (let i = 0; i < 12; i++) player.tick(10)
+    expect(follower.getState().at).toBeLessThan(200_000)
+    expect(visibleState(follower)).toEqual(visibleState(leader))
+    leader.loop(null)
+    follow(follower, leader)
+    expect(follower.getState().loop).toBeUndefined()
   })
 
-  test('what was answered about a run is kept while another one is shown', () => {
-    const leading = playerOf()
-    const following = playerOf()
-    leading.stepStop(1)
-    leading.answer(0)
-    follow(following, leading)
-    leading.show(1)
-    follow(following, leading)
-    following.show(0)
-    following.home()
-    following.seek(150_000)
-    expect(following.getState().status).toBe('paused')
+  test('keeps the answers for a run while another run is shown', () => {
+    const leader = createTestPlayer()
+    const follower = createTestPlayer()
+    leader.stepStop(1)
+    leader.answer(0)
+    follow(follower, leader)
+    leader.show(1)
+    follow(follower, leader)
+    follower.show(0)
+    follower.seekToStart()
+    follower.seek(150_000)
+    expect(follower.getState().status).toBe('paused')
   })
 
-  test('what settles a question is shown with what was answered', () => {
-    const leading = playerOf()
-    const following = playerOf()
-    const watch = () => Array.from({ length: 10 }, () => leading.tick(20))
-    leading.stepStop(1)
-    for (const given of [0, 1]) {
-      leading.answer(given)
-      leading.continueFromStop()
-      watch()
+  test('syncs a stop together with the answered question that it resolves', () => {
+    const leader = createTestPlayer()
+    const follower = createTestPlayer()
+    const playBriefly = () => Array.from({ length: 10 }, () => leader.tick(20))
+    leader.stepStop(1)
+    for (const option of [0, 1]) {
+      leader.answer(option)
+      leader.continueFromStop()
+      playBriefly()
     }
-    follow(following, leading)
-    expect(following.getState().stop).toMatchObject({ stop: { say: 'Three.' }, settles: { answer: 1 } })
-    expect(shown(following)).toEqual(shown(leading))
+    follow(follower, leader)
+    expect(follower.getState().stop).toMatchObject({ stop: { say: 'Three.' }, question: { answer: 1 } })
+    expect(visibleState(follower)).toEqual(visibleState(leader))
   })
 
-  test('what was answered there is not asked here', () => {
-    const leading = playerOf()
-    const following = playerOf()
-    leading.stepStop(1)
-    leading.answer(0)
-    follow(following, leading)
-    following.home()
-    following.seek(150_000)
-    expect(following.getState().status).toBe('paused')
+  test('the follower does not ask a question that the leader has answered', () => {
+    const leader = createTestPlayer()
+    const follower = createTestPlayer()
+    leader.stepStop(1)
+    leader.answer(0)
+    follow(follower, leader)
+    follower.seekToStart()
+    follower.seek(150_000)
+    expect(follower.getState().status).toBe('paused')
   })
 })
 
-describe('stops by number', () => {
-  test('are counted in the order in which they come, not in which they are written', () => {
-    const player = playerOf()
-    expect(everyHalt(player.run()).map(({ stop }) => stop.say)).toEqual(['One.', 'Two.', 'Three.'])
+describe('jumpToStop', () => {
+  test('numbers stops in chronological order, not in script order', () => {
+    const player = createTestPlayer()
+    expect(locateAllStops(player.run()).map(({ stop }) => stop.say)).toEqual(['One.', 'Two.', 'Three.'])
   })
 
-  test('the third is reached past the two before, which go on waiting for an answer', () => {
-    const player = playerOf()
-    const there = atStop(player.session(), 3)
-    if (there) player.stand(there, false)
+  test('leaves the skipped questions unanswered', () => {
+    const player = createTestPlayer()
+    const session = jumpToStop(player.session(), 3)
+    if (session) player.setSession(session, false)
     expect(player.getState()).toMatchObject({ at: 300_000, stop: { index: 1 } })
     player.stepStop(-1)
     expect(player.getState()).toMatchObject({ status: 'asking', at: 200_000 })
   })
 
-  test('there is none beyond the last, nor a zeroth', () => {
-    const player = playerOf()
-    expect(atStop(player.session(), 4)).toBeUndefined()
-    expect(atStop(player.session(), 0)).toBeUndefined()
+  test('returns undefined for a number out of range', () => {
+    const player = createTestPlayer()
+    expect(jumpToStop(player.session(), 4)).toBeUndefined()
+    expect(jumpToStop(player.session(), 0)).toBeUndefined()
   })
 })

@@ -1,35 +1,34 @@
 import type { Run } from '../run.ts'
-import { shownEntry } from './run-list.ts'
-import { arrive, halt, momentAt, type Answer, type Session } from './session.ts'
-import { haltsOf, type Halt } from './stops.ts'
+import { getShownEntry } from './run-list.ts'
+import { setPlayhead, showStop, simulateToTime, type StopAnswer, type PlayerSession } from './session.ts'
+import { getLocatedStops, type LocatedStop } from './stops.ts'
 
-/** Where a player stands in its runs: all that another player of the same runs needs to stand there too. It is plain data. */
-export interface PlayerPosition extends Omit<Session, 'runs' | 'answers' | 'isGiven' | 'past' | 'future'> {
-  readonly answers: readonly (readonly [stop: string, given: Answer])[]
+/** A serializable player position, used to keep another player with the same runs in sync. */
+export interface PlayerPosition extends Omit<PlayerSession, 'runs' | 'answers' | 'isPreparedDemo' | 'past' | 'future'> {
+  readonly answers: readonly (readonly [stop: string, given: StopAnswer])[]
 }
 
-export function standingOf(session: Session): PlayerPosition {
+export function getPlayerPosition(session: PlayerSession): PlayerPosition {
   const { exactAt, moment, speed, narration, shown, beside, loop, stop, answers } = session
   return { exactAt, moment, speed, narration, shown, beside, loop, stop, answers: [...answers] }
 }
 
-/** The session where another one of the same runs stands. */
-export function mirror(session: Session, { answers, ...standing }: PlayerPosition): Session {
-  const there = { ...session, ...standing, answers: new Map(answers) }
-  const { moment, exactAt } = standing
-  // Nobody may have played this run as far.
-  momentAt(shownEntry(there).run.timeline, moment.at)
-  return arrive(there, moment, exactAt)
+/** Moves a session to the position of another player that has the same runs. */
+export function applyPlayerPosition(session: PlayerSession, { answers, ...position }: PlayerPosition): PlayerSession {
+  const synced = { ...session, ...position, answers: new Map(answers) }
+  const { moment, exactAt } = position
+  // This player may not have simulated the run that far yet.
+  simulateToTime(getShownEntry(synced).run.timeline, moment.at)
+  return setPlayhead(synced, moment, exactAt)
 }
 
-/** Every stop that the run comes to, in the order in which it does; plays it to its end. */
-export function everyHalt({ timeline }: Run): readonly Halt[] {
+export function locateAllStops({ timeline }: Run): readonly LocatedStop[] {
   timeline.advanceTo(timeline.plan.endsAt)
-  return haltsOf(timeline)
+  return getLocatedStops(timeline)
 }
 
-/** At the stop with that number (from 1, in the order in which they come), whatever lies between. Undefined: there is none. */
-export function atStop(session: Session, number: number): Session | undefined {
-  const found = everyHalt(shownEntry(session).run)[number - 1]
-  return found && halt({ ...session, stop: null }, found)
+/** Jumps to the nth stop (counted from 1), skipping any in between. Returns `undefined` if there is none. */
+export function jumpToStop(session: PlayerSession, number: number): PlayerSession | undefined {
+  const located = locateAllStops(getShownEntry(session).run)[number - 1]
+  return located && showStop({ ...session, stop: null }, located)
 }

@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react'
 import type { Stop } from '../../core/engine/scenario.ts'
 import type { TraceEvent, TraceEventOf } from '../../core/engine/trace.ts'
 import type { Player } from '../../runtime/player/player.ts'
-import { beatsOf } from '../../runtime/player/pace.ts'
+import { getCues } from '../../runtime/player/pace.ts'
 import { timeText, nameOf } from '../../view-model/scene/display-names.ts'
 import { isTold, narrate, sentence } from '../../view-model/scene/narrate.ts'
 import { translate } from '../../lib/i18n.ts'
@@ -76,7 +76,7 @@ function placeText(player: Player): string {
   const { at, moment } = player.getState()
   const { tone, over, text } = captionAt(run, moment)
   // A story says what is the case; elsewhere it is what happened last.
-  const [last] = beatsOf(run.plan).length > 0 || tone === 'broken' ? [] : toldUpTo(run, moment, 1)
+  const [last] = getCues(run.plan).length > 0 || tone === 'broken' ? [] : toldUpTo(run, moment, 1)
   const isOver = last !== undefined && last.at < at
   return strings[isOver ? 'placeAfter' : 'place']({
     time: timeText(at, run.plan),

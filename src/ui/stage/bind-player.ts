@@ -1,5 +1,5 @@
 import type { Player } from '../../runtime/player/player.ts'
-import { hiddenAt } from '../../runtime/player/spoilers.ts'
+import { getHiddenNodes } from '../../runtime/player/spoilers.ts'
 import { AtRiskWrites } from '../state/at-risk-writes.ts'
 import { lookTogether } from '../state/throttled-subscribe.ts'
 import { watchSize } from './draw/resize-observer.ts'
@@ -42,7 +42,7 @@ export function follow(svg: SVGSVGElement, player: Player, fail: (error: unknown
     drawing.draw({
       ...shownOf(player.run(), moment, at),
       endangered: dangers.now(),
-      hidden: hiddenAt(player).nodes,
+      hidden: getHiddenNodes(player).nodes,
       picture: glimpse.now(),
       isPlaying,
     })

@@ -8,10 +8,10 @@ import { AtRiskWrites, endangeredAt } from './at-risk-writes.ts'
 /** Where the story asks, with a write at risk already. */
 function asked() {
   const player = createPlayer({ run: Run.create(scenario, protocol), at: 0 })
-  player.end()
+  player.seekToEnd()
   while (player.getState().stop?.stop.ask === undefined) {
     player.continueFromStop()
-    player.end()
+    player.seekToEnd()
   }
   expect(endangeredAt(player.run(), player.getState().moment).size).toBeGreaterThan(0)
   return player
@@ -32,6 +32,6 @@ test('nothing is at risk on the stage until the question is answered, or skipped
 
 test('a run that was acted upon has no question to spoil', () => {
   const player = asked()
-  player.act({ do: 'skew', node: 'n1', offsetMs: 5 })
+  player.intervene({ do: 'skew', node: 'n1', offsetMs: 5 })
   expect(new AtRiskWrites(player).now().size).toBeGreaterThan(0)
 })

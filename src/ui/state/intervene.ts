@@ -1,7 +1,7 @@
 import { ScenarioError } from '../../core/engine/errors.ts'
 import { describeIntervention } from '../../view-model/scene/intervention-labels.ts'
 import type { UntimedIntervention, Player } from '../../runtime/player/player.ts'
-import { preparedIn } from '../../runtime/player/stops.ts'
+import { getStopsForExport } from '../../runtime/player/stops.ts'
 import type { Run } from '../../runtime/run.ts'
 import { translate } from '../../lib/i18n.ts'
 import { useUi } from './ui-store.ts'
@@ -26,7 +26,7 @@ export function isTaken(work: () => void): boolean {
 export function intervene(player: Player, ...lines: readonly UntimedIntervention[]): void {
   const before = player.run()
   const runs = player.getState().runs.length
-  if (!isTaken(() => player.act(...lines))) return
+  if (!isTaken(() => player.intervene(...lines))) return
   const { runs: now, shown } = player.getState()
   const words = lines.map((line) => describeIntervention({ ...line, atMs: 0 }, before.plan)).join('. ')
   const fork = now.length > runs ? now[shown]?.id : undefined
@@ -45,4 +45,5 @@ export function tellOfDoubt(player: Player, before: Run, done = ''): boolean {
   return true
 }
 
-const inDoubt = ({ timeline }: Run): number => preparedIn(timeline).filter(({ mayBeUntrue }) => mayBeUntrue).length
+const inDoubt = ({ timeline }: Run): number =>
+  getStopsForExport(timeline).filter(({ mayBeUntrue }) => mayBeUntrue).length

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import type { Lecture } from '../../runtime/lecture/lecture.ts'
-import type { Answer } from '../../runtime/player/session.ts'
+import type { StopAnswer } from '../../runtime/player/session.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import type { Workspace } from './workspace.ts'
 
@@ -12,7 +12,7 @@ export interface LecturePosition {
   /** The place of the scene that it stands at among those of the part; null: there is none to come back to. */
   readonly scene: number | null
   /** What was answered up to there, by what the stops say and ask. */
-  readonly answers: readonly (readonly [stop: string, given: Answer])[]
+  readonly answers: readonly (readonly [stop: string, given: StopAnswer])[]
 }
 
 const nowhere: LecturePosition = { lecture: null, part: 0, scene: null, answers: [] }

@@ -4,7 +4,7 @@ import { createPlan } from '../../core/engine/plan.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import type { Variant } from '../../core/engine/scenario.ts'
-import type { RunEntry, Source } from '../../runtime/player/run-list.ts'
+import type { RunEntry, RunSource } from '../../runtime/player/run-list.ts'
 import type { Run } from '../../runtime/run.ts'
 import type { Workspace } from './workspace.ts'
 
@@ -13,7 +13,7 @@ type Told = Pick<Workspace, 'origin' | 'isPreset'>
 interface Varied {
   readonly run: Run
   /** Left out: it is the present run under other settings, which the variant was not written for. */
-  readonly source?: Source
+  readonly source?: RunSource
 }
 
 /** A run with everything that was done in it, but under a variant of its scenario. */
@@ -80,7 +80,7 @@ export function mendedPair(
 ): readonly [RunEntry, RunEntry] | undefined {
   const present = runs[shown]
   if (!present) return undefined
-  const inSight = runs.filter(({ isPruned }) => !isPruned)
+  const inSight = runs.filter(({ isHidden: isPruned }) => !isPruned)
   const fixed = inSight.find(({ run }) => isMendedBy(present.run, run, told))
   if (fixed) return [present, fixed]
   const broken = inSight.find(({ run }) => isMendedBy(run, present.run, told))

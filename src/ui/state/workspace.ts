@@ -3,7 +3,7 @@ import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import type { Made, OpenedRun } from '../../runtime/share-link/share.ts'
-import type { Source } from '../../runtime/player/run-list.ts'
+import type { RunSource } from '../../runtime/player/run-list.ts'
 import { createPlayer, type Player } from '../../runtime/player/player.ts'
 import { loadDefaultScenario } from '../../content/default-scenario.ts'
 import type { Run } from '../../runtime/run.ts'
@@ -46,7 +46,7 @@ export interface NamedRef {
 }
 
 /** What the run that is shown was made of. */
-export function sourceOf({ player, origin, isPreset }: Workspace): Source {
+export function sourceOf({ player, origin, isPreset }: Workspace): RunSource {
   const { runs, shown } = player.getState()
   const { source, variant } = runs[shown] ?? {}
   return { ...(source ?? { origin, isPreset }), variant }
@@ -123,7 +123,7 @@ export async function openShared(text: string, task?: Task): Promise<Workspace> 
   const protocol = await protocolOf(scenario)
   const run = await vet(opened, protocol, task)
   const at = Math.min(moment?.at ?? 0, run.plan.endsAt)
-  const player = createPlayer({ run, variant, at, steps: moment?.steps, isGiven: true })
+  const player = createPlayer({ run, variant, at, steps: moment?.steps, isPreparedDemo: true })
   return {
     origin,
     isPreset,

@@ -1,5 +1,5 @@
 import type { Micros } from '../../core/engine/protocol.ts'
-import { playedIn } from '../../runtime/player/pace.ts'
+import { getPlaybackAdvance } from '../../runtime/player/pace.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import type { Figure, Setting } from './figure.ts'
 import { ownSentenceAt } from './own-sentence.ts'
@@ -21,7 +21,7 @@ const WARM_UP_SHARE = 0.1
 export function warmUp(player: Player): void {
   const { plan } = player.run()
   const from = player.getState().at
-  const us = playedIn(plan, from, WARM_UP_MS)
+  const us = getPlaybackAdvance(plan, from, WARM_UP_MS)
   if (us <= WARM_UP_SHARE * (plan.endsAt - from)) player.seek(Math.floor(from + us))
 }
 
@@ -29,7 +29,7 @@ export function warmUp(player: Player): void {
 export function settle(figure: Figure, setting: Setting, player: Player): void {
   const run = player.run()
   const from = player.getState().at
-  const after = (watchedMs: number): Micros => Math.floor(from + playedIn(run.plan, from, watchedMs))
+  const after = (watchedMs: number): Micros => Math.floor(from + getPlaybackAdvance(run.plan, from, watchedMs))
   const said = () => ownSentenceAt(figure, setting, run, player.getState().moment)?.lead.replaceAll(/[\d,.]+/g, '')
   let last = said()
   let changedMs: number | undefined

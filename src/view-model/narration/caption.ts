@@ -2,7 +2,7 @@ import { isAuthoredUpTo } from '../../core/engine/user-edits.ts'
 import type { Micros } from '../../core/engine/protocol.ts'
 import type { Moment } from '../../core/engine/timeline.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
-import { beatAt, beatsOf, saidBefore } from '../../runtime/player/pace.ts'
+import { cueAt, getCues, getPreviousCueTime } from '../../runtime/player/pace.ts'
 import type { Run } from '../../runtime/run.ts'
 import { listOf, nameOf, brokenText } from '../scene/display-names.ts'
 import { quoted } from '../scene/requests.ts'
@@ -41,16 +41,16 @@ export function toldUpTo(run: Run, moment: Moment, count: number): readonly Trac
  */
 export function captionAt(run: Run, moment: Moment): Caption {
   const { plan } = run
-  const beat = beatAt(plan, moment.at)
+  const beat = cueAt(plan, moment.at)
   if (beat) {
-    const said = plain(translate(beat.say))
-    const from = saidBefore(plan, beat)
+    const said = plain(translate(beat.text))
+    const from = getPreviousCueTime(plan, beat)
     const broken = beat.isBroken
       ? breaksIn(run, moment).find((each) => since(each) <= beat.at && since(each) >= from)
       : undefined
     return broken ? { ...said, ...breakText(broken, run, moment, said.text) } : said
   }
-  if (beatsOf(plan).length > 0) return plain(translate(plan.scenario.question))
+  if (getCues(plan).length > 0) return plain(translate(plan.scenario.question))
   const worth = toldUpTo(run, moment, 8)
   const news = worth.find(({ kind }) => kind !== 'return')
   const isOver = moment.at >= plan.endsAt

@@ -71,7 +71,7 @@ test('a live figure plays only while it is in sight, and not against Pause', asy
 
 test('untouched, it rests at its end and begins again', async () => {
   const { player, status } = await inSight('live')
-  player().end()
+  player().seekToEnd()
   vi.advanceTimersByTime(REST_MS)
   expect([status(), player().getState().at]).toEqual(['playing', 0])
 })
@@ -79,7 +79,7 @@ test('untouched, it rests at its end and begins again', async () => {
 test('what was done stays until nobody has read on for a minute, also at the end', async () => {
   const { running, player, done } = await inSight('live')
   await running.say('kill')
-  player().end()
+  player().seekToEnd()
   vi.advanceTimersByTime(ALONE_MS - 1)
   running.attend()
   vi.advanceTimersByTime(ALONE_MS - 1)

@@ -123,10 +123,10 @@ export class FigureController {
     if (!this.shown) return
     const { player, setting } = this.shown
     this.touched()
-    if (!this.isLive && player.getState().status === 'ended') player.home()
-    player.act(...lines)
+    if (!this.isLive && player.getState().status === 'ended') player.seekToStart()
+    player.intervene(...lines)
     if (this.around.isStill() && this.wish !== 'play')
-      return this.isLive ? settle(this.figure, setting, player) : player.end()
+      return this.isLive ? settle(this.figure, setting, player) : player.seekToEnd()
     this.wish = 'play'
     // At its end, this lets it go on.
     player.play()
@@ -155,7 +155,7 @@ export class FigureController {
     const { status } = player.getState()
     this.showings = 0
     this.wish = status === 'playing' ? 'pause' : 'play'
-    if (!this.isLive && this.shareShown === undefined) player.home()
+    if (!this.isLive && this.shareShown === undefined) player.seekToStart()
     else if (status === 'ended') this.afresh()
     this.steer()
   }
@@ -226,7 +226,7 @@ export class FigureController {
     if (!shown || this.showings === 0 || this.around.isStill()) return
     if (!isShownUnasked(figure, shown.player.run().plan, shown.at)) return
     this.showings -= 1
-    shown.player.home()
+    shown.player.seekToStart()
     this.wish = 'play'
     this.steer()
   }

@@ -21,7 +21,7 @@ test.each(chapters)(
       const scenario = scenarioOf(figure, origin)
       const protocol = await loadProtocolFor(scenario)
       const player = createPlayer({ run: Run.create(scenario, protocol), at: AT_US })
-      player.act(...(Object.values(figure.acts)[0] ?? []))
+      player.intervene(...(Object.values(figure.acts)[0] ?? []))
       const link = await linkAtOnce({ origin, isPreset: true, protocol, player })
       const opened = await openLink(link, { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor })
       expect({

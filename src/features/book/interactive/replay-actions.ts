@@ -10,7 +10,7 @@ export function doAgain(done: Player, fresh: Player): void {
     const lines = script.filter((line) => !scripts[i]?.includes(line))
     if (!lines[0]) continue
     fresh.seek(msToMicros(lines[0].atMs))
-    fresh.act(...lines)
+    fresh.intervene(...lines)
   }
   fresh.seek(done.getState().at)
 }

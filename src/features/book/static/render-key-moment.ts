@@ -23,7 +23,7 @@ export async function tellingOf(figure: Figure, origin: Scenario, { sections }: 
     const marks = sections.flatMap(wordsIn).flatMap(marksIn)
     const [first] = marks.flatMap((mark) => (mark.is === 'act' && mark.figure === figure.name ? [mark.act] : []))
     warmUp(player)
-    if (first !== undefined) player.act(...(figure.acts[first] ?? []))
+    if (first !== undefined) player.intervene(...(figure.acts[first] ?? []))
     settle(figure, {}, player)
   }
   const run = player.run()

@@ -2,11 +2,11 @@ import { useEffect, useRef } from 'react'
 import type { Broadcast } from '../../../runtime/classroom/messages.ts'
 import { getCurrentChoice } from '../../../runtime/classroom/student.ts'
 import { encodeLecture } from '../../../runtime/share-link/lecture.ts'
-import { everyHalt } from '../../../runtime/player/sync.ts'
-import { isAfter } from '../../../runtime/player/moments.ts'
+import { locateAllStops } from '../../../runtime/player/sync.ts'
+import { isMomentAfter } from '../../../runtime/player/stepping.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { arrive, halt, momentOf, type Answer } from '../../../runtime/player/session.ts'
-import { keyOf } from '../../../runtime/player/stops.ts'
+import { setPlayhead, showStop, simulateToStep, type StopAnswer } from '../../../runtime/player/session.ts'
+import { getStopKey } from '../../../runtime/player/stops.ts'
 import { useOpener, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { openShared, type Opener, type Workspace } from '../../../ui/state/workspace.ts'
 import { leave, placeOf } from '../../../ui/state/lecture-position.ts'
@@ -29,23 +29,23 @@ function standAt(
 ): void {
   if (!moment) return
   const run = player.run()
-  const there = momentOf(run.timeline, Math.min(moment.at, run.plan.endsAt), moment.steps)
+  const there = simulateToStep(run.timeline, Math.min(moment.at, run.plan.endsAt), moment.steps)
   const isPlaying = moment.isPlaying && !isOwn
   const now = player.getState()
   // The message has taken a while: a run that plays would jump back by that.
   if (isPlaying && now.status === 'playing' && now.speed === moment.speed && now.at >= there.at) return
-  const halts = everyHalt(run)
+  const halts = locateAllStops(run)
   const shown = isOwn ? undefined : halts.find(({ index }) => index === moment.stop)
   const isAsking = question !== undefined && !question.votes
   // By itself it waits at the next question only.
   const passed = halts.filter((each) =>
-    each === shown ? !isAsking : each.stop.ask === undefined || !isAfter(each.moment, there),
+    each === shown ? !isAsking : each.stop.ask === undefined || !isMomentAfter(each.moment, there),
   )
-  const answers = new Map<string, Answer>(
-    passed.map((each) => [keyOf(each.stop), (each === shown ? choice : undefined) ?? 'skip']),
+  const answers = new Map<string, StopAnswer>(
+    passed.map((each) => [getStopKey(each.stop), (each === shown ? choice : undefined) ?? 'skip']),
   )
   const session = { ...player.session(), stop: null, loop: null, answers, speed: moment.speed }
-  player.stand(arrive(shown ? halt(session, shown) : session, there), isPlaying)
+  player.setSession(setPlayhead(shown ? showStop(session, shown) : session, there), isPlaying)
 }
 
 /** Keeps the lab at the lecturer's run and moment for as long as this phone follows. */

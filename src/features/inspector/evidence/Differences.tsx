@@ -1,4 +1,4 @@
-import { openQuestions } from '../../../runtime/player/stops.ts'
+import { getUnansweredQuestions } from '../../../runtime/player/stops.ts'
 import { getUserEditsUpTo } from '../../../core/engine/user-edits.ts'
 import { Section } from '../../../ui/components/Section.tsx'
 import { usePlayer, useView } from '../../../ui/state/usePlayer.ts'
@@ -18,7 +18,7 @@ function Table() {
   const change = useChange()
   const isOver = useView((each) => each.getState().at >= plan.endsAt)
   // The story's column would answer what is still asked.
-  if (!change || openQuestions(plan, player.session()).length > 0) return null
+  if (!change || getUnansweredQuestions(plan, player.session()).length > 0) return null
   const rows = rowsOf(change.apart, plan, isOver)
   const wasTold = change.finding.was !== undefined
   if (rows.length === 0) return null

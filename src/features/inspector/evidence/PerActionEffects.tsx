@@ -1,7 +1,7 @@
 import { getUserEditsUpTo } from '../../../core/engine/user-edits.ts'
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import { sentencesOf } from '../../../view-model/narration/counterfactual/sentences.ts'
-import { openQuestions } from '../../../runtime/player/stops.ts'
+import { getUnansweredQuestions } from '../../../runtime/player/stops.ts'
 import { useEach } from '../../../ui/timeline/counterfactual/useCounterfactual.ts'
 import { Section } from '../../../ui/components/Section.tsx'
 import { usePlayerState, useView, useWorkspace } from '../../../ui/state/usePlayer.ts'
@@ -22,7 +22,7 @@ function Acts() {
   const run = player.run()
   const { plan } = run
   // What would be without an act may be what is still asked.
-  if (findings.length === 0 || openQuestions(plan, player.session()).length > 0) return null
+  if (findings.length === 0 || getUnansweredQuestions(plan, player.session()).length > 0) return null
   const acts = getUserEditsUpTo(plan, moment.at)
   const moments = findings.flatMap((finding, place) => {
     const act = acts[place]

@@ -1,5 +1,5 @@
 import type { Player } from '../../../runtime/player/player.ts'
-import { keyOf, stopsOf } from '../../../runtime/player/stops.ts'
+import { getStopKey, getActiveStops } from '../../../runtime/player/stops.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Section } from '../../../ui/components/Section.tsx'
 import { unbroken } from '../../../ui/browser/non-breaking.ts'
@@ -9,7 +9,7 @@ import { Moments } from './Moments.tsx'
 import { strings } from './strings.ts'
 import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
-import { beatsOf } from '../../../runtime/player/pace.ts'
+import { getCues } from '../../../runtime/player/pace.ts'
 
 /** At the end of a told run: what it came to, and whether one had guessed it. */
 export function Recap() {
@@ -38,7 +38,7 @@ function endOf(player: Player) {
   const { plan } = player.run()
   if (player.getState().at < plan.endsAt) return { moments: [], guess: undefined }
   return {
-    moments: whatHappened(plan).map(({ at, say, isBroken }) => ({
+    moments: whatHappened(plan).map(({ at, text: say, isBroken }) => ({
       key: String(at),
       at,
       words: unbroken(translate(say)),
@@ -50,8 +50,10 @@ function endOf(player: Player) {
 
 function guessIn(player: Player) {
   const { answers } = player.session()
-  const stop = stopsOf(player.run().plan).find((each) => each.options && typeof answers.get(keyOf(each)) === 'number')
-  const answer = stop && answers.get(keyOf(stop))
+  const stop = getActiveStops(player.run().plan).find(
+    (each) => each.options && typeof answers.get(getStopKey(each)) === 'number',
+  )
+  const answer = stop && answers.get(getStopKey(stop))
   if (!stop || answer === undefined) return undefined
   const { said, right } = outcomeOf({ stop, answer })
   if (!said || !right) return undefined
@@ -71,7 +73,7 @@ const MOST = 7
  * the one at which the question was asked, then the others; in their order in time.
  */
 function whatHappened(plan: Plan) {
-  const beats = beatsOf(plan)
+  const beats = getCues(plan)
   const acts = new Set<Micros>(plan.script.map(({ atMs }) => msToMicros(atMs)))
   const question = (plan.scenario.stops ?? []).find(({ ask }) => ask !== undefined)?.when
   const asked = typeof question === 'number' ? beats.findLast(({ at }) => at <= msToMicros(question)) : undefined

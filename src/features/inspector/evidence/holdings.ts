@@ -1,6 +1,6 @@
 import type { WriteDurability } from '../../../core/checkers/write-status.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { hiddenAt } from '../../../runtime/player/spoilers.ts'
+import { getHiddenNodes } from '../../../runtime/player/spoilers.ts'
 import type { Collection, ItemState } from '../../../core/engine/visuals.ts'
 import { nameOf } from '../../../view-model/scene/display-names.ts'
 import { marksOf, placesOf } from '../../../view-model/scene/node-face.ts'
@@ -43,7 +43,7 @@ export function holdingsAt(player: Player): Holdings | undefined {
   const run = player.run()
   const { plan } = run
   const servers = player.world().nodes.flatMap(({ state: now, client }) => (client ? [] : [now]))
-  const hidden = hiddenAt(player)
+  const hidden = getHiddenNodes(player)
   const seen = servers.filter(({ id }) => !hidden.nodes.has(id))
   const keepsLog = servers.some((node) =>
     placesOf(plan.protocol, node).some(({ key, items: things }) => key === 'log' && things.length > 0),

@@ -10,11 +10,11 @@ import { summaryOf } from './node.ts'
 test('a server is slow while it runs: not while it is paused, nor while it is down', () => {
   const player = createPlayer({ run: openingRun(), at: 1_000_000 })
   const troubles = () => summaryOf(player, 'n2')?.troubles
-  player.act({ do: 'slow', node: 'n2', delayMs: 600 })
+  player.intervene({ do: 'slow', node: 'n2', delayMs: 600 })
   expect(troubles()).toEqual(['slow +600 ms'])
-  player.act({ do: 'pause', node: 'n2' })
+  player.intervene({ do: 'pause', node: 'n2' })
   expect(troubles()).toEqual([])
-  player.act({ do: 'crash', node: 'n2' })
+  player.intervene({ do: 'crash', node: 'n2' })
   expect(troubles()).toEqual([])
 })
 

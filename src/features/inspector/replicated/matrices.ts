@@ -1,7 +1,7 @@
 import type { View, NodeState } from '../../../core/engine/protocol.ts'
 import type { Collection } from '../../../core/engine/visuals.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { hiddenAt, isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
+import { getHiddenNodes, isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
 import { nameOf } from '../../../view-model/scene/display-names.ts'
 import { faceOf, placesOf } from '../../../view-model/scene/node-face.ts'
 import { endangeredAt } from '../../../ui/state/at-risk-writes.ts'
@@ -31,7 +31,7 @@ export function replicatedAt(player: Player): Replicated {
   const run = player.run()
   const { plan } = run
   const { protocol } = plan
-  const hidden = hiddenAt(player).nodes
+  const hidden = getHiddenNodes(player).nodes
   const states = player
     .world()
     .nodes.filter(({ state: now, client }) => !client && !hidden.has(now.id))

@@ -1,5 +1,5 @@
 import { inputLimits } from '../../../core/engine/input-limits.ts'
-import { everyHalt } from '../../../runtime/player/sync.ts'
+import { locateAllStops } from '../../../runtime/player/sync.ts'
 import { TextArea } from '../../../ui/components/TextArea.tsx'
 import { StopList } from '../../stop-editor/StopList.tsx'
 import { Button } from '../../../ui/components/Button.tsx'
@@ -67,7 +67,7 @@ export function PartDetails({ place, title, onFold }: UnfoldedProps) {
 function Stretch({ place: { key, part } }: { place: PlacedPart }) {
   const player = usePlayer()
   usePlayerState()
-  const last = everyHalt(player.run()).length
+  const last = locateAllStops(player.run()).length
   if (last < 2) return null
   const numbers = Array.from({ length: last }, (_, at) => at + 1)
   const from = Math.min(part.from ?? 1, last)

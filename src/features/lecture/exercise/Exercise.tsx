@@ -3,7 +3,7 @@ import type { GoalSpec } from '../../../core/engine/scenario.ts'
 import { isGoalAlreadyReached, findChangedLockedFields } from '../../../runtime/exercise-grading/attempt.ts'
 import type { ExerciseGoal } from '../../../runtime/lecture/lecture.ts'
 import { isSame } from '../../../runtime/share-link/edits.ts'
-import { momentAt } from '../../../runtime/player/session.ts'
+import { simulateToTime } from '../../../runtime/player/session.ts'
 import { metricsAt, verdictsAt } from '../../../runtime/verdicts.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
@@ -24,7 +24,7 @@ export function Exercise({ place }: { place: PlacedPart }) {
   usePlayerState()
   const id = useId()
   const run = work.player.run()
-  const end = momentAt(run.timeline, run.plan.endsAt)
+  const end = simulateToTime(run.timeline, run.plan.endsAt)
   const { protocol } = work
   const judges: Judges = { verdicts: verdictsAt(run, end), measures: metricsAt(run, end), protocol }
   const set = (goal?: ExerciseGoal) =>

@@ -124,7 +124,7 @@ const HandInRow = memo(function HandInRow(props: HandInRowProps) {
     opener.work(async () => {
       const work = await openShared(link)
       const toList = () => useUi.getState().openDrawer(drawer)
-      work.player.home()
+      work.player.seekToStart()
       work.player.play()
       useUi.getState().openDrawer(null)
       const text = why === '' ? name : strings.says({ name, why })

@@ -33,9 +33,9 @@ test.each<[string, LecturePart]>([
   const work = await openPart(part)
   tryIt(work)
   expect(standingOf(work)).toMatchObject({ kind: 'attempt', isUntouched: true })
-  work.player.act({ do: 'crash', node: 'n3' })
+  work.player.intervene({ do: 'crash', node: 'n3' })
   expect(standingOf(work)).toMatchObject({ kind: 'attempt', effort: { faults: 1, settings: 0 } })
-  work.player.end()
+  work.player.seekToEnd()
   const seen = standingOf(work)
   const link = handIn(await linkTo(work), { name: 'Ana', why: 'So.' })
 

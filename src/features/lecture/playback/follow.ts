@@ -1,5 +1,5 @@
 import { getSlidePosition, getSlides, getSlideProgress, type Slide } from '../../../runtime/lecture/slides.ts'
-import { haltsOf } from '../../../runtime/player/stops.ts'
+import { getLocatedStops } from '../../../runtime/player/stops.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
 import { isMendedBy } from '../../../ui/state/variant.ts'
@@ -42,7 +42,7 @@ function scenesNow(work: Workspace): readonly Slide[] {
   const { lecture, part } = useLecturePosition.getState()
   return lecture
     ? scenesIn(work, lecture.parts[part] ?? {})
-    : getSlides(haltsOf(work.player.run().timeline), undefined, {})
+    : getSlides(getLocatedStops(work.player.run().timeline), undefined, {})
 }
 
 /** As `getSlidePosition` has it; undefined: the page shows something that the lecture does not, or the fix before its time. */
@@ -53,7 +53,7 @@ export function sceneShown(work: Workspace): number | undefined {
   const scenes = scenesNow(work)
   const stood = scenes[useLecturePosition.getState().scene ?? -1]
   if (beside && stood?.kind !== 'end' && !stood?.isFixed) return undefined
-  const halts = haltsOf(work.player.run().timeline)
+  const halts = getLocatedStops(work.player.run().timeline)
   const halt = halts.findIndex(({ index }) => index === stop?.index)
   return getSlidePosition(scenes, halts, {
     moment,

@@ -82,25 +82,25 @@ test('a clicker leads from the first question to the last, says that it is over,
 /** To the end of what is shown; what is asked on the way is passed by. */
 function watch({ player }: Page): void {
   while (player.getState().status !== 'ended') {
-    player.end()
+    player.seekToEnd()
     player.continueFromStop()
   }
 }
 
 const detours: Readonly<Record<string, (page: Page) => unknown>> = {
-  'an act': (page) => page.player.act({ do: 'crash', node: 'd2' }),
+  'an act': (page) => page.player.intervene({ do: 'crash', node: 'd2' }),
   'an act that is watched for long': (page) => {
-    page.player.act({ do: 'crash', node: 'd2' })
+    page.player.intervene({ do: 'crash', node: 'd2' })
     watch(page)
   },
   'a step back': (page) => page.player.stepEvent(-1),
-  'a look at the beginning': (page) => page.player.home(),
+  'a look at the beginning': (page) => page.player.seekToStart(),
   'the fix': (page) => page.work && addFix(page.work),
   'two runs side by side': (page) => {
-    page.player.home()
-    page.player.act({ do: 'crash', node: 'd2' })
+    page.player.seekToStart()
+    page.player.intervene({ do: 'crash', node: 'd2' })
     toggleCompare(page.player)
-    page.player.end()
+    page.player.seekToEnd()
   },
   'another scenario': async (page) => {
     page.put(await openPreset('E3'))
@@ -141,7 +141,7 @@ test.each(['as told', 'with an act of one’s own on the page'])(
       if (page.player.getState().status === 'playing') await page.press()
       const stood = page.seen
       const isChanged = how !== 'as told'
-      if (isChanged) page.player.act({ do: 'crash', node: 'd2' })
+      if (isChanged) page.player.intervene({ do: 'crash', node: 'd2' })
       const { work } = page
       const kept: unknown = work && JSON.parse(JSON.stringify(course.of(work)))
       // What was kept of one's own, or what the address names.
@@ -162,12 +162,12 @@ test('a demo of one’s own is given to its end and goes on after a detour, thou
   const work = await openPreset('E3')
   const { player } = work
   player.seek(3_000_000)
-  player.act({ do: 'crash', node: 'n2' })
-  player.retell({ stops: [{ when: 4000, say: 'Now there are two.', ask: 'Who leads?' }] })
+  player.intervene({ do: 'crash', node: 'n2' })
+  player.annotate({ stops: [{ when: 4000, say: 'Now there are two.', ask: 'Who leads?' }] })
   player.seek(6_000_000)
   player.continueFromStop()
   player.seek(6_000_000)
-  player.act({ do: 'crash', node: 'n3' })
+  player.intervene({ do: 'crash', node: 'n3' })
   const run = await linkTo(beginningOf(work))
   const page = new Page()
   await goToPart({ lecture: 1, title: '', parts: [{ run }, { scenario: 'F1' }] }, 0, page.put)
@@ -175,7 +175,7 @@ test('a demo of one’s own is given to its end and goes on after a detour, thou
   await page.press()
   expect(page.seen).toMatch(/^E3 · 4000000 · Who leads/)
   const stood = page.seen
-  page.player.act({ do: 'crash', node: 'n1' })
+  page.player.intervene({ do: 'crash', node: 'n1' })
   watch(page)
   await page.press()
   expect(page.seen).toBe(stood)

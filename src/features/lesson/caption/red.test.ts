@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
 import type { Micros } from '../../../core/engine/protocol.ts'
 import { loadProtocol } from '../../../content/protocol-registry.ts'
-import { beatsOf, playedIn } from '../../../runtime/player/pace.ts'
+import { getCues, getPlaybackAdvance } from '../../../runtime/player/pace.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
 import { Run } from '../../../runtime/run.ts'
 import { stepSignificant } from '../../../ui/timeline/stepping/violation.ts'
@@ -21,11 +21,11 @@ const runs = await Promise.all(
 test.each(runs)('%s: red is said where a promise has just broken, and only there', (_, run) => {
   const { plan, timeline } = run
   timeline.advanceTo(plan.endsAt)
-  const red = beatsOf(plan).map(({ at, say }) => ({
+  const red = getCues(plan).map(({ at, text: say }) => ({
     say,
     isRed: captionAt(run, timeline.momentAt(at)).tone === 'broken',
   }))
-  expect(red).toEqual(beatsOf(plan).map(({ say, isBroken }) => ({ say, isRed: isBroken })))
+  expect(red).toEqual(getCues(plan).map(({ text: say, isBroken }) => ({ say, isRed: isBroken })))
 })
 
 test.each(runs)('%s: a step by significant events passes no moment at which a promise breaks', (_, run) => {
@@ -34,9 +34,9 @@ test.each(runs)('%s: a step by significant events passes no moment at which a pr
   const { broken } = standingAt(run, timeline.momentAt(plan.endsAt))
   const times = broken.flatMap(({ since = plan.endsAt }) => (since < plan.endsAt ? since : []))
   const player = createPlayer({ run, at: 0 })
-  player.narrate('none')
+  player.setNarration('none')
   const stepped = (from: Micros, by: 1 | -1) => {
-    player.travelTo(timeline.momentAt(from))
+    player.seekToMoment(timeline.momentAt(from))
     stepSignificant(player, by)
     return player.getState().at
   }
@@ -47,7 +47,7 @@ test.each(runs)('%s: a step by significant events passes no moment at which a pr
 test.each(runs)('%s asks within 20 s of watching, and is over within 40', (_, { plan }) => {
   const msTo = (us: number) => {
     let ms = 0
-    for (let at = 0; at < us; ms += 50) at += playedIn(plan, at, 50)
+    for (let at = 0; at < us; ms += 50) at += getPlaybackAdvance(plan, at, 50)
     return ms
   }
   const asked = plan.scenario.stops?.find(({ ask }) => ask !== undefined)?.when

@@ -8,8 +8,8 @@ import { openlyOf, sentencesOf } from '../../../view-model/narration/counterfact
 import type { Finding } from '../../../view-model/narration/counterfactual/claims.ts'
 import { isSoStill, recounted } from '../../../view-model/narration/counterfactual/revalidate.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { momentAt } from '../../../runtime/player/session.ts'
-import { openQuestions } from '../../../runtime/player/stops.ts'
+import { simulateToTime } from '../../../runtime/player/session.ts'
+import { getUnansweredQuestions } from '../../../runtime/player/stops.ts'
 import { captionAt } from '../../../view-model/narration/caption.ts'
 import { BigPlayButton } from '../../../ui/timeline/transport/BigPlayButton.tsx'
 import { CaptionBox } from '../caption/CaptionBox.tsx'
@@ -43,7 +43,7 @@ export function Changed() {
   const isPast = useView(() => found !== undefined && !isSoUntilRead(found, player))
   const leaders = useView(() => reignsUpTo(run, player.getState().moment).at(-1)?.leaders)
   const finding = isPast ? undefined : found
-  const [question] = openQuestions(plan, player.session())
+  const [question] = getUnansweredQuestions(plan, player.session())
   // What is so all the same would answer what the story still asks.
   const shown = finding && question ? openlyOf(finding) : finding
   const last = getUserEditsUpTo(plan, state.at).at(-1)
@@ -112,7 +112,7 @@ function isSoUntilRead(found: Finding, player: Player): boolean {
   const { status, at, moment, speed } = player.getState()
   if (status !== 'playing' || !isSoStill(found, run, moment)) return isSoStill(found, run, moment)
   const { pace, endsAt } = run.plan
-  const then = momentAt(run.timeline, Math.min(at + Math.round(pace * speed * LEAST_MS), endsAt))
+  const then = simulateToTime(run.timeline, Math.min(at + Math.round(pace * speed * LEAST_MS), endsAt))
   return isSoStill(recounted(found, run, then), run, then)
 }
 
@@ -163,7 +163,7 @@ function Guess({ stop }: { stop: Stop }) {
       about: strings.inTheStory(),
       options: (stop.options ?? []).map(({ say }) => translate(say)),
       onAnswer(answer) {
-        player.answerTold(stop, answer)
+        player.answerAuthored(stop, answer)
         return guessText(stop, answer)
       },
     })
@@ -173,7 +173,7 @@ function Guess({ stop }: { stop: Stop }) {
       <Button look="link" className="said-link" onClick={guess}>
         {strings.guess()}
       </Button>{' '}
-      <Button look="link" className="said-link" onClick={() => player.answerTold(stop, 'skip')}>
+      <Button look="link" className="said-link" onClick={() => player.answerAuthored(stop, 'skip')}>
         {strings.justShowMe()}
       </Button>
     </>

@@ -13,9 +13,9 @@ const open = `You said “${answer}”. That was still undecided when the run en
 async function toldOf(id: string, atMs: number, node: string, check: string | null, moments: readonly number[]) {
   const scenario = await loadScenario(id)
   const player = createPlayer({ run: Run.create(scenario, await loadProtocol(scenario.protocol)), at: 0 })
-  player.narrate('none')
+  player.setNarration('none')
   player.seek(atMs * 1000)
-  player.act({ do: 'crash', node })
+  player.intervene({ do: 'crash', node })
   const expected = { run: player.run(), check, answer }
   return moments.map((ms) => {
     player.seek(ms * 1000)

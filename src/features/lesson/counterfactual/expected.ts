@@ -2,7 +2,7 @@ import { create } from 'zustand'
 import { standingAt } from '../../../view-model/narration/run-status.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import type { Run } from '../../../runtime/run.ts'
-import type { Answer } from '../../../runtime/player/session.ts'
+import type { StopAnswer } from '../../../runtime/player/session.ts'
 import type { Stop } from '../../../core/engine/scenario.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { outcomeOf, quoted } from '../outcome.ts'
@@ -61,7 +61,7 @@ export function cameSo({ run, check, answer }: Expected, player: Player): string
 }
 
 /** Whether a guess about the story was right. It stands in another run, and its question is gone: so it is named. */
-export function guessText(stop: Stop, answer: Answer): string {
+export function guessText(stop: Stop, answer: StopAnswer): string {
   const { said, right } = outcomeOf({ stop, answer })
   if (!said || !right) return ''
   return strings[said.right ? 'guessedRight' : 'guessedWrong']({

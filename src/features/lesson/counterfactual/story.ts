@@ -31,7 +31,7 @@ export function placesIn(work: Workspace): Places {
   const placeOf = (isIt: (entry: RunEntry) => boolean): number | undefined => {
     if (isIt(present)) return shown
     const told = toldOf(present, work)
-    const place = runs.findLastIndex((entry) => !entry.isPruned && isIt(entry) && toldOf(entry, work) === told)
+    const place = runs.findLastIndex((entry) => !entry.isHidden && isIt(entry) && toldOf(entry, work) === told)
     return place < 0 ? undefined : place
   }
   return { story: placeOf((entry) => isStory(entry, work)), other: placeOf((entry) => !isStory(entry, work)) }

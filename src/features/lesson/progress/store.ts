@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import { isRecord } from '../../../core/engine/errors.ts'
-import { type Narration, stopsOf } from '../../../runtime/player/stops.ts'
+import { type NarrationMode, getActiveStops } from '../../../runtime/player/stops.ts'
 import { isAuthoredRun } from '../../../core/engine/user-edits.ts'
 import { fromJson, webStorageItem } from '../../../ui/browser/web-storage.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
@@ -20,7 +20,7 @@ export interface Done {
 interface Progress {
   readonly scenarios: Readonly<Record<string, Done>>
   /** How much lessons tell; `fading`: less with each scenario of a chapter. */
-  readonly telling: Exclude<Narration, 'each'> | 'fading'
+  readonly telling: Exclude<NarrationMode, 'each'> | 'fading'
 }
 
 const KEY = 'faultline.progress'
@@ -85,7 +85,7 @@ export function keepProgress({ player, origin, isPreset }: Workspace): () => voi
     if (status === 'ended') note(id, { seen: true })
     // What a lecturer asks in a demo is no question of the scenario's.
     if (isRetold(entry, origin)) return
-    const last = stopsOf(entry.run.plan).length - 1
+    const last = getActiveStops(entry.run.plan).length - 1
     if (stop?.index === last) note(id, { seen: true })
     if (typeof stop?.answer === 'number') {
       note(id, { answers: { [`${entry.variant ?? ''}:${stop.index}`]: stop.answer } })

@@ -1,8 +1,8 @@
 import { useMemo } from 'react'
 import { isAuthoredRun } from '../../../core/engine/user-edits.ts'
-import { everyHalt, atStop } from '../../../runtime/player/sync.ts'
+import { locateAllStops, jumpToStop } from '../../../runtime/player/sync.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
-import { halting, type Halt } from '../../../runtime/player/stops.ts'
+import { findAdjacentStop, type LocatedStop } from '../../../runtime/player/stops.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { timeText } from '../../../view-model/scene/display-names.ts'
 import { translate } from '../../../lib/i18n.ts'
@@ -14,7 +14,7 @@ import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
 import { AboutKeys } from './SpeakerControls.tsx'
 import { strings } from './strings.ts'
 import type { Stop } from '../../../core/engine/scenario.ts'
-import type { Answer } from '../../../runtime/player/session.ts'
+import type { StopAnswer } from '../../../runtime/player/session.ts'
 import { Icon } from '../../../ui/components/Icon.tsx'
 
 const Sides = lazily(() => import('../../runs/compare/Sides.tsx'), 'Sides')
@@ -24,10 +24,10 @@ export function SpeakerView() {
   const player = usePlayer()
   const { stop, beside } = usePlayerState()
   const run = player.run()
-  const halts = useMemo(() => everyHalt(run), [run])
+  const halts = useMemo(() => locateAllStops(run), [run])
   const next = useView(() => {
     const { moment } = player.getState()
-    return halts.findIndex((halt) => halt === halting(halts, 1, moment, stop?.index))
+    return halts.findIndex((halt) => halt === findAdjacentStop(halts, 1, moment, stop?.index))
   })
   const shown = halts.findIndex(({ index }) => index === stop?.index)
   const count = halts.length
@@ -69,7 +69,7 @@ function Caption() {
 
 interface NextProps {
   readonly run: Run
-  readonly halt: Halt | undefined
+  readonly halt: LocatedStop | undefined
   readonly number: number
   readonly count: number
 }
@@ -101,8 +101,8 @@ function Next({ run, halt, number, count }: NextProps) {
 function StillAt({ run, number }: { run: Run; number: number }) {
   const player = useMemo(() => {
     const still = createPlayer({ run, at: 0 })
-    const there = atStop(still.session(), number)
-    if (there) still.stand(there, false)
+    const there = jumpToStop(still.session(), number)
+    if (there) still.setSession(there, false)
     return still
   }, [run, number])
   return <Stage player={player} />
@@ -126,7 +126,7 @@ function Notes({ run }: { run: Run }) {
 }
 
 /** A stop as the lecturer needs it: with its right answer, the reason and a note, before anybody has been asked. */
-function StopCard({ stop, answer }: { stop: Stop; answer?: Answer | undefined }) {
+function StopCard({ stop, answer }: { stop: Stop; answer?: StopAnswer | undefined }) {
   const { say, ask, options = [], because, note } = stop
   return (
     <div className="stop-card">

@@ -99,7 +99,7 @@ describe('two windows', () => {
   test('the one that comes is shown what the other shows, faults included', async () => {
     const work = await openFirst()
     work.player.seek(2_000_000)
-    work.player.act({ do: 'crash', node: 'n2' })
+    work.player.intervene({ do: 'crash', node: 'n2' })
     const audience = page('audience', work)
     const speaker = page('speaker')
     await within5s(() => expect(speaker.shown).toEqual(audience.shown))
@@ -138,7 +138,7 @@ describe('two windows', () => {
   test('a fault makes the other one show the run that has it, at the same moment', async () => {
     const { audience, speaker } = await lecture()
     audience.player.seek(1_000_000)
-    audience.player.act({ do: 'crash', node: 'n3' })
+    audience.player.intervene({ do: 'crash', node: 'n3' })
     await within5s(() => expect(speaker.shown).toEqual(audience.shown))
     expect(speaker.shown.scripts[0]?.length).toBeGreaterThan(0)
   })
@@ -152,10 +152,10 @@ describe('two windows', () => {
 
   test('two runs that are compared in the one are compared in the other, whichever side acts go to', async () => {
     const { audience, speaker } = await lecture()
-    audience.player.narrate('none')
+    audience.player.setNarration('none')
     audience.player.seek(3_000_000)
     audience.player.seek(1_000_000)
-    audience.player.act({ do: 'crash', node: 'n3' })
+    audience.player.intervene({ do: 'crash', node: 'n3' })
     audience.player.rename(1, 'Without S3')
     audience.player.compare(0)
     await within5s(() => expect(speaker.shown).toEqual(audience.shown))
@@ -188,7 +188,7 @@ describe('two windows', () => {
       when: 1,
       say: `a stop that says ${(i * 7919) % 9973} ${i * i}`,
     }))
-    audience.player.retell({ stops })
+    audience.player.annotate({ stops })
     const link = await linkTo(audience.work as Workspace).then(
       () => 'a link',
       () => 'too large',
@@ -220,7 +220,7 @@ describe('windows that go and come back', () => {
   test('an audience that is opened again is shown the lecture, not what it opens on', async () => {
     const { audience, speaker } = await lecture()
     audience.player.seek(1_000_000)
-    audience.player.act({ do: 'crash', node: 'n3' })
+    audience.player.intervene({ do: 'crash', node: 'n3' })
     await within5s(() => expect(speaker.shown).toEqual(audience.shown))
     audience.leave()
     await settled()
@@ -234,7 +234,7 @@ describe('windows that go and come back', () => {
   test('an audience that is loaded again keeps its own work, and is asked nothing', async () => {
     const { audience, speaker } = await lecture()
     audience.player.seek(1_000_000)
-    audience.player.act({ do: 'crash', node: 'n3' })
+    audience.player.intervene({ do: 'crash', node: 'n3' })
     await within5s(() => expect(speaker.shown).toEqual(audience.shown))
     const file = packWork(audience.work as Workspace)
     audience.leave()
@@ -250,7 +250,7 @@ describe('windows that go and come back', () => {
     const { audience, speaker } = await lecture()
     audience.player.seek(3_000_000)
     audience.player.seek(1_000_000)
-    audience.player.act({ do: 'crash', node: 'n3' })
+    audience.player.intervene({ do: 'crash', node: 'n3' })
     audience.player.compare(0)
     audience.player.loop({ from: 500_000, to: 900_000 })
     await within5s(() => expect(speaker.shown).toEqual(audience.shown))
@@ -266,7 +266,7 @@ describe('windows that go and come back', () => {
   test('what an audience does with itself while it comes up is no act of the lecture', async () => {
     const { audience, speaker } = await lecture()
     const again = page('audience', await openPreset('E1'))
-    again.player.narrate('none')
+    again.player.setNarration('none')
     again.player.seek(500_000)
     again.player.seek(700_000)
     await within5s(() => expect(again.shown).toEqual(audience.shown))

@@ -1,6 +1,6 @@
 import type { StoreApi } from 'zustand'
 import type { RunEntry } from '../../../runtime/player/run-list.ts'
-import { mirror, standingOf } from '../../../runtime/player/sync.ts'
+import { applyPlayerPosition, getPlayerPosition } from '../../../runtime/player/sync.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { type Hall, hall } from '../state.ts'
 import { FileError } from '../../saved-work/error.ts'
@@ -154,7 +154,7 @@ export class WindowSync {
       isPlaying: work.player.getState().status === 'playing',
       isDark: this.part.hall.getState().isDark,
       ...(going && { going: packed ? going : { ...going, lecture: undefined } }),
-      standing: standingOf(work.player.session()),
+      standing: getPlayerPosition(work.player.session()),
     })
   }
 
@@ -205,7 +205,7 @@ export class WindowSync {
     this.part.hall.setState({ isDark: state.isDark })
     if (this.work && state.going) this.part.course.take(this.work, state.going)
     if (this.work && !standsThere(this.work.player, state)) {
-      this.work.player.stand(mirror(this.work.player.session(), state.standing), state.isPlaying)
+      this.work.player.setSession(applyPlayerPosition(this.work.player.session(), state.standing), state.isPlaying)
     }
     this.isFollowing = false
   }
@@ -215,7 +215,7 @@ export class WindowSync {
 function standsThere(player: Player, { standing, isPlaying }: State): boolean {
   const { status, speed } = player.getState()
   if (isPlaying !== (status === 'playing')) return false
-  const here = standingOf(player.session())
+  const here = getPlayerPosition(player.session())
   if (!isPlaying) return JSON.stringify(here) === JSON.stringify(standing)
   const still = { exactAt: 0, moment: null }
   if (JSON.stringify({ ...here, ...still }) !== JSON.stringify({ ...standing, ...still })) return false

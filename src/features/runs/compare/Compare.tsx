@@ -73,7 +73,7 @@ function tryToBreak(player: Player, entry: RunEntry): void {
   const place = player.getState().runs.indexOf(entry)
   player.compare(null)
   player.show(place)
-  player.home()
+  player.seekToStart()
 }
 
 /** To scale, so that nobody has to read the numbers. */
@@ -128,7 +128,7 @@ function goTo(player: Player, { at, a, b }: Parted): void {
   const state = player.getState()
   const { first } = pairOf(state)?.[0] === state.shown ? a : b
   const { timeline } = player.run()
-  player.travelTo(first ? timeline.momentOfStep(first.step) : timeline.momentAt(at))
+  player.seekToMoment(first ? timeline.momentOfStep(first.step) : timeline.momentAt(at))
 }
 
 /** Below two stages there is one timeline: that of the run which was touched last. On a phone only that one is in sight. */

@@ -7,7 +7,7 @@ import { strings } from './strings.ts'
 export function CompareButton() {
   const player = usePlayer()
   const { runs, beside } = usePlayerState()
-  if (runs.filter(({ isPruned }) => !isPruned).length < 2) return null
+  if (runs.filter(({ isHidden: isPruned }) => !isPruned).length < 2) return null
   return (
     <Button
       look="outline"

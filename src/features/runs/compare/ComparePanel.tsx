@@ -74,7 +74,7 @@ function Variants() {
   const { origin } = work
   const { runs, shown } = usePlayerState()
   const from = runs[shown]?.source?.origin ?? origin
-  const present = runs.filter(({ isPruned }) => !isPruned).map(({ title }) => title)
+  const present = runs.filter(({ isHidden: isPruned }) => !isPruned).map(({ title }) => title)
   // The fix has a button of its own, and the page's opening is the same story on a stage of its own.
   const variants = (origin.variants ?? []).filter(
     ({ id, title }) => !['fixed', 'opening', 'welcome'].includes(id) && !present.includes(title),

@@ -26,7 +26,7 @@ function Runs() {
   const player = usePlayer()
   const { runs, shown } = usePlayerState()
   const group = useId()
-  const inSight = runs.map((entry, index) => ({ entry, index })).filter(({ entry }) => !entry.isPruned)
+  const inSight = runs.map((entry, index) => ({ entry, index })).filter(({ entry }) => !entry.isHidden)
   return (
     <div className="flex min-w-0 items-center gap-1">
       <fieldset className="flex h-11 max-w-64 min-w-0 items-center overflow-x-auto rounded-pill border-[1.5px] border-border px-1.5 [scrollbar-width:none]">

@@ -50,7 +50,7 @@ function Title({ entry }: { entry: RunEntry }) {
   const state = usePlayerState()
   const text = useTitle(entry)
   const pair: readonly number[] = pairOf(state) ?? []
-  const others = state.runs.filter((one, index) => !one.isPruned && !pair.includes(index))
+  const others = state.runs.filter((one, index) => !one.isHidden && !pair.includes(index))
   if (others.length === 0) return <h2 className="compare-title">{text}</h2>
   return (
     <select

@@ -20,7 +20,7 @@ async function atItsFix(id: string, variant?: string) {
   const work = await openPreset(id, variant)
   const { player, origin } = work
   while (player.getState().status !== 'ended') {
-    player.end()
+    player.seekToEnd()
     if (player.getState().status === 'asking') player.answer('skip')
   }
   const fix = origin.variants?.find((each) => each.id === 'fixed')
@@ -51,7 +51,7 @@ test('whoever looks at the fixed run alone is told that it is the fixed one, wha
   expect(isFixed(player.run(), work)).toBe(true)
   expect(placesIn(work)).toEqual({ story: 0, other: 1 })
   player.seek(1_000_000)
-  player.act({ do: 'crash', node: 'n2' })
+  player.intervene({ do: 'crash', node: 'n2' })
   expect(isFixed(player.run(), work)).toBe(true)
   expect(isOwn(work)).toBe(true)
 })
@@ -111,14 +111,14 @@ test('Vector clocks catch concurrency, and its fix: where they part is told by w
   const work = await openPreset('D7')
   const { player } = work
   player.seek(1_020_000)
-  player.act({ do: 'crash', node: 'S1' })
+  player.intervene({ do: 'crash', node: 'S1' })
   const run = player.run()
   const fixed = mendedOf(run, work)
   if (!fixed) throw new Error('D7 has a fix')
   const mine = player.getState().shown
   player.addRun(fixed, { title: 'fixed' })
   player.compare(mine)
-  player.end()
+  player.seekToEnd()
   const parting = partingIn(compared(player))
   expect(parting && nextIn(parting, run.plan)).toEqual([
     '0.84 s: Ana writes cart = tea through S1; the write is stamped 3.840 s.',

@@ -43,7 +43,7 @@ const capital = (text: string): string => text.charAt(0).toUpperCase() + text.sl
 /** Of the others in sight: the one that the shown run was made of, else the latest that was made of it, else the latest. */
 function otherOf({ runs, shown }: PlayerState): number | undefined {
   const present = runs[shown]
-  const others = runs.flatMap((entry, index) => (index === shown || entry.isPruned ? [] : [{ entry, index }]))
+  const others = runs.flatMap((entry, index) => (index === shown || entry.isHidden ? [] : [{ entry, index }]))
   const other =
     others.find(({ entry }) => entry.id === present?.parent) ??
     others.findLast(({ entry }) => entry.parent === present?.id) ??
@@ -61,7 +61,7 @@ export function endComparing(player: Player): void {
   if (beside && isTheFix(present) && hasFix) player.show(beside.index)
   player.compare(null)
   const { run, frontier } = (isTheFix(present) ? other : present) ?? {}
-  if (hasFix && run && frontier && frontier.at >= run.plan.endsAt) player.end()
+  if (hasFix && run && frontier && frontier.at >= run.plan.endsAt) player.seekToEnd()
 }
 
 /** Two stages under one playhead, or one again. */

@@ -2,7 +2,7 @@ import * as v from 'valibot'
 import { inputLimits, assertValueWithinLimits } from '../../../core/engine/input-limits.ts'
 import { isRecord, ScenarioError, formatValue } from '../../../core/engine/errors.ts'
 import { parseWithSchema } from '../../../core/engine/parse-scenario.ts'
-import type { Status } from '../../../runtime/player/player.ts'
+import type { PlayerStatus } from '../../../runtime/player/player.ts'
 
 /**
  * What the page of an embedded Faultline (`?embed=1`) and the page around it say to each other, by `postMessage`. Everyone else's
@@ -70,12 +70,12 @@ export type News =
       readonly variant?: string
       readonly atMs: number
       readonly endMs: number
-      readonly status: Status
+      readonly status: PlayerStatus
       /** Whom a line of a script may name, by id. */
       readonly nodes: readonly { readonly id: string; readonly name: string }[]
     }
   /** At once when the status changes or the playhead leaps, and four times a second while it moves. */
-  | { readonly type: 'time'; readonly atMs: number; readonly status: Status }
+  | { readonly type: 'time'; readonly atMs: number; readonly status: PlayerStatus }
   /** Something worth telling has happened, as a sentence. Of a leap forward, the last eight. */
   | { readonly type: 'event'; readonly kind: string; readonly atMs: number; readonly text: string }
   /** At the playhead a promise is broken, or no longer (`holds`: it was mended, or the playhead has gone back). */

@@ -156,7 +156,7 @@ export function obey(command: Exclude<Command, { type: 'open' }>, player: Player
       if ('atMs' in line)
         throw new ScenarioError('line.atMs', formatValue(line['atMs']), 'no time: it happens at the playhead')
       // The player checks it as any line of a script.
-      return player.act(line as unknown as UntimedIntervention)
+      return player.intervene(line as unknown as UntimedIntervention)
     }
   }
 }

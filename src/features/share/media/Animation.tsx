@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { Loop } from '../../../runtime/player/session.ts'
+import type { LoopInterval } from '../../../runtime/player/session.ts'
 import { isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
 import { timeText } from '../../../view-model/scene/display-names.ts'
 import { narrate } from '../../../view-model/scene/narrate.ts'
@@ -27,7 +27,7 @@ export function Animation({ look }: { look: Look }) {
   const events = toldUpTo(run, moment, BEGINNINGS).filter((event) => event.at < at)
   const [from, setFrom] = useState<number>()
   const begin = events.find(({ id }) => id === from)
-  const stretch: Loop = loop ?? (begin ? { from: begin.at, to: at } : lastStretch(at, plan.pace))
+  const stretch: LoopInterval = loop ?? (begin ? { from: begin.at, to: at } : lastStretch(at, plan.pace))
   const isEmpty = stretch.from >= stretch.to
   const longest = formats.find(({ mostMs }) => isTooLong(stretch, plan.pace, mostMs))
   return (

@@ -1,4 +1,4 @@
-import type { Loop } from '../../../runtime/player/session.ts'
+import type { LoopInterval } from '../../../runtime/player/session.ts'
 import { OffscreenStage, type Subject } from './OffscreenStage.ts'
 import type { Format } from './formats.ts'
 import { shotsOf, fileName, type Look } from './frames.ts'
@@ -9,7 +9,7 @@ import { strings } from './strings.ts'
 import type { Clock } from '../../../ui/stage/draw/motion.ts'
 
 interface Order extends Subject {
-  readonly stretch: Loop
+  readonly stretch: LoopInterval
   readonly look: Look
   readonly format: Format
 }

@@ -6,12 +6,12 @@ import type { Layout } from '../../../view-model/scene/layout/layout.ts'
 import { sealAt, threadBetween } from '../../../view-model/scene/layout/conflict-line.ts'
 import type { Gaze } from '../../../view-model/scene/scene.ts'
 import { hasThread } from '../../../view-model/scene/visibility.ts'
-import { beatAt, beatsOf } from '../../../runtime/player/pace.ts'
+import { cueAt, getCues } from '../../../runtime/player/pace.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { verdictsAt } from '../../../runtime/verdicts.ts'
-import { LASTS_MS } from '../../../runtime/player/slow-motion.ts'
+import { ANIMATION_MS } from '../../../runtime/player/slow-motion.ts'
 import { lookTogether } from '../../state/throttled-subscribe.ts'
 import { SvgNode, rounded } from './svg-node.ts'
 import type { StageRenderer } from './stage-renderer.ts'
@@ -28,7 +28,7 @@ type Ends = readonly [NodeId, NodeId]
 export function clashAt(run: Run, moment: Moment): Ends | undefined {
   const { plan, timeline } = run
   if (!hasThread(plan)) return undefined
-  if (isAuthoredRun(plan) && beatsOf(plan).length > 0 && !beatAt(plan, moment.at)?.isBroken) return undefined
+  if (isAuthoredRun(plan) && getCues(plan).length > 0 && !cueAt(plan, moment.at)?.isBroken) return undefined
   const { operations, nodes } = timeline.worldAt(moment)
   const clientOf = (op: string) => operations.find((record) => record.op.id === op)?.client
   const clashes: { readonly at: number; readonly who: readonly (NodeId | undefined)[] }[] = []
@@ -61,8 +61,8 @@ export const gazeAt = (ends: Ends, { plan }: Run): Gaze => ({
 export function joinClash(drawing: StageRenderer, player: Player, fadesRest = true): () => void {
   const thread = new Thread(drawing, drawing.motion())
   const seen = new Set<string>()
-  let last: ReturnType<typeof beatAt>
-  const beatNow = () => beatAt(player.run().plan, player.getState().moment.at)
+  let last: ReturnType<typeof cueAt>
+  const beatNow = () => cueAt(player.run().plan, player.getState().moment.at)
   const look = (): undefined => {
     const { status, moment } = player.getState()
     const isPlaying = status === 'playing'
@@ -71,10 +71,10 @@ export function joinClash(drawing: StageRenderer, player: Player, fadesRest = tr
     last = beat
     const ends = isOutcomeHidden(player) ? undefined : clashAt(run, moment)
     const isNew = thread.join(ends, isPlaying)
-    if (fadesRest) drawing.speakOf(ends ? gazeAt(ends, run) : isPlaying ? beat?.eye : undefined)
+    if (fadesRest) drawing.speakOf(ends ? gazeAt(ends, run) : isPlaying ? beat?.focus : undefined)
     if (!isNew || seen.has(String(ends))) return
     seen.add(String(ends))
-    if (!beat) player.linger(LASTS_MS.clash)
+    if (!beat) player.holdPlayback(ANIMATION_MS.conflict)
   }
   drawing.bring((_, layout, ink) => thread.draw(layout, ink))
   look()

@@ -2,7 +2,7 @@ import { easeCubicOut } from 'd3-ease'
 import { line } from 'd3-shape'
 import type { Sizes } from '../../../view-model/scene/layout/sizes.ts'
 import type { NodeModel } from '../../../view-model/scene/nodes.ts'
-import { LASTS_MS } from '../../../runtime/player/slow-motion.ts'
+import { ANIMATION_MS } from '../../../runtime/player/slow-motion.ts'
 import { SvgNode, rounded } from './svg-node.ts'
 import { partOf, type Motion } from './motion.ts'
 
@@ -57,7 +57,7 @@ export class CrashEffect {
     }
     this.motion.run(FLIES_MS, (ageMs) => {
       const fallen = partOf(ageMs, 0, DROP_MS)
-      const faded = partOf(ageMs, DROP_MS, LASTS_MS.crash)
+      const faded = partOf(ageMs, DROP_MS, ANIMATION_MS.crash)
       this.group.show(ageMs < FLIES_MS).moveTo(0, fallen * DROP_PX)
       for (const [side, half] of this.halves.entries()) {
         half.set('transform', `rotate(${rounded((side === 0 ? -1 : 1) * fallen * 5)},0,${radius})`)

@@ -2,12 +2,12 @@ import { select } from 'd3-selection'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
 import type { Layout } from '../../../view-model/scene/layout/layout.ts'
 import type { WordRoom } from '../../../view-model/scene/layout/label-slots.ts'
-import { LASTS_MS } from '../../../runtime/player/slow-motion.ts'
+import { ANIMATION_MS } from '../../../runtime/player/slow-motion.ts'
 import { SvgNode, rounded } from './svg-node.ts'
 import { partOf, type Motion } from './motion.ts'
 
 /** First the crack runs through the stage, then the sides take their tints; it closes the other way round, and leaves a scar for a while. */
-const { crack: CRACK_MS, cut: OPENING_MS } = LASTS_MS
+const { crack: CRACK_MS, cut: OPENING_MS } = ANIMATION_MS
 const SCAR_MS = 1000
 
 const path = (points: readonly Point[]): string =>

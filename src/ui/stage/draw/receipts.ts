@@ -9,7 +9,7 @@ import { reachOf } from '../../../view-model/scene/layout/receipt-slots.ts'
 import type { Scene } from '../../../view-model/scene/scene.ts'
 import { SvgNode, rounded } from './svg-node.ts'
 import { textWidth } from './text-measure.ts'
-import { LASTS_MS } from '../../../runtime/player/slow-motion.ts'
+import { ANIMATION_MS } from '../../../runtime/player/slow-motion.ts'
 import { partOf, type Motion } from './motion.ts'
 import { tetherOf } from './tether.ts'
 import { inTwo } from './wrap.ts'
@@ -115,7 +115,7 @@ class Card {
       this.motion.stop()
       this.apart(0, small)
     } else if (this.wasWhole)
-      this.motion.run(LASTS_MS.tear, (ageMs) => this.apart(partOf(ageMs, 0, LASTS_MS.tear), small))
+      this.motion.run(ANIMATION_MS.tear, (ageMs) => this.apart(partOf(ageMs, 0, ANIMATION_MS.tear), small))
     else if (!this.motion.isRunning) this.apart(1, small)
     this.wasWhole = !receipt.isTorn
   }

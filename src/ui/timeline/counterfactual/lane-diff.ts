@@ -1,7 +1,7 @@
 import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
 import type { Stop } from '../../../core/engine/scenario.ts'
 import { twinsAt } from '../../../view-model/narration/counterfactual/run-pair.ts'
-import { placed } from '../../../runtime/player/stops.ts'
+import { locateStops } from '../../../runtime/player/stops.ts'
 import type { Run } from '../../../runtime/run.ts'
 import type { Break } from '../lanes/violations.ts'
 import { lanesOf, type Lane } from '../lanes/build-lanes.ts'
@@ -28,7 +28,7 @@ export function withoutAt(run: Run, at: Micros, open: readonly Stop[]): Without 
   const { timeline } = twins.without
   const since = msToMicros(twins.act.intervention.atMs)
   timeline.advanceTo(at)
-  const question = placed(open, timeline)[0]?.moment
+  const question = locateStops(open, timeline)[0]?.moment
   const to = Math.min(at, question?.at ?? Infinity)
   if (to <= since) return undefined
   // What is red in one run only because the other may not say so is no difference.

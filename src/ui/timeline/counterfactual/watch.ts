@@ -3,7 +3,7 @@ import { getUserEditsUpTo } from '../../../core/engine/user-edits.ts'
 import type { Moment } from '../../../core/engine/timeline.ts'
 import type { Finding } from '../../../view-model/narration/counterfactual/claims.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { openQuestions } from '../../../runtime/player/stops.ts'
+import { getUnansweredQuestions } from '../../../runtime/player/stops.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { createWorkerClient, type WorkerClient } from '../../browser/worker-client.ts'
 import { frontierOf } from '../frontier.ts'
@@ -87,7 +87,7 @@ export function watchTwin(player: Player, tell: (found: Found) => void): () => v
     askAbout(run, async ({ api: call, guard: hear }) => {
       const change = await hear(call.comparedAt(moment))
       const { at } = frontierOf(player)
-      const open = openQuestions(run.plan, player.session())
+      const open = getUnansweredQuestions(run.plan, player.session())
       const wish = `${at} ${open.length}`
       if (known?.wish !== wish) known = { wish, without: await hear(call.withoutAt(at, open)) }
       return { run, moment, change, without: known.without }
@@ -106,7 +106,7 @@ export function watchTwin(player: Player, tell: (found: Found) => void): () => v
 
   const wishOf = (): string => {
     const { moment } = player.getState()
-    const open = openQuestions(player.run().plan, player.session())
+    const open = getUnansweredQuestions(player.run().plan, player.session())
     return `${moment.at} ${moment.step} ${frontierOf(player).at} ${open.length}`
   }
   const ask = async () => {

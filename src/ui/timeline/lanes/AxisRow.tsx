@@ -1,15 +1,15 @@
 import { useMemo, useRef } from 'react'
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
-import type { Loop } from '../../../runtime/player/session.ts'
-import { stopsOf } from '../../../runtime/player/stops.ts'
+import type { LoopInterval } from '../../../runtime/player/session.ts'
+import { getActiveStops } from '../../../runtime/player/stops.ts'
 import { timeText } from '../../../view-model/scene/display-names.ts'
 import { tickEvery, ticks } from '../pane/axis.ts'
 import { usePlayheadEffect } from '../usePlayheadEffect.ts'
 
 interface BelowProps {
   readonly plan: Plan
-  readonly loop: Loop | undefined
+  readonly loop: LoopInterval | undefined
   readonly x: (at: number) => number
   readonly width: number
   /** Between two words of the axis. */
@@ -39,7 +39,7 @@ export function AxisRow({ plan, loop, x, width, apart, y }: BelowProps) {
   })
   return (
     <>
-      {stopsOf(plan).map(
+      {getActiveStops(plan).map(
         ({ when, say }) =>
           typeof when === 'number' && (
             <span key={say} className="lanes-stop" style={{ left: x(msToMicros(when)), top: y + 2 }} />

@@ -7,7 +7,7 @@ import { useUi } from '../../state/ui-store.ts'
 import { usePlayerState, usePlayer } from '../../state/usePlayer.ts'
 import type { Moment } from '../../../core/engine/timeline.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { hiddenAt, isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
+import { getHiddenNodes, isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { useSize } from '../pane/useTimePane.ts'
 import { lookTogether } from '../../state/throttled-subscribe.ts'
@@ -138,6 +138,6 @@ function look(player: Player, before?: Seen): Seen {
         run,
         frontier,
         isVeiled: veiled,
-        lanes: lanesOf(run, frontier, veiled, hiddenAt(player, frontier.at)),
+        lanes: lanesOf(run, frontier, veiled, getHiddenNodes(player, frontier.at)),
       }
 }

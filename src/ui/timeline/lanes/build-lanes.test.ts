@@ -5,7 +5,7 @@ import { applyVariant } from '../../../core/engine/parse-scenario.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { Run } from '../../../runtime/run.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
-import { hiddenAt } from '../../../runtime/player/spoilers.ts'
+import { getHiddenNodes } from '../../../runtime/player/spoilers.ts'
 import { standingAt } from '../../../view-model/narration/run-status.ts'
 import { withoutAt } from '../counterfactual/lane-diff.ts'
 import { lanesOf, type RunInLanes } from './build-lanes.ts'
@@ -167,7 +167,7 @@ test('E1: a clock that nobody reads parts no lane, also while the story still as
 test('C1: until its question is answered, the lanes do not tell who is dead, who asleep and who cut off', async () => {
   const run = await opened('C1')
   const player = createPlayer({ run, at: 6_000_000 })
-  const seen = () => lanesOf(run, player.getState().moment, true, hiddenAt(player))
+  const seen = () => lanesOf(run, player.getState().moment, true, getHiddenNodes(player))
   const workers = ['W1', 'W2', 'W3'].map((name) => lane(seen(), name)?.bands.map(({ role }) => role))
   expect([seen().cracks, seen().deeds, ...workers]).toEqual([[], [], ['up'], ['up'], ['up']])
   player.seek(6_990_000)

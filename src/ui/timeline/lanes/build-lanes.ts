@@ -14,7 +14,7 @@ import {
 } from '../../../view-model/scene/fault-intervals.ts'
 import { nameOf } from '../../../view-model/scene/display-names.ts'
 import { standingAt } from '../../../view-model/narration/run-status.ts'
-import type { Hidden } from '../../../runtime/player/spoilers.ts'
+import type { HiddenNodes } from '../../../runtime/player/spoilers.ts'
 import { breaksOf, type Break } from './violations.ts'
 import { callsOf, type Call } from './calls.ts'
 import { bandsOf, type Band } from './bands.ts'
@@ -70,7 +70,7 @@ function deedsIn({ plan, trace }: Timeline, count: number): readonly Deed[] {
 }
 
 /** `isVeiled`: nothing is red yet. `hidden`: of whom nothing is told yet, since when. */
-export function lanesOf(run: Run, moment: Moment, isVeiled: boolean, hidden?: Hidden): RunInLanes {
+export function lanesOf(run: Run, moment: Moment, isVeiled: boolean, hidden?: HiddenNodes): RunInLanes {
   const { timeline, plan } = run
   const count = timeline.traceCount(moment)
   const bands = bandsOf(getRoleChanges(timeline, moment), plan.protocol)

@@ -1,6 +1,6 @@
 import { useId, type ReactNode } from 'react'
 import { nameOf } from '../../../view-model/scene/display-names.ts'
-import type { Stride } from '../../../runtime/player/moments.ts'
+import type { StepFilter } from '../../../runtime/player/stepping.ts'
 import { Button } from '../../components/Button.tsx'
 import { Icon } from '../../components/Icon.tsx'
 import { useReturnFocus } from '../../hooks/useReturnFocus.ts'
@@ -66,7 +66,7 @@ function Group({ title, beside, children }: { title: string; beside?: ReactNode;
 }
 
 /** Without a stride there is nothing to go to. */
-function Step({ stride, name }: { stride?: Stride; name: string }) {
+function Step({ stride, name }: { stride?: StepFilter; name: string }) {
   const player = usePlayer()
   const go = (by: 1 | -1) => () => stride !== undefined && player.step(by, stride)
   const isOff = stride === undefined

@@ -1,6 +1,6 @@
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import type { Loop } from '../../../runtime/player/session.ts'
+import type { LoopInterval } from '../../../runtime/player/session.ts'
 import { timeText } from '../../../view-model/scene/display-names.ts'
 import { strings } from './strings.ts'
 
@@ -10,8 +10,8 @@ export type Edge = 'from' | 'to'
  * The stretch with one of its ends at `at`. Without another end it reaches to that of the run; ends that come the wrong way round
  * change places. Null: nothing would be left of it.
  */
-export function withEdge(loop: Loop | undefined, edge: Edge, at: Micros, endsAt: Micros): Loop | null {
-  const { from, to }: Loop = { ...(loop ?? { from: 0, to: endsAt }), [edge]: at }
+export function withEdge(loop: LoopInterval | undefined, edge: Edge, at: Micros, endsAt: Micros): LoopInterval | null {
+  const { from, to }: LoopInterval = { ...(loop ?? { from: 0, to: endsAt }), [edge]: at }
   return from === to ? null : { from: Math.min(from, to), to: Math.max(from, to) }
 }
 

@@ -28,7 +28,7 @@ export function runUntil(player: Player, goal: Goal): void {
   patiently(() => {
     if (player.run() !== run) return
     const found = find(run, moment)
-    if (found) player.travelTo(found)
+    if (found) player.seekToMoment(found)
     else showToast({ text: none() })
   })
 }

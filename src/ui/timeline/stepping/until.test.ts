@@ -4,7 +4,7 @@ import { loadScenario } from '../../../content/scenario-registry.ts'
 import { loadProtocol } from '../../../content/protocol-registry.ts'
 import type { Moment } from '../../../core/engine/timeline.ts'
 import { Run } from '../../../runtime/run.ts'
-import { untilQuiet } from '../../../runtime/player/moments.ts'
+import { findNextQuietMoment } from '../../../runtime/player/stepping.ts'
 import { verdictsAt } from '../../../runtime/verdicts.ts'
 import { at, openingRun } from '../../../view-model/narration/testing/opening.ts'
 import { untilViolation, untilQuietOrBroken } from './violation.ts'
@@ -74,7 +74,7 @@ describe('until it is quiet', () => {
   test('where nothing breaks, it is where it falls quiet', async () => {
     const run = await runOf('A3')
     expect(placesOf(run, untilViolation)).toEqual([])
-    expect(untilQuietOrBroken(run, start)).toEqual(untilQuiet(run.timeline, start))
+    expect(untilQuietOrBroken(run, start)).toEqual(findNextQuietMoment(run.timeline, start))
   })
 })
 

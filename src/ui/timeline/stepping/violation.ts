@@ -1,6 +1,12 @@
 import type { Verdict } from '../../../core/checkers/verdict.ts'
 import type { Moment } from '../../../core/engine/timeline.ts'
-import { isAfter, nextMoment, previousMoment, quietUsOf, untilQuiet } from '../../../runtime/player/moments.ts'
+import {
+  isMomentAfter,
+  findNextMoment,
+  findPreviousMoment,
+  getQuietPeriodUs,
+  findNextQuietMoment,
+} from '../../../runtime/player/stepping.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { verdictsAt } from '../../../runtime/verdicts.ts'
@@ -16,9 +22,9 @@ export function untilViolation(run: Run, now: Moment): Moment | undefined {
 /** Until it is quiet, or to where a promise breaks before that: also in the midst of what would else be the quiet. */
 export function untilQuietOrBroken(run: Run, now: Moment): Moment | undefined {
   const { timeline, plan } = run
-  const quiet = untilQuiet(timeline, now)
+  const quiet = findNextQuietMoment(timeline, now)
   if (!quiet) return untilViolation(run, now)
-  return breaksBetween(run, now, timeline.momentAt(quiet.at + quietUsOf(plan)))[0] ?? quiet
+  return breaksBetween(run, now, timeline.momentAt(quiet.at + getQuietPeriodUs(plan)))[0] ?? quiet
 }
 
 /** To the next or previous event worth telling, or to where a promise breaks before that: often nothing else happens then. */
@@ -30,12 +36,12 @@ function stepAtOnce(player: Player, by: 1 | -1): void {
   const { moment: now, at } = player.getState()
   const event =
     by === 1
-      ? (nextMoment(timeline, now, 'significant') ?? timeline.frontier)
-      : (previousMoment(timeline, at, now, 'significant') ?? START)
+      ? (findNextMoment(timeline, now, 'significant') ?? timeline.frontier)
+      : (findPreviousMoment(timeline, at, now, 'significant') ?? START)
   const [first, last] = by === 1 ? [now, event] : [event, now]
-  const between = breaksBetween(run, first, last).filter((broke) => isAfter(last, broke))
+  const between = breaksBetween(run, first, last).filter((broke) => isMomentAfter(last, broke))
   const broke = between.at(by === 1 ? 0 : -1)
-  if (broke) player.travelTo(broke)
+  if (broke) player.seekToMoment(broke)
   else player.stepSignificant(by)
 }
 

@@ -5,7 +5,7 @@ import type { TraceEvent } from '../../../core/engine/trace.ts'
 import { timeText } from '../../scene/display-names.ts'
 import { isTold, narrate } from '../../scene/narrate.ts'
 import type { RunEntry } from '../../../runtime/player/run-list.ts'
-import { findDivergence, sharedSteps } from '../../../runtime/player/divergence.ts'
+import { findDivergence, countSharedSteps } from '../../../runtime/player/divergence.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { differencesOf } from './differences.ts'
 import { strings } from './strings.ts'
@@ -97,7 +97,7 @@ type Pair = readonly [RunEntry, RunEntry]
 /** How the two compared runs part, as far as both were shown; undefined: they have not. */
 export function partingIn([a, b]: Pair): TraceDivergence | undefined {
   const { timeline } = a.run
-  const last = Math.min(sharedSteps(timeline, b.run.timeline), a.frontier.step, b.frontier.step)
+  const last = Math.min(countSharedSteps(timeline, b.run.timeline), a.frontier.step, b.frontier.step)
   const apart = apartBy(a.run, b.run, last)
   const index =
     apart === undefined

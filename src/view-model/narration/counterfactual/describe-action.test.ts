@@ -13,7 +13,7 @@ type Links = readonly (readonly [string, string])[]
 /** What is said of links that one stroke has cut. */
 function said(links: Links): readonly string[] {
   const player = createPlayer({ run: openingRun(), at: 600_000 })
-  player.act(...links.map(([from, to]) => ({ do: 'cut', from, to }) as const))
+  player.intervene(...links.map(([from, to]) => ({ do: 'cut', from, to }) as const))
   const { plan } = player.run()
   return getUserEdits(plan).map((act) => didText(act, plan))
 }
@@ -36,10 +36,10 @@ test('one stroke is one act, told in one sentence', () => {
 
 test('links that are healed one after the other while the run stands are one act, too', () => {
   const player = createPlayer({ run: openingRun(), at: 600_000 })
-  player.act({ do: 'cut', from: 'n1', to: 'n2' }, { do: 'cut', from: 'n1', to: 'n3' })
+  player.intervene({ do: 'cut', from: 'n1', to: 'n2' }, { do: 'cut', from: 'n1', to: 'n3' })
   player.seek(700_000)
-  player.act({ do: 'heal', from: 'n1', to: 'n2' })
-  player.act({ do: 'heal', from: 'n1', to: 'n3' })
+  player.intervene({ do: 'heal', from: 'n1', to: 'n2' })
+  player.intervene({ do: 'heal', from: 'n1', to: 'n3' })
   const { plan } = player.run()
   expect(getUserEdits(plan).map((act) => didText(act, plan))).toEqual([
     'You cut S1 from S2 and S3.',
@@ -49,7 +49,7 @@ test('links that are healed one after the other while the run stands are one act
 
 test('it is taken back at once', () => {
   const player = createPlayer({ run: openingRun(), at: 600_000 })
-  player.act({ do: 'cut', from: 'n1', to: 'n2' }, { do: 'cut', from: 'n1', to: 'n3' })
+  player.intervene({ do: 'cut', from: 'n1', to: 'n2' }, { do: 'cut', from: 'n1', to: 'n3' })
   expect(player.world().links).toHaveLength(4)
   player.undo()
   expect(player.world().links).toEqual([])
@@ -57,9 +57,9 @@ test('it is taken back at once', () => {
 
 test('links that are cut one by one while the run stands are one act, and taken back at once', () => {
   const player = createPlayer({ run: openingRun(), at: 600_000 })
-  player.act({ do: 'crash', node: 'n3' })
-  player.act({ do: 'cut', from: 'n1', to: 'n2' })
-  player.act({ do: 'cut', from: 'n1', to: 'n3' })
+  player.intervene({ do: 'crash', node: 'n3' })
+  player.intervene({ do: 'cut', from: 'n1', to: 'n2' })
+  player.intervene({ do: 'cut', from: 'n1', to: 'n3' })
   const { plan } = player.run()
   expect(getUserEdits(plan).map((act) => didText(act, plan))).toEqual(['You killed S3.', 'You cut S1 from S2 and S3.'])
   player.undo()
@@ -87,7 +87,7 @@ test.each<[string, string, string, readonly Intervention[]]>([
 test('a changed setting is told by its name and its new value, without what else there is to choose from', async () => {
   const scenario = await loadScenario('K1')
   const player = createPlayer({ run: Run.create(scenario, await loadProtocol('services')), at: 5_000_000 })
-  player.act({ do: 'set', knob: 'balance', value: 'least' }, { do: 'set', knob: 'ttlMs', value: 500 })
+  player.intervene({ do: 'set', knob: 'balance', value: 'least' }, { do: 'set', knob: 'ttlMs', value: 500 })
   const { plan } = player.run()
   expect(getUserEdits(plan).map((act) => didText(act, plan))).toEqual([
     'You set “Of several equal servers a request goes to” to least.',
@@ -97,7 +97,7 @@ test('a changed setting is told by its name and its new value, without what else
 
 test('what is over by the moment shown is not said as if it were still so', () => {
   const player = createPlayer({ run: openingRun(), at: 600_000 })
-  player.act({ do: 'crash', node: 'n3' })
+  player.intervene({ do: 'crash', node: 'n3' })
   const story = player.run()
   const run = story.edit([...story.plan.script, { atMs: 900, do: 'restart', node: 'n3' }])
   run.timeline.advanceTo(1_200_000)

@@ -13,7 +13,7 @@ import { nameOf, timeText } from '../../scene/display-names.ts'
 import { forPeople } from '../../scene/narrate.ts'
 import { describeIntervention } from '../../scene/intervention-labels.ts'
 import { requestText } from '../../scene/requests.ts'
-import { momentAt } from '../../../runtime/player/session.ts'
+import { simulateToTime } from '../../../runtime/player/session.ts'
 import { Run } from '../../../runtime/run.ts'
 import { hasRandomLoss } from '../../../runtime/fault-search/network-randomness.ts'
 import { gradeScenario, type GradedRun } from '../../../runtime/challenge-grading/grade.ts'
@@ -69,7 +69,7 @@ export function failureOf(
 ): Failure | undefined {
   if (!broken) return undefined
   const { plan, timeline } = Run.create(scenario, protocol)
-  const end = momentAt(timeline, plan.endsAt)
+  const end = simulateToTime(timeline, plan.endsAt)
   const { operations } = timeline.worldAt(end)
   const why = translate(forPeople(broken.why, plan))
   const leaders = getRoleChanges(timeline, end)

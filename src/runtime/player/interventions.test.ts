@@ -7,42 +7,42 @@ import type { World } from '../../core/engine/world.ts'
 import { Run } from '../run.ts'
 import { createPlayer, type Player } from './player.ts'
 
-/** One virtual second takes one second of watching; beats at 50, 100, … ms; a client adds at 5, 105, … ms. */
-const runOf = (change: Partial<Scenario> = {}): Run =>
+/** Creates a real-time run. Heartbeats are at 50, 100, … ms, and a client adds at 5, 105, … ms. */
+const createRun = (change: Partial<Scenario> = {}): Run =>
   Run.create(counterScenario({ pace: 1000, ...change }), counterProtocol)
-const playerOf = (change: Partial<Scenario> = {}): Player => createPlayer({ run: runOf(change), at: 0 })
+const createTestPlayer = (change: Partial<Scenario> = {}): Player => createPlayer({ run: createRun(change), at: 0 })
 
-function endOf({ plan, timeline }: Run): World {
+function finalWorld({ plan, timeline }: Run): World {
   timeline.advanceTo(plan.endsAt)
   return timeline.worldAt(timeline.frontier)
 }
 
 const ms = (at: number) => at / 1000
-const timeOf = (player: Player) => ms(player.getState().at)
+const playheadMs = (player: Player) => ms(player.getState().at)
 const letters = (player: Player) => player.getState().runs.map(({ id }) => id)
 const shownLetter = (player: Player) => letters(player)[player.getState().shown]
-const watch = (player: Player, seconds: number) => {
+const playFor = (player: Player, seconds: number) => {
   for (let frame = 0; frame < seconds * 50; frame++) player.tick(20)
 }
 
-describe('acting', () => {
-  test('an act at the frontier continues the run', () => {
-    const player = playerOf()
+describe('interventions', () => {
+  test('an intervention at the frontier continues the same run', () => {
+    const player = createTestPlayer()
     player.seek(300_000)
-    player.act({ do: 'crash', node: 'n1' })
+    player.intervene({ do: 'crash', node: 'n1' })
     expect(letters(player)).toEqual(['A'])
     expect(player.run().plan.script).toEqual([{ atMs: 300, do: 'crash', node: 'n1' }])
     expect(player.world().nodes[0]?.state.up).toBe('down')
     expect(player.world().script).toEqual([{ state: 'applied' }])
   })
 
-  test('an act in the past starts run B and keeps run A as it was', () => {
-    const player = playerOf()
-    player.end()
+  test('an intervention in the past forks run B and leaves run A unchanged', () => {
+    const player = createTestPlayer()
+    player.seekToEnd()
     const before = player.run()
     const checksum = before.timeline.checksum()
     player.seek(300_000)
-    player.act({ do: 'crash', node: 'n1' })
+    player.intervene({ do: 'crash', node: 'n1' })
     expect(letters(player)).toEqual(['A', 'B'])
     expect(shownLetter(player)).toBe('B')
     expect(player.getState().runs[1]?.forkedAt).toBe(300_000)
@@ -52,85 +52,85 @@ describe('acting', () => {
     expect(player.run().timeline.checksum()).toBe(checksum)
   })
 
-  test('an act while playing does not stop the play', () => {
-    const player = playerOf()
+  test('an intervention does not pause playback', () => {
+    const player = createTestPlayer()
     player.play()
-    watch(player, 0.2)
-    player.act({ do: 'pause', node: 'n2' })
+    playFor(player, 0.2)
+    player.intervene({ do: 'pause', node: 'n2' })
     expect(player.getState().status).toBe('playing')
-    // What comes of it is watched at a quarter of the speed.
-    watch(player, 0.1)
-    expect(timeOf(player)).toBe(225)
+    // Playback runs at quarter speed after an intervention.
+    playFor(player, 0.1)
+    expect(playheadMs(player)).toBe(225)
     expect(player.world().nodes[1]?.state.up).toBe('paused')
   })
 
-  test('an act in mid-instant first finishes the instant', () => {
-    const player = playerOf()
+  test('an intervention in the middle of an instant completes that instant first', () => {
+    const player = createTestPlayer()
     player.seek(49_999)
-    // Three beats fall on 50 ms; this is the first.
+    // Three heartbeats are due at 50 ms. This steps to the first.
     player.stepEvent(1)
     const { moment } = player.getState()
-    player.act({ do: 'crash', node: 'n3' })
+    player.intervene({ do: 'crash', node: 'n3' })
     expect(player.getState().moment.at).toBe(moment.at)
     expect(player.getState().moment.step).toBeGreaterThan(moment.step + 1)
-    expect(endOf(player.run())).toEqual(endOf(Run.create(player.run().plan.scenario, counterProtocol)))
+    expect(finalWorld(player.run())).toEqual(finalWorld(Run.create(player.run().plan.scenario, counterProtocol)))
   })
 
-  test('a run that was played, stepped and forked is the run of its own script', () => {
-    const lines = fc.constantFrom('crash', 'restart', 'pause', 'resume')
+  test('a run built by seeking and forking equals a fresh run of the same script', () => {
+    const kinds = fc.constantFrom('crash', 'restart', 'pause', 'resume')
     const node = fc.constantFrom('n1', 'n2', 'n3')
-    const acts = fc.array(fc.tuple(fc.integer({ min: 0, max: 900 }), lines, node), {
+    const scripts = fc.array(fc.tuple(fc.integer({ min: 0, max: 900 }), kinds, node), {
       minLength: 1,
       maxLength: 6,
     })
     fc.assert(
-      fc.property(acts, (wanted) => {
-        const player = playerOf()
-        for (const [at, kind, id] of wanted) {
+      fc.property(scripts, (script) => {
+        const player = createTestPlayer()
+        for (const [at, kind, id] of script) {
           player.seek(at * 1000)
-          player.act({ do: kind, node: id })
+          player.intervene({ do: kind, node: id })
         }
-        expect(endOf(player.run())).toEqual(endOf(Run.create(player.run().plan.scenario, counterProtocol)))
+        expect(finalWorld(player.run())).toEqual(finalWorld(Run.create(player.run().plan.scenario, counterProtocol)))
       }),
       { numRuns: 30 },
     )
   })
 
-  test('what the engine refuses is thrown, and nothing has changed', () => {
-    const player = playerOf()
+  test('an invalid intervention throws and leaves the player unchanged', () => {
+    const player = createTestPlayer()
     const before = player.getState()
-    expect(() => player.act({ do: 'crash', node: 'nobody' })).toThrow(ScenarioError)
+    expect(() => player.intervene({ do: 'crash', node: 'nobody' })).toThrow(ScenarioError)
     expect(player.getState()).toBe(before)
     player.play()
-    watch(player, 0.1)
-    expect(timeOf(player)).toBe(100)
+    playFor(player, 0.1)
+    expect(playheadMs(player)).toBe(100)
   })
 
-  test('deleting or moving a line before the frontier forks, a later line just changes', () => {
+  test('editing an intervention forks the run only if it is before the frontier', () => {
     const script = [
       { atMs: 200, do: 'crash' as const, node: 'n2' },
       { atMs: 700, do: 'restart' as const, node: 'n2' },
     ]
-    const player = playerOf({ script })
+    const player = createTestPlayer({ script })
     player.seek(500_000)
     const [crash, restart] = player.run().plan.script
-    if (!crash || !restart) throw new Error('two lines')
+    if (!crash || !restart) throw new Error('expected two interventions')
     player.editScript([crash, { ...restart, atMs: 600 }])
     expect(letters(player)).toEqual(['A'])
-    expect(timeOf(player)).toBe(500)
+    expect(playheadMs(player)).toBe(500)
     player.editScript(player.run().plan.script.slice(1))
     expect(letters(player)).toEqual(['A', 'B'])
     expect(player.getState().runs[1]?.forkedAt).toBe(200_000)
-    expect(timeOf(player)).toBe(500)
+    expect(playheadMs(player)).toBe(500)
     expect(player.world().nodes[1]?.state.up).toBe('up')
   })
 
-  test('undo takes back the last act and the run that it made; redo brings both back', () => {
-    const player = playerOf()
-    player.end()
+  test('undo removes the last intervention and its fork, and redo restores both', () => {
+    const player = createTestPlayer()
+    player.seekToEnd()
     player.seek(300_000)
     const before = player.getState()
-    player.act({ do: 'crash', node: 'n1' })
+    player.intervene({ do: 'crash', node: 'n1' })
     const after = player.getState()
     player.seek(500_000)
     player.undo()
@@ -142,133 +142,133 @@ describe('acting', () => {
     })
     player.redo()
     expect(letters(player)).toEqual(['A', 'B'])
-    expect(timeOf(player)).toBe(500)
+    expect(playheadMs(player)).toBe(500)
     expect(player.run()).toBe(after.runs[1]?.run)
     player.undo()
-    player.act({ do: 'pause', node: 'n1' })
+    player.intervene({ do: 'pause', node: 'n1' })
     expect(player.getState().canRedo).toBe(false)
   })
 
-  test('undo takes back an act, and not with it the line that was deleted before it', () => {
-    const player = playerOf({ script: [{ atMs: 700, do: 'crash', node: 'n2' }] })
+  test('undoing an intervention does not undo the deletion before it', () => {
+    const player = createTestPlayer({ script: [{ atMs: 700, do: 'crash', node: 'n2' }] })
     player.seek(300_000)
     player.editScript([])
-    player.act({ do: 'crash', node: 'n2' })
+    player.intervene({ do: 'crash', node: 'n2' })
     player.undo()
     expect(player.run().plan.script).toEqual([])
   })
 
-  test('undo of an act at the frontier brings the old run back under its own letter', () => {
-    const player = playerOf()
+  test('undoing an intervention at the frontier restores the run under the same letter', () => {
+    const player = createTestPlayer()
     player.seek(300_000)
-    player.act({ do: 'crash', node: 'n1' })
+    player.intervene({ do: 'crash', node: 'n1' })
     player.undo()
     expect(letters(player)).toEqual(['A'])
     expect(player.run().plan.script).toEqual([])
     expect(player.world().nodes[0]?.state.up).toBe('up')
   })
 
-  test('switching runs shows none of them further than it was shown', () => {
-    const player = playerOf()
-    player.end()
+  test('switching to a run does not move past its frontier', () => {
+    const player = createTestPlayer()
+    player.seekToEnd()
     player.seek(300_000)
-    player.act({ do: 'crash', node: 'n1' })
+    player.intervene({ do: 'crash', node: 'n1' })
     player.show(0)
-    player.end()
+    player.seekToEnd()
     player.show(1)
-    expect(timeOf(player)).toBe(300)
+    expect(playheadMs(player)).toBe(300)
     player.show(0)
-    expect(timeOf(player)).toBe(300)
+    expect(playheadMs(player)).toBe(300)
   })
 
-  test('another run stands beside the present one, at the same time', () => {
-    const player = playerOf()
+  test('adding a run keeps the playhead', () => {
+    const player = createTestPlayer()
     player.seek(400_000)
-    player.addRun(runOf({ knobs: { beatMs: [20, 20] } }), { title: 'the fix' })
+    player.addRun(createRun({ knobs: { beatMs: [20, 20] } }), { title: 'the fix' })
     expect(letters(player)).toEqual(['A', 'B'])
-    expect(timeOf(player)).toBe(400)
+    expect(playheadMs(player)).toBe(400)
     expect(player.getState().runs[1]).toMatchObject({ title: 'the fix' })
     player.undo()
     expect(letters(player)).toEqual(['A'])
   })
 
-  test('another run is not held by a question of the one that was shown', () => {
+  test('an added run is not blocked by a stop of the previous run', () => {
     const stops = [{ when: 300, say: 'Three hundred.' }]
-    const player = playerOf({ stops })
-    player.end()
+    const player = createTestPlayer({ stops })
+    player.seekToEnd()
     expect(player.getState().status).toBe('asking')
-    player.addRun(runOf({ stops: [{ when: 100, say: 'One hundred.' }] }), { title: 'the fix' })
+    player.addRun(createRun({ stops: [{ when: 100, say: 'One hundred.' }] }), { title: 'the fix' })
     expect(player.getState()).toMatchObject({ status: 'asking', stop: { stop: { say: 'One hundred.' } } })
     player.undo()
-    player.addRun(runOf(), { title: 'the fix' })
-    expect(timeOf(player)).toBe(300)
+    player.addRun(createRun(), { title: 'the fix' })
+    expect(playheadMs(player)).toBe(300)
     expect(player.getState().status).toBe('paused')
   })
 
-  test('after run Z comes run AA', () => {
-    const player = playerOf()
+  test('run AA follows run Z', () => {
+    const player = createTestPlayer()
     player.seek(10_000)
-    for (let i = 0; i < 26; i++) player.addRun(runOf())
+    for (let i = 0; i < 26; i++) player.addRun(createRun())
     expect(letters(player).slice(-2)).toEqual(['Z', 'AA'])
   })
 
-  test('before anything was shown, another run takes the place of the first', () => {
-    const player = playerOf()
-    player.addRun(runOf({ knobs: { beatMs: [20, 20] } }))
+  test('an added run replaces the first run if nothing has been played yet', () => {
+    const player = createTestPlayer()
+    player.addRun(createRun({ knobs: { beatMs: [20, 20] } }))
     expect(letters(player)).toEqual(['A'])
     expect(player.run().plan.config['beatMs']).toEqual([20, 20])
   })
 })
 
-describe('retelling', () => {
+describe('editing annotations', () => {
   const stops = [{ when: 300, say: 'Watch', note: 'Wait for a hand' }]
 
-  test('other words change nothing that happens, nor what has been seen', () => {
-    const player = playerOf()
-    player.end()
+  test('leaves the trace and the frontier unchanged', () => {
+    const player = createTestPlayer()
+    player.seekToEnd()
     player.seek(200_000)
     const [before] = player.getState().runs
     const checksum = player.run().timeline.checksum()
     const events = player.run().timeline.trace.length
-    player.retell({ title: 'My demo', stops })
+    player.annotate({ title: 'My demo', stops })
     expect(player.run().plan.scenario).toMatchObject({ title: 'My demo', stops })
     expect(player.run().timeline.checksum()).toBe(checksum)
     expect(player.run().timeline.trace.length).toBe(events)
     expect(player.getState()).toMatchObject({ at: 200_000, runs: [{ id: 'A', frontier: before?.frontier }] })
   })
 
-  test('the run halts where it is told to, from then on', () => {
-    const player = playerOf()
-    player.retell({ stops })
+  test('makes playback pause at a new stop', () => {
+    const player = createTestPlayer()
+    player.annotate({ stops })
     player.play()
-    watch(player, 0.5)
+    playFor(player, 0.5)
     expect(player.getState()).toMatchObject({ at: 300_000, stop: { stop: { say: 'Watch' } } })
   })
 
-  test('a stop that is shown is left, for it may be no more', () => {
-    const player = playerOf({ stops })
+  test('hides the current stop, which may have been removed', () => {
+    const player = createTestPlayer({ stops })
     player.play()
-    watch(player, 0.5)
+    playFor(player, 0.5)
     expect(player.getState()).toMatchObject({ status: 'asking', stop: { stop: { say: 'Watch' } } })
-    player.retell({ stops: [] })
+    player.annotate({ stops: [] })
     expect(player.getState().stop).toBeUndefined()
     expect(player.getState().status).toBe('paused')
   })
 
-  test('it is undone like an act', () => {
-    const player = playerOf({ stops })
-    player.retell({ stops: [] })
+  test('can be undone and redone', () => {
+    const player = createTestPlayer({ stops })
+    player.annotate({ stops: [] })
     player.undo()
     expect(player.run().plan.scenario.stops).toEqual(stops)
     player.redo()
     expect(player.run().plan.scenario.stops).toEqual([])
   })
 
-  test('undone where a stop is, it asks nothing', () => {
-    const player = playerOf()
+  test('does not show a stop at the playhead after undo or redo', () => {
+    const player = createTestPlayer()
     player.seek(300_000)
-    player.retell({ stops })
-    player.retell({ title: 'My demo' })
+    player.annotate({ stops })
+    player.annotate({ title: 'My demo' })
     player.undo()
     expect(player.getState()).toMatchObject({ status: 'paused', at: 300_000 })
     expect(player.run().plan.scenario.stops).toEqual(stops)
@@ -276,9 +276,9 @@ describe('retelling', () => {
     expect(player.getState().status).toBe('paused')
   })
 
-  test('what no scenario can have is refused, and nothing has changed', () => {
-    const player = playerOf({ stops })
-    expect(() => player.retell({ stops: [{ when: -1, say: 'Too soon' }] })).toThrow(/^stops\[0\]\.when/)
+  test('rejects an invalid stop and leaves the run unchanged', () => {
+    const player = createTestPlayer({ stops })
+    expect(() => player.annotate({ stops: [{ when: -1, say: 'Too soon' }] })).toThrow(/^stops\[0\]\.when/)
     expect(player.run().plan.scenario.stops).toEqual(stops)
   })
 })

@@ -1,0 +1,83 @@
+import { type Micros, type NodeId, msToMicros } from '../../core/engine/protocol.ts'
+import type { Moment, Timeline } from '../../core/engine/timeline.ts'
+import { isSignificantEvent, type TraceEvent } from '../../core/engine/trace.ts'
+import type { Plan } from '../../core/engine/plan.ts'
+
+/** Returns true if moment `a` comes after `b`, comparing by time and then by step. */
+export const isMomentAfter = (a: Moment, b: Moment): boolean => a.at > b.at || (a.at === b.at && a.step > b.step)
+
+export const laterMoment = (a: Moment, b: Moment): Moment => (isMomentAfter(a, b) ? a : b)
+
+/** The events to step to: all, significant ones, message deliveries and losses, or those of one node. */
+export type StepFilter = 'event' | 'significant' | 'message' | { readonly node: NodeId }
+
+/**
+ * Returns true if stepping with `filter` stops at `event`. A client's state change is not significant, because its
+ * requests and responses already show it.
+ */
+function matchesFilter(event: TraceEvent, filter: StepFilter, { plan }: Timeline): boolean {
+  if (filter === 'event') return true
+  if (filter === 'message') return event.kind === 'deliver' || event.kind === 'gone'
+  if (typeof filter === 'object') {
+    return event.kind === 'script' ? event.nodes.includes(filter.node) : event.node === filter.node
+  }
+  const isClientState = event.kind === 'state' && plan.nodes.some(({ id, client }) => client && id === event.node)
+  return isSignificantEvent(event) && !isClientState
+}
+
+/** Returns the moment of the next matching event, simulating further if needed, or `undefined` if there is none. */
+export function findNextMoment(timeline: Timeline, moment: Moment, filter: StepFilter): Moment | undefined {
+  let id = timeline.traceCount(moment)
+  for (;;) {
+    for (; id < timeline.trace.length; id++) {
+      const event = timeline.trace[id]
+      if (event && matchesFilter(event, filter, timeline)) return timeline.momentOfStep(event.step)
+    }
+    if (!timeline.advanceStep()) return undefined
+  }
+}
+
+/** Returns the moment of the previous matching event, or of the current one if `at` is already past it. */
+export function findPreviousMoment(
+  timeline: Timeline,
+  at: Micros,
+  moment: Moment,
+  filter: StepFilter,
+): Moment | undefined {
+  for (let id = timeline.traceCount(moment) - 1; id >= 0; id--) {
+    const event = timeline.trace[id]
+    if (!event || !matchesFilter(event, filter, timeline)) continue
+    if (event.step < moment.step || event.at < at) return timeline.momentOfStep(event.step)
+  }
+  return undefined
+}
+
+/** The playback time at 1× speed without significant events after which a run counts as quiet. */
+const QUIET_SECONDS = 2
+export const getQuietPeriodUs = ({ pace }: Plan): Micros => msToMicros(QUIET_SECONDS * pace)
+
+/**
+ * Returns the next moment that is followed by `QUIET_SECONDS` without significant events or open requests, or
+ * `undefined` if there is none. Simulates further as needed, up to the run's end.
+ */
+export function findNextQuietMoment(timeline: Timeline, now: Moment): Moment | undefined {
+  const { endsAt } = timeline.plan
+  const quietUs = getQuietPeriodUs(timeline.plan)
+  let last = findNextMoment(timeline, now, 'significant')
+  while (last && last.at + quietUs <= endsAt) {
+    const next = findNextMoment(timeline, last, 'significant')
+    const until = last.at + quietUs
+    if ((next === undefined || next.at > until) && !hasOpenRequest(timeline, until)) return last
+    last = next
+  }
+  return undefined
+}
+
+/**
+ * Returns true if a request is open at time `at`. Checking the end of a quiet interval is enough, because a response
+ * would have been a significant event.
+ */
+function hasOpenRequest(timeline: Timeline, at: number): boolean {
+  timeline.advanceTo(at)
+  return timeline.worldAt(timeline.momentAt(at)).operations.some(({ outcome }) => outcome === 'open')
+}
