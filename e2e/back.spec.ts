@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { decodeLink } from '../src/runtime/share-link/link.ts'
+import { decodeRunLink } from '../src/runtime/share-link/run-link.ts'
 import { openScenario } from './pages/library.ts'
 import { heading, laptop, open } from './pages/page.ts'
 import { node } from './pages/stage.ts'
@@ -11,7 +11,7 @@ test('Back leads to the scenario before, and forward again @whole', async ({ pag
   await openScenario(page, 'Charged twice')
   await openScenario(page, 'Split votes')
   // Whoever copies the address at once sends what is shown.
-  expect(decodeLink(page.url()).base).toEqual({ preset: 'F1' })
+  expect(decodeRunLink(page.url()).base).toEqual({ preset: 'F1' })
   await page.goBack()
   await expect(heading(page)).toHaveText('Charged twice')
   await page.goBack()

@@ -51,7 +51,7 @@ export async function momentsOf(id: string): Promise<{ stops: number[]; busiest:
 /** The link to one of its moments, as the page itself would write it. */
 export async function presetLink(id: string, atMs: number, variant?: string): Promise<string> {
   const { applyVariant } = await import('../src/core/engine/parse-scenario.ts')
-  const { encodeLink } = await import('../src/runtime/share-link/link.ts')
+  const { encodeLinkFormatA: encodeLink } = await import('../src/runtime/share-link/run-link.ts')
   const { runToEnd: finish } = await import('../src/runtime/verdicts.ts')
   const scenario = await loadPreset(id)
   const protocol = await protocolOf(scenario)

@@ -4,7 +4,7 @@ import { expect as expectSoon, type Page, type WebSocketRoute } from '@playwrigh
 import { connectAsync } from 'mqtt'
 import { broadcastTopic } from '../src/runtime/classroom/room-code.ts'
 import { encodeBroadcast } from '../src/runtime/classroom/messages.ts'
-import { encodeLecture } from '../src/runtime/share-link/lecture.ts'
+import { encodeLecture } from '../src/runtime/share-link/lecture-link.ts'
 import { read } from './pages/qr-reader.ts'
 import { violations } from './pages/measure.ts'
 import { drawer, heading, machine, phone, press, projector, ready } from './pages/page.ts'

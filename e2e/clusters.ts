@@ -1,5 +1,5 @@
 import type { Scenario } from '../src/core/engine/scenario.ts'
-import { encodeLink } from '../src/runtime/share-link/link.ts'
+import { encodeLinkFormatA } from '../src/runtime/share-link/run-link.ts'
 
 /** Clusters that no scenario of the catalog has, for measuring. */
 
@@ -32,7 +32,7 @@ export const busy = raft({
 
 /** A link to it, from # on, paused at that moment. With version 1 nobody compares its characters. */
 export const linkOf = (scenario: Scenario, atMs: number): string =>
-  encodeLink({
+  encodeLinkFormatA({
     base: { scenario },
     edits: {},
     moment: { at: atMs * 1000 },

@@ -1,5 +1,5 @@
 import { expect, test, type Locator } from '@playwright/test'
-import { encodeLecture } from '../src/runtime/share-link/lecture.ts'
+import { encodeLecture } from '../src/runtime/share-link/lecture-link.ts'
 import { sides } from './pages/compare.ts'
 import { inspector, openTab } from './pages/inspector.ts'
 import { drawer, laptop, open, phone, press, projector, ready } from './pages/page.ts'

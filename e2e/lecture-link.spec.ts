@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { encodeLecture } from '../src/runtime/share-link/lecture.ts'
+import { encodeLecture } from '../src/runtime/share-link/lecture-link.ts'
 import { onTheWeb, publish, read } from './pages/qr-reader.ts'
 import { openScenario } from './pages/library.ts'
 import { heading, machine, notice, open, phone, press, projector, ready } from './pages/page.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test'
 import type { Intervention } from '../src/core/engine/interventions.ts'
-import { decodeLecture, encodeLecture } from '../src/runtime/share-link/lecture.ts'
-import { encodeLink } from '../src/runtime/share-link/link.ts'
+import { decodeLecture, encodeLecture } from '../src/runtime/share-link/lecture-link.ts'
+import { encodeLinkFormatA } from '../src/runtime/share-link/run-link.ts'
 import { code, onTheWeb, publish, read } from './pages/qr-reader.ts'
 import { violations } from './pages/measure.ts'
 import { drawer, machine, notice, open, openDrawer, phone, press, projector } from './pages/page.ts'
@@ -66,7 +66,7 @@ for (const theme of ['light', 'dark', 'projector']) {
 
 /** Writes of Ana's, one after the other, which no edit makes shorter. */
 const linkOf = (writes: number): string =>
-  encodeLink({
+  encodeLinkFormatA({
     base: { preset: 'E3' },
     variant: 'opening',
     edits: {

@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test'
-import { encodeLecture } from '../src/runtime/share-link/lecture.ts'
-import { encodeLink } from '../src/runtime/share-link/link.ts'
+import { encodeLecture } from '../src/runtime/share-link/lecture-link.ts'
+import { encodeLinkFormatA } from '../src/runtime/share-link/run-link.ts'
 import { openScenario } from './pages/library.ts'
 import { dropFile, heading, laptop, open, ready } from './pages/page.ts'
 import { saveAs } from './pages/share.ts'
@@ -15,7 +15,7 @@ test('a title that a link brings is its sender’s, also after an act and a relo
 }) => {
   const whose = page.getByText('From a link, not by Faultline').filter({ visible: true })
   const shared = { base: { preset: 'F1' }, protocolVersion: 1, checksum: 'K7QX' }
-  await open(page, encodeLink({ ...shared, edits: { title: 'Your session has expired' } }))
+  await open(page, encodeLinkFormatA({ ...shared, edits: { title: 'Your session has expired' } }))
   await expect(whose).toHaveCount(1)
   await kill(page, 'S2')
   await page.waitForTimeout(1000)
@@ -46,7 +46,7 @@ test('a lecture that a link brings is its sender’s until it is kept @whole', a
 })
 
 test('cancelling a lecture file with long runs keeps the current work', async ({ page }) => {
-  const run = encodeLink({
+  const run = encodeLinkFormatA({
     base: { preset: 'F1' },
     edits: { endMs: 100_000 },
     protocolVersion: 1,

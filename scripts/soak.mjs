@@ -144,7 +144,7 @@ const turns = [
   },
   {
     name: 'a million damaged links',
-    go: () => unit(['src/runtime/share-link/damage.test.ts'], { RUNS: '500000' }),
+    go: () => unit(['src/runtime/share-link/invalid-links.test.ts'], { RUNS: '500000' }),
   },
   {
     name: '20,000 hostile requests to the server',

@@ -24,15 +24,15 @@ import {
 import { parseShivizPattern } from '../../src/core/history-formats/shiviz-pattern.ts'
 import { loadProtocol, loadProtocolFor, protocolIds } from '../../src/content/protocol-registry.ts'
 import { parseLecture } from '../../src/runtime/lecture/lecture.ts'
-import { Writer } from '../../src/runtime/share-link/range-coder.ts'
-import { codeJson, type LinkDocument } from '../../src/runtime/share-link/document.ts'
-import { seal, unseal } from '../../src/runtime/share-link/envelope.ts'
-import { Fields } from '../../src/runtime/share-link/fields.ts'
-import { linksIn } from '../../src/runtime/share-link/find.ts'
-import { decodeLecture, isLectureLink } from '../../src/runtime/share-link/lecture.ts'
-import { decodeLink, encodeLink } from '../../src/runtime/share-link/link.ts'
-import { packParcel, type LinkBundle } from '../../src/runtime/share-link/bundle.ts'
-import { decodeTrace } from '../../src/runtime/share-link/trace.ts'
+import { RangeEncoder } from '../../src/runtime/share-link/range-coder.ts'
+import { codeDeflatedJson, type LinkDocument } from '../../src/runtime/share-link/document.ts'
+import { wrapLinkBody, unwrapLinkBody } from '../../src/runtime/share-link/envelope.ts'
+import { FieldCoder } from '../../src/runtime/share-link/field-coder.ts'
+import { findShareLinks } from '../../src/runtime/share-link/find-links.ts'
+import { decodeLecture, isLectureLink } from '../../src/runtime/share-link/lecture-link.ts'
+import { decodeRunLink, encodeLinkFormatA } from '../../src/runtime/share-link/run-link.ts'
+import { encodeBundle, type LinkBundle } from '../../src/runtime/share-link/bundle.ts'
+import { decodeTraceLink } from '../../src/runtime/share-link/trace-link.ts'
 import { openPreset, openShared, type Workspace } from '../../src/ui/state/workspace.ts'
 import { createPlan } from '../../src/core/engine/plan.ts'
 import { parseScenario } from '../../src/core/engine/parse-scenario.ts'
@@ -70,19 +70,19 @@ function written(made: unknown): string {
   const { as, what, flips = [] } = made as { as: string; what: unknown; flips?: readonly [number, number][] }
   const text = whole(as, what)
   if (flips.length === 0) return text
-  const { letter, body } = unseal(text)
+  const { letter, body } = unwrapLinkBody(text)
   const bytes = Uint8Array.from(body)
   for (const [place, bits] of flips) bytes[place % bytes.length]! ^= bits
-  return seal(letter, bytes)
+  return wrapLinkBody(letter, bytes)
 }
 
 function whole(as: string, what: unknown): string {
   if (as === 'link') return what as string
-  if (as === 'A') return encodeLink(what as LinkDocument)
-  if (as === 'C') return packParcel(what as LinkBundle)
-  const writer = new Writer()
-  codeJson(new Fields(writer), what)
-  return seal('B', writer.finish())
+  if (as === 'A') return encodeLinkFormatA(what as LinkDocument)
+  if (as === 'C') return encodeBundle(what as LinkBundle)
+  const writer = new RangeEncoder()
+  codeDeflatedJson(new FieldCoder(writer), what)
+  return wrapLinkBody('B', writer.finish())
 }
 
 const ofScenario = (scenario: unknown) => ({
@@ -108,7 +108,7 @@ function scenarioOf(dice: Dice): unknown {
 
 const documentOf = (dice: Dice) =>
   accepted(dice.of(documents), dice, documents, (value) => {
-    decodeLink(packParcel({ runs: [value as LinkDocument] }))
+    decodeRunLink(encodeBundle({ runs: [value as LinkDocument] }))
   })
 
 const lectureOf = (dice: Dice) =>
@@ -176,7 +176,7 @@ const linkDoor: EntryPoint = {
   },
   open: async ([text = ''], breathe) => {
     if (isTraceLink(text)) {
-      const { events } = decodeTrace(text)
+      const { events } = decodeTraceLink(text)
       await breathe()
       return `${linkLogEvents(events).events.length} events`
     }
@@ -365,7 +365,7 @@ export const entryPoints: Readonly<Record<string, EntryPoint>> = {
     open: async ([text = ''], breathe) => {
       const isLink = /(?:#|%23)[A-Z][\w-]{8,}/.test(text)
       await breathe()
-      const found = linksIn(text)
+      const found = findShareLinks(text)
       await breathe()
       return `${isLink}, ${found.length} links`
     },

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Stop } from '../core/engine/scenario.ts'
-import { decodeLink } from '../runtime/share-link/link.ts'
-import { linkLengthMax } from '../runtime/share-link/share.ts'
+import { decodeRunLink } from '../runtime/share-link/run-link.ts'
+import { MAX_CONVENIENT_LINK_LENGTH } from '../runtime/share-link/share-run.ts'
 import { toStandaloneScenario } from '../core/engine/parse-scenario.ts'
 import { toPortableRun } from '../runtime/player/stops.ts'
 import { openPart } from '../features/lecture/open-part.ts'
@@ -43,8 +43,8 @@ const toldBy = (work: Workspace) => ({ title: titleOf(work), stops: work.player.
 
 test('its link names the scenario that it was made of, and is short enough for a mail', async () => {
   const link = await linkTo(await demo())
-  expect(decodeLink(link).base).toEqual({ preset: 'E1' })
-  expect(link.length).toBeLessThan(linkLengthMax / 2)
+  expect(decodeRunLink(link).base).toEqual({ preset: 'E1' })
+  expect(link.length).toBeLessThan(MAX_CONVENIENT_LINK_LENGTH / 2)
   expect(toldBy(await openShared(link))).toEqual({ title, stops })
 })
 

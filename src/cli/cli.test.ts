@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { Report } from './report.ts'
-import { encodeLink } from '../runtime/share-link/link.ts'
+import { encodeLinkFormatA } from '../runtime/share-link/run-link.ts'
 import type { BatchTotals } from '../runtime/batch/totals.ts'
 import { sim } from './simulate.ts'
 import { link } from './link-command.ts'
@@ -252,7 +252,7 @@ describe('link', () => {
 
   test('whoever opens a link to another run is told, unless its protocol was of version 1', async () => {
     const linkOf = (protocolVersion: number) =>
-      encodeLink({ base: { preset: 'F2' }, edits: {}, protocolVersion, checksum: 'AAAA' })
+      encodeLinkFormatA({ base: { preset: 'F2' }, edits: {}, protocolVersion, checksum: 'AAAA' })
     await sim([linkOf(2)])
     expect(err).toMatch(/^This is not the run that was shared \(checksum AAAA, now \w{4}\)/)
     err = ''

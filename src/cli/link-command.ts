@@ -1,4 +1,4 @@
-import { linkLengthMax, makeLink } from '../runtime/share-link/share.ts'
+import { MAX_CONVENIENT_LINK_LENGTH, createShareLink } from '../runtime/share-link/share-run.ts'
 import { Run } from '../runtime/run.ts'
 import { assertKnownCheckIds } from '../runtime/verdicts.ts'
 import { complain, print, printWhole, typedIn, UsageError, type ExitStatus } from './command.ts'
@@ -30,7 +30,7 @@ async function encode(name: string): Promise<void> {
   const { origin, isPreset, variant, scenario, protocol } = await openSubject(name)
   assertKnownCheckIds(scenario, protocol)
   const { timeline, plan } = Run.create(scenario, protocol)
-  const text = makeLink(
+  const text = createShareLink(
     {
       origin,
       isPreset,
@@ -42,7 +42,7 @@ async function encode(name: string): Promise<void> {
     protocol,
   )
   print([text])
-  if (text.length > linkLengthMax) {
+  if (text.length > MAX_CONVENIENT_LINK_LENGTH) {
     complain(`This link has ${text.length} characters: some programs cut it short. Share the file instead.`)
   }
 }

@@ -6,7 +6,7 @@ import { applyVariant, parseScenario } from '../core/engine/parse-scenario.ts'
 import type { Scenario } from '../core/engine/scenario.ts'
 import { parseJsonSource } from '../core/history-formats/json-scanner.ts'
 import { loadProtocolFor } from '../content/protocol-registry.ts'
-import { openLink, type Made } from '../runtime/share-link/share.ts'
+import { openShareLink, type RunFingerprint } from '../runtime/share-link/share-run.ts'
 import { nearestText, UsageError } from './command.ts'
 
 /** What the command line names: a scenario by its id, a file, or a link. */
@@ -19,7 +19,7 @@ export interface Subject {
   readonly protocol: Protocol
   readonly isEdited: boolean
   /** What a link says of its run. */
-  readonly shared?: Made
+  readonly shared?: RunFingerprint
 }
 
 const ids = scenarioIds
@@ -41,7 +41,7 @@ export async function openSubject(name: string, variant?: string): Promise<Subje
 
 async function openLinked(text: string, variant?: string): Promise<Subject> {
   if (variant !== undefined) throw new UsageError('--variant: a link names its variant itself')
-  const run = await openLink(text, { ids, loadScenario, protocolOf: loadProtocolFor })
+  const run = await openShareLink(text, { ids, loadScenario, loadProtocolFor })
   return { ...run, protocol: await loadProtocolFor(run.scenario) }
 }
 

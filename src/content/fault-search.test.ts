@@ -7,7 +7,7 @@ import { applyVariant } from '../core/engine/parse-scenario.ts'
 import type { Scenario } from '../core/engine/scenario.ts'
 import { clusterScenario } from './protocols/testing/scenario-builders.ts'
 import { loadProtocol, loadProtocolFor, protocolIds } from './protocol-registry.ts'
-import { makeLink, openLink } from '../runtime/share-link/share.ts'
+import { createShareLink, openShareLink } from '../runtime/share-link/share-run.ts'
 import { Run } from '../runtime/run.ts'
 import {
   searchForViolation,
@@ -28,7 +28,7 @@ import { accountOf } from '../view-model/narration/search/found.ts'
 
 const isFullSearch = process.env['SEARCH'] === 'all'
 const file = new URL('../../docs/safety-rules.md', import.meta.url)
-const registry = { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor }
+const registry = { ids: scenarioIds, loadScenario, loadProtocolFor }
 const library = await Promise.all(scenarioIds.map((id) => loadScenario(id)))
 const protocols = await Promise.all(protocolIds.map((id) => loadProtocol(id)))
 const rules = protocols.flatMap((protocol) => protocol.rules.map(({ id }) => [protocol.id, id, protocol] as const))
@@ -91,7 +91,7 @@ function recordResult(
 ): void {
   const { scenario } = accountOf(found, request, protocol)
   const { checksum } = runToEnd(scenario, protocol)
-  const link = makeLink(
+  const link = createShareLink(
     { origin: scenario, scenario, isPreset: false, protocolVersion: protocol.version, checksum },
     protocol,
   )
@@ -158,7 +158,7 @@ describe.runIf(isFullSearch)('full search', { timeout: 3_600_000 }, () => {
 test.each(rules)('%s: the recorded counterexample fails only without %s', async (id, rule, protocol) => {
   const [, link = ''] = /(#[\w-]+)\)/.exec(getRows(readFileSync(file, 'utf8')).find(isRowOf(id, rule)) ?? '') ?? []
   expect(link, `SEARCH=all UPDATE_GOLDEN=1 npx vitest run src/content/fault-search.test.ts -t '${id}:'`).not.toBe('')
-  const { origin } = await openLink(link, registry)
+  const { origin } = await openShareLink(link, registry)
   const [check] = origin.expect.flatMap((expectation) => ('check' in expectation ? [expectation.check] : []))
   const fixed = applyVariant(origin, 'fixed')
   expect(origin.rulesOff?.filter((ruleId) => !fixed.rulesOff?.includes(ruleId))).toEqual([rule])

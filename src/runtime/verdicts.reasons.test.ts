@@ -2,13 +2,13 @@ import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../content/scenario-registry.ts'
 import type { Verdict } from '../core/checkers/verdict.ts'
 import { loadProtocol, loadProtocolFor } from '../content/protocol-registry.ts'
-import { openLink } from './share-link/share.ts'
+import { openShareLink } from './share-link/share-run.ts'
 import { Run } from './run.ts'
 import { verdictsAt } from './verdicts.ts'
 
 /** Returns a lookup of the verdicts of a linked run at `second`, by default at its end. */
 async function verdictsOfLink(link: string, second?: number): Promise<(check: string) => Verdict | undefined> {
-  const { scenario } = await openLink(link, { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor })
+  const { scenario } = await openShareLink(link, { ids: scenarioIds, loadScenario, loadProtocolFor })
   return verdictLookup(Run.create(scenario, await loadProtocol(scenario.protocol)), second)
 }
 

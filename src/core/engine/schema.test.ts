@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { scenario } from '../../runtime/share-link/testing/sample.ts'
+import { scenario } from '../../runtime/share-link/testing/sample-scenario.ts'
 import { parseScenario } from './parse-scenario.ts'
 
 test.each(['constructor', 'toString', '__proto__', 'hasOwnProperty'])(

@@ -1,6 +1,6 @@
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import { covers } from '../../view-model/essay/covers.ts'
-import { saysOnly } from '../../runtime/share-link/share.ts'
+import { hasOnlyKnownText } from '../../runtime/share-link/share-run.ts'
 import { packedIn } from '../../ui/browser/inlined-asset.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { fromLab } from './addresses.ts'
@@ -15,7 +15,7 @@ export async function isOfBook({ origin, player }: Workspace, chapter: string): 
   const figures = await figuresOf(Number(chapter)).catch(() => undefined)
   if (!figures) return false
   const preset = await loadScenario(origin.id)
-  return [origin, player.run().plan.scenario].every((scenario) => saysOnly(scenario, [preset, figures]))
+  return [origin, player.run().plan.scenario].every((scenario) => hasOnlyKnownText(scenario, [preset, figures]))
 }
 
 async function figuresOf(chapter: number): Promise<FigureData['figures'] | undefined> {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Lecture } from '../../runtime/lecture/lecture.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
-import { encodeLecture } from '../../runtime/share-link/lecture.ts'
+import { encodeLecture } from '../../runtime/share-link/lecture-link.ts'
 import { addressAt, lectureAddress } from './address.ts'
 import { useLectures } from './storage.ts'
 import { openParcel } from './open-bundle.ts'

@@ -11,7 +11,7 @@ const links = new WeakMap<Lecture, string>()
 export async function lectureAddress(work: Workspace): Promise<string | undefined> {
   const { lecture, part = 0 } = placeOf(work) ?? {}
   if (!lecture) return undefined
-  const { encodeLecture } = await import('../../runtime/share-link/lecture.ts')
+  const { encodeLecture } = await import('../../runtime/share-link/lecture-link.ts')
   const link = links.get(lecture) ?? encodeLecture(lecture)
   links.set(lecture, link)
   return addressAt(link, part)

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { expect, test, vi } from 'vitest'
 import { loadScenario } from '../../content/scenario-registry.ts'
-import { packParcel } from '../../runtime/share-link/bundle.ts'
-import { encodeLink } from '../../runtime/share-link/link.ts'
+import { encodeBundle } from '../../runtime/share-link/bundle.ts'
+import { encodeLinkFormatA } from '../../runtime/share-link/run-link.ts'
 import { isStopped } from '../../ui/state/long-task.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { readLectureFile } from './file.ts'
@@ -27,12 +27,12 @@ test('the size limit of a link applies to the sum of its deflated parts', async 
   const stops = Array.from({ length: 70 }, () => ({ when: { note: 'elected' }, say: 'a'.repeat(4000) }))
   const scenario = { ...(await loadScenario('E3')), stops }
   const run = { base: { scenario }, edits: {}, protocolVersion: 1, checksum: 'AAAA' }
-  expect(() => packParcel({ lecture: {}, runs: [run, run] })).not.toThrow()
-  expect(() => packParcel({ lecture: {}, runs: Array.from({ length: 6 }, () => run) })).toThrow('too much text')
+  expect(() => encodeBundle({ lecture: {}, runs: [run, run] })).not.toThrow()
+  expect(() => encodeBundle({ lecture: {}, runs: Array.from({ length: 6 }, () => run) })).toThrow('too much text')
 })
 
 test('all parts of a lecture share one progress bar, and Cancel stops them', async () => {
-  const run = encodeLink({ base: { preset: 'E3' }, edits: {}, protocolVersion: 1, checksum: 'AAAA' })
+  const run = encodeLinkFormatA({ base: { preset: 'E3' }, edits: {}, protocolVersion: 1, checksum: 'AAAA' })
   const file = JSON.stringify({ lecture: 1, title: 'A', parts: Array.from({ length: 10 }, () => ({ run })) })
   const tasks = new Set<unknown>()
   const unsubscribe = useUi.subscribe(({ waiting }) => {

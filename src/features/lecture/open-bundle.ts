@@ -1,6 +1,6 @@
-import { copyAgain, inWords, LinkError } from '../../runtime/share-link/error.ts'
+import { REMEDY_COPY_AGAIN, toLinkError, LinkError } from '../../runtime/share-link/error.ts'
 import { isSameLecture, type Lecture } from '../../runtime/lecture/lecture.ts'
-import { decodeLectureInSteps, encodeLecture, isLectureLink } from '../../runtime/share-link/lecture.ts'
+import { decodeLectureInSteps, encodeLecture, isLectureLink } from '../../runtime/share-link/lecture-link.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { openShared, type Workspace } from '../../ui/state/workspace.ts'
 import { translate } from '../../lib/i18n.ts'
@@ -19,7 +19,7 @@ export async function openParcel(address: string): Promise<Workspace> {
   const asked = partIn(address)
   const place = Math.max(asked, 0)
   const part = lecture.parts[place]
-  if (!part) throw new LinkError('The link names a part that its lecture does not have.', copyAgain)
+  if (!part) throw new LinkError('The link names a part that its lecture does not have.', REMEDY_COPY_AGAIN)
   // Whoever comes back to where the lecture stands, as by the browser's Back, finds it as it was.
   const { lecture: given, part: stands, scene, answers } = useLecturePosition.getState()
   const isThere = stands === place && given !== null && isSameLecture(given, lecture)
@@ -28,7 +28,7 @@ export async function openParcel(address: string): Promise<Workspace> {
     try {
       await forEachWithProgress(lecture.parts, (each, _, task) => tryPart(each, task))
     } catch (error) {
-      throw inWords(error)
+      throw toLinkError(error)
     }
     await (await import('./editor/store.ts')).showSent(lecture)
   } else if (!part.goal && useUi.getState().theme !== 'projector') return { ...work, ...exerciseIn(lecture) }

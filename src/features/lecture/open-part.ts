@@ -11,7 +11,7 @@ import { holdAtStops, putInto, type LecturePosition } from '../../ui/state/lectu
 import { storyOf, storyPlace, tellsOf } from './story.ts'
 import { playThrough } from '../../ui/state/time-slicing.ts'
 import { type Task } from '../../ui/state/long-task.ts'
-import { inWords } from '../../runtime/share-link/error.ts'
+import { toLinkError } from '../../runtime/share-link/error.ts'
 
 /** Stood still at its first scene. Throws a `LinkError` in words. */
 export async function openPart(part: LecturePart): Promise<Workspace> {
@@ -34,7 +34,7 @@ export async function openRecorded(link: string, task?: Task): Promise<Workspace
   try {
     if (fixed && getActiveStops(fixed.plan).length > 0) await playThrough(fixed, task)
   } catch (error) {
-    throw inWords(error)
+    throw toLinkError(error)
   }
   return work
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { forAudience } from '../../runtime/share-link/lecture.ts'
+import { toAudienceLecture } from '../../runtime/share-link/lecture-link.ts'
 import { isSent } from './ownership.ts'
 import { readyLectures } from '../library/course-plans.ts'
 
@@ -13,7 +13,7 @@ test('a lecture is somebody else’s until it is kept as it is', () => {
 
 test('one’s own link, which leaves out what is said to whoever gives it, is one’s own', () => {
   const own = { ...sent, parts: [{ scenario: 'E3', note: 'Wait for the crown.', minutes: 4 }] } as const
-  expect(isSent(forAudience(own), [{ lecture: own }])).toBe(false)
+  expect(isSent(toAudienceLecture(own), [{ lecture: own }])).toBe(false)
 })
 
 test('those of the library are its own, as long as nobody has put other words into them', () => {

@@ -1,5 +1,5 @@
 import { isSameLecture, type Lecture } from '../../runtime/lecture/lecture.ts'
-import { forAudience } from '../../runtime/share-link/lecture.ts'
+import { toAudienceLecture } from '../../runtime/share-link/lecture-link.ts'
 import { stepsOf, readyLectures } from '../library/course-plans.ts'
 import { courses } from '../library/syllabus.ts'
 
@@ -16,5 +16,5 @@ export const isSent = (lecture: Lecture, kept: readonly { readonly lecture: Lect
     (ours) =>
       ours.title === lecture.title &&
       // One's own link leaves out what is said to whoever gives it.
-      [ours, forAudience(ours)].some((each) => isSameLecture(each, lecture)),
+      [ours, toAudienceLecture(ours)].some((each) => isSameLecture(each, lecture)),
   )

@@ -6,7 +6,7 @@ import type { Scenario } from '../../core/engine/scenario.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import type { LecturePart } from '../../runtime/lecture/lecture.ts'
 import { LinkError } from '../../runtime/share-link/error.ts'
-import { openLink } from '../../runtime/share-link/share.ts'
+import { openShareLink } from '../../runtime/share-link/share-run.ts'
 import { locateAllStops } from '../../runtime/player/sync.ts'
 import { getActiveStops } from '../../runtime/player/stops.ts'
 import { scenarioCards } from '../../content/scenario-cards.ts'
@@ -69,8 +69,8 @@ export async function playedIn({ scenario: id = '', variant, run }: LecturePart)
     const origin = await loadScenario(id)
     return { id, scenario: variant === undefined ? origin : applyVariant(origin, variant) }
   }
-  const catalog = { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor }
-  const { origin, isPreset, scenario, told: words } = await openLink(run, catalog)
+  const catalog = { ids: scenarioIds, loadScenario, loadProtocolFor }
+  const { origin, isPreset, scenario, authored: words } = await openShareLink(run, catalog)
   return { ...(isPreset && { id: origin.id }), scenario, words }
 }
 

@@ -3,13 +3,13 @@ import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { loadProtocol, loadProtocolFor } from '../../content/protocol-registry.ts'
 import { gradeLink, replaySolution } from '../../runtime/exercise-grading/grade.ts'
-import { decodeLecture } from '../../runtime/share-link/lecture.ts'
-import { makeLink, openLink } from '../../runtime/share-link/share.ts'
+import { decodeLecture } from '../../runtime/share-link/lecture-link.ts'
+import { createShareLink, openShareLink } from '../../runtime/share-link/share-run.ts'
 import { addressBytesMax } from './code.ts'
 import { linkOfPart } from './shorter.ts'
 import { fresh } from '../scenario-editor/begin.ts'
 
-const catalog = { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor }
+const catalog = { ids: scenarioIds, loadScenario, loadProtocolFor }
 const safeMode = await loadScenario('E3')
 const protocol = await loadProtocol(safeMode.protocol)
 const fits = (link: string) => 'https://course.example/faultline/'.length + link.length <= addressBytesMax
@@ -35,18 +35,18 @@ test.each<[string, Scenario, boolean]>([
   const [, origin, isPreset] = given
   const script = [pause, ...origin.script]
   const scenario = { ...origin, script, stops }
-  const run = makeLink({ origin: isPreset ? origin : scenario, isPreset, scenario, ...made }, protocol)
+  const run = createShareLink({ origin: isPreset ? origin : scenario, isPreset, scenario, ...made }, protocol)
   const { link = '', isUntold } = linkOfPart({ run, from: 3, to: 4, goal }, fits) ?? {}
   expect(isUntold).toBe(true)
   const [part] = decodeLecture(link).parts
   expect(part).toEqual({ run: expect.any(String), goal })
-  const opened = await openLink(part?.run ?? '', catalog)
+  const opened = await openShareLink(part?.run ?? '', catalog)
   expect(opened.scenario.script).toEqual(script)
   expect(opened.scenario.stops ?? []).toHaveLength(origin.stops?.length ?? 0)
 
-  const { scenario: told } = await openLink(run, catalog)
+  const { scenario: told } = await openShareLink(run, catalog)
   const acts = { script: [...script, { atMs: 3000, do: 'crash', node: 'n3' } as const] }
-  const answer = makeLink({ ...opened, scenario: { ...opened.scenario, ...acts }, ...made }, protocol)
+  const answer = createShareLink({ ...opened, scenario: { ...opened.scenario, ...acts }, ...made }, protocol)
   const judged = await gradeLink(answer, { goal: goal.reached, authored: told }, catalog, async (...done) =>
     replaySolution(...done, protocol),
   )
@@ -61,6 +61,6 @@ test('a run that is too long by itself has none', () => {
     offsetMs: (at * 7919) % 4001,
   }))
   const scenario = { ...safeMode, script }
-  const run = makeLink({ origin: safeMode, isPreset: true, scenario, ...made }, protocol)
+  const run = createShareLink({ origin: safeMode, isPreset: true, scenario, ...made }, protocol)
   expect(linkOfPart({ run }, fits)).toBeUndefined()
 })

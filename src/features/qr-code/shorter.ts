@@ -1,8 +1,8 @@
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import type { Run } from '../../runtime/run.ts'
 import { aloneAt, sourceOf, type Workspace } from '../../ui/state/workspace.ts'
-import { forAudience, encodeLecture } from '../../runtime/share-link/lecture.ts'
-import { decodeLink, encodeRun } from '../../runtime/share-link/link.ts'
+import { toAudienceLecture, encodeLecture } from '../../runtime/share-link/lecture-link.ts'
+import { decodeRunLink, encodeRunLink } from '../../runtime/share-link/run-link.ts'
 import type { Lecture, LecturePart } from '../../runtime/lecture/lecture.ts'
 
 /** The scenario that the shown run was made of, at the same moment and with nothing done to it. */
@@ -45,15 +45,15 @@ export function linkOfPart(part: LecturePart, fits: (link: string) => boolean): 
 
 const linkTo = (part: LecturePart): string => {
   const alone: Lecture = { lecture: 1, title: '', parts: [part] }
-  return encodeLecture(forAudience(alone))
+  return encodeLecture(toAudienceLecture(alone))
 }
 
 /** A scenario of the library has its own again; which of them belong to the lecture was said of others. */
 function withoutStops({ from: _from, to: _to, ...part }: LecturePart): LecturePart {
   if (part.run === undefined) return part
-  const { retold: _retold, ...run } = decodeLink(part.run)
+  const { retold: _retold, ...run } = decodeRunLink(part.run)
   const { stops: _stops, ...edits } = run.edits
   const { base } = run
   const own = 'scenario' in base && { base: { scenario: { ...base.scenario, stops: [] } } }
-  return { ...part, run: encodeRun({ ...run, ...own, edits }) }
+  return { ...part, run: encodeRunLink({ ...run, ...own, edits }) }
 }

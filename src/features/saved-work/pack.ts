@@ -3,7 +3,7 @@ import type { Scenario } from '../../core/engine/scenario.ts'
 import { toStandaloneScenario } from '../../core/engine/parse-scenario.ts'
 import { toPortableRun } from '../../runtime/player/stops.ts'
 import { LinkError } from '../../runtime/share-link/error.ts'
-import { makeLink } from '../../runtime/share-link/share.ts'
+import { createShareLink } from '../../runtime/share-link/share-run.ts'
 import type { RunEntry, RunSource } from '../../runtime/player/run-list.ts'
 import type { Run } from '../../runtime/run.ts'
 import { toLinkMoment } from '../../ui/state/link-moment.ts'
@@ -79,7 +79,7 @@ function linkOf(
     ...made,
   }
   try {
-    return makeLink(shared, protocol)
+    return createShareLink(shared, protocol)
   } catch (error) {
     if (!(error instanceof LinkError)) throw error
     return undefined

@@ -4,7 +4,7 @@ import { loadProtocol } from '../../content/protocol-registry.ts'
 import { createPlan } from '../../core/engine/plan.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import type { LinkDocument } from '../../runtime/share-link/document.ts'
-import { encodeLink } from '../../runtime/share-link/link.ts'
+import { encodeLinkFormatA } from '../../runtime/share-link/run-link.ts'
 import { Run } from '../../runtime/run.ts'
 import { readWork } from './file.ts'
 import { openText, openWork } from './unpack.ts'
@@ -27,7 +27,7 @@ const { variants: _variants, stops: _stops, lesson: _lesson, ...told } = e3
 const bare: Scenario = { ...told, expect: [] }
 
 const link = (document: Partial<LinkDocument>) =>
-  encodeLink({ base: { preset: 'E3' }, edits: {}, protocolVersion: 1, checksum: 'K7QX', ...document })
+  encodeLinkFormatA({ base: { preset: 'E3' }, edits: {}, protocolVersion: 1, checksum: 'K7QX', ...document })
 
 const refusal = (open: Promise<unknown>): Promise<string> =>
   open.then(

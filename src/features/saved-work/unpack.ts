@@ -6,7 +6,7 @@ import { LimitExceededError, formatChoices, ScenarioError } from '../../core/eng
 import { withoutStops } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { LinkError } from '../../runtime/share-link/error.ts'
-import { openLink } from '../../runtime/share-link/share.ts'
+import { openShareLink } from '../../runtime/share-link/share-run.ts'
 import type { RunEntry, RunKind } from '../../runtime/player/run-list.ts'
 import { getRunLetter } from '../../runtime/player/undo-history.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
@@ -98,7 +98,7 @@ async function entryOf(saved: SavedRun, place: number, own: Protocol, task: Task
     isPruned = false,
     seen,
   } = saved
-  const { scenario, told: words } = await scenarioOf(saved)
+  const { scenario, authored: words } = await scenarioOf(saved)
   const from = source === undefined ? undefined : await originOf(source)
   const { id } = from?.protocol ?? own
   const protocol = await loadProtocolFor(scenario)
@@ -126,12 +126,12 @@ async function entryOf(saved: SavedRun, place: number, own: Protocol, task: Task
 const getReachableEnd = ({ timeline, plan }: Run): number =>
   timeline.hasChecksum ? plan.endsAt : Math.max(0, timeline.frontier.at - 1)
 
-const catalog = { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor }
+const catalog = { ids: scenarioIds, loadScenario, loadProtocolFor }
 
-async function scenarioOf({ plays }: SavedRun): Promise<{ scenario: Scenario; told: Scenario }> {
-  if (typeof plays === 'string') return openLink(plays, catalog)
+async function scenarioOf({ plays }: SavedRun): Promise<{ scenario: Scenario; authored: Scenario }> {
+  if (typeof plays === 'string') return openShareLink(plays, catalog)
   const scenario = withDeletedServers(plays, await loadProtocolFor(plays))
-  return { scenario, told: withoutStops(scenario) }
+  return { scenario, authored: withoutStops(scenario) }
 }
 
 /** What cannot be opened is told with its place in the file. */

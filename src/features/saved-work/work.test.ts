@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { scenario as plain } from '../../runtime/share-link/testing/sample.ts'
+import { scenario as plain } from '../../runtime/share-link/testing/sample-scenario.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import { openPreset, type Workspace } from '../../ui/state/workspace.ts'
 import { FileError } from './error.ts'

@@ -1,7 +1,7 @@
 import { loadProtocol, loadProtocolFor } from '../../content/protocol-registry.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import { isSame } from '../../runtime/share-link/edits.ts'
+import { isSameJsonValue } from '../../runtime/share-link/edits.ts'
 import { getCustomStops } from '../../runtime/player/stops.ts'
 import type { Run } from '../../runtime/run.ts'
 import { begin, useDraft, type Draft } from './draft.ts'
@@ -37,7 +37,7 @@ async function remember(): Promise<void> {
 export async function open(protocol: Protocol, onStage?: Scenario): Promise<void> {
   await remember()
   const { present, earlier } = useDraft.getState()
-  const isOnStage = ({ scenario }: Draft) => isSame(scenario, onStage)
+  const isOnStage = ({ scenario }: Draft) => isSameJsonValue(scenario, onStage)
   if (!present || (wasRun(present) && !isOnStage(present))) {
     turnTo(earlier.find(isOnStage) ?? fresh(protocol))
   }

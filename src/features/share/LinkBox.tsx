@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { linkLengthMax } from '../../runtime/share-link/share.ts'
+import { MAX_CONVENIENT_LINK_LENGTH } from '../../runtime/share-link/share-run.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { toClipboard } from '../../ui/browser/clipboard.ts'
@@ -20,7 +20,7 @@ export function LinkBox({ link, title }: LinkBoxProps) {
     <>
       <CopyBox label={strings.link()} text={addressOf(link)} says={strings}>
         <span className="text-13 text-muted">
-          {strings[link.length > linkLengthMax ? 'tooLong' : 'length']({ count: link.length })}
+          {strings[link.length > MAX_CONVENIENT_LINK_LENGTH ? 'tooLong' : 'length']({ count: link.length })}
         </span>
       </CopyBox>
       {title !== undefined && <LinkReachability title={title} make={() => ({ link })} />}

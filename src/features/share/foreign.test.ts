@@ -2,7 +2,7 @@ import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import corpus from '../../runtime/share-link/corpus.json'
-import { seal } from '../../runtime/share-link/envelope.ts'
+import { wrapLinkBody } from '../../runtime/share-link/envelope.ts'
 import { FileError } from '../saved-work/error.ts'
 import { packWork } from '../saved-work/pack.ts'
 import { openText } from '../saved-work/unpack.ts'
@@ -48,7 +48,7 @@ test('links with bytes changed and the check made good', async () => {
         const at = place % bytes.length
         bytes[at] = (bytes[at] ?? 0) ^ bits
       }
-      expect(await answer(openShared(seal('A', bytes)))).toMatch(/\w/)
+      expect(await answer(openShared(wrapLinkBody('A', bytes)))).toMatch(/\w/)
     }),
     { numRuns: 300 },
   )

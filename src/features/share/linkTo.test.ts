@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import { withoutCaptions } from '../../core/engine/parse-scenario.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
-import { openLink } from '../../runtime/share-link/share.ts'
+import { openShareLink } from '../../runtime/share-link/share-run.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
 import { Run } from '../../runtime/run.ts'
 import { openPreset } from '../../ui/state/workspace.ts'
@@ -13,7 +13,7 @@ test('what is shown can be named before it has been played, and then nothing is 
   const work = await openPreset('E3')
   const { timeline } = work.player.run()
   const played = timeline.frontier.at
-  const opened = await openLink(await linkAtOnce(work), { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor })
+  const opened = await openShareLink(await linkAtOnce(work), { ids: scenarioIds, loadScenario, loadProtocolFor })
   expect(opened).toMatchObject({ isPreset: true, scenario: { id: 'E3' } })
   expect(opened.shared).toBeUndefined()
   expect(timeline.frontier.at).toBe(played)

@@ -33,7 +33,7 @@ export const linkAtOnce = (work: Workspace): Promise<string> => linkWith('AAAA',
 
 /** The same with four characters for which the run need not be played to its end. */
 export async function linkWith(checksum: string, work: Workspace, protocolVersion?: number): Promise<string> {
-  const { makeLink } = await import('../../runtime/share-link/share.ts')
+  const { createShareLink: makeLink } = await import('../../runtime/share-link/share-run.ts')
   const { player } = work
   const { moment } = player.getState()
   const { origin, isPreset, variant } = sourceOf(work)

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { loadProtocol } from '../../content/protocol-registry.ts'
 import { clusterScenario } from '../../content/protocols/testing/scenario-builders.ts'
-import { encodeLink } from '../../runtime/share-link/link.ts'
+import { encodeLinkFormatA } from '../../runtime/share-link/run-link.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { openShared } from '../../ui/state/workspace.ts'
 import { linkTo } from './linkTo.ts'
@@ -19,7 +19,7 @@ async function saidOf(link: string): Promise<string | undefined> {
   return notice?.text ?? toast?.text
 }
 const linkWith = (protocolVersion: number) =>
-  encodeLink({ base: { preset: 'E3' }, edits: {}, protocolVersion, checksum: 'AAAA' })
+  encodeLinkFormatA({ base: { preset: 'E3' }, edits: {}, protocolVersion, checksum: 'AAAA' })
 
 test('that it is the one that was shared, or that it is not', async () => {
   expect(await saidOf(await linkTo(await openShared(linkWith(3))))).toMatch(
@@ -39,7 +39,7 @@ test('a link whose disks name a deleted server opens with a notice, and can be s
     nodes: [{ id: 'shop', disk: { asks: [['db']], keeps: { greeting: 'hello' } } }],
     clients: [{ id: 'c1', disk: ['shop', 'shop2'] }],
   })
-  const link = encodeLink({ base: { scenario }, edits: {}, protocolVersion: 1, checksum: 'AAAA' })
+  const link = encodeLinkFormatA({ base: { scenario }, edits: {}, protocolVersion: 1, checksum: 'AAAA' })
   expect(await saidOf(link)).toMatch(/deleted servers: db, shop2\./)
   expect(await saidOf(await linkTo(await openShared(link)))).toMatch(/deleted servers: db, shop2\./)
 })

@@ -7,7 +7,7 @@ import type { Scenario } from '../../core/engine/scenario.ts'
 import { createProgramScenario } from '../../core/sandbox/testing/run-program.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { gradeLink, replaySolution } from '../../runtime/exercise-grading/grade.ts'
-import { makeLink } from '../../runtime/share-link/share.ts'
+import { createShareLink } from '../../runtime/share-link/share-run.ts'
 import { runToEnd } from '../../runtime/verdicts.ts'
 import { openShared } from '../../ui/state/workspace.ts'
 import { hintIn } from '../scenario-editor/text/hint.ts'
@@ -29,7 +29,10 @@ const scenario = createProgramScenario(text, {
 const protocol = await loadProtocolFor(scenario)
 const { checksum } = runToEnd(scenario, protocol)
 const linkOf = (run: Scenario) =>
-  makeLink({ origin: run, isPreset: false, scenario: run, protocolVersion: protocol.version, checksum }, protocol)
+  createShareLink(
+    { origin: run, isPreset: false, scenario: run, protocolVersion: protocol.version, checksum },
+    protocol,
+  )
 
 test('as a link it is the same run, and a stranger’s', async () => {
   const work = await openShared(linkOf(scenario))
@@ -52,7 +55,7 @@ test('as the editor’s text, where a mistake in it is told with the program’s
 
 test('handed in to an exercise, unless it is another program than the one that was given', async () => {
   const exercise = { authored: scenario, goal: { expect: [] } }
-  const catalog = { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor }
+  const catalog = { ids: scenarioIds, loadScenario, loadProtocolFor }
   const judge = (run: Scenario) =>
     gradeLink(linkOf(run), exercise, catalog, async (done, by) => replaySolution(done, by, protocol))
   const done = { ...scenario, script: [] }

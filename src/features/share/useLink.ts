@@ -4,7 +4,7 @@ import { translate } from '../../lib/i18n.ts'
 import { useWorkspace } from '../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { linkTo } from './linkTo.ts'
-import { forAudience, encodeLecture } from '../../runtime/share-link/lecture.ts'
+import { toAudienceLecture, encodeLecture } from '../../runtime/share-link/lecture-link.ts'
 import type { Lecture } from '../../runtime/lecture/lecture.ts'
 
 export type Made = { readonly link: string } | { readonly problem: string }
@@ -61,7 +61,7 @@ export function useWholePage() {
 /** A lecture as its audience gets it. */
 export function linkForAudience(lecture: Lecture): Made {
   try {
-    return { link: encodeLecture(forAudience(lecture)) }
+    return { link: encodeLecture(toAudienceLecture(lecture)) }
   } catch (error) {
     if (!(error instanceof LinkError)) throw error
     return { problem: translate(error.message) }

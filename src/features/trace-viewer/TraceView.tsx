@@ -12,7 +12,7 @@ import { closeTrace, useTrace, type OpenTrace } from './store.ts'
 import { nameOf, TraceChart } from './TraceChart.tsx'
 import { strings } from './strings.ts'
 import { LinkError } from '../../runtime/share-link/error.ts'
-import { encodeTrace } from '../../runtime/share-link/trace.ts'
+import { encodeTraceLink } from '../../runtime/share-link/trace-link.ts'
 import { Waiting } from '../../ui/components/LongTaskProgress.tsx'
 import { LinkBox } from '../share/LinkBox.tsx'
 import { ToastBar } from '../../ui/notifications/ToastBar.tsx'
@@ -193,7 +193,7 @@ function PassOn({ name, log }: OpenTrace) {
 /** Undefined for what is too large for any link. */
 function linkTo(name: string, { events }: ShivizLog): string | undefined {
   try {
-    return encodeTrace({ name, events })
+    return encodeTraceLink({ name, events })
   } catch (error) {
     if (!(error instanceof LinkError)) throw error
     return undefined

@@ -8,7 +8,7 @@ import {
   type ShivizLog,
 } from '../../core/history-formats/read-shiviz.ts'
 import { findClockConflict, type ClockConflict } from '../../core/history-formats/vector-clocks.ts'
-import { decodeTrace } from '../../runtime/share-link/trace.ts'
+import { decodeTraceLink } from '../../runtime/share-link/trace-link.ts'
 
 export interface TracedRun {
   /** Missing where the files are one run. */
@@ -39,7 +39,7 @@ function read(given: Given): Answer {
 }
 
 function runIn(link: string): TracedRun {
-  const { name, events } = decodeTrace(link)
+  const { name, events } = decodeTraceLink(link)
   return { name, log: { ...linkLogEvents(events), skipped: [] } }
 }
 

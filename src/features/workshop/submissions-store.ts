@@ -5,8 +5,8 @@ import { parseScenario } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import type { Challenge } from '../../content/challenges/challenge.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
-import { linksIn } from '../../runtime/share-link/find.ts'
-import { openLink } from '../../runtime/share-link/share.ts'
+import { findShareLinks } from '../../runtime/share-link/find-links.ts'
+import { openShareLink } from '../../runtime/share-link/share-run.ts'
 import { findChallengeForScenario } from '../../runtime/challenge-grading/base-scenario.ts'
 import { describeUndecided } from '../../view-model/narration/workshop/undecided.ts'
 import { translate } from '../../lib/i18n.ts'
@@ -71,14 +71,10 @@ function programIn(scenario: Scenario, rung: Challenge): string {
 
 /** How many links there are in the text, whatever is around them. */
 export function takeLinks(rung: Challenge, text: string): number {
-  const links = linksIn(text)
-  for (const { link, beside } of links) {
+  const links = findShareLinks(text)
+  for (const { link, label: beside } of links) {
     take({ rung, key: link, name: beside || strings.noName() }, async () => {
-      const { scenario, handedIn } = await openLink(link, {
-        ids: scenarioIds,
-        loadScenario,
-        protocolOf: loadProtocolFor,
-      })
+      const { scenario, handedIn } = await openShareLink(link, { ids: scenarioIds, loadScenario, loadProtocolFor })
       return { ...handedIn, text: programIn(scenario, rung) }
     })
   }

@@ -2,7 +2,7 @@ import { useEffect } from 'react'
 import { flushSync } from 'react-dom'
 import type { Micros } from '../../core/engine/protocol.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import { isSame } from '../../runtime/share-link/edits.ts'
+import { isSameJsonValue } from '../../runtime/share-link/edits.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import { useStableCallback } from '../../ui/hooks/useStableCallback.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
@@ -56,7 +56,8 @@ export function useStaging(desk: EditingContext, { story, trials }: Judging, put
   })
   const offer = useStableCallback(({ scenario, run }: Story) => {
     if (!givesWay(work)) return
-    const isAsBefore = isSame(scenario.script, work.origin.script) && isSame(scenario.workload, work.origin.workload)
+    const isAsBefore =
+      isSameJsonValue(scenario.script, work.origin.script) && isSameJsonValue(scenario.workload, work.origin.workload)
     stage(workOn(scenario, run, isAsBefore ? Math.min(work.player.getState().at, run.plan.endsAt) : beginningOf(run)))
   })
   const stageUnasked = useStableCallback((next: Workspace) => {

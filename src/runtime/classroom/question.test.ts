@@ -5,9 +5,9 @@ import { protocol } from '../../content/protocols/primary-backup/protocol.ts'
 import { scenario } from '../../content/scenarios/e3-write-concern.ts'
 import { parseLecture } from '../lecture/lecture.ts'
 import { getRecordedVotes, withoutRecordedVotes, withRecordedVotes } from '../lecture/votes.ts'
-import { decodeLecture, encodeLecture, forAudience } from '../share-link/lecture.ts'
-import { decodeLink } from '../share-link/link.ts'
-import { makeLink } from '../share-link/share.ts'
+import { decodeLecture, encodeLecture, toAudienceLecture } from '../share-link/lecture-link.ts'
+import { decodeRunLink } from '../share-link/run-link.ts'
+import { createShareLink } from '../share-link/share-run.ts'
 import { createAudienceLink, decodeQuestionLink, createQuestionLink } from './question.ts'
 
 const customStop: Stop = {
@@ -25,11 +25,11 @@ test.each([true, false])(
     const withStop = { ...createPlan(scenario, protocol).scenario, stops: [customStop] }
     const origin = isPreset ? scenario : withStop
     const part = createAudienceLink(
-      makeLink({ origin, isPreset, scenario: withStop, protocolVersion: 1, checksum: 'AAAA' }, protocol),
+      createShareLink({ origin, isPreset, scenario: withStop, protocolVersion: 1, checksum: 'AAAA' }, protocol),
     )
     const [open, closed] = [createQuestionLink(part, customStop, false), createQuestionLink(part, customStop, true)]
-    expect(JSON.stringify([part, open].map(decodeLink))).not.toMatch(/crown|back row|"right":true/)
-    expect(JSON.stringify(decodeLink(closed))).not.toMatch(/back row/)
+    expect(JSON.stringify([part, open].map(decodeRunLink))).not.toMatch(/crown|back row|"right":true/)
+    expect(JSON.stringify(decodeRunLink(closed))).not.toMatch(/back row/)
     expect(decodeQuestionLink(open)).toMatchObject({ ask: customStop.ask, options: [{ say: 'S1' }, { say: 'S2' }] })
     expect(decodeQuestionLink(closed)).toMatchObject({ options: customStop.options, because: customStop.because })
     expect([decodeQuestionLink(part.slice(0, -3)), decodeQuestionLink('#Cnothing')]).toEqual([undefined, undefined])
@@ -48,5 +48,5 @@ test('keeps one vote result per day in a lecture link, and none in the audience 
     [1, 2],
     [3, 1],
   ])
-  expect(forAudience(lecture)).toEqual(withoutRecordedVotes(lecture))
+  expect(toAudienceLecture(lecture)).toEqual(withoutRecordedVotes(lecture))
 })

@@ -1,8 +1,8 @@
 import * as v from 'valibot'
 import { stopSchema, type Stop } from '../../core/engine/scenario.ts'
 import { LinkError } from '../share-link/error.ts'
-import { unanswered } from '../share-link/lecture.ts'
-import { decodeLink, encodeRun } from '../share-link/link.ts'
+import { toAudienceRun } from '../share-link/lecture-link.ts'
+import { decodeRunLink, encodeRunLink } from '../share-link/run-link.ts'
 import { withoutAnswers } from '../share-link/stop-diff.ts'
 import { hashToUint32 } from './room-code.ts'
 
@@ -12,8 +12,8 @@ export const hashQuestion = ({ ask, options = [] }: Stop): number =>
 
 /** Returns the students' version of a run link, without the moment, speaker notes and custom answers. */
 export function createAudienceLink(link: string): string {
-  const { moment: _, ...run } = decodeLink(link)
-  return encodeRun(unanswered(run))
+  const { moment: _, ...run } = decodeRunLink(link)
+  return encodeRunLink(toAudienceRun(run))
 }
 
 /**
@@ -21,15 +21,15 @@ export function createAudienceLink(link: string): string {
  * answer is included only if `isClosed`. `part` must come from `createAudienceLink`.
  */
 export function createQuestionLink(part: string, stop: Stop, isClosed: boolean): string {
-  const { retold: _, ...run } = decodeLink(part)
+  const { retold: _, ...run } = decodeRunLink(part)
   const { note: __, ...publicStop } = stop
-  return encodeRun({ ...run, edits: { ...run.edits, stops: [isClosed ? publicStop : withoutAnswers(publicStop)] } })
+  return encodeRunLink({ ...run, edits: { ...run.edits, stops: [isClosed ? publicStop : withoutAnswers(publicStop)] } })
 }
 
 /** Returns the question in a link, or `undefined` if the link is invalid or has none. */
 export function decodeQuestionLink(link: string): Stop | undefined {
   try {
-    const { success, output } = v.safeParse(stopSchema, decodeLink(link).edits.stops?.[0])
+    const { success, output } = v.safeParse(stopSchema, decodeRunLink(link).edits.stops?.[0])
     return success && output.ask !== undefined && output.options ? output : undefined
   } catch (error) {
     if (error instanceof LinkError) return undefined

@@ -3,13 +3,13 @@ import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import type { GoalSpec, Scenario } from '../../core/engine/scenario.ts'
 import { createPlan } from '../../core/engine/plan.ts'
 import { loadProtocol, loadProtocolFor } from '../../content/protocol-registry.ts'
-import { handIn } from '../share-link/link.ts'
-import { encodeLecture } from '../share-link/lecture.ts'
-import { makeLink } from '../share-link/share.ts'
+import { createSubmissionLink } from '../share-link/run-link.ts'
+import { encodeLecture } from '../share-link/lecture-link.ts'
+import { createShareLink } from '../share-link/share-run.ts'
 import { runToEnd } from '../verdicts.ts'
 import { gradeLink, replaySolution, type ExerciseSpec, type SubmissionGrade } from './grade.ts'
 
-const registry = { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor }
+const registry = { ids: scenarioIds, loadScenario, loadProtocolFor }
 const origin = await loadScenario('E3')
 const protocol = await loadProtocol(origin.protocol)
 const authored = createPlan(origin, protocol).scenario
@@ -23,7 +23,7 @@ async function makeRunLink(changes: Partial<Scenario>, base = origin, checksum?:
     protocolVersion: baseProtocol.version,
     checksum: checksum ?? runToEnd(scenario, baseProtocol).checksum,
   }
-  return makeLink({ origin: base, isPreset: true, scenario, ...shared }, baseProtocol)
+  return createShareLink({ origin: base, isPreset: true, scenario, ...shared }, baseProtocol)
 }
 const grade = (link: string, exercise: ExerciseSpec = { goal, authored }): Promise<SubmissionGrade> =>
   gradeLink(link, exercise, registry, async (submitted, spec) => replaySolution(submitted, spec, protocol))
@@ -32,7 +32,7 @@ const crash = (node: string) => ({ atMs: 100, do: 'crash', node }) as const
 describe('gradeLink', () => {
   test('accepts a solution and returns the student’s name and explanation', async () => {
     const handedIn = { name: 'Ana', why: 'S1 stood down after one write. Nobody else had it.' }
-    const link = handIn(await makeRunLink({ script: solution }), handedIn)
+    const link = createSubmissionLink(await makeRunLink({ script: solution }), handedIn)
     expect(await grade(link)).toMatchObject({
       kind: 'judged',
       state: 'reached',

@@ -1,9 +1,9 @@
 import type { Protocol } from '../../core/engine/protocol.ts'
 import type { GoalSpec, Scenario } from '../../core/engine/scenario.ts'
-import type { HandedIn } from '../share-link/document.ts'
-import { isSame } from '../share-link/edits.ts'
-import { inWords, LinkError } from '../share-link/error.ts'
-import { openLink, type Catalog, type OpenedRun } from '../share-link/share.ts'
+import type { SubmissionDetails } from '../share-link/document.ts'
+import { isSameJsonValue } from '../share-link/edits.ts'
+import { toLinkError, LinkError } from '../share-link/error.ts'
+import { openShareLink, type ScenarioLoader, type OpenedRun } from '../share-link/share-run.ts'
 import { simulateToTime } from '../player/session.ts'
 import { Run } from '../run.ts'
 import { findChangedLockedFields, evaluateAttempt, type LockedField, type AttemptResult } from './attempt.ts'
@@ -18,7 +18,7 @@ export interface ExerciseSpec {
  * The grade of a submitted link. `broken`: the link is invalid. `elsewhere`: it is for another scenario. `strange`: it
  * changes locked fields. `judged`: it was replayed.
  */
-export type SubmissionGrade = Partial<HandedIn> &
+export type SubmissionGrade = Partial<SubmissionDetails> &
   (
     | { readonly kind: 'broken'; readonly problem: string }
     | { readonly kind: 'elsewhere'; readonly title: string }
@@ -52,14 +52,14 @@ type ReplaySolution = (solution: ExerciseSolution, exercise: ExerciseSpec) => Pr
 export async function gradeLink(
   link: string,
   exercise: ExerciseSpec,
-  registry: Catalog,
+  registry: ScenarioLoader,
   replay: ReplaySolution,
 ): Promise<SubmissionGrade> {
   try {
-    const opened = await openLink(link, registry)
+    const opened = await openShareLink(link, registry)
     return { ...opened.handedIn, ...(await gradeOpenedRun(opened, exercise, replay)) }
   } catch (error) {
-    const linkError = inWords(error)
+    const linkError = toLinkError(error)
     if (linkError instanceof LinkError) return { kind: 'broken', problem: linkError.message }
     throw error
   }
@@ -79,7 +79,7 @@ async function gradeOpenedRun(
   const { script, knobs = {}, rulesOff = [] } = scenario
   const solution = { script, knobs, rulesOff }
   const original = { script: authored.script, knobs: authored.knobs ?? {}, rulesOff: authored.rulesOff ?? [] }
-  if (isSame(solution, original)) return { kind: 'untouched' }
+  if (isSameJsonValue(solution, original)) return { kind: 'untouched' }
   const { checksum, ...result } = await replay(solution, exercise)
   // Checksums are comparable only if the student did not extend the run.
   const isComparable = shared !== undefined && scenario.endMs === authored.endMs

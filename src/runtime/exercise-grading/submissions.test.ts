@@ -12,7 +12,7 @@ const gradeWithCrash = (node: string) =>
     hasChecksumMismatch: false,
   }) as const
 
-const submission = (link: string, label = '') => ({ link, beside: label })
+const submission = (link: string, label = '') => ({ link, label })
 
 test('counts a repeated link in its existing row and keeps its grade', () => {
   const once = withSubmissionGrade(

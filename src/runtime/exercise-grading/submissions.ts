@@ -1,4 +1,4 @@
-import type { Found } from '../share-link/find.ts'
+import type { FoundLink } from '../share-link/find-links.ts'
 import type { SubmissionGrade } from './grade.ts'
 
 export interface SubmissionRow {
@@ -12,9 +12,9 @@ export interface SubmissionRow {
 }
 
 /** Appends new links in order. A link that is already listed only increments its `count`. */
-export function addSubmissions(rows: readonly SubmissionRow[], links: readonly Found[]): readonly SubmissionRow[] {
+export function addSubmissions(rows: readonly SubmissionRow[], links: readonly FoundLink[]): readonly SubmissionRow[] {
   const all = new Map(rows.map((row) => [row.link, row]))
-  for (const { link, beside: text } of links) {
+  for (const { link, label: text } of links) {
     const existing = all.get(link) ?? { link, count: 0, labels: [] }
     const labels = text === '' || existing.labels.includes(text) ? existing.labels : [...existing.labels, text]
     all.set(link, { ...existing, count: existing.count + 1, labels })

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import { loadProtocol, loadProtocolFor } from '../../content/protocol-registry.ts'
-import { makeLink, openLink } from '../share-link/share.ts'
+import { createShareLink, openShareLink } from '../share-link/share-run.ts'
 import { Run } from '../run.ts'
 import { createPlayer, type Player } from './player.ts'
 
@@ -46,7 +46,7 @@ test('finds the same automatic stops in an edited run opened from a link', async
   const protocol = await loadProtocol(origin.protocol)
   const authoredRun = Run.create(origin, protocol)
   const run = authoredRun.edit([...authoredRun.plan.script, { atMs: 5060, do: 'crash', node: 'n1' }])
-  const link = makeLink(
+  const link = createShareLink(
     {
       origin,
       isPreset: true,
@@ -57,11 +57,7 @@ test('finds the same automatic stops in an edited run opened from a link', async
     },
     protocol,
   )
-  const { scenario, told: authored } = await openLink(link, {
-    ids: scenarioIds,
-    loadScenario,
-    protocolOf: loadProtocolFor,
-  })
+  const { scenario, authored } = await openShareLink(link, { ids: scenarioIds, loadScenario, loadProtocolFor })
   const player = createPlayer({ run: Run.create(scenario, protocol, authored), at: 5_060_000 })
   expect(stopTimes(player, 1)).toEqual(autoStopSeconds)
 })

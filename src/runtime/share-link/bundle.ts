@@ -1,83 +1,94 @@
 import * as v from 'valibot'
 import { textSchema, boundedTextSchema } from '../../core/engine/schema.ts'
-import { Reader, refusal, Writer } from './range-coder.ts'
-import { codeDocument, nameLongest, whyLongest, type CodeJson, type LinkDocument } from './document.ts'
-import { seal } from './envelope.ts'
-import { Fields } from './fields.ts'
-import { primed } from './primer.ts'
-import { retoldSchema } from './stop-diff.ts'
-import { guessedJson } from './text-model.ts'
+import { RangeDecoder, createCodecError, RangeEncoder } from './range-coder.ts'
+import {
+  codeLinkDocument,
+  MAX_STUDENT_NAME_LENGTH,
+  MAX_EXPLANATION_LENGTH,
+  type JsonCoder,
+  type LinkDocument,
+} from './document.ts'
+import { wrapLinkBody } from './envelope.ts'
+import { FieldCoder } from './field-coder.ts'
+import { getPrimedModel } from './primer.ts'
+import { stopDiffSchema } from './stop-diff.ts'
+import { createModeledJsonCoder } from './text-model.ts'
 import { MAX_LECTURE_PARTS } from '../lecture/lecture.ts'
 
-/** Version C: a run with texts of its own, or a lecture as JSON and the runs that it names, one after the other. */
+/** The content of a version C link: one run with custom texts, or a lecture's JSON followed by its runs. */
 export interface LinkBundle {
-  /** Left out: the parcel is one run, and no lecture. */
+  /** Absent if the bundle is a single run. */
   readonly lecture?: unknown
   readonly runs: readonly LinkDocument[]
 }
 
-/** A link of that version. Throws a `LinkError` for what is too large for any link. */
-export function written(letter: string, code: (fields: Fields) => unknown): string {
-  const { odds, words } = primed()
-  const writer = new Writer(odds)
-  code(new Fields(writer, words))
-  return seal(letter, writer.finish())
+/** Encodes a link with the given version letter. Throws `LinkError` if the content is too large. */
+export function encodeLinkWith(letter: string, code: (fields: FieldCoder) => unknown): string {
+  const { odds, words } = getPrimedModel()
+  const encoder = new RangeEncoder(odds)
+  code(new FieldCoder(encoder, words))
+  return wrapLinkBody(letter, encoder.finish())
 }
 
-/** The whole body of such a link. Throws a `LinkError`, or a `ScenarioError` for what the engine refuses. */
-export function readWhole<Read>(body: Uint8Array, code: (fields: Fields) => Read): Read {
-  const { odds, words } = primed()
-  const reader = new Reader(body, odds)
-  const read = code(new Fields(reader, words))
-  reader.finish()
-  return read
+/** Decodes a whole link body. Throws `LinkError`, or `ScenarioError` if the content is invalid. */
+export function decodeLinkBody<Decoded>(body: Uint8Array, code: (fields: FieldCoder) => Decoded): Decoded {
+  const { odds, words } = getPrimedModel()
+  const decoder = new RangeDecoder(body, odds)
+  const decoded = code(new FieldCoder(decoder, words))
+  decoder.finish()
+  return decoded
 }
 
-export const packParcel = (parcel: LinkBundle): string => written('C', (fields) => codeParcel(fields, parcel))
-export const unpackParcel = (body: Uint8Array): LinkBundle => readWhole(body, (fields) => codeParcel(fields))
+export const encodeBundle = (bundle: LinkBundle): string => encodeLinkWith('C', (fields) => codeBundle(fields, bundle))
+export const decodeBundle = (body: Uint8Array): LinkBundle => decodeLinkBody(body, (fields) => codeBundle(fields))
 
-/** Decodes only the first flag of a bundle. */
+/** Returns true if a bundle holds a lecture. Decodes only its first flag. */
 export function startsWithLecture(body: Uint8Array): boolean {
-  const { odds, words } = primed()
-  return new Fields(new Reader(body, odds), words).flag('lecture')
+  const { odds, words } = getPrimedModel()
+  return new FieldCoder(new RangeDecoder(body, odds), words).flag('lecture')
 }
 
-function codeParcel(fields: Fields, parcel?: LinkBundle): LinkBundle {
-  const json = guessedJson()
+function codeBundle(fields: FieldCoder, bundle?: LinkBundle): LinkBundle {
+  const json = createModeledJsonCoder()
   const code = (run?: LinkDocument) => codeRun(fields, json, run)
-  if (!fields.flag('lecture', parcel?.lecture !== undefined)) return { runs: [code(parcel?.runs[0])] }
-  const lecture = json(fields, parcel?.lecture)
-  return { lecture, runs: fields.list('runs', parcel?.runs, code, MAX_LECTURE_PARTS) }
+  if (!fields.flag('lecture', bundle?.lecture !== undefined)) return { runs: [code(bundle?.runs[0])] }
+  const lecture = json(fields, bundle?.lecture)
+  return { lecture, runs: fields.list('runs', bundle?.runs, code, MAX_LECTURE_PARTS) }
 }
 
-/** What is told of a run, apart from the run. */
-const tellingSchema = v.strictObject({
+/** A run's texts, which are coded separately from the run itself. */
+const runTextsSchema = v.strictObject({
   title: v.optional(textSchema),
-  /** All of them, or how they differ from the scenario's. */
+  /** The full list of stops. Alternatively, `retold` holds their diff from the scenario's stops. */
   stops: v.optional(v.array(v.unknown())),
-  retold: v.optional(retoldSchema),
-  handedIn: v.optional(v.strictObject({ name: boundedTextSchema(nameLongest), why: boundedTextSchema(whyLongest) })),
+  retold: v.optional(stopDiffSchema),
+  handedIn: v.optional(
+    v.strictObject({
+      name: boundedTextSchema(MAX_STUDENT_NAME_LENGTH),
+      why: boundedTextSchema(MAX_EXPLANATION_LENGTH),
+    }),
+  ),
 })
 
-/** A document of version A without its title and stops, and these apart. */
-function codeRun(fields: Fields, json: CodeJson, run?: LinkDocument): LinkDocument {
+/** Codes a run as a format A document without title and stops, followed by its texts as JSON. */
+function codeRun(fields: FieldCoder, json: JsonCoder, run?: LinkDocument): LinkDocument {
   const { title, stops, ...edits } = run?.edits ?? {}
-  const document = codeDocument(fields, run && { ...run, edits }, json)
+  const document = codeLinkDocument(fields, run && { ...run, edits }, json)
   const { retold, handedIn } = run ?? {}
-  const telling = {
+  const texts = {
     ...(title !== undefined && { title }),
     ...(stops && { stops }),
     ...(retold && { retold }),
     ...(handedIn && { handedIn }),
   }
-  if (!fields.flag('told', Object.keys(telling).length > 0)) return document
-  const { success, output } = v.safeParse(tellingSchema, json(fields, telling))
-  if (!success) throw refusal(fields.coder, 'texts that cannot be read')
-  const { retold: changed, handedIn: answer, ...own } = output
+  if (!fields.flag('told', Object.keys(texts).length > 0)) return document
+  const { success, output } = v.safeParse(runTextsSchema, json(fields, texts))
+  if (!success) throw createCodecError(fields.coder, 'texts that cannot be read')
+  const { retold: stopDiff, handedIn: submission, ...textEdits } = output
   return {
     ...document,
-    edits: { ...document.edits, ...(own as LinkDocument['edits']) },
-    ...(changed && { retold: changed }),
-    ...(answer && { handedIn: answer }),
+    edits: { ...document.edits, ...(textEdits as LinkDocument['edits']) },
+    ...(stopDiff && { retold: stopDiff }),
+    ...(submission && { handedIn: submission }),
   }
 }

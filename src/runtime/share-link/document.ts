@@ -1,56 +1,63 @@
 import type { Micros } from '../../core/engine/protocol.ts'
 import { parseScenario } from '../../core/engine/parse-scenario.ts'
 import type { Scenario, Stop } from '../../core/engine/scenario.ts'
-import { alphabet, isPlain } from './base64url.ts'
-import { refusal } from './range-coder.ts'
-import type { Edits, ScriptEdit } from './edits.ts'
-import { LinkError, reload } from './error.ts'
-import type { Fields } from './fields.ts'
-import { linkUnpackedSizeMax, pack, packedSizeMax, unpack } from './json.ts'
-import type { Retold } from './stop-diff.ts'
-import { codeLines } from './script.ts'
+import { BASE64URL_ALPHABET, isBase64url } from './base64url.ts'
+import { createCodecError } from './range-coder.ts'
+import type { ScenarioEdits, ScriptEdit } from './edits.ts'
+import { LinkError, REMEDY_RELOAD } from './error.ts'
+import type { FieldCoder } from './field-coder.ts'
+import { MAX_INFLATED_LINK_BYTES, deflateJson, MAX_INFLATED_PART_BYTES, inflateJson } from './deflate-json.ts'
+import type { StopDiff } from './stop-diff.ts'
+import { codeInterventions } from './script.ts'
 
-/** What a link says. */
+/** The decoded content of a share link. */
 export interface LinkDocument {
   readonly base: { readonly preset: string } | { readonly scenario: Scenario }
   readonly variant?: string
-  readonly edits: Edits
-  /** In version C: how its stops differ from the scenario's. */
-  readonly retold?: Retold
-  /** In version C: whose answer to an exercise it is. */
-  readonly handedIn?: HandedIn
+  readonly edits: ScenarioEdits
+  /** The diff from the scenario's stops. Only in link version C. */
+  readonly retold?: StopDiff
+  /** The student's details if this link is an exercise submission. Only in link version C. */
+  readonly handedIn?: SubmissionDetails
   readonly moment?: LinkMoment
   readonly protocolVersion: number
-  /** The run's four characters. */
+  /** The run's four-character checksum. */
   readonly checksum: string
 }
 
-export const nameLongest = 100
-export const whyLongest = 1000
+export const MAX_STUDENT_NAME_LENGTH = 100
+export const MAX_EXPLANATION_LENGTH = 1000
 
-export interface HandedIn {
+export interface SubmissionDetails {
   readonly name: string
-  /** Why the run goes as it does, in the student's words. */
+  /** The student's explanation of the run. */
   readonly why: string
 }
 
 /**
- * The moment to open at. `steps` counts within that instant alone, so that it holds though other things may have changed before;
- * left out: the instant is over.
+ * The moment at which a link opens. `steps` counts only the steps at time `at`, so that it stays valid if earlier
+ * events change. Without `steps`, the link opens after all steps at that time.
  */
 export interface LinkMoment {
   readonly at: Micros
   readonly steps?: number
 }
 
-/** How texts and whole scenarios are written. */
-export type CodeJson = (fields: Fields, value: unknown) => unknown
+/** Encodes or decodes a JSON part of a link: its texts or a whole scenario. */
+export type JsonCoder = (fields: FieldCoder, value: unknown) => unknown
 
-const nameBits = 16
-const checksumLength = 4
+const HASH_BITS = 16
+const CHECKSUM_LENGTH = 4
 
-/** Version A. The order of everything here is the format. Throws a `LinkError`, or a `ScenarioError` for what the engine refuses. */
-export function codeDocument(fields: Fields, document?: LinkDocument, json: CodeJson = codeJson): LinkDocument {
+/**
+ * Encodes or decodes a link document. The order of the calls defines link format A and must not change. Throws
+ * `LinkError`, or `ScenarioError` if the content is invalid.
+ */
+export function codeLinkDocument(
+  fields: FieldCoder,
+  document?: LinkDocument,
+  json: JsonCoder = codeDeflatedJson,
+): LinkDocument {
   const base = codeBase(fields, json, document?.base)
   const variant = fields.optional('variant', document?.variant, (id) => fields.text('id', id))
   const edits = codeEdits(fields, json, document?.edits)
@@ -62,34 +69,34 @@ export function codeDocument(fields: Fields, document?: LinkDocument, json: Code
   const protocolVersion = fields.uint('protocolVersion', document?.protocolVersion)
   const checksum = codeChecksum(fields, document?.checksum)
   const title = document?.edits.title
-  // What came later, so that links of before go on opening.
-  const own = fields.flag('more', title !== undefined) ? { title: fields.text('title', title) } : {}
-  if ('title' in own && fields.flag('more')) {
-    throw new LinkError('The link says more than this program can read: a newer Faultline made it.', reload)
+  // The title was added to the format later, behind a flag, so that older links still open.
+  const titleEdit = fields.flag('more', title !== undefined) ? { title: fields.text('title', title) } : {}
+  if ('title' in titleEdit && fields.flag('more')) {
+    throw new LinkError('The link says more than this program can read: a newer Faultline made it.', REMEDY_RELOAD)
   }
   return {
     base,
     ...(variant !== undefined && { variant }),
-    edits: { ...edits, ...own },
+    edits: { ...edits, ...titleEdit },
     ...(moment && { moment }),
     protocolVersion,
     checksum,
   }
 }
 
-function codeBase(fields: Fields, json: CodeJson, base?: LinkDocument['base']): LinkDocument['base'] {
+function codeBase(fields: FieldCoder, json: JsonCoder, base?: LinkDocument['base']): LinkDocument['base'] {
   const isWhole = fields.flag('whole', base && 'scenario' in base)
   const scenario = base && 'scenario' in base ? base.scenario : undefined
   if (isWhole) return { scenario: parseScenario(json(fields, scenario)) }
   return { preset: fields.text('id', base && 'preset' in base ? base.preset : undefined) }
 }
 
-function codeEdits(fields: Fields, json: CodeJson, edits?: Edits): Edits {
+function codeEdits(fields: FieldCoder, json: JsonCoder, edits?: ScenarioEdits): ScenarioEdits {
   const seed = fields.optional('seed', edits?.seed, (value) => fields.uint('seed', value))
   const endMs = fields.optional('endMs', edits?.endMs, (value) => fields.ms('endMs', value))
   const knobs = codeSettings(fields, 'knob', edits?.knobs, (value) => fields.value('knob', value))
   const rules = codeSettings(fields, 'rule', edits?.rules, (on) => fields.flag('rule', on))
-  const script = fields.optional('edited', edits?.script, (edit) => codeScript(fields, edit))
+  const script = fields.optional('edited', edits?.script, (edit) => codeScriptEdit(fields, edit))
   const stops = fields.optional('stops', edits?.stops, (value) => json(fields, value))
   return {
     ...(seed !== undefined && { seed }),
@@ -97,13 +104,13 @@ function codeEdits(fields: Fields, json: CodeJson, edits?: Edits): Edits {
     ...(knobs && { knobs }),
     ...(rules && { rules }),
     ...(script && { script }),
-    // Checked with the scenario that they are put into.
+    // The stops are validated later, with the whole scenario.
     ...(stops !== undefined && { stops: stops as Stop[] }),
   }
 }
 
 function codeSettings<T>(
-  fields: Fields,
+  fields: FieldCoder,
   context: string,
   settings: Readonly<Record<string, T>> | undefined,
   code: (value: T | undefined) => T,
@@ -115,36 +122,37 @@ function codeSettings<T>(
   return entries.length > 0 ? Object.fromEntries(entries) : undefined
 }
 
-function codeScript(fields: Fields, edit?: ScriptEdit): ScriptEdit {
+function codeScriptEdit(fields: FieldCoder, edit?: ScriptEdit): ScriptEdit {
   if (fields.flag('wholeScript', edit && 'whole' in edit)) {
-    return { whole: codeLines(fields, edit && 'whole' in edit ? edit.whole : undefined) }
+    return { whole: codeInterventions(fields, edit && 'whole' in edit ? edit.whole : undefined) }
   }
   const delta = edit && 'added' in edit ? edit : undefined
-  const removed = fields.list('removed', delta?.removed, (name) => fields.evenSymbol(nameBits, name))
-  return { removed, added: codeLines(fields, delta?.added) }
+  const removed = fields.list('removed', delta?.removed, (hash) => fields.evenSymbol(HASH_BITS, hash))
+  return { removed, added: codeInterventions(fields, delta?.added) }
 }
 
-export function codeJson(fields: Fields, value: unknown): unknown {
-  const { reading } = fields.coder
-  const packed = reading ? undefined : pack(value)
+export function codeDeflatedJson(fields: FieldCoder, value: unknown): unknown {
+  const { isDecoding } = fields.coder
+  const packed = isDecoding ? undefined : deflateJson(value)
   const size = fields.uint('size', packed?.size)
   fields.unpackedBytes += size
-  if (size > packedSizeMax || fields.unpackedBytes > linkUnpackedSizeMax) throw refusal(fields.coder, 'too much text')
+  if (size > MAX_INFLATED_PART_BYTES || fields.unpackedBytes > MAX_INFLATED_LINK_BYTES)
+    throw createCodecError(fields.coder, 'too much text')
   const length = fields.uint('packedLength', packed?.bytes.length)
   const bytes: number[] = []
-  for (let place = 0; place < length; place++) bytes.push(fields.evenSymbol(8, packed?.bytes[place]))
-  const read = reading ? unpack({ size, bytes }) : value
-  if (read === undefined) throw refusal(fields.coder, 'a part that cannot be unpacked')
-  return read
+  for (let i = 0; i < length; i++) bytes.push(fields.evenSymbol(8, packed?.bytes[i]))
+  const decoded = isDecoding ? inflateJson({ size, bytes }) : value
+  if (decoded === undefined) throw createCodecError(fields.coder, 'a part that cannot be unpacked')
+  return decoded
 }
 
-function codeChecksum(fields: Fields, checksum = ''): string {
-  if (!fields.coder.reading && (checksum.length !== checksumLength || !isPlain(checksum))) {
-    throw refusal(fields.coder, `'${checksum}' for a checksum`)
+function codeChecksum(fields: FieldCoder, checksum = ''): string {
+  if (!fields.coder.isDecoding && (checksum.length !== CHECKSUM_LENGTH || !isBase64url(checksum))) {
+    throw createCodecError(fields.coder, `'${checksum}' for a checksum`)
   }
   let text = ''
-  for (let place = 0; place < checksumLength; place++) {
-    text += alphabet.charAt(fields.evenSymbol(6, alphabet.indexOf(checksum.charAt(place))))
+  for (let i = 0; i < CHECKSUM_LENGTH; i++) {
+    text += BASE64URL_ALPHABET.charAt(fields.evenSymbol(6, BASE64URL_ALPHABET.indexOf(checksum.charAt(i))))
   }
   return text
 }

@@ -1,17 +1,20 @@
 import { inputLimits } from '../../core/engine/input-limits.ts'
-import { charactersFor, fromBase64url, strangerIn, toBase64url } from './base64url.ts'
-import { copyAgain, LinkError, reload, useFile } from './error.ts'
+import { base64urlLength, fromBase64url, indexOfNonBase64url, toBase64url } from './base64url.ts'
+import { REMEDY_COPY_AGAIN, LinkError, REMEDY_RELOAD, REMEDY_USE_FILE } from './error.ts'
 
 /**
- * The outside of a link, the same in every version: `#`, the version's letter, then in base64url the body's length in bytes
- * (7 bits a byte, lowest first, the top bit set where more follow), a check of two bytes (CRC-16/CCITT-FALSE over the letter,
- * the length and the body), and the body. So a link that was cut or changed is told from one that is newer.
+ * The outer format of a share link, the same in every version: `#`, the version letter, then in base64url:
+ * - the body's length in bytes, as a varint (7 bits per byte, least significant first),
+ * - a two-byte CRC-16/CCITT-FALSE of the letter, the length and the body,
+ * - the body.
+ *
+ * The length and CRC distinguish a truncated or corrupted link from one made by a newer version.
  */
 
-const newest = 'C'
-const lengthBytesMax = 3
+const LATEST_VERSION = 'C'
+const MAX_LENGTH_BYTES = 3
 
-const isVersion = (letter: string): boolean => letter >= 'A' && letter <= newest
+const isVersion = (letter: string): boolean => letter >= 'A' && letter <= LATEST_VERSION
 
 export function crc16(bytes: Iterable<number>): number {
   let crc = 0xffff
@@ -22,7 +25,7 @@ export function crc16(bytes: Iterable<number>): number {
   return crc
 }
 
-const check = (letter: string, lengthBytes: readonly number[], body: Uint8Array): number =>
+const computeCrc = (letter: string, lengthBytes: readonly number[], body: Uint8Array): number =>
   crc16([letter.charCodeAt(0), ...lengthBytes, ...body])
 
 function lengthToBytes(length: number): number[] {
@@ -34,96 +37,93 @@ function lengthToBytes(length: number): number[] {
 }
 
 /**
- * Programs that find addresses in texts leave out a `-` or `_` at the end: there a zero byte is added, which bodies of every
- * version must bear. Throws a `LinkError` for what would be too long.
+ * Wraps a body in a link fragment. Throws `LinkError` if it is too long. URL detectors drop a trailing `-` or `_`, so
+ * such a body is padded with a zero byte, which every version must allow.
  */
-export function seal(letter: string, body: Uint8Array): string {
+export function wrapLinkBody(letter: string, body: Uint8Array): string {
   const length = lengthToBytes(body.length)
-  const crc = check(letter, length, body)
+  const crc = computeCrc(letter, length, body)
   const text = `#${letter}${toBase64url(Uint8Array.from([...length, crc >> 8, crc & 255, ...body]))}`
   if (text.length > inputLimits.linkChars) {
-    throw new LinkError(`A link to this run would have ${text.length} characters.`, useFile)
+    throw new LinkError(`A link to this run would have ${text.length} characters.`, REMEDY_USE_FILE)
   }
-  return /[-_]$/.test(text) ? seal(letter, Uint8Array.from([...body, 0])) : text
+  return /[-_]$/.test(text) ? wrapLinkBody(letter, Uint8Array.from([...body, 0])) : text
 }
 
-/** The part after the last `#`, without what mail and chat programs put around an address, or break into it. */
-function bare(text: string): string | undefined {
+/** Returns the text after the last `#`, without the whitespace and trailing punctuation that mail or chat adds. */
+function extractFragment(text: string): string | undefined {
   const [, fragment] = /^.*(?:#|%23)(.*)$/s.exec(text) ?? []
   return fragment?.replace(/\s+/g, '').replace(/(?<![>)\]}"'.,;:!?*~])[>)\]}"'.,;:!?*~]+$/, '')
 }
 
-const foreign = () =>
+const notALinkError = () =>
   new LinkError(
     'This is not a Faultline link.',
     'Such a link has a # followed by letters, digits, - and _ without spaces.',
   )
-const changed = () => new LinkError('The link was changed on the way.', copyAgain)
+const corruptedError = () => new LinkError('The link was changed on the way.', REMEDY_COPY_AGAIN)
 
-/** Takes a full address, or the part from `#` on. */
-export function unseal(text: string): { readonly letter: string; readonly body: Uint8Array } {
-  // Whoever hands in megabytes gets an answer at once.
+/** Extracts the version letter and body from a URL or a fragment. Throws `LinkError` if the link is invalid. */
+export function unwrapLinkBody(text: string): { readonly letter: string; readonly body: Uint8Array } {
+  // Reject huge input before doing any work on it.
   if (text.length > inputLimits.linkChars) {
     throw new LinkError(
       `This is too long to be a link: it has ${text.length} characters, and none has more than ${inputLimits.linkChars}.`,
       'A run of that size comes as a file: open that.',
     )
   }
-  const link = bare(text) ?? ''
+  const link = extractFragment(text) ?? ''
   const letter = link.charAt(0)
-  const packed = link.slice(1)
-  if (!/^[A-Z]$/.test(letter) || packed.length < 8) throw foreign()
+  const encoded = link.slice(1)
+  if (!/^[A-Z]$/.test(letter) || encoded.length < 8) throw notALinkError()
 
-  const stranger = strangerIn(packed)
-  if (stranger >= 0) {
-    // The # and the letter stand before it, and people count from one.
-    const place = `character ${stranger + 3}`
+  const badIndex = indexOfNonBase64url(encoded)
+  if (badIndex >= 0) {
+    // Add 2 for the `#` and the version letter, and 1 because positions are 1-based.
+    const position = `character ${badIndex + 3}`
     throw new LinkError(
-      `The link has a character that links never have: '${String.fromCodePoint(packed.codePointAt(stranger) ?? 0)}' (${place} from the #).`,
-      copyAgain,
-      place,
+      `The link has a character that links never have: '${String.fromCodePoint(encoded.codePointAt(badIndex) ?? 0)}' (${position} from the #).`,
+      REMEDY_COPY_AGAIN,
+      position,
     )
   }
 
-  const stated = statedIn(packed)
-  if (!stated) throw changed()
-  const { length, size, whole } = stated
-  if (packed.length < whole) {
+  const header = readLinkHeader(encoded)
+  if (!header) throw corruptedError()
+  const { bodyBytes, lengthBytes, totalChars } = header
+  if (encoded.length < totalChars) {
     throw new LinkError(
-      `The link is cut short: ${packed.length + 2} of its ${whole + 2} characters are here.`,
-      copyAgain,
+      `The link is cut short: ${encoded.length + 2} of its ${totalChars + 2} characters are here.`,
+      REMEDY_COPY_AGAIN,
     )
   }
-  if (packed.length > whole) {
+  if (encoded.length > totalChars) {
     throw new LinkError(
-      `The link has ${packed.length - whole} characters more at its end than it was made with.`,
-      copyAgain,
+      `The link has ${encoded.length - totalChars} characters more at its end than it was made with.`,
+      REMEDY_COPY_AGAIN,
     )
   }
-  const body = fromBase64url(packed).subarray(size + 2, size + 2 + length)
-  if (seal(letter, body) !== `#${link}`) throw changed()
+  const body = fromBase64url(encoded).subarray(lengthBytes + 2, lengthBytes + 2 + bodyBytes)
+  if (wrapLinkBody(letter, body) !== `#${link}`) throw corruptedError()
   if (!isVersion(letter)) {
     throw new LinkError(
-      `The link was made by a newer Faultline (version ${letter}); this program reads up to ${newest}.`,
-      reload,
+      `The link was made by a newer Faultline (version ${letter}); this program reads up to ${LATEST_VERSION}.`,
+      REMEDY_RELOAD,
     )
   }
   return { letter, body }
 }
 
-/**
- * What the first 8 characters after the letter say of the rest: the bytes of the body, those that this number takes, and the characters
- * of all. Undefined: no link begins so.
- */
-export function statedIn(
-  packed: string,
-): { readonly length: number; readonly size: number; readonly whole: number } | undefined {
-  const bytes = fromBase64url(packed.slice(0, 8))
-  let length = 0
-  for (let size = 1; size <= lengthBytesMax; size++) {
-    const byte = bytes[size - 1] ?? 0
-    length |= (byte & 127) << (7 * (size - 1))
-    if (byte < 128) return { length, size, whole: charactersFor(size + 2 + length) }
+/** Reads the length header that follows the version letter. Returns `undefined` if it is invalid. */
+export function readLinkHeader(
+  encoded: string,
+): { readonly bodyBytes: number; readonly lengthBytes: number; readonly totalChars: number } | undefined {
+  const bytes = fromBase64url(encoded.slice(0, 8))
+  let bodyBytes = 0
+  for (let lengthBytes = 1; lengthBytes <= MAX_LENGTH_BYTES; lengthBytes++) {
+    const byte = bytes[lengthBytes - 1] ?? 0
+    bodyBytes |= (byte & 127) << (7 * (lengthBytes - 1))
+    if (byte < 128) return { bodyBytes, lengthBytes, totalChars: base64urlLength(lengthBytes + 2 + bodyBytes) }
   }
   return undefined
 }

@@ -1,29 +1,27 @@
 import { LimitExceededError, ScenarioError } from '../../core/engine/errors.ts'
 
-/** Why a link cannot be opened, or made. Nothing of it has been applied. */
+/** An error in opening or creating a share link. No part of the link has been applied. */
 export class LinkError extends Error {
   override readonly name = 'LinkError'
-  /** What is wrong, as a sentence. */
-  readonly what: string
-  /** What the reader can do about it, as a sentence. */
+  readonly problem: string
   readonly remedy: string
-  /** The place: a character of the link, or the path of a field, where there is one. */
-  readonly where: string | undefined
+  /** The location of the problem, if known: a character position in the link, or a field path. */
+  readonly location: string | undefined
 
-  constructor(what: string, remedy: string, where?: string) {
-    super(`${what} ${remedy}`)
-    this.what = what
+  constructor(problem: string, remedy: string, location?: string) {
+    super(`${problem} ${remedy}`)
+    this.problem = problem
     this.remedy = remedy
-    this.where = where
+    this.location = location
   }
 }
 
-export const copyAgain = 'Copy it again, from its beginning to its end.'
-export const useFile = 'Save the run as a file instead.'
-export const reload = 'Reload the page, or update the program, and open it again.'
+export const REMEDY_COPY_AGAIN = 'Copy it again, from its beginning to its end.'
+export const REMEDY_USE_FILE = 'Save the run as a file instead.'
+export const REMEDY_RELOAD = 'Reload the page, or update the program, and open it again.'
 
-/** What the engine refuses is told as the link's fault, with the place. */
-export function inWords(error: unknown): unknown {
+/** Converts a `ScenarioError` to a `LinkError` with its path. Returns other errors unchanged. */
+export function toLinkError(error: unknown): unknown {
   if (!(error instanceof ScenarioError)) return error
   return new LinkError(
     `The link holds a run that this program cannot play. At ${error.path || 'the scenario'} it has ${error.found}; ` +

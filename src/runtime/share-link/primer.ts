@@ -1,10 +1,10 @@
-import { Learner, type LearntOdds } from './range-coder.ts'
-import { codeDocument, type LinkDocument } from './document.ts'
-import { Fields, type KnownWords } from './fields.ts'
+import { OddsLearner, type OddsByContext } from './range-coder.ts'
+import { codeLinkDocument, type LinkDocument } from './document.ts'
+import { FieldCoder, type WordsByVocabulary } from './field-coder.ts'
 
 /**
- * What both sides of version A have read before the first link: the odds and the words of links as people make them. It only
- * makes links short. It is part of the format and never changes, not even by a word at the end.
+ * Sample documents from which the encoder and decoder of link format A learn their initial odds and words, which makes
+ * links shorter. They are part of the format and must never change, not even by appending.
  */
 const common = { protocolVersion: 1, checksum: 'AAAA' }
 const primer: readonly LinkDocument[] = [
@@ -227,16 +227,16 @@ const primer: readonly LinkDocument[] = [
   },
 ]
 
-/** So that a few lines of a link outweigh it. */
-const weightMost = 20
+/** Kept low, so that a few interventions in a link outweigh the primer. */
+const MAX_PRIMER_WEIGHT = 20
 
-let known: { readonly odds: LearntOdds; readonly words: KnownWords } | undefined
+let cachedModel: { readonly odds: OddsByContext; readonly words: WordsByVocabulary } | undefined
 
-export function primed(): { readonly odds: LearntOdds; readonly words: KnownWords } {
-  if (known) return known
-  const learner = new Learner()
-  const fields = new Fields(learner)
-  for (const document of primer) codeDocument(fields, document)
-  known = { odds: learner.learnt(weightMost), words: fields.words }
-  return known
+export function getPrimedModel(): { readonly odds: OddsByContext; readonly words: WordsByVocabulary } {
+  if (cachedModel) return cachedModel
+  const learner = new OddsLearner()
+  const fields = new FieldCoder(learner)
+  for (const document of primer) codeLinkDocument(fields, document)
+  cachedModel = { odds: learner.getLearnedOdds(MAX_PRIMER_WEIGHT), words: fields.words }
+  return cachedModel
 }

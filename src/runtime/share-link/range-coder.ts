@@ -1,78 +1,85 @@
-import { copyAgain, LinkError, useFile } from './error.ts'
+import { REMEDY_COPY_AGAIN, LinkError, REMEDY_USE_FILE } from './error.ts'
 
 /**
- * A stream of yes-or-no choices, packed by an adaptive range coder: a choice that mostly falls the same way costs a fraction of a
- * bit. One description serves both directions: the writer codes the bit it is given and returns it, the reader ignores what it
- * is given and returns the bit that was written. (G. N. N. Martin, "Range encoding", 1979; the odds are those of Krichevsky and
- * Trofimov, "The performance of universal encoding", 1981. Whole numbers only, so every machine codes alike.)
+ * An adaptive binary range coder. A bit that is easy to predict costs a fraction of a bit to store.
+ *
+ * The same calls serve both directions: an encoder writes and returns the given bit, and a decoder ignores the argument
+ * and returns the stored bit. All arithmetic is on integers, so the output is the same on every machine.
+ *
+ * See G. N. N. Martin, "Range encoding", 1979. The odds follow Krichevsky and Trofimov, "The performance of universal
+ * encoding", 1981.
  */
-export interface Coder {
-  readonly reading: boolean
-  /** A choice whose odds are learnt under the name `context`. */
+export interface BitCoder {
+  readonly isDecoding: boolean
+  /** Codes a bit with adaptive odds, which are learned separately for each `context`. */
   bit(context: string, bit: boolean): boolean
-  /** A choice with even odds. */
+  /** Codes a bit whose two values are equally likely. */
   evenBit(bit: boolean): boolean
-  /** A choice whose odds whoever codes it has guessed. */
-  guessedBit(odds: Readonly<Odds>, bit: boolean): boolean
+  /** Codes a bit with odds supplied by the caller. */
+  bitWithOdds(odds: Readonly<Odds>, bit: boolean): boolean
 }
 
-/** What is wrong with what a link holds, or was to hold. */
-export const refusal = ({ reading }: Coder, what: string): LinkError =>
-  reading
-    ? new LinkError(`The link holds ${what}: no Faultline writes such a link.`, copyAgain)
-    : new LinkError(`The run holds ${what}, which links cannot carry.`, useFile)
+/** Returns the `LinkError` for content that cannot be decoded or encoded, depending on the coder's direction. */
+export const createCodecError = ({ isDecoding }: BitCoder, problem: string): LinkError =>
+  isDecoding
+    ? new LinkError(`The link holds ${problem}: no Faultline writes such a link.`, REMEDY_COPY_AGAIN)
+    : new LinkError(`The run holds ${problem}, which links cannot carry.`, REMEDY_USE_FILE)
 
-/** What one observation weighs: six times the doubt that a new context begins with. */
-const weight = 6
-/** Past this weight the older observations count half. */
-const weightMax = 1000
-const full = 0x1_0000_0000
-/** A narrower range is widened by a byte. */
-const narrow = 0x100_0000
+/** The weight that one observed bit adds to a context's odds. A new context starts at 1 for each bit value. */
+const OBSERVATION_WEIGHT = 6
+/** A context's weights are halved when their sum exceeds this, so that older observations count less. */
+const MAX_CONTEXT_WEIGHT = 1000
+const FULL_RANGE = 0x1_0000_0000
+/** When the range falls below this, the coder shifts by one byte (renormalization). */
+const MIN_RANGE = 0x100_0000
 
-/** What each way has weighed so far. */
+/** The accumulated weights of the two bit values. */
 interface Odds {
   no: number
   yes: number
 }
-export type LearntOdds = ReadonlyMap<string, Readonly<Odds>>
+export type OddsByContext = ReadonlyMap<string, Readonly<Odds>>
 
-const even: Readonly<Odds> = { no: 1, yes: 1 }
+const EVEN_ODDS: Readonly<Odds> = { no: 1, yes: 1 }
 
-/** Halves the past until it weighs no more than `most`. */
-function fade({ no, yes }: Readonly<Odds>, most: number): Odds {
-  return no + yes > most ? fade({ no: (no + 1) >> 1, yes: (yes + 1) >> 1 }, most) : { no, yes }
+function scaleDown({ no, yes }: Readonly<Odds>, maxWeight: number): Odds {
+  return no + yes > maxWeight ? scaleDown({ no: (no + 1) >> 1, yes: (yes + 1) >> 1 }, maxWeight) : { no, yes }
 }
 
-/** The odds of every context so far. */
-class Memory {
+class ContextModel {
   readonly #odds: Map<string, Readonly<Odds>>
 
-  constructor(learnt?: LearntOdds) {
-    this.#odds = new Map(learnt)
+  constructor(initialOdds?: OddsByContext) {
+    this.#odds = new Map(initialOdds)
   }
 
-  of(context: string): Readonly<Odds> {
-    return this.#odds.get(context) ?? even
+  oddsFor(context: string): Readonly<Odds> {
+    return this.#odds.get(context) ?? EVEN_ODDS
   }
 
   learn(context: string, bit: boolean): void {
-    const { no, yes } = this.of(context)
-    this.#odds.set(context, fade({ no: no + (bit ? 0 : weight), yes: yes + (bit ? weight : 0) }, weightMax))
+    const { no, yes } = this.oddsFor(context)
+    this.#odds.set(
+      context,
+      scaleDown(
+        { no: no + (bit ? 0 : OBSERVATION_WEIGHT), yes: yes + (bit ? OBSERVATION_WEIGHT : 0) },
+        MAX_CONTEXT_WEIGHT,
+      ),
+    )
   }
 
-  faded(most: number): LearntOdds {
-    return new Map([...this.#odds].map(([context, odds]) => [context, fade(odds, most)]))
+  scaledDown(maxWeight: number): OddsByContext {
+    return new Map([...this.#odds].map(([context, odds]) => [context, scaleDown(odds, maxWeight)]))
   }
 }
 
-/** Codes nothing: it only learns the odds, for others to begin with. */
-export class Learner implements Coder {
-  readonly reading = false
-  readonly #memory = new Memory()
+/** A coder that produces no output and only learns odds, which are used to prime the real coders. */
+export class OddsLearner implements BitCoder {
+  readonly isDecoding = false
+  readonly #model = new ContextModel()
 
   bit(context: string, bit: boolean): boolean {
-    this.#memory.learn(context, bit)
+    this.#model.learn(context, bit)
     return bit
   }
 
@@ -80,116 +87,116 @@ export class Learner implements Coder {
     return bit
   }
 
-  guessedBit(_: Readonly<Odds>, bit: boolean): boolean {
+  bitWithOdds(_: Readonly<Odds>, bit: boolean): boolean {
     return bit
   }
 
-  /** What has been learnt, so light that the real thing soon outweighs it. */
-  learnt(weightMost: number): LearntOdds {
-    return this.#memory.faded(weightMost)
+  /** Returns the learned odds, scaled down to `maxWeight` so that a link's own data soon outweighs them. */
+  getLearnedOdds(maxWeight: number): OddsByContext {
+    return this.#model.scaledDown(maxWeight)
   }
 }
 
-/** No link needs as many choices; whoever writes one that does gets an answer within a second. */
-const choicesMax = 1_000_000
+/** A limit far above any real link, so that a malicious link is rejected within a second. */
+const MAX_CODED_BITS = 1_000_000
 
-abstract class RangeCoder implements Coder {
-  abstract readonly reading: boolean
-  readonly #memory: Memory
-  #choices = 0
+abstract class RangeCoder implements BitCoder {
+  abstract readonly isDecoding: boolean
+  readonly #model: ContextModel
+  #bitCount = 0
 
-  constructor(learnt?: LearntOdds) {
-    this.#memory = new Memory(learnt)
+  constructor(initialOdds?: OddsByContext) {
+    this.#model = new ContextModel(initialOdds)
   }
 
   protected abstract code(odds: Readonly<Odds>, bit: boolean): boolean
 
   bit(context: string, bit: boolean): boolean {
     this.#count()
-    const coded = this.code(this.#memory.of(context), bit)
-    this.#memory.learn(context, coded)
+    const coded = this.code(this.#model.oddsFor(context), bit)
+    this.#model.learn(context, coded)
     return coded
   }
 
   evenBit(bit: boolean): boolean {
-    return this.guessedBit(even, bit)
+    return this.bitWithOdds(EVEN_ODDS, bit)
   }
 
-  guessedBit(odds: Readonly<Odds>, bit: boolean): boolean {
+  bitWithOdds(odds: Readonly<Odds>, bit: boolean): boolean {
     this.#count()
     return this.code(odds, bit)
   }
 
   #count(): void {
-    this.#choices += 1
-    if (this.#choices > choicesMax) throw refusal(this, 'too much')
+    this.#bitCount += 1
+    if (this.#bitCount > MAX_CODED_BITS) throw createCodecError(this, 'too much')
   }
 }
 
-/** The share of the range that stands for "no". */
-const boundOf = (range: number, { no, yes }: Readonly<Odds>): number => Math.floor(range / (no + yes)) * no
+/** Returns the size of the part of the range that represents a 0 bit. */
+const splitRange = (range: number, { no, yes }: Readonly<Odds>): number => Math.floor(range / (no + yes)) * no
 
-export class Writer extends RangeCoder {
-  readonly reading = false
+export class RangeEncoder extends RangeCoder {
+  readonly isDecoding = false
   readonly #bytes: number[] = []
   #low = 0
-  #range = full - 1
+  #range = FULL_RANGE - 1
 
   protected code(odds: Readonly<Odds>, bit: boolean): boolean {
-    const bound = boundOf(this.#range, odds)
+    const bound = splitRange(this.#range, odds)
     if (bit) {
       this.#low += bound
       this.#range -= bound
-      if (this.#low >= full) this.#carry()
+      if (this.#low >= FULL_RANGE) this.#carry()
     } else {
       this.#range = bound
     }
-    while (this.#range < narrow) {
-      this.#bytes.push(Math.floor(this.#low / narrow))
-      this.#low = (this.#low % narrow) * 256
+    while (this.#range < MIN_RANGE) {
+      this.#bytes.push(Math.floor(this.#low / MIN_RANGE))
+      this.#low = (this.#low % MIN_RANGE) * 256
       this.#range *= 256
     }
     return bit
   }
 
-  /** One byte more settles it: the reader takes zeros after the last one. */
+  /** Flushes and returns the output. One final byte is enough, because the decoder reads zeros past the end. */
   finish(): Uint8Array {
-    this.#low = Math.ceil(this.#low / narrow) * narrow
-    if (this.#low >= full) this.#carry()
-    return Uint8Array.from([...this.#bytes, this.#low / narrow])
+    this.#low = Math.ceil(this.#low / MIN_RANGE) * MIN_RANGE
+    if (this.#low >= FULL_RANGE) this.#carry()
+    return Uint8Array.from([...this.#bytes, this.#low / MIN_RANGE])
   }
 
   #carry(): void {
-    this.#low -= full
-    let place = this.#bytes.length - 1
-    for (; this.#bytes[place] === 255; place--) this.#bytes[place] = 0
-    this.#bytes[place] = (this.#bytes[place] ?? 0) + 1
+    this.#low -= FULL_RANGE
+    let index = this.#bytes.length - 1
+    for (; this.#bytes[index] === 255; index--) this.#bytes[index] = 0
+    this.#bytes[index] = (this.#bytes[index] ?? 0) + 1
   }
 }
 
-/** How far past its end a good stream may be read: what the coder holds ahead. */
-const lookahead = 4
+/** The number of bytes that the decoder reads ahead, and thus may read past the end of a valid stream. */
+const LOOKAHEAD_BYTES = 4
 
-export class Reader extends RangeCoder {
-  readonly reading = true
+export class RangeDecoder extends RangeCoder {
+  readonly isDecoding = true
   readonly #bytes: Uint8Array
-  #place = 0
+  #offset = 0
   #value = 0
-  #range = full - 1
+  #range = FULL_RANGE - 1
 
-  constructor(bytes: Uint8Array, learnt?: LearntOdds) {
-    super(learnt)
+  constructor(bytes: Uint8Array, initialOdds?: OddsByContext) {
+    super(initialOdds)
     this.#bytes = bytes
-    for (let index = 0; index < lookahead; index++) this.#shift()
+    for (let index = 0; index < LOOKAHEAD_BYTES; index++) this.#shift()
   }
 
-  /** Nothing is left over. */
+  /** Throws `LinkError` if any input is left unread. */
   finish(): void {
-    if (this.#place < this.#bytes.length) throw refusal(this, 'more than it announces')
+    if (this.#offset < this.#bytes.length) throw createCodecError(this, 'more than it announces')
   }
 
   protected code(odds: Readonly<Odds>): boolean {
-    const bound = boundOf(this.#range, odds)
+    const bound = splitRange(this.#range, odds)
     const bit = this.#value >= bound
     if (bit) {
       this.#value -= bound
@@ -197,7 +204,7 @@ export class Reader extends RangeCoder {
     } else {
       this.#range = bound
     }
-    while (this.#range < narrow) {
+    while (this.#range < MIN_RANGE) {
       this.#range *= 256
       this.#shift()
     }
@@ -205,7 +212,7 @@ export class Reader extends RangeCoder {
   }
 
   #shift(): void {
-    if (this.#place > this.#bytes.length + lookahead) throw refusal(this, 'less than it announces')
-    this.#value = this.#value * 256 + (this.#bytes[this.#place++] ?? 0)
+    if (this.#offset > this.#bytes.length + LOOKAHEAD_BYTES) throw createCodecError(this, 'less than it announces')
+    this.#value = this.#value * 256 + (this.#bytes[this.#offset++] ?? 0)
   }
 }

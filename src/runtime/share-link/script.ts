@@ -1,16 +1,17 @@
 import { msToMicros } from '../../core/engine/protocol.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
 import { parseIntervention } from '../../core/engine/parse-scenario.ts'
-import { Writer } from './range-coder.ts'
+import { RangeEncoder } from './range-coder.ts'
 import { crc16 } from './envelope.ts'
-import { Fields, type Code } from './fields.ts'
+import { FieldCoder, type ValueCoder } from './field-coder.ts'
 
 /**
- * The fields of each kind of line, in the order in which links hold them; those with a `?` may be absent. The place of a line in
- * this list is its number in links of version A: the list never changes. Lines that have other fields, and kinds that are
- * not here, are written as number 0: a record that names its fields.
+ * The fields of each intervention kind, in the order in which links store them. `?` marks an optional field.
+ *
+ * The index in this list is part of link format A, so the list must never change. An intervention of another kind or
+ * with other fields is stored as index 0, followed by a record that names its fields.
  */
-export const shapes = [
+export const interventionShapes = [
   '',
   'crash node',
   'restart node',
@@ -38,60 +39,66 @@ export const shapes = [
   'op client? node? op key? value? to?',
   'set knob? value? rule? on?',
 ].map((shape) => {
-  const [verb = '', ...fields] = shape.split(' ')
+  const [kind = '', ...fields] = shape.split(' ')
   return {
-    verb,
+    verb: kind,
     fields: fields.map((field) => ({ name: field.replace('?', ''), isOptional: field.endsWith('?') })),
   }
 })
-const numberWidth = 5
+const SHAPE_INDEX_BITS = 5
 
-type Line = Readonly<Record<string, unknown>>
+type InterventionRecord = Readonly<Record<string, unknown>>
 
-/** Checked by the engine's schema as they are read. Throws a `ScenarioError` for a line that the engine does not know. */
-export function codeLines(fields: Fields, lines: readonly Intervention[] | undefined): Intervention[] {
+/** Encodes or decodes a list of interventions. Throws `ScenarioError` if one fails the engine's schema. */
+export function codeInterventions(fields: FieldCoder, script: readonly Intervention[] | undefined): Intervention[] {
   let atMs = 0
-  let place = 0
-  return fields.list<Intervention>('script', lines, (line) => {
-    const read = parseIntervention(codeLine(fields, line, atMs), `script[${place}]`)
-    atMs = read.atMs
-    place += 1
-    return read
+  let index = 0
+  return fields.list<Intervention>('script', script, (intervention) => {
+    const decoded = parseIntervention(codeIntervention(fields, intervention, atMs), `script[${index}]`)
+    atMs = decoded.atMs
+    index += 1
+    return decoded
   })
 }
 
-/** Names a line by what it says, whatever stands before it. Lines that say the same have one name. */
-export function nameOfLine(line: Intervention): number {
-  const writer = new Writer()
-  codeLine(new Fields(writer), line, 0)
-  return crc16(writer.finish())
+/** Returns a 16-bit hash of an intervention's content, independent of its position in the script. */
+export function hashIntervention(intervention: Intervention): number {
+  const encoder = new RangeEncoder()
+  codeIntervention(new FieldCoder(encoder), intervention, 0)
+  return crc16(encoder.finish())
 }
 
-function codeLine(fields: Fields, line: Line | undefined, previousMs: number): Line {
-  const number = fields.symbol('do', numberWidth, line && numberOf(line))
-  const shape = shapes[number]
-  if (!shape?.verb) return fields.record('line', line)
+function codeIntervention(
+  fields: FieldCoder,
+  intervention: InterventionRecord | undefined,
+  previousMs: number,
+): InterventionRecord {
+  const shapeIndex = fields.symbol('do', SHAPE_INDEX_BITS, intervention && getShapeIndex(intervention))
+  const shape = interventionShapes[shapeIndex]
+  if (!shape?.verb) return fields.record('line', intervention)
 
   const before = msToMicros(previousMs)
-  const at = before + fields.time('at', line ? msToMicros(Number(line['atMs'])) - before : 0)
-  const read: Record<string, unknown> = { atMs: at / 1000, do: shape.verb }
+  const at = before + fields.time('at', intervention ? msToMicros(Number(intervention['atMs'])) - before : 0)
+  const decoded: Record<string, unknown> = { atMs: at / 1000, do: shape.verb }
   for (const { name, isOptional } of shape.fields) {
-    const code: Code<unknown> = (value) => codeField(fields, name, value, at)
-    const value = isOptional ? fields.optional(`${shape.verb}.${name}`, line?.[name], code) : code(line?.[name])
-    if (value !== undefined) read[name] = value
+    const code: ValueCoder<unknown> = (value) => codeField(fields, name, value, at)
+    const value = isOptional
+      ? fields.optional(`${shape.verb}.${name}`, intervention?.[name], code)
+      : code(intervention?.[name])
+    if (value !== undefined) decoded[name] = value
   }
-  return read
+  return decoded
 }
 
-/** 0 for a line that is none of the listed shapes. */
-function numberOf(line: Line): number {
-  const number = shapes.findIndex((shape) => shape.verb === line['do'])
-  const names = ['atMs', 'do', ...(shapes[number]?.fields ?? []).map((field) => field.name)]
-  const isListed = Object.entries(line).every(([name, value]) => value === undefined || names.includes(name))
-  return isListed ? Math.max(number, 0) : 0
+/** Returns the index of the intervention's shape, or 0 if no shape matches. */
+function getShapeIndex(intervention: InterventionRecord): number {
+  const index = interventionShapes.findIndex((shape) => shape.verb === intervention['do'])
+  const names = ['atMs', 'do', ...(interventionShapes[index]?.fields ?? []).map((field) => field.name)]
+  const isListed = Object.entries(intervention).every(([name, value]) => value === undefined || names.includes(name))
+  return isListed ? Math.max(index, 0) : 0
 }
 
-function codeField(fields: Fields, name: string, value: unknown, at: number): unknown {
+function codeField(fields: FieldCoder, name: string, value: unknown, at: number): unknown {
   const text = typeof value === 'string' ? value : undefined
   const number = typeof value === 'number' ? value : undefined
   switch (name) {
@@ -122,7 +129,7 @@ function codeField(fields: Fields, name: string, value: unknown, at: number): un
     case 'nth':
       return fields.uint(name, number)
     case 'sentAtMs':
-      // Messages are mostly acted upon soon after they were sent.
+      // Stored as an age, which is small because a message is usually targeted soon after it is sent.
       return (at - fields.time('age', number === undefined ? 0 : at - msToMicros(number))) / 1000
     case 'delayMs':
     case 'offsetMs':

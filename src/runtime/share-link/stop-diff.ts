@@ -4,68 +4,68 @@ import { isRecord } from '../../core/engine/errors.ts'
 import type { Stop } from '../../core/engine/scenario.ts'
 import { mergePatch } from '../../core/engine/parse-scenario.ts'
 import type { DeepReadonly } from '../../core/engine/schema.ts'
-import { isSame, patchBetween } from './edits.ts'
+import { isSameJsonValue, createMergePatch } from './edits.ts'
 import { crc16 } from './envelope.ts'
 
 /**
- * Stops, told by how they differ from the scenario's. Those that are gone or changed are named by when they come, so that a scenario
- * whose words were revised since loses none of them.
+ * The difference between a run's stops and the scenario's. Removed (`gone`) and changed stops are identified by a hash
+ * of their `when`, so that the diff survives revisions of the text.
  */
-export const retoldSchema = v.strictObject({
+export const stopDiffSchema = v.strictObject({
   gone: v.optional(v.array(v.number())),
-  /** By name, a merge patch each. */
+  /** Pairs of a stop's hash and a merge patch. */
   changed: v.optional(v.array(v.tuple([v.number(), v.record(v.string(), v.unknown())]))),
-  /** With their places among all. Checked with the scenario that they are put into. */
+  /** Pairs of an index in the resulting list and a new stop. Validated later, with the whole scenario. */
   added: v.optional(v.array(v.tuple([v.number(), v.custom<Stop>(isRecord)]))),
-  /** The scenario's are taken without answers. */
+  /** If true, the answers are stripped from the scenario's stops before the diff is applied. */
   isForAudience: v.optional(v.literal(true)),
 })
-export type Retold = DeepReadonly<v.InferOutput<typeof retoldSchema>>
+export type StopDiff = DeepReadonly<v.InferOutput<typeof stopDiffSchema>>
 
-const secrets = ['note', 'because', 'right']
+const ANSWER_KEYS = ['note', 'because', 'right']
 
-/** Stops, or what was changed of them, without what is only for whoever asks. */
+/** Strips the correct answers, explanations and speaker notes from stops or a stop diff. */
 export function withoutAnswers<T>(value: T): T
 export function withoutAnswers(value: unknown): unknown {
   if (Array.isArray(value)) return value.map((item: unknown) => withoutAnswers(item))
   if (!isRecord(value)) return value
-  const told = Object.entries(value).filter(([name]) => !secrets.includes(name))
-  // A stop may come with a note, in the engine's sense.
-  return Object.fromEntries(told.map(([name, part]) => [name, name === 'when' ? part : withoutAnswers(part)]))
+  const entries = Object.entries(value).filter(([name]) => !ANSWER_KEYS.includes(name))
+  // Leave `when` intact: its `note` is a trace event that triggers the stop, not a speaker note.
+  return Object.fromEntries(entries.map(([name, part]) => [name, name === 'when' ? part : withoutAnswers(part)]))
 }
 
-export function retell(base: readonly Stop[], edit: Retold): readonly Stop[] {
-  const patches = new Map(edit.changed)
-  const stops = (edit.isForAudience ? withoutAnswers(base) : base)
-    .filter((stop) => !edit.gone?.includes(nameOf(stop)))
-    .map((stop) => mergePatch(stop, patches.get(nameOf(stop)) ?? {}) as Stop)
-  for (const [place, stop] of edit.added ?? []) stops.splice(place, 0, stop)
+export function applyStopDiff(base: readonly Stop[], diff: StopDiff): readonly Stop[] {
+  const patches = new Map(diff.changed)
+  const stops = (diff.isForAudience ? withoutAnswers(base) : base)
+    .filter((stop) => !diff.gone?.includes(hashStop(stop)))
+    .map((stop) => mergePatch(stop, patches.get(hashStop(stop)) ?? {}) as Stop)
+  for (const [index, stop] of diff.added ?? []) stops.splice(index, 0, stop)
   return stops
 }
 
-/** Undefined where it cannot be told so. */
-export function retoldBetween(base: readonly Stop[], now: readonly Stop[]): Retold | undefined {
-  const isForAudience = isUnanswered(now) && !isUnanswered(base)
-  const left = isForAudience ? [...withoutAnswers(base)] : [...base]
-  const pairs = now.map((stop) => {
-    const same = left.findIndex(({ when }) => isSame(when, stop.when))
-    const place = same < 0 ? left.findIndex(({ say }) => say === stop.say) : same
-    return { stop, old: place < 0 ? undefined : left.splice(place, 1)[0] }
+/** Returns the diff that turns `base` into `edited`, or `undefined` if a diff cannot express the change. */
+export function diffStops(base: readonly Stop[], edited: readonly Stop[]): StopDiff | undefined {
+  const isForAudience = hasNoAnswers(edited) && !hasNoAnswers(base)
+  const unmatched = isForAudience ? [...withoutAnswers(base)] : [...base]
+  const pairs = edited.map((stop) => {
+    const sameTimeIndex = unmatched.findIndex(({ when }) => isSameJsonValue(when, stop.when))
+    const index = sameTimeIndex < 0 ? unmatched.findIndex(({ say }) => say === stop.say) : sameTimeIndex
+    return { stop, old: index < 0 ? undefined : unmatched.splice(index, 1)[0] }
   })
-  const gone = left.map(nameOf)
+  const gone = unmatched.map(hashStop)
   const changed = pairs.flatMap(({ stop, old }) =>
-    old && !isSame(old, stop) ? [[nameOf(old), patchBetween(old, stop)] as const] : [],
+    old && !isSameJsonValue(old, stop) ? [[hashStop(old), createMergePatch(old, stop)] as const] : [],
   )
-  const added = pairs.flatMap(({ stop, old }, place) => (old ? [] : [[place, stop] as const]))
-  const edit = {
+  const added = pairs.flatMap(({ stop, old }, index) => (old ? [] : [[index, stop] as const]))
+  const diff = {
     ...(gone.length > 0 && { gone }),
     ...(changed.length > 0 && { changed }),
     ...(added.length > 0 && { added }),
     ...(isForAudience && { isForAudience }),
   }
-  return isSame(retell(base, edit), now) ? edit : undefined
+  return isSameJsonValue(applyStopDiff(base, diff), edited) ? diff : undefined
 }
 
-const isUnanswered = (stops: readonly Stop[]): boolean => isSame(withoutAnswers(stops), stops)
+const hasNoAnswers = (stops: readonly Stop[]): boolean => isSameJsonValue(withoutAnswers(stops), stops)
 
-const nameOf = ({ when }: Stop): number => crc16(strToU8(JSON.stringify(when)))
+const hashStop = ({ when }: Stop): number => crc16(strToU8(JSON.stringify(when)))

@@ -1,170 +1,175 @@
 import { strFromU8, strToU8 } from 'fflate'
-import { Learner, refusal, type Coder } from './range-coder.ts'
-import { codeJson, type CodeJson } from './document.ts'
+import { OddsLearner, createCodecError, type BitCoder } from './range-coder.ts'
+import { codeDeflatedJson, type JsonCoder } from './document.ts'
 import primer from './texts.json' with { type: 'json' }
 
-/** Longer texts are deflated, as in version A: guessing them would take seconds. */
-const bytesMax = 16_000
+/** Longer texts are deflated as in link format A, because context mixing would take seconds. */
+const MAX_TEXT_BYTES = 16_000
 
-/** What both sides of version C have read before the first link. Part of the format: it never changes. */
-let known: Model | undefined
-function primed(): Model {
-  if (known) return known
-  known = new Model()
-  const learner = new Learner()
-  for (const value of primer) codeText(learner, known, JSON.stringify(value))
-  return known
+/** The text model after training on the primer texts, which are part of link format C and must never change. */
+let primedModel: TextModel | undefined
+function getPrimedTextModel(): TextModel {
+  if (primedModel) return primedModel
+  primedModel = new TextModel()
+  const learner = new OddsLearner()
+  for (const value of primer) codeText(learner, primedModel, JSON.stringify(value))
+  return primedModel
 }
 
-/** JSON as version C has it, packed by a model that goes on learning from piece to piece. */
-export function guessedJson(): CodeJson {
-  const model = new Model(primed())
+/** Creates the JSON coder of link format C. Its model keeps learning from one value to the next. */
+export function createModeledJsonCoder(): JsonCoder {
+  const model = new TextModel(getPrimedTextModel())
   return (fields, value) => {
     const { coder } = fields
-    const text = coder.reading ? '' : JSON.stringify(value)
-    if (fields.flag('long', strToU8(text).length > bytesMax)) return codeJson(fields, value)
-    const read = codeText(coder, model, text)
-    if (!coder.reading) return value
+    const text = coder.isDecoding ? '' : JSON.stringify(value)
+    if (fields.flag('long', strToU8(text).length > MAX_TEXT_BYTES)) return codeDeflatedJson(fields, value)
+    const decoded = codeText(coder, model, text)
+    if (!coder.isDecoding) return value
     try {
-      return JSON.parse(read)
+      return JSON.parse(decoded)
     } catch {
-      throw refusal(coder, 'a part that cannot be unpacked')
+      throw createCodecError(coder, 'a part that cannot be unpacked')
     }
   }
 }
 
-/** UTF-8 and a zero byte. */
-function codeText(coder: Coder, model: Model, text: string): string {
+/** Codes a text as zero-terminated UTF-8. */
+function codeText(coder: BitCoder, model: TextModel, text: string): string {
   const written = strToU8(text)
-  const read: number[] = []
+  const decoded: number[] = []
   for (;;) {
-    const byte = codeByte(coder, model, written[read.length])
-    if (byte === 0) return strFromU8(Uint8Array.from(read))
-    read.push(byte)
-    if (read.length > bytesMax) throw refusal(coder, 'too much text')
+    const byte = codeByte(coder, model, written[decoded.length])
+    if (byte === 0) return strFromU8(Uint8Array.from(decoded))
+    decoded.push(byte)
+    if (decoded.length > MAX_TEXT_BYTES) throw createCodecError(coder, 'too much text')
   }
 }
 
-function codeByte(coder: Coder, model: Model, byte = 0): number {
-  let read = 0
-  for (let place = 7; place >= 0; place--) {
-    const yes = model.guess
-    const bit = coder.guessedBit({ no: certain - yes, yes }, ((byte >> place) & 1) === 1)
+function codeByte(coder: BitCoder, model: TextModel, byte = 0): number {
+  let decoded = 0
+  for (let shift = 7; shift >= 0; shift--) {
+    const yes = model.prediction
+    const bit = coder.bitWithOdds({ no: PROB_SCALE - yes, yes }, ((byte >> shift) & 1) === 1)
     model.learn(bit)
-    read = read * 2 + Number(bit)
+    decoded = decoded * 2 + Number(bit)
   }
-  return read
+  return decoded
 }
 
 /**
- * Guesses a text bit by bit from what stood before it: each of a few contexts, from the character before up to the last six and the
- * word, has its own guess, and a mixer learns whom to trust. (M. V. Mahoney, "Adaptive weighing of context models for lossless data
- * compression", 2005.) Whole numbers only, so every machine guesses alike.
+ * Parameters of a context-mixing model that predicts text bit by bit. Each of seven contexts (the last 0 to 4 bytes,
+ * the last 6 bytes, the current word) makes a prediction, and a mixer learns their weights. All arithmetic is on
+ * integers, so predictions are the same on every machine.
+ *
+ * See M. V. Mahoney, "Adaptive weighing of context models for lossless data compression", 2005.
  */
-const tableBits = 17
-const orders = 7
-const one = 65_536
-const countMax = 60
-/** What each context weighs at first, in 65,536ths. */
-const trust = 19_660
-/** How fast the mixer learns. */
-const haste = 10
-/** Guesses are in 4096ths. */
-const certain = 4096
+const TABLE_BITS = 17
+const CONTEXT_COUNT = 7
+const ONE = 65_536
+const MAX_COUNT = 60
+/** The initial mixer weight of each context, in units of 1/65,536. */
+const INITIAL_WEIGHT = 19_660
+const LEARNING_RATE = 10
+/** Predicted probabilities are in units of 1/4096. */
+const PROB_SCALE = 4096
 
-/** The logistic curve, from -2048 to 2048 in steps of 128, where 256 is one. */
-const curve = [
+/** The logistic function, sampled from -2048 to 2048 in steps of 128. An input of 256 stands for 1.0. */
+const LOGISTIC = [
   1, 2, 3, 6, 10, 16, 27, 45, 73, 120, 194, 310, 488, 747, 1101, 1546, 2047, 2549, 2994, 3348, 3607, 3785, 3901, 3975,
   4022, 4050, 4068, 4079, 4085, 4089, 4092, 4093, 4094,
 ]
 
 function squash(value: number): number {
-  const place = Math.max(-2047, Math.min(2047, value)) + 2048
-  const from = place >> 7
-  const share = place & 127
-  return ((curve[from] ?? 0) * (128 - share) + (curve[from + 1] ?? 0) * share + 64) >> 7
+  const position = Math.max(-2047, Math.min(2047, value)) + 2048
+  const from = position >> 7
+  const fraction = position & 127
+  return ((LOGISTIC[from] ?? 0) * (128 - fraction) + (LOGISTIC[from + 1] ?? 0) * fraction + 64) >> 7
 }
 
-/** The curve's inverse. */
-const stretched = new Int16Array(certain)
+/** The inverse of `squash`, as a lookup table. */
+const STRETCH = new Int16Array(PROB_SCALE)
 for (let value = -2047, next = 0; value <= 2047; value++) {
-  for (const end = squash(value); next <= end; next++) stretched[next] = value
+  for (const end = squash(value); next <= end; next++) STRETCH[next] = value
 }
-stretched.fill(2047, squash(2047))
+STRETCH.fill(2047, squash(2047))
 
-/** Which of the last four bytes a context sees. */
+/** Masks that select which of the last four bytes each context uses. */
 const masks = [0, 0xff, 0xffff, 0xff_ffff, -1]
 
-class Model {
-  readonly #guesses: Uint16Array
+class TextModel {
+  readonly #probabilities: Uint16Array
   readonly #counts: Uint8Array
   readonly #weights: Int32Array
-  /** Where each context's guess for the next bit lies, and what it says. */
-  readonly #places = new Int32Array(orders)
-  readonly #says = new Int32Array(orders)
-  readonly #contexts = new Int32Array(orders)
-  #set = 0
-  #guess = certain / 2
-  /** The bits of this byte so far, after a one. */
+  /** Each context's table index and stretched prediction for the next bit. */
+  readonly #slots = new Int32Array(CONTEXT_COUNT)
+  readonly #inputs = new Int32Array(CONTEXT_COUNT)
+  readonly #contexts = new Int32Array(CONTEXT_COUNT)
+  #weightOffset = 0
+  #prediction = PROB_SCALE / 2
+  /** The bits of the current byte so far, after a leading 1. */
   #bits = 1
   #last = 0
-  #before = 0
+  #older = 0
   #word = 0
 
-  constructor(like?: Model) {
-    this.#guesses = like ? like.#guesses.slice() : new Uint16Array(orders << tableBits).fill(one / 2)
-    this.#counts = like ? like.#counts.slice() : new Uint8Array(orders << tableBits)
-    this.#weights = like ? like.#weights.slice() : new Int32Array(orders * (orders + 1)).fill(trust)
-    this.#look()
+  constructor(source?: TextModel) {
+    this.#probabilities = source
+      ? source.#probabilities.slice()
+      : new Uint16Array(CONTEXT_COUNT << TABLE_BITS).fill(ONE / 2)
+    this.#counts = source ? source.#counts.slice() : new Uint8Array(CONTEXT_COUNT << TABLE_BITS)
+    this.#weights = source
+      ? source.#weights.slice()
+      : new Int32Array(CONTEXT_COUNT * (CONTEXT_COUNT + 1)).fill(INITIAL_WEIGHT)
+    this.#predict()
   }
 
-  /** How likely the next bit is a one. */
-  get guess(): number {
-    return this.#guess
+  /** The probability that the next bit is 1, in units of 1/4096. */
+  get prediction(): number {
+    return this.#prediction
   }
 
   learn(bit: boolean): void {
-    const error = ((bit ? certain : 0) - this.#guess) * haste
-    for (let order = 0; order < orders; order++) {
-      const weight = this.#set + order
-      this.#weights[weight] = (this.#weights[weight] ?? 0) + (((this.#says[order] ?? 0) * error + 0x8000) >> 16)
-      const place = this.#places[order] ?? 0
-      const count = this.#counts[place] ?? 0
-      const guess = this.#guesses[place] ?? 0
-      this.#guesses[place] = guess + Math.trunc((((bit ? one - 1 : 0) - guess) * 2) / (2 * count + 3))
-      if (count < countMax) this.#counts[place] = count + 1
+    const error = ((bit ? PROB_SCALE : 0) - this.#prediction) * LEARNING_RATE
+    for (let order = 0; order < CONTEXT_COUNT; order++) {
+      const weight = this.#weightOffset + order
+      this.#weights[weight] = (this.#weights[weight] ?? 0) + (((this.#inputs[order] ?? 0) * error + 0x8000) >> 16)
+      const slot = this.#slots[order] ?? 0
+      const count = this.#counts[slot] ?? 0
+      const probability = this.#probabilities[slot] ?? 0
+      this.#probabilities[slot] = probability + Math.trunc((((bit ? ONE - 1 : 0) - probability) * 2) / (2 * count + 3))
+      if (count < MAX_COUNT) this.#counts[slot] = count + 1
     }
     this.#bits = this.#bits * 2 + Number(bit)
-    if (this.#bits > 255) this.#next(this.#bits - 256)
-    this.#look()
+    if (this.#bits > 255) this.#pushByte(this.#bits - 256)
+    this.#predict()
   }
 
-  #next(byte: number): void {
+  #pushByte(byte: number): void {
     this.#bits = 1
-    this.#before = (this.#before << 8) | (this.#last >>> 24)
+    this.#older = (this.#older << 8) | (this.#last >>> 24)
     this.#last = (this.#last << 8) | byte
     const isLetter = (byte | 32) >= 97 && (byte | 32) <= 122
     this.#word = isLetter || byte > 127 ? Math.imul(this.#word + (byte | 32), 0x2f0b_4c47) : 0
     for (const [order, mask] of masks.entries()) {
       this.#contexts[order] = Math.imul((this.#last & mask) + order, 0x9e37_79b1)
     }
-    this.#contexts[5] = Math.imul(Math.imul(this.#last, 0x2545_f491) + (this.#before & 0xffff) + 5, 0x9e37_79b1)
+    this.#contexts[5] = Math.imul(Math.imul(this.#last, 0x2545_f491) + (this.#older & 0xffff) + 5, 0x9e37_79b1)
     this.#contexts[6] = Math.imul(this.#word + 6, 0x3c6e_f372)
   }
 
-  #look(): void {
+  #predict(): void {
     let sum = 0
-    let met = 0
-    for (let order = 0; order < orders; order++) {
+    let knownContexts = 0
+    for (let order = 0; order < CONTEXT_COUNT; order++) {
       const hash = Math.imul((this.#contexts[order] ?? 0) ^ Math.imul(this.#bits, 0x85eb_ca6b), 0xc2b2_ae35)
-      const place = (order << tableBits) + (((hash ^ (hash >>> 15)) >>> 0) % (1 << tableBits))
-      this.#places[order] = place
-      if ((this.#counts[place] ?? 0) > 0) met += 1
-      this.#says[order] = stretched[(this.#guesses[place] ?? 0) >> 4] ?? 0
+      const slot = (order << TABLE_BITS) + (((hash ^ (hash >>> 15)) >>> 0) % (1 << TABLE_BITS))
+      this.#slots[order] = slot
+      if ((this.#counts[slot] ?? 0) > 0) knownContexts += 1
+      this.#inputs[order] = STRETCH[(this.#probabilities[slot] ?? 0) >> 4] ?? 0
     }
-    this.#set = met * orders
-    for (let order = 0; order < orders; order++)
-      sum += (this.#says[order] ?? 0) * (this.#weights[this.#set + order] ?? 0)
-    this.#guess = Math.max(1, Math.min(certain - 1, squash(Math.floor(sum / one))))
+    this.#weightOffset = knownContexts * CONTEXT_COUNT
+    for (let order = 0; order < CONTEXT_COUNT; order++)
+      sum += (this.#inputs[order] ?? 0) * (this.#weights[this.#weightOffset + order] ?? 0)
+    this.#prediction = Math.max(1, Math.min(PROB_SCALE - 1, squash(Math.floor(sum / ONE))))
   }
 }

@@ -2,7 +2,7 @@ import type { Micros, Protocol } from '../../core/engine/protocol.ts'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import type { Made, OpenedRun } from '../../runtime/share-link/share.ts'
+import type { RunFingerprint, OpenedRun } from '../../runtime/share-link/share-run.ts'
 import type { RunSource } from '../../runtime/player/run-list.ts'
 import { createPlayer, type Player } from '../../runtime/player/player.ts'
 import { loadDefaultScenario } from '../../content/default-scenario.ts'
@@ -19,7 +19,7 @@ export interface Workspace {
   readonly protocol: Protocol
   readonly player: Player
   /** What the link said of itself. */
-  readonly shared?: Made
+  readonly shared?: RunFingerprint
   /** The script as the link gave it: what was done in it, its reader did not do. */
   readonly sent?: readonly Intervention[]
   /** What is said in it came by a link, and the library does not say it. */
@@ -71,7 +71,7 @@ export interface Opener {
 }
 
 // Not needed for the first paint, unless the address holds a link.
-const linking = () => import('../../runtime/share-link/share.ts')
+const linking = () => import('../../runtime/share-link/share-run.ts')
 const catalog = () => import('../../content/scenario-registry.ts')
 const roster = () => import('../../content/protocol-registry.ts')
 
@@ -99,8 +99,12 @@ function presetOf(origin: Scenario, protocol: Protocol, variant?: string): Works
 }
 
 /** Creates the run of a link and records it to its end. Throws a `LinkError` if the run is invalid or exceeds its budget. */
-async function vet({ origin, isPreset, scenario, told }: OpenedRun, protocol: Protocol, task?: Task): Promise<Run> {
-  const { inWords } = await import('../../runtime/share-link/error.ts')
+async function vet(
+  { origin, isPreset, scenario, authored: told }: OpenedRun,
+  protocol: Protocol,
+  task?: Task,
+): Promise<Run> {
+  const { toLinkError: inWords } = await import('../../runtime/share-link/error.ts')
   // All the checks come with it, and the first paint needs none of them.
   const { assertKnownCheckIds: refuseUnknownNames } = await import('../../runtime/verdicts.ts')
   try {
@@ -115,10 +119,12 @@ async function vet({ origin, isPreset, scenario, told }: OpenedRun, protocol: Pr
 
 /** Paused at the moment that the link names. Throws a `LinkError` in words, and has changed nothing then. */
 export async function openShared(text: string, task?: Task): Promise<Workspace> {
-  const [{ openLink, bringsWords }, { scenarioIds, loadScenario }, { loadProtocolFor: protocolOf }] = await Promise.all(
-    [linking(), catalog(), roster()],
-  )
-  const opened = await openLink(text, { ids: scenarioIds, loadScenario, protocolOf })
+  const [
+    { openShareLink: openLink, hasCustomText: bringsWords },
+    { scenarioIds, loadScenario },
+    { loadProtocolFor: protocolOf },
+  ] = await Promise.all([linking(), catalog(), roster()])
+  const opened = await openLink(text, { ids: scenarioIds, loadScenario, loadProtocolFor: protocolOf })
   const { origin, isPreset, variant, scenario, moment, shared } = opened
   const protocol = await protocolOf(scenario)
   const run = await vet(opened, protocol, task)

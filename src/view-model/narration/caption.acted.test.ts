@@ -3,7 +3,7 @@ import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import { loadProtocol, loadProtocolFor } from '../../content/protocol-registry.ts'
 import { changeAt } from './counterfactual/change.ts'
-import { makeLink, openLink } from '../../runtime/share-link/share.ts'
+import { createShareLink, openShareLink } from '../../runtime/share-link/share-run.ts'
 import { Run } from '../../runtime/run.ts'
 import { standingAt } from './run-status.ts'
 import { captionAt } from './caption.ts'
@@ -11,7 +11,7 @@ import { captionAt } from './caption.ts'
 /** What is said of runs that somebody has acted upon. */
 
 async function runOf(link: string): Promise<Run> {
-  const { scenario, told } = await openLink(link, { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor })
+  const { scenario, authored: told } = await openShareLink(link, { ids: scenarioIds, loadScenario, loadProtocolFor })
   return Run.create(scenario, await loadProtocol(scenario.protocol), told)
 }
 
@@ -69,6 +69,6 @@ test('a cluster of one’s own: whoever opens its link reads the question first,
   const acted = Run.create(origin, protocol).intervene({ at: 3_000_000, step: 0 }, { atMs: 0, do: 'crash', node: 'n2' })
   const { scenario } = acted.plan
   const made = { protocolVersion: protocol.version, checksum: acted.timeline.checksum() }
-  const link = makeLink({ origin, isPreset: false, scenario, hasStaleText: true, ...made }, protocol)
+  const link = createShareLink({ origin, isPreset: false, scenario, hasStaleText: true, ...made }, protocol)
   expect(saidAt(await runOf(link), 0)).toBe('Who has the last word?')
 })

@@ -5,7 +5,7 @@ import { breakStory, storiesOf, storyOf } from './counterfactual/testing/stories
 import { actsText } from './counterfactual/testing/trial.ts'
 import { Witness } from './counterfactual/testing/witness.ts'
 import { slipsIn } from './counterfactual/testing/wording.ts'
-import { openLink } from '../../runtime/share-link/share.ts'
+import { openShareLink } from '../../runtime/share-link/share-run.ts'
 import { Run } from '../../runtime/run.ts'
 import type { Micros } from '../../core/engine/protocol.ts'
 import { countText } from './counterfactual/phrases.ts'
@@ -88,11 +88,11 @@ describe('caption and verdicts say what is so, whoever did what', () => {
   })
 
   test.each(Object.entries(pinned))('%s: %s', async (link) => {
-    const { scenario, told, moment } = await openLink(link, {
-      ids: scenarioIds,
-      loadScenario,
-      protocolOf: loadProtocolFor,
-    })
+    const {
+      scenario,
+      authored: told,
+      moment,
+    } = await openShareLink(link, { ids: scenarioIds, loadScenario, loadProtocolFor })
     const run = Run.create(scenario, await loadProtocol(scenario.protocol), told)
     run.timeline.advanceTo(run.plan.endsAt)
     const witness = new Witness(run.plan.scenario, run.plan.protocol)

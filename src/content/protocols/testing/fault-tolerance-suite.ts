@@ -4,7 +4,7 @@ import type { Scenario } from '../../../core/engine/scenario.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import type { TestRun } from '../../../core/engine/testing/test-run.ts'
 import type { World } from '../../../core/engine/world.ts'
-import { encodeLink } from '../../../runtime/share-link/link.ts'
+import { encodeLinkFormatA } from '../../../runtime/share-link/run-link.ts'
 import { TrialRunner, STEPS_PER_SECOND } from '../../../runtime/fault-search/trial-runner.ts'
 import { violatesCheck } from '../../../runtime/fault-search/attribution.ts'
 import { shrinkScenario } from '../../../runtime/fault-search/shrink.ts'
@@ -146,7 +146,7 @@ export function shrinkFaultScenario(
 function buildFailureLink(scenario: Scenario, protocol: Protocol, check: string | undefined): string {
   const { verdicts, checksum } = runToEnd(scenario, protocol, scenario.seed, unlimitedBudget)
   const at = verdicts.find((verdict) => verdict.check === check)?.at
-  return encodeLink({
+  return encodeLinkFormatA({
     base: { scenario },
     edits: {},
     ...(at !== undefined && { moment: { at } }),

@@ -5,7 +5,7 @@ import { chapters } from '../../../view-model/essay/chapters.ts'
 import { readEssay } from '../../../view-model/essay/parser/read-essay.ts'
 import { scenarioOf } from '../../../view-model/essay/figure-scenario.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
-import { bringsWords, openLink, saysOnly } from '../../../runtime/share-link/share.ts'
+import { hasCustomText, openShareLink, hasOnlyKnownText } from '../../../runtime/share-link/share-run.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
 import { Run } from '../../../runtime/run.ts'
 import { linkAtOnce } from '../../share/linkTo.ts'
@@ -23,13 +23,14 @@ test.each(chapters)(
       const player = createPlayer({ run: Run.create(scenario, protocol), at: AT_US })
       player.intervene(...(Object.values(figure.acts)[0] ?? []))
       const link = await linkAtOnce({ origin, isPreset: true, protocol, player })
-      const opened = await openLink(link, { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor })
+      const opened = await openShareLink(link, { ids: scenarioIds, loadScenario, loadProtocolFor })
       expect({
         name: figure.name,
         at: opened.moment?.at,
         isSame: isSameRun(opened.scenario, player.run().plan.scenario),
         isOurs:
-          !bringsWords(opened) || [opened.origin, opened.scenario].every((each) => saysOnly(each, [origin, figures])),
+          !hasCustomText(opened) ||
+          [opened.origin, opened.scenario].every((each) => hasOnlyKnownText(each, [origin, figures])),
       }).toEqual({ name: figure.name, at: AT_US, isSame: true, isOurs: true })
     }
   },

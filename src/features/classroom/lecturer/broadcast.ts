@@ -5,7 +5,7 @@ import { hashQuestion, createAudienceLink, createQuestionLink } from '../../../r
 import type { Lecture, LecturePart } from '../../../runtime/lecture/lecture.ts'
 import { withoutRecordedVotes } from '../../../runtime/lecture/votes.ts'
 import { LinkError } from '../../../runtime/share-link/error.ts'
-import { encodeLecture, forAudience } from '../../../runtime/share-link/lecture.ts'
+import { encodeLecture, toAudienceLecture } from '../../../runtime/share-link/lecture-link.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
@@ -50,7 +50,7 @@ function sendable(make: () => string): string | undefined {
 }
 
 const exerciseOf = memoizeWeak((part: LecturePart): BroadcastContent['exercise'] => {
-  const link = part.goal && sendable(() => encodeLecture(forAudience({ lecture: 1, title: '', parts: [part] })))
+  const link = part.goal && sendable(() => encodeLecture(toAudienceLecture({ lecture: 1, title: '', parts: [part] })))
   return link === undefined ? undefined : { id: hashToUint32(link), link }
 })
 

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react'
 import type { Broadcast } from '../../../runtime/classroom/messages.ts'
 import { getCurrentChoice } from '../../../runtime/classroom/student.ts'
-import { encodeLecture } from '../../../runtime/share-link/lecture.ts'
+import { encodeLecture } from '../../../runtime/share-link/lecture-link.ts'
 import { locateAllStops } from '../../../runtime/player/sync.ts'
 import { isMomentAfter } from '../../../runtime/player/stepping.ts'
 import type { Player } from '../../../runtime/player/player.ts'

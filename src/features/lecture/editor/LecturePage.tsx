@@ -19,7 +19,7 @@ import { minutesOf } from '../part-info.ts'
 import { useLectures } from '../storage.ts'
 import { isSent } from '../ownership.ts'
 import { LinkError } from '../../../runtime/share-link/error.ts'
-import { forAudience, encodeLecture } from '../../../runtime/share-link/lecture.ts'
+import { toAudienceLecture, encodeLecture } from '../../../runtime/share-link/lecture-link.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { showCode } from '../../share/qr-state.ts'
 import { LinkReachability } from '../../share/LinkReachability.tsx'
@@ -162,7 +162,7 @@ function Share() {
       title: strings.forAudience(),
       hint: strings.forAudienceHint(),
       act: strings.copyAudience(),
-      go: () => copy(() => encodeLecture(forAudience(lectureNow()))),
+      go: () => copy(() => encodeLecture(toAudienceLecture(lectureNow()))),
     },
     {
       title: strings.asCode(),

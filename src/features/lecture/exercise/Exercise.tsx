@@ -2,7 +2,7 @@ import { useId } from 'react'
 import type { GoalSpec } from '../../../core/engine/scenario.ts'
 import { isGoalAlreadyReached, findChangedLockedFields } from '../../../runtime/exercise-grading/attempt.ts'
 import type { ExerciseGoal } from '../../../runtime/lecture/lecture.ts'
-import { isSame } from '../../../runtime/share-link/edits.ts'
+import { isSameJsonValue } from '../../../runtime/share-link/edits.ts'
 import { simulateToTime } from '../../../runtime/player/session.ts'
 import { metricsAt, verdictsAt } from '../../../runtime/verdicts.ts'
 import { translate } from '../../../lib/i18n.ts'
@@ -90,7 +90,7 @@ function goalOfScenario({ origin, player }: Workspace): ExerciseGoal | undefined
   const { script, knobs = {}, rulesOff = [] } = scenario
   const isItsOwn =
     findChangedLockedFields(scenario, origin).length === 0 &&
-    isSame([script, knobs, rulesOff], [origin.script, origin.knobs ?? {}, origin.rulesOff ?? []])
+    isSameJsonValue([script, knobs, rulesOff], [origin.script, origin.knobs ?? {}, origin.rulesOff ?? []])
   return say !== undefined && reached && isItsOwn ? { say, reached } : undefined
 }
 

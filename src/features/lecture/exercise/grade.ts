@@ -7,7 +7,7 @@ import { listOf } from '../../../view-model/scene/display-names.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { whyNot } from '../../lesson/attempt.ts'
 
-const catalog = { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor }
+const catalog = { ids: scenarioIds, loadScenario, loadProtocolFor }
 
 /** No run that a page would open takes as long. */
 const LONGEST_MS = 30_000

@@ -3,19 +3,19 @@ import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts
 import { loadProtocol, loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { gradeLink, replaySolution } from '../../../runtime/exercise-grading/grade.ts'
 import type { LecturePart } from '../../../runtime/lecture/lecture.ts'
-import { forAudience, decodeLecture, encodeLecture } from '../../../runtime/share-link/lecture.ts'
-import { handIn } from '../../../runtime/share-link/link.ts'
-import { makeLink } from '../../../runtime/share-link/share.ts'
+import { toAudienceLecture, decodeLecture, encodeLecture } from '../../../runtime/share-link/lecture-link.ts'
+import { createSubmissionLink } from '../../../runtime/share-link/run-link.ts'
+import { createShareLink } from '../../../runtime/share-link/share-run.ts'
 import { linkTo } from '../../share/linkTo.ts'
 import { standingOf, tryIt } from '../../lesson/attempt.ts'
 import { openPart, openStory } from '../open-part.ts'
 
 const origin = await loadScenario('E3')
 const protocol = await loadProtocol(origin.protocol)
-const catalog = { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor }
+const catalog = { ids: scenarioIds, loadScenario, loadProtocolFor }
 const shared = { protocolVersion: protocol.version, checksum: 'AAAA' }
 const linkOf = (changes: object, isPreset = true) =>
-  makeLink({ origin, isPreset, scenario: { ...origin, ...changes }, ...shared }, protocol)
+  createShareLink({ origin, isPreset, scenario: { ...origin, ...changes }, ...shared }, protocol)
 const goal = { say: 'Lose nothing.', reached: { expect: [{ measure: 'ackedLost', max: 0 }], faultsMax: 1 } }
 
 test.each<[string, LecturePart]>([
@@ -29,7 +29,7 @@ test.each<[string, LecturePart]>([
   ['a scenario of one’s own', { run: linkOf({ title: 'Mine' }, false) }],
 ])('what a student does in %s is judged as that', async (_, plays) => {
   const lecture = { lecture: 1, title: '', parts: [{ ...plays, goal }] } as const
-  const [part = {}] = decodeLecture(encodeLecture(forAudience(lecture))).parts
+  const [part = {}] = decodeLecture(encodeLecture(toAudienceLecture(lecture))).parts
   const work = await openPart(part)
   tryIt(work)
   expect(standingOf(work)).toMatchObject({ kind: 'attempt', isUntouched: true })
@@ -37,7 +37,7 @@ test.each<[string, LecturePart]>([
   expect(standingOf(work)).toMatchObject({ kind: 'attempt', effort: { faults: 1, settings: 0 } })
   work.player.seekToEnd()
   const seen = standingOf(work)
-  const link = handIn(await linkTo(work), { name: 'Ana', why: 'So.' })
+  const link = createSubmissionLink(await linkTo(work), { name: 'Ana', why: 'So.' })
 
   const told = (await openStory({ ...plays })).player.run().plan.scenario
   const exercise = { goal: goal.reached, authored: told }

@@ -8,8 +8,8 @@ import {
   addSubmissions,
   type SubmissionRow,
 } from '../../../runtime/exercise-grading/submissions.ts'
-import { isSame } from '../../../runtime/share-link/edits.ts'
-import { linksIn } from '../../../runtime/share-link/find.ts'
+import { isSameJsonValue } from '../../../runtime/share-link/edits.ts'
+import { findShareLinks } from '../../../runtime/share-link/find-links.ts'
 import type { PlacedPart } from '../editor/store.ts'
 import { openStory } from '../open-part.ts'
 import { judged } from './grade.ts'
@@ -58,11 +58,12 @@ export async function openHandIns({ key, part }: PlacedPart): Promise<void> {
 
 const setIn = ({ scenario, variant, run, goal }: LecturePart) => [scenario, variant, run, goal?.reached]
 /** Whatever is said of it. */
-export const isSameExercise = (one: LecturePart, other: LecturePart): boolean => isSame(setIn(one), setIn(other))
+export const isSameExercise = (one: LecturePart, other: LecturePart): boolean =>
+  isSameJsonValue(setIn(one), setIn(other))
 
 /** How many links there are in a text; they are judged one after the other. */
 export function takeHandIns(key: string, text: string): number {
-  const links = linksIn(text)
+  const links = findShareLinks(text)
   change(key, (rows) => addSubmissions(rows, links))
   void judgeAll(key)
   return links.length
@@ -74,7 +75,7 @@ export function replaceHandIns(key: string, links: readonly string[]): void {
     const judgements = new Map(before.map(({ link, grade: judgement }) => [link, judgement]))
     const rows = addSubmissions(
       [],
-      links.map((link) => ({ link, beside: '' })),
+      links.map((link) => ({ link, label: '' })),
     )
     return rows.map((row) => ({ ...row, grade: judgements.get(row.link) }))
   })

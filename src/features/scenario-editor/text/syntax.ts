@@ -1,11 +1,11 @@
 import { parseTree, type Node, findNodeAtLocation } from 'jsonc-parser'
 import { inputLimits } from '../../../core/engine/input-limits.ts'
 import { findJsonSyntaxError, isJsonTooDeep } from '../../../core/history-formats/json-scanner.ts'
-import { packedSizeMax } from '../../../runtime/share-link/json.ts'
+import { MAX_INFLATED_PART_BYTES } from '../../../runtime/share-link/deflate-json.ts'
 import { strings } from './strings.ts'
 
 /** As much as a link may hold; a text field with several times as much takes seconds for a key. */
-export const longest = packedSizeMax
+export const longest = MAX_INFLATED_PART_BYTES
 
 export interface TextSyntaxError extends Stretch {
   readonly message: string

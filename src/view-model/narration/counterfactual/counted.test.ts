@@ -2,15 +2,15 @@ import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { loadProtocol, loadProtocolFor } from '../../../content/protocol-registry.ts'
-import { openLink } from '../../../runtime/share-link/share.ts'
+import { openShareLink } from '../../../runtime/share-link/share-run.ts'
 import { Run } from '../../../runtime/run.ts'
 import { changeAt } from './change.ts'
 
-const catalog = { ids: scenarioIds, loadScenario, protocolOf: loadProtocolFor }
+const catalog = { ids: scenarioIds, loadScenario, loadProtocolFor }
 
 /** What a story counts is what its words speak of, in runs as somebody sent them. */
 async function toldOf(link: string, act: Intervention, ...seconds: readonly number[]) {
-  const { scenario } = await openLink(link, catalog)
+  const { scenario } = await openShareLink(link, catalog)
   const story = Run.create(scenario, await loadProtocol(scenario.protocol))
   const run = story.edit([...story.plan.script, act])
   run.timeline.advanceTo(run.plan.endsAt)

@@ -2,7 +2,7 @@ import type { Micros, Protocol } from '../../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../../core/engine/interventions.ts'
 import { applyVariant } from '../../../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../../../core/engine/scenario.ts'
-import { makeLink } from '../../../../runtime/share-link/share.ts'
+import { createShareLink } from '../../../../runtime/share-link/share-run.ts'
 import { Run } from '../../../../runtime/run.ts'
 import { diceOf, randomAct } from './random-acts.ts'
 
@@ -94,7 +94,7 @@ export function breakStory(story: Story, seed: number): Broken {
     linkTo: (at) => {
       const { scenario, protocol } = run.plan
       const made = { protocolVersion: protocol.version, checksum: run.timeline.checksum() }
-      return makeLink({ ...story, isPreset: true, scenario, moment: { at }, ...made }, protocol)
+      return createShareLink({ ...story, isPreset: true, scenario, moment: { at }, ...made }, protocol)
     },
   }
 }

@@ -1,13 +1,13 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../core/engine/interventions.ts'
-import { encodeLink } from './link.ts'
+import { encodeLinkFormatA } from './run-link.ts'
 
-describe('20 interventions on a preset fit in 200 characters after the #', () => {
+describe('20 interventions on a built-in scenario fit in 200 characters after the #', () => {
   const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'] as const
   const anyNode = fc.constantFrom(...nodes)
   const us = (max: number) => fc.noBias(fc.nat(max * 1000))
-  // As clicks record them: to the microsecond, up to a second and a half after the last.
+  // Models real clicks: microsecond timestamps, each up to 1.5 s after the previous one.
   const click = fc
     .tuple(
       us(1500),
@@ -20,7 +20,7 @@ describe('20 interventions on a preset fit in 200 characters after the #', () =>
     )
     .map(([pause, age, node, hops, kind, type, value]) => ({ pause, age, node, hops, kind, type, value }))
 
-  const lines = fc.array(click, { minLength: 20, maxLength: 20 }).map((clicks) => {
+  const scripts = fc.array(click, { minLength: 20, maxLength: 20 }).map((clicks) => {
     let at = 1_000_000
     return clicks.map(({ pause, age, node, hops, kind, type, value }): Intervention => {
       at += pause
@@ -66,8 +66,8 @@ describe('20 interventions on a preset fit in 200 characters after the #', () =>
       }
     })
   })
-  const lengthOf = (added: readonly Intervention[]) =>
-    encodeLink({
+  const linkLength = (added: readonly Intervention[]) =>
+    encodeLinkFormatA({
       base: { preset: 'E3' },
       variant: 'opening',
       edits: { script: { removed: [], added } },
@@ -76,8 +76,8 @@ describe('20 interventions on a preset fit in 200 characters after the #', () =>
       checksum: 'K7QX',
     }).length - 1
 
-  test('whatever they are, mixed as people mix them', () => {
-    const lengths = fc.sample(lines, { numRuns: 300, seed: 1 }).map(lengthOf)
+  test('for a realistic mix of intervention kinds', () => {
+    const lengths = fc.sample(scripts, { numRuns: 300, seed: 1 }).map(linkLength)
     expect(Math.max(...lengths)).toBeLessThanOrEqual(200)
   })
 })

@@ -1,8 +1,8 @@
 import { deflateSync, Inflate, strFromU8, strToU8 } from 'fflate'
 
 /**
- * Whole scenarios, and stops with their texts: JSON, deflated (RFC 1951) with a dictionary of what scenarios mostly say. The
- * dictionary is part of the format and never changes.
+ * The preset dictionary for deflating (RFC 1951) the JSON of scenarios and stops. It holds common scenario fragments.
+ * It is part of the link format and must never change.
  */
 const dictionary = strToU8(
   '"because":""solution":[{"notes":""sandbox""hint":""goal":""principle":""lesson":{"right":true},{"say":"' +
@@ -26,29 +26,29 @@ const dictionary = strToU8(
     '"seed":1,"endMs":10000,"question":"What becomes of the acknowledged write?","chapter":"","title":"","v":1,"id":"',
 )
 
-export interface Packed {
-  /** How many bytes it has unpacked. */
+export interface DeflatedJson {
+  /** The uncompressed size in bytes. */
   readonly size: number
   readonly bytes: readonly number[]
 }
 
-/** A hostile link may claim more: it is not unpacked. Nor is more packed: deflating what no link can hold would take seconds. */
-export const packedSizeMax = 300_000
+/** The maximum uncompressed size of one deflated part. Rejects malicious links and avoids slow deflating. */
+export const MAX_INFLATED_PART_BYTES = 300_000
 
-/** The limit for all deflated parts of one link together. Ordinary text that fills a whole link unpacks to less than half of it. */
-export const linkUnpackedSizeMax = 1_500_000
+/** The maximum uncompressed size of all deflated parts of one link. Ordinary text needs less than half. */
+export const MAX_INFLATED_LINK_BYTES = 1_500_000
 
-export function pack(value: unknown): Packed {
+export function deflateJson(value: unknown): DeflatedJson {
   const json = strToU8(JSON.stringify(value))
   const size = json.length
-  return { size, bytes: size > packedSizeMax ? [] : [...deflateSync(json, { level: 9, mem: 4, dictionary })] }
+  return { size, bytes: size > MAX_INFLATED_PART_BYTES ? [] : [...deflateSync(json, { level: 9, mem: 4, dictionary })] }
 }
 
-/** So many bytes of a hostile link unpack to half a megabyte at the most. */
-const step = 512
+/** The input is inflated in chunks of this size, each of which expands to at most about half a megabyte. */
+const CHUNK_BYTES = 512
 
-/** Undefined for what `pack` did not make: what is longer than it says does not fit, and ends it. */
-export function unpack({ size, bytes }: Packed): unknown {
+/** Inflates and parses JSON. Returns `undefined` if the data is invalid or does not have the declared `size`. */
+export function inflateJson({ size, bytes }: DeflatedJson): unknown {
   const packed = Uint8Array.from(bytes)
   const json = new Uint8Array(size)
   let length = 0
@@ -57,10 +57,10 @@ export function unpack({ size, bytes }: Packed): unknown {
       json.set(chunk, length)
       length += chunk.length
     })
-    for (let place = 0; place < packed.length; place += step) {
-      inflate.push(packed.subarray(place, place + step), place + step >= packed.length)
+    for (let offset = 0; offset < packed.length; offset += CHUNK_BYTES) {
+      inflate.push(packed.subarray(offset, offset + CHUNK_BYTES), offset + CHUNK_BYTES >= packed.length)
     }
-    // What is shorter leaves zeros at the end, which are no JSON.
+    // Output shorter than `size` leaves trailing zeros, which makes parsing fail.
     return JSON.parse(strFromU8(json))
   } catch {
     return undefined

@@ -1,0 +1,246 @@
+import * as fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { RangeEncoder } from './range-coder.ts'
+import { wrapLinkBody } from './envelope.ts'
+import { LinkError } from './error.ts'
+import { FieldCoder } from './field-coder.ts'
+import { deflateJson } from './deflate-json.ts'
+import { decodeRunLink, encodeLinkFormatA } from './run-link.ts'
+import { getPrimedModel } from './primer.ts'
+import { scenario } from './testing/sample-scenario.ts'
+
+/** The number of fuzzing iterations. Set `RUNS` for a longer search. */
+const RUNS = Number(process.env['RUNS'] ?? 300)
+
+const link = encodeLinkFormatA({
+  base: { preset: 'E3' },
+  edits: {
+    script: {
+      removed: [],
+      added: [
+        {
+          atMs: 5050,
+          do: 'partition',
+          sides: [
+            ['n1', 'c1'],
+            ['n2', 'n3'],
+          ],
+        },
+        { atMs: 9000, do: 'heal', all: true },
+      ],
+    },
+  },
+  protocolVersion: 1,
+  checksum: 'K7QX',
+})
+
+const scenarioLink = encodeLinkFormatA({ base: { scenario }, edits: {}, protocolVersion: 1, checksum: 'K7QX' })
+
+/** Returns the `LinkError` message for a link, or 'none'. Any other error propagates and fails the test. */
+function errorMessage(text: string): string {
+  try {
+    decodeRunLink(text)
+    return 'none'
+  } catch (error) {
+    if (error instanceof LinkError) return error.message
+    throw error
+  }
+}
+
+describe('damaged links get a specific error', () => {
+  test('a link truncated at any position', () => {
+    for (let length = 10; length < link.length; length++) {
+      expect(errorMessage(link.slice(0, length))).toMatch(
+        new RegExp(`^The link is cut short: ${length} of its ${link.length} characters are here\\.`),
+      )
+    }
+  })
+
+  test('a link with extra characters at the end', () => {
+    expect(errorMessage(`${link}Zz`)).toBe(
+      'The link has 2 characters more at its end than it was made with. Copy it again, from its beginning to its end.',
+    )
+  })
+
+  test('a link with a character outside base64url', () => {
+    expect(errorMessage(`${link.slice(0, 20)}é${link.slice(21)}`)).toBe(
+      "The link has a character that links never have: 'é' (character 21 from the #). " +
+        'Copy it again, from its beginning to its end.',
+    )
+  })
+
+  test('a link with any one character changed', () => {
+    for (let i = 4; i < link.length; i++) {
+      for (const character of 'AZaz09-_') {
+        if (link[i] === character) continue
+        expect(errorMessage(link.slice(0, i) + character + link.slice(i + 1))).toMatch(/^The link/)
+      }
+    }
+  })
+
+  test('a link converted to lower case', () => {
+    expect(errorMessage(link.toLowerCase())).toMatch(/^This is not a Faultline link/)
+    expect(errorMessage(`#A${link.slice(2).toLowerCase()}`)).toMatch(/^The link/)
+  })
+
+  test('a link from a newer version, unlike one with a corrupted version letter', () => {
+    expect(errorMessage(wrapLinkBody('D', Uint8Array.of(1, 2, 3, 4, 5, 6)))).toBe(
+      'The link was made by a newer Faultline (version D); this program reads up to C. ' +
+        'Reload the page, or update the program, and open it again.',
+    )
+    expect(errorMessage(link.replace('#A', '#D'))).toMatch(/^The link was changed on the way/)
+  })
+
+  test.each(['', '#', 'hello', '#intro', 'https://example.org/', 'https://example.org/#A', '###', '#12345678901'])(
+    'text that is not a link: %j',
+    (text) => {
+      expect(errorMessage(text)).toMatch(/^This is not a Faultline link/)
+    },
+  )
+})
+
+describe('malicious links fail only with LinkError, within a second', () => {
+  // Measure CPU time, not wall time, because the machine may be busy.
+  const timedErrorMessage = (text: string) => {
+    const before = process.cpuUsage()
+    const message = errorMessage(text)
+    expect(process.cpuUsage(before).user).toBeLessThan(1_000_000)
+    return message
+  }
+  const craftLink = (write: (fields: FieldCoder) => void): string => {
+    const { odds, words } = getPrimedModel()
+    const encoder = new RangeEncoder(odds)
+    write(new FieldCoder(encoder, words))
+    return wrapLinkBody('A', encoder.finish())
+  }
+
+  const absent = (fields: FieldCoder, ...names: readonly string[]) => {
+    for (const name of names) fields.flag(`${name}?`, false)
+  }
+
+  const anyUnit = fc.nat(0xffff).map((unit) => String.fromCharCode(unit))
+  test('random text', () => {
+    fc.assert(
+      fc.property(fc.string({ unit: anyUnit }), (text) => {
+        expect(timedErrorMessage(`#A${text}`)).not.toBe('none')
+      }),
+    )
+  })
+
+  test('random bytes with a valid CRC', () => {
+    fc.assert(
+      fc.property(fc.uint8Array({ maxLength: 400 }), (bytes) => {
+        timedErrorMessage(wrapLinkBody('A', bytes))
+      }),
+      { numRuns: 500 },
+    )
+  })
+
+  test.each([
+    ['on a preset', link],
+    ['with a whole scenario', scenarioLink],
+  ])('a valid link %s with flipped bytes and a corrected CRC', { timeout: 60_000 + 10 * RUNS }, (_, good) => {
+    const body = Buffer.from(good.slice(2), 'base64url').subarray(good === scenarioLink ? 4 : 3)
+    expect(wrapLinkBody('A', body)).toBe(good)
+    const change = fc.tuple(fc.nat(body.length - 1), fc.integer({ min: 1, max: 255 }))
+    fc.assert(
+      fc.property(fc.array(change, { minLength: 1, maxLength: 4 }), (changes) => {
+        const bytes = Uint8Array.from(body)
+        for (const [i, bits] of changes) bytes[i] = (bytes[i] ?? 0) ^ bits
+        timedErrorMessage(wrapLinkBody('A', bytes))
+      }),
+      { numRuns: RUNS },
+    )
+  })
+
+  test('very long input', () => {
+    expect(timedErrorMessage(`#A${'x'.repeat(20_000_000)}`)).toMatch(/^This is too long to be a link/)
+    expect(timedErrorMessage('#'.repeat(90_000))).toMatch(/^This is not/)
+    expect(timedErrorMessage(' '.repeat(90_000))).toMatch(/^This is not/)
+  })
+
+  test('a list with a huge declared length', () => {
+    const endless = craftLink((fields) => {
+      fields.flag('whole', false)
+      fields.text('id', 'E3')
+      absent(fields, 'variant', 'seed', 'endMs')
+      fields.uint('knob.length', Number.MAX_SAFE_INTEGER)
+    })
+    expect(timedErrorMessage(endless)).toMatch(/^The link holds too many things/)
+  })
+
+  test('a long run of highly predictable bits', () => {
+    expect(timedErrorMessage(wrapLinkBody('A', new Uint8Array(70_000).fill(255)))).toMatch(/^The link holds/)
+    expect(timedErrorMessage(wrapLinkBody('A', new Uint8Array(70_000)))).toMatch(/^The link holds/)
+  })
+
+  test('a body shorter than its content declares', () => {
+    const body = Buffer.from(scenarioLink.slice(2), 'base64url').subarray(4)
+    expect(timedErrorMessage(wrapLinkBody('A', body.subarray(0, 100)))).toMatch(
+      /^The link holds less than it announces/,
+    )
+  })
+
+  test('a run with too much content cannot be encoded', () => {
+    const texts = Array.from({ length: 10 }, (_, i) => 'é'.repeat(9000 + i))
+    expect(() =>
+      encodeLinkFormatA({
+        base: { preset: 'E3' },
+        edits: { knobs: { texts } },
+        protocolVersion: 1,
+        checksum: 'K7QX',
+      }),
+    ).toThrow('The run holds too much, which links cannot carry. Save the run as a file instead.')
+  })
+
+  test('a body above the link length limit cannot be encoded', () => {
+    expect(() => wrapLinkBody('A', new Uint8Array(80_000))).toThrow('A link to this run would have 106676 characters.')
+  })
+
+  test('a decompression bomb', () => {
+    const bomb = deflateJson('x'.repeat(8_000_000))
+    const huge = craftLink((fields) => {
+      fields.flag('whole', true)
+      fields.uint('size', 300)
+      fields.uint('packedLength', bomb.bytes.length)
+      for (const byte of bomb.bytes) fields.evenSymbol(8, byte)
+    })
+    expect(huge.length).toBeLessThan(100_000)
+    expect(timedErrorMessage(huge)).toMatch(/^The link holds a part that cannot be unpacked/)
+  })
+
+  test('a field named __proto__ (prototype pollution)', () => {
+    const polluting = craftLink((fields) => {
+      fields.flag('whole', false)
+      fields.text('id', 'E3')
+      absent(fields, 'variant', 'seed', 'endMs')
+      fields.uint('knob.length', 0)
+      fields.uint('rule.length', 0)
+      fields.flag('edited?', true)
+      fields.flag('wholeScript', true)
+      fields.uint('script.length', 1)
+      fields.symbol('do', 5, 0)
+      fields.uint('line{}.length', 1)
+      fields.word('field', '__proto__')
+    })
+    expect(timedErrorMessage(polluting)).toMatch(/^The link holds a field named __proto__/)
+  })
+
+  test('an unknown intervention kind', () => {
+    const unknown = craftLink((fields) => {
+      fields.flag('whole', false)
+      fields.text('id', 'E3')
+      absent(fields, 'variant', 'seed', 'endMs')
+      fields.uint('knob.length', 0)
+      fields.uint('rule.length', 0)
+      fields.flag('edited?', true)
+      fields.flag('wholeScript', true)
+      fields.uint('script.length', 1)
+      fields.symbol('do', 5, 0)
+      fields.record('line', { atMs: 5, do: 'freeze', node: 'n1' })
+    })
+    expect(timedErrorMessage(unknown)).toMatch(
+      /^The link holds a run that this program cannot play\. At script\[0\]\.do it has "freeze"/,
+    )
+  })
+})

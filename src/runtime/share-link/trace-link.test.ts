@@ -1,0 +1,91 @@
+import * as fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import corpus from './traces.json' with { type: 'json' }
+import { RangeEncoder } from './range-coder.ts'
+import { codeDeflatedJson } from './document.ts'
+import { wrapLinkBody } from './envelope.ts'
+import { LinkError } from './error.ts'
+import { FieldCoder } from './field-coder.ts'
+import { decodeRunLink, encodeLinkFormatA } from './run-link.ts'
+import { decodeTraceLink, encodeTraceLink } from './trace-link.ts'
+
+/** Published trace links. Add entries to the corpus, but never change or remove them. */
+test.each(corpus)('decodes the format B corpus link: $name', (entry) => {
+  expect(decodeTraceLink(entry.link)).toEqual(entry.trace)
+})
+
+const link = corpus[0]?.link ?? ''
+
+test('a trace with arbitrary vector clocks round-trips', () => {
+  const host = fc.constantFrom('a', 'b', 'long name')
+  const clock = fc.array(fc.tuple(host, fc.integer({ min: 1, max: 1e9 }))).map((entries) => Object.fromEntries(entries))
+  const event = fc.record({ host, clock, text: fc.string({ unit: 'grapheme' }), line: fc.nat() })
+  fc.assert(
+    fc.property(fc.string(), fc.array(event), (name, events) => {
+      const trace = { name, events }
+      expect(decodeTraceLink(encodeTraceLink(trace))).toEqual(trace)
+    }),
+  )
+})
+
+test('a trace of 1000 events on five hosts fits in 13,000 characters', () => {
+  const hosts = ['a', 'b', 'c', 'd', 'e']
+  const events = Array.from({ length: 1000 }, (_, i) => {
+    const clock = Object.fromEntries(hosts.map((host, k) => [host, Math.floor((i + 5 - k) / 5) + 1]))
+    return { host: hosts[i % 5] ?? '', clock, text: `receives beat ${i}`, line: 2 * i + 3 }
+  })
+  expect(encodeTraceLink({ name: 'beats.log', events }).length).toBeLessThan(13_000)
+})
+
+describe('throws a descriptive LinkError for', () => {
+  const errorMessage = (action: () => unknown) => {
+    try {
+      action()
+      return 'none'
+    } catch (error) {
+      if (error instanceof LinkError) return error.message
+      throw error
+    }
+  }
+  const run = encodeLinkFormatA({ base: { preset: 'E3' }, edits: {}, protocolVersion: 1, checksum: 'K7QX' })
+  test.each([
+    ['a truncated link', () => decodeTraceLink(link.slice(0, -9)), /^The link is cut short: /],
+    ['a corrupted link', () => decodeTraceLink(link.replace(/.{4}$/, 'AAAA')), /^The link was changed on the way\./],
+    ['a run link opened as a trace', () => decodeTraceLink(run), 'The link holds a run, not a trace. '],
+    ['a trace link opened as a run', () => decodeRunLink(link), 'The link holds a trace, not a run. '],
+    [
+      'a trace that is too large to encode',
+      () =>
+        encodeTraceLink({
+          name: '',
+          events: [{ host: 'a', clock: { a: 1 }, text: 'x'.repeat(400_000), line: 1 }],
+        }),
+      'links cannot carry',
+    ],
+    [
+      'a trace with too many vector clock entries',
+      () => {
+        const encoder = new RangeEncoder()
+        const hosts = Array.from({ length: 3000 }, (_, i) => `h${i}`)
+        // The first event's clock lists all hosts, which inflates the clocks of all later events.
+        const events = hosts.map((_, i) => [0, '', 1, i === 0 ? hosts.map((__, index) => [index, 1]) : []])
+        codeDeflatedJson(new FieldCoder(encoder), { name: '', hosts, events })
+        decodeTraceLink(wrapLinkBody('B', encoder.finish()))
+      },
+      /^The link holds a trace of 3000 hosts and 3000 events: no page can show so many\. Share a part/,
+    ],
+  ])('%s', (_, action, expected) => {
+    expect(errorMessage(action)).not.toBe('none')
+    expect(errorMessage(action)).toMatch(expected)
+  })
+
+  test('arbitrary corruption', () => {
+    fc.assert(
+      fc.property(fc.nat(link.length), fc.string(), (index, inserted) => {
+        expect(
+          errorMessage(() => decodeTraceLink(`${link.slice(0, index)}${inserted}${link.slice(index + 3)}`)),
+        ).toMatch(/\w/)
+      }),
+    )
+  })
+})

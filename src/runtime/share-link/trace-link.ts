@@ -1,0 +1,119 @@
+import * as v from 'valibot'
+import { inputLimits } from '../../core/engine/input-limits.ts'
+import { RangeDecoder, RangeEncoder } from './range-coder.ts'
+import { codeDeflatedJson } from './document.ts'
+import { wrapLinkBody, unwrapLinkBody } from './envelope.ts'
+import { REMEDY_COPY_AGAIN, LinkError } from './error.ts'
+import { FieldCoder } from './field-coder.ts'
+
+/** Link format B: an imported event log with vector clocks, which can be viewed but not simulated. */
+
+interface ClockedEvent {
+  readonly host: string
+  readonly clock: Readonly<Record<string, number>>
+  readonly text: string
+  /** The event's line number in the log. */
+  readonly line: number
+}
+
+export interface LinkedTrace {
+  readonly name: string
+  readonly events: readonly ClockedEvent[]
+}
+
+const count = v.pipe(v.number(), v.safeInteger())
+/**
+ * The stored form of a trace. Each event is `[host index, text, line number delta, changed clock entries]`, and each
+ * clock entry is `[host index, count]`.
+ */
+const schema = v.strictObject({
+  name: v.string(),
+  hosts: v.array(v.string()),
+  events: v.array(v.tuple([count, v.string(), count, v.array(v.tuple([count, count]))])),
+})
+type PackedTrace = v.InferOutput<typeof schema>
+
+/** Encodes a trace as a link. Throws `LinkError` if it is too large. */
+export function encodeTraceLink(trace: LinkedTrace): string {
+  const encoder = new RangeEncoder()
+  codeDeflatedJson(new FieldCoder(encoder), packTrace(trace))
+  return wrapLinkBody('B', encoder.finish())
+}
+
+/** Decodes a link to a trace. Throws only `LinkError`, whatever the input. */
+export function decodeTraceLink(text: string): LinkedTrace {
+  const { letter, body } = unwrapLinkBody(text)
+  if (letter !== 'B') throw new LinkError('The link holds a run, not a trace.', REMEDY_COPY_AGAIN)
+  const decoder = new RangeDecoder(body)
+  const json = codeDeflatedJson(new FieldCoder(decoder), undefined)
+  decoder.finish()
+  const { success, output } = v.safeParse(schema, json)
+  const decoded = success ? unpackTrace(output) : undefined
+  if (!decoded) throw new LinkError('The link holds a trace that cannot be read.', REMEDY_COPY_AGAIN)
+  return decoded
+}
+
+/** Delta-encodes a trace. A host's own clock entry is assumed to increase by one unless it is listed. */
+function packTrace({ name, events }: LinkedTrace): PackedTrace {
+  const hosts = [...new Set(events.flatMap(({ host, clock }) => [host, ...Object.keys(clock)]))]
+  const hostIndices = new Map(hosts.map((host, index) => [host, index]))
+  const clocks = new Map<string, ClockedEvent['clock']>()
+  let previousLine = 0
+  return {
+    name,
+    hosts,
+    events: events.map(({ host, clock, text, line }) => {
+      const known = clocks.get(host) ?? {}
+      clocks.set(host, clock)
+      const expected = { ...known, [host]: (known[host] ?? 0) + 1 }
+      const all = Object.keys({ ...expected, ...clock })
+      const changes = all.filter((id) => (clock[id] ?? 0) !== (expected[id] ?? 0))
+      const lineDelta = line - previousLine
+      previousLine = line
+      return [
+        hostIndices.get(host) ?? 0,
+        text,
+        lineDelta,
+        changes.map((id) => [hostIndices.get(id) ?? 0, clock[id] ?? 0] as [number, number]),
+      ]
+    }),
+  }
+}
+
+/** Counts the entries of all clocks after expansion, which a short link can make very large. */
+function countClockEntries(events: PackedTrace['events']): number {
+  const knownHosts = new Map<number, Set<number>>()
+  let total = 0
+  for (const [host, , , changes] of events) {
+    const known = knownHosts.get(host) ?? new Set([host])
+    knownHosts.set(host, known)
+    for (const [other] of changes) known.add(other)
+    total += known.size
+  }
+  return total
+}
+
+/** Expands a delta-encoded trace. Returns `undefined` if it refers to an unknown host. */
+function unpackTrace({ name, hosts, events }: PackedTrace): LinkedTrace | undefined {
+  if (countClockEntries(events) > inputLimits.vectorClockEntries) {
+    throw new LinkError(
+      `The link holds a trace of ${hosts.length} hosts and ${events.length} events: no page can show so many.`,
+      'Share a part of it: fewer hosts, or fewer events.',
+    )
+  }
+  const clocks = new Map<string, ClockedEvent['clock']>()
+  const decoded: ClockedEvent[] = []
+  let line = 0
+  for (const [index, text, lineDelta, changes] of events) {
+    const host = hosts[index]
+    if (host === undefined || changes.some(([other]) => hosts[other] === undefined)) return undefined
+    const changed = Object.fromEntries(changes.map(([other, value]) => [hosts[other] ?? '', value] as const))
+    const known = clocks.get(host) ?? {}
+    const next = { ...known, [host]: (known[host] ?? 0) + 1, ...changed }
+    const clock = Object.fromEntries(Object.entries(next).filter(([, value]) => value > 0))
+    clocks.set(host, clock)
+    line += lineDelta
+    decoded.push({ host, clock, text, line })
+  }
+  return { name, events: decoded }
+}
