@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState, type ReactNode } from 'react'
 import { inputLimits } from '../../core/engine/input-limits.ts'
-import { compare, isWeakCheck, type Comparison } from '../../runtime/validation/compare.ts'
-import type { Difference } from '../../runtime/validation/study.ts'
+import { compareWithPublished, hasWideTolerance, type StudyComparison } from '../../runtime/validation/compare.ts'
+import type { KnownDiscrepancy } from '../../runtime/validation/study.ts'
 import { loadProtocol } from '../../content/protocol-registry.ts'
 import { getOutcomeColumns, type OutcomeColumns } from '../../runtime/batch/outcome.ts'
 import { numberText } from '../../view-model/narration/measures.ts'
@@ -23,10 +23,10 @@ export function Result({ entry }: { entry: Entry }) {
   const opener = useOpener()
   const playing = useLiterature(({ played }) => played[id])
   const names = useNames(experiment.scenario.protocol)
-  const compared = names ? compare(experiment, names, playing?.outcomes ?? []) : []
+  const compared = names ? compareWithPublished(experiment, names, playing?.outcomes ?? []) : []
   const fitting = useMemo(() => experiment.points.filter((point) => fitsStage(experiment, point)), [experiment])
-  const canOpen = ({ point }: Comparison) => fitting.includes(point)
-  const open = (row: Comparison) => void (canOpen(row) && openPoint(opener, experiment, row))
+  const canOpen = ({ point }: StudyComparison) => fitting.includes(point)
+  const open = (row: StudyComparison) => void (canOpen(row) && openPoint(opener, experiment, row))
   return (
     <div className="gap-x-12 pb-8 laptop:grid laptop:grid-cols-[3fr_2fr]">
       <div className="min-w-0">
@@ -75,7 +75,7 @@ function useNames(protocol: string): OutcomeColumns | null | undefined {
 interface ControlsProps {
   readonly entry: Entry
   readonly playing: Playing | undefined
-  readonly compared: readonly Comparison[]
+  readonly compared: readonly StudyComparison[]
 }
 
 function Controls({ entry: { id, experiment, study }, playing, compared }: ControlsProps) {
@@ -105,8 +105,8 @@ function Controls({ entry: { id, experiment, study }, playing, compared }: Contr
 /** Why it differs where it does, what was assumed, and where the numbers are from. */
 function Grounds({ entry: { experiment, study } }: { entry: Entry }) {
   const all = publishedIn(experiment)
-  const reasons = (cause: Difference['cause']) => [
-    ...new Set(all.flatMap(({ differs }) => (differs?.cause === cause ? differs.why : []))),
+  const reasons = (cause: KnownDiscrepancy['cause']) => [
+    ...new Set(all.flatMap(({ discrepancy: differs }) => (differs?.cause === cause ? differs.why : []))),
   ]
   return (
     <div className="min-w-0 text-14 max-laptop:pt-4">
@@ -116,12 +116,12 @@ function Grounds({ entry: { experiment, study } }: { entry: Entry }) {
       <Part title={strings.assumptions()} texts={experiment.assumptions} />
       <Part
         title={strings.tolerance()}
-        texts={[experiment.tolerance, ...(all.some(isWeakCheck) ? [strings.aboutWeakChecks()] : [])]}
+        texts={[experiment.tolerance, ...(all.some(hasWideTolerance) ? [strings.aboutWeakChecks()] : [])]}
       />
       {study && (
         <Part
           title={strings.source()}
-          texts={[strings.where({ where: translate(study.source.where), readIn: translate(study.readIn) })]}
+          texts={[strings.where({ where: translate(study.source.where), readIn: translate(study.provenance) })]}
         >
           <Sources scenario={{ sources: [study.source] }} />
         </Part>

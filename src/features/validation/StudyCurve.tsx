@@ -1,4 +1,4 @@
-import type { Comparison } from '../../runtime/validation/compare.ts'
+import type { StudyComparison } from '../../runtime/validation/compare.ts'
 import type { Experiment } from '../../runtime/validation/study.ts'
 import { translate } from '../../lib/i18n.ts'
 import { Curve } from '../batch/Curve.tsx'
@@ -9,8 +9,8 @@ import { strings } from './strings.ts'
 interface StudyCurveProps {
   readonly axis: Experiment['axis']
   /** Of one series. */
-  readonly rows: readonly Comparison[]
-  readonly onOpen: (row: Comparison) => void
+  readonly rows: readonly StudyComparison[]
+  readonly onOpen: (row: StudyComparison) => void
 }
 
 /** Only of three points or more on an axis: a line between cases would stand for nothing. */
@@ -28,8 +28,8 @@ export function StudyCurve({ axis, rows, onOpen }: StudyCurveProps) {
   )
 }
 
-function dotOf({ point, ours, published }: Comparison): Dot {
-  const { value, tolerance, at } = published
+function dotOf({ point, actual: ours, published }: StudyComparison): Dot {
+  const { value, tolerance, bound: at } = published
   return {
     amount: ours,
     // A bound has no band around it.

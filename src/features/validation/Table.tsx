@@ -1,5 +1,5 @@
-import type { Comparison } from '../../runtime/validation/compare.ts'
-import type { Series } from '../../runtime/validation/study.ts'
+import type { StudyComparison } from '../../runtime/validation/compare.ts'
+import type { StudySeries } from '../../runtime/validation/study.ts'
 import { translate } from '../../lib/i18n.ts'
 import { isPublished, type Entry } from './entries.ts'
 import type { Playing } from './store.ts'
@@ -8,12 +8,12 @@ import { strings } from './strings.ts'
 
 interface TableProps {
   readonly entry: Entry
-  readonly series: Series
-  readonly rows: readonly Comparison[]
+  readonly series: StudySeries
+  readonly rows: readonly StudyComparison[]
   /** Undefined: it has not been played. */
   readonly status: Playing['status'] | undefined
-  readonly canOpen: (row: Comparison) => boolean
-  readonly onOpen: (row: Comparison) => void
+  readonly canOpen: (row: StudyComparison) => boolean
+  readonly onOpen: (row: StudyComparison) => void
 }
 
 /** One series: the source's numbers, and ours beside them. */
@@ -27,7 +27,7 @@ export function Table({ entry, series, rows, status, canOpen, onOpen }: TablePro
             {inUnit(entry.experiment.axis)}
           </th>
           <th scope="col" className="w-3/10 text-end">
-            {isPublished(entry) && !series.isWorkedOut ? strings.theirs() : strings.expected()}
+            {isPublished(entry) && !series.isDerived ? strings.theirs() : strings.expected()}
           </th>
           <th scope="col" className="w-3/10 text-end">
             {strings.ours()}
@@ -54,7 +54,7 @@ export function Table({ entry, series, rows, status, canOpen, onOpen }: TablePro
   )
 }
 
-function Case({ row: { point, published }, onOpen }: { row: Comparison; onOpen: (() => void) | undefined }) {
+function Case({ row: { point, published }, onOpen }: { row: StudyComparison; onOpen: (() => void) | undefined }) {
   const label = translate(point.label)
   return (
     <>
@@ -70,13 +70,16 @@ function Case({ row: { point, published }, onOpen }: { row: Comparison; onOpen: 
       ) : (
         <span className="block min-h-11 content-center">{label}</span>
       )}
-      {published.says && <span className="block text-13 text-muted">{translate(published.says)}</span>}
+      {published.note && <span className="block text-13 text-muted">{translate(published.note)}</span>}
     </>
   )
 }
 
 /** It is judged only when all runs are in: the tolerance was made for so many. */
-function Ours({ row: { ours, isMatch, published }, status }: { row: Comparison } & Pick<TableProps, 'status'>) {
+function Ours({
+  row: { actual: ours, isMatch, published },
+  status,
+}: { row: StudyComparison } & Pick<TableProps, 'status'>) {
   const isJudged = status === 'done' && isMatch !== null
   return (
     <>
@@ -89,7 +92,7 @@ function Ours({ row: { ours, isMatch, published }, status }: { row: Comparison }
             <Sign isMatch={isMatch} /> {isMatch ? strings.matches() : strings.differs()}
           </>
         )}
-        {!isJudged && published.differs && strings.knownToDiffer()}
+        {!isJudged && published.discrepancy && strings.knownToDiffer()}
       </span>
     </>
   )

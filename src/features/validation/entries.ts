@@ -1,6 +1,6 @@
 import { loadScenario } from '../../content/scenario-registry.ts'
-import { experimentOf } from '../../runtime/validation/from-scenario.ts'
-import { studies } from '../../runtime/validation/registry.ts'
+import { experimentFromScenario } from '../../runtime/validation/from-scenario.ts'
+import { validationStudies } from '../../runtime/validation/registry.ts'
 import type { Experiment, Study } from '../../runtime/validation/study.ts'
 import { loadProtocol } from '../../content/protocol-registry.ts'
 import { getOutcomeColumns } from '../../runtime/batch/outcome.ts'
@@ -15,9 +15,9 @@ export interface Entry {
   readonly study?: Study
 }
 
-export const isPublished = ({ study }: Entry): boolean => study !== undefined && !study.isWorkedOut
+export const isPublished = ({ study }: Entry): boolean => study !== undefined && !study.isDerived
 
-export const ofStudies: readonly Entry[] = [...studies].map(([id, study]) => ({
+export const ofStudies: readonly Entry[] = [...validationStudies].map(([id, study]) => ({
   id,
   experiment: study,
   study,
@@ -32,12 +32,12 @@ export async function ofScenarios(): Promise<readonly Entry[]> {
 async function ofScenario(id: string): Promise<readonly Entry[]> {
   const scenario = await loadScenario(id)
   const names = getOutcomeColumns(await loadProtocol(scenario.protocol), scenario)
-  const experiment = experimentOf(scenario, {
+  const experiment = experimentFromScenario(scenario, {
     series: (expectation, of) => {
       const what = expectedText(expectation, of, names)
       return of === 'share' ? strings.shareOfRuns({ what }) : what
     },
-    asItIs: strings.asItIs(),
+    baseCase: strings.asItIs(),
     axis: strings.variant(),
     tolerance: strings.scenarioTolerance(),
   })

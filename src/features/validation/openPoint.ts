@@ -1,6 +1,6 @@
 import { inputLimits } from '../../core/engine/input-limits.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import type { Comparison } from '../../runtime/validation/compare.ts'
+import type { StudyComparison } from '../../runtime/validation/compare.ts'
 import type { Experiment, StudyPoint } from '../../runtime/validation/study.ts'
 import { loadProtocol } from '../../content/protocol-registry.ts'
 import { findRunAtPercentile } from '../../runtime/batch/sample.ts'
@@ -23,7 +23,7 @@ export function fitsStage({ scenario }: Experiment, point: StudyPoint): boolean 
 export async function openPoint(
   opener: Opener,
   { scenario }: Experiment,
-  { point, sample }: Comparison,
+  { point, sample }: StudyComparison,
 ): Promise<void> {
   const { openDrawer } = useUi.getState()
   const runs = sample.entries.length

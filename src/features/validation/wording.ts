@@ -1,5 +1,5 @@
-import { isWeakCheck, type Comparison } from '../../runtime/validation/compare.ts'
-import type { Experiment, Published, Study } from '../../runtime/validation/study.ts'
+import { hasWideTolerance, type StudyComparison } from '../../runtime/validation/compare.ts'
+import type { Experiment, PublishedValue, Study } from '../../runtime/validation/study.ts'
 import { isCensored, type CensoredNumber } from '../../runtime/batch/sample.ts'
 import { numberText } from '../../view-model/narration/measures.ts'
 import { translate } from '../../lib/i18n.ts'
@@ -18,15 +18,15 @@ const printedText = (value: number): string =>
 export const oursText = (ours: CensoredNumber | null): string =>
   ours === null ? '–' : isCensored(ours) ? strings.atLeast({ number: figureText(ours.atLeast) }) : figureText(ours)
 
-export function theirsText({ value, at }: Published): string {
+export function theirsText({ value, bound: at }: PublishedValue): string {
   const number = printedText(value)
   return at === undefined ? number : at === 'most' ? strings.atMost({ number }) : strings.atLeast({ number })
 }
 
-export const toleranceText = (published: Published): string =>
-  isWeakCheck(published) ? strings.weakCheck({ tolerance: rangeText(published) }) : rangeText(published)
+export const toleranceText = (published: PublishedValue): string =>
+  hasWideTolerance(published) ? strings.weakCheck({ tolerance: rangeText(published) }) : rangeText(published)
 
-function rangeText({ tolerance, at }: Published): string {
+function rangeText({ tolerance, bound: at }: PublishedValue): string {
   if (typeof tolerance !== 'number')
     return strings.fromTo({ from: printedText(tolerance[0]), to: printedText(tolerance[1]) })
   if (tolerance > 0) return strings.plusMinus({ number: printedText(tolerance) })
@@ -36,14 +36,14 @@ function rangeText({ tolerance, at }: Published): string {
 export const inUnit = ({ title, unit }: { title: string; unit?: string }): string =>
   unit ? strings.inUnit({ title: translate(title), unit: translate(unit) }) : translate(title)
 
-export const publishedIn = ({ points }: Experiment): readonly Published[] =>
+export const publishedIn = ({ points }: Experiment): readonly PublishedValue[] =>
   points.flatMap(({ published }) => Object.values(published))
 
-type Result = Pick<Comparison, 'isMatch' | 'published'>
+type Result = Pick<StudyComparison, 'isMatch' | 'published'>
 
 /** The results that the tests expect, for a study that has not been run on this page. */
 export const expectedResults = (experiment: Experiment): readonly Result[] =>
-  publishedIn(experiment).map((published) => ({ published, isMatch: !published.differs }))
+  publishedIn(experiment).map((published) => ({ published, isMatch: !published.discrepancy }))
 
 export function verdictText(results: readonly Result[], study: Study | undefined): string {
   const verdict = countText(results)
@@ -55,7 +55,7 @@ function countText(results: readonly Result[]): string {
   const differing = results.filter(({ isMatch }) => isMatch === false)
   const open = results.filter(({ isMatch }) => isMatch === null).length
   if (differing.length > 0) {
-    const isSourceAtFault = differing.every(({ published }) => published.differs?.cause === 'source')
+    const isSourceAtFault = differing.every(({ published }) => published.discrepancy?.cause === 'source')
     return (isSourceAtFault ? strings.someNotReproducible : strings.someDiffer)({
       count: differing.length,
       all,

@@ -9,78 +9,79 @@ import {
   type CensoredNumber,
   type MetricSample,
 } from '../batch/sample.ts'
-import type { Experiment, Published, Series, Statistic, StudyPoint } from './study.ts'
+import type { Experiment, PublishedValue, StudySeries, StudyStatistic, StudyPoint } from './study.ts'
 
-/** One published number, and ours beside it. */
-export interface Comparison {
+/** A published value and the corresponding simulation result. */
+export interface StudyComparison {
   readonly point: StudyPoint
-  readonly series: Series
-  readonly published: Published
-  /** What was read off the runs, in the unit of the measure. */
+  readonly series: StudySeries
+  readonly published: PublishedValue
+  /** The raw per-run values, in the metric's unit. */
   readonly sample: MetricSample
-  /** In the source's unit; null without runs, and where one of them has nothing to measure or leaves the check undecided. */
-  readonly ours: CensoredNumber | null
-  /** Null where that cannot be told: there is no number, or only a least one that settles nothing. */
+  /** The result in the source's unit. Null if there are no runs, or any run lacks a value or is undecided. */
+  readonly actual: CensoredNumber | null
+  /** Null if there is no result, or only a lower bound that is inconclusive. */
   readonly isMatch: boolean | null
 }
 
-/** Series by series. `outcomes`: the runs of each point, in the order of the points. Throws a `ScenarioError` for an unknown measure. */
-export const compare = (
+/** Compares each series at each point with that point's `outcomes`. Throws `ScenarioError` for an unknown metric. */
+export const compareWithPublished = (
   study: Experiment,
-  names: OutcomeColumns,
+  columns: OutcomeColumns,
   outcomes: readonly (readonly RunOutcome[])[],
-): readonly Comparison[] =>
+): readonly StudyComparison[] =>
   Object.entries(study.series).flatMap(([id, series]) =>
-    study.points.flatMap((point, place) => {
+    study.points.flatMap((point, index) => {
       const published = point.published[id]
       if (!published) return []
-      const sample = buildSample(outcomes[place] ?? [], series, names)
-      const read = sample.missingCount ? null : taken('check' in series ? 'mean' : series.take, sample)
-      const ours = read === null ? null : inTermsOf(series, read)
-      return [{ point, series, published, sample, ours, isMatch: ours === null ? null : matches(ours, published) }]
+      const sample = buildSample(outcomes[index] ?? [], series, columns)
+      const raw = sample.missingCount ? null : computeStatistic('check' in series ? 'mean' : series.statistic, sample)
+      const actual = raw === null ? null : toSourceUnit(series, raw)
+      return [
+        { point, series, published, sample, actual, isMatch: actual === null ? null : matches(actual, published) },
+      ]
     }),
   )
 
-/** What a test holds of every study: a number matches unless it is said to differ, and then it does not. */
-export const isAsSaid = ({ isMatch, published }: Comparison): boolean => isMatch === !published.differs
+/** Returns true if the result matches, or if it has a documented discrepancy and does not match. */
+export const isExpectedResult = ({ isMatch, published }: StudyComparison): boolean => isMatch === !published.discrepancy
 
-/** From where to where ours may lie. */
-export function boundsOf({ value, tolerance, at }: Published): readonly [number, number] {
+export function getToleranceBounds({ value, tolerance, bound }: PublishedValue): readonly [number, number] {
   if (typeof tolerance !== 'number') return tolerance
-  return [at === 'most' ? -Infinity : value - tolerance, at === 'least' ? Infinity : value + tolerance]
+  return [bound === 'most' ? -Infinity : value - tolerance, bound === 'least' ? Infinity : value + tolerance]
 }
 
-/** True if the tolerance, to either side, is more than a third of the value. Bounds and a value of 0 are never weak. */
-export function isWeakCheck(published: Published): boolean {
-  const [least, most] = boundsOf(published)
-  const { value, at } = published
-  return at === undefined && value !== 0 && 3 * (most - least) > 2 * Math.abs(value)
+/** Returns true if the tolerance to each side exceeds a third of the value. One-sided bounds and 0 are never weak. */
+export function hasWideTolerance(published: PublishedValue): boolean {
+  const [min, max] = getToleranceBounds(published)
+  const { value, bound } = published
+  return bound === undefined && value !== 0 && 3 * (max - min) > 2 * Math.abs(value)
 }
 
-function matches(ours: CensoredNumber, published: Published): boolean | null {
-  const [least, most] = boundsOf(published)
-  const known = lowerBoundOf(ours)
-  if (known > most) return false
-  if (!isCensored(ours)) return known >= least
-  return known >= least && most === Infinity ? true : null
+function matches(actual: CensoredNumber, published: PublishedValue): boolean | null {
+  const [min, max] = getToleranceBounds(published)
+  const lowerBound = lowerBoundOf(actual)
+  if (lowerBound > max) return false
+  if (!isCensored(actual)) return lowerBound >= min
+  return lowerBound >= min && max === Infinity ? true : null
 }
 
-/** Null where a factor below 0 would turn "at least" into "at most". */
-function inTermsOf({ times = 1, plus = 0 }: Series, read: CensoredNumber): CensoredNumber | null {
-  const scaled = lowerBoundOf(read) * times + plus
-  if (!isCensored(read)) return scaled
-  return times > 0 ? { atLeast: scaled } : null
+/** Converts a value to the source's unit. Returns null if a negative scale would flip a lower bound. */
+function toSourceUnit({ scale = 1, offset = 0 }: StudySeries, raw: CensoredNumber): CensoredNumber | null {
+  const scaled = lowerBoundOf(raw) * scale + offset
+  if (!isCensored(raw)) return scaled
+  return scale > 0 ? { atLeast: scaled } : null
 }
 
-function taken(take: Statistic, sample: MetricSample): CensoredNumber | null {
-  if (take === 'mean') return sampleMean(sample)
-  if (take === 'median') return sampleMedian(sample)
-  if (take === 'max') return samplePercentile(sample, 100)
-  if ('percentile' in take) return samplePercentile(sample, take.percentile)
-  const [least, most] = take.within
-  // A time that is not over may yet end within them, unless it is past them already.
-  const isOpen = sample.entries.some(({ amount }) => isCensored(amount) && amount.atLeast <= most)
-  const within = sample.entries.filter(({ amount }) => !isCensored(amount) && amount >= least && amount <= most)
-  const share = within.length / sample.entries.length
-  return sample.entries.length === 0 ? null : isOpen ? { atLeast: share } : share
+function computeStatistic(statistic: StudyStatistic, sample: MetricSample): CensoredNumber | null {
+  if (statistic === 'mean') return sampleMean(sample)
+  if (statistic === 'median') return sampleMedian(sample)
+  if (statistic === 'max') return samplePercentile(sample, 100)
+  if ('percentile' in statistic) return samplePercentile(sample, statistic.percentile)
+  const [min, max] = statistic.within
+  // A censored value may still end up in the range, unless it already exceeds it.
+  const isIncomplete = sample.entries.some(({ amount }) => isCensored(amount) && amount.atLeast <= max)
+  const within = sample.entries.filter(({ amount }) => !isCensored(amount) && amount >= min && amount <= max)
+  const fraction = within.length / sample.entries.length
+  return sample.entries.length === 0 ? null : isIncomplete ? { atLeast: fraction } : fraction
 }

@@ -1,69 +1,75 @@
 import type { Expectation, Scenario } from '../../core/engine/scenario.ts'
-import type { Experiment, Published, Series } from './study.ts'
+import type { Experiment, PublishedValue, StudySeries } from './study.ts'
 
-type Of = 'share' | 'mean'
+type StatisticKind = 'share' | 'mean'
 
-/** The words that a scenario does not have. */
-interface Wording {
-  readonly series: (expectation: Expectation, of: Of) => string
-  readonly asItIs: string
+/** UI strings that an experiment needs and a scenario does not provide. */
+interface ExperimentLabels {
+  readonly series: (expectation: Expectation, statistic: StatisticKind) => string
+  readonly baseCase: string
   readonly axis: string
   readonly tolerance: string
 }
 
-/** What a variant says of its own run is not true under other seeds. */
-const untold = { stops: null, beats: null, lesson: null }
+/** A patch that removes the narration, which is not true of runs with other seeds. */
+const noNarration = { stops: null, beats: null, lesson: null }
 
-/** What a scenario and its variants compare with a formula or a published number (`over.published`); nothing where they do not. */
-export function experimentOf(scenario: Scenario, words: Wording): Experiment | undefined {
-  const cases = [{ title: words.asItIs, patch: {}, expect: scenario.expect }, ...(scenario.variants ?? [])]
+/** Builds an experiment from the `over.published` expectations of a scenario and its variants, if there are any. */
+export function experimentFromScenario(scenario: Scenario, labels: ExperimentLabels): Experiment | undefined {
+  const cases = [{ title: labels.baseCase, patch: {}, expect: scenario.expect }, ...(scenario.variants ?? [])]
     .map(({ title, patch, expect }) => ({
       title,
       patch,
-      found: expect.flatMap((each) => foundIn(each, words)),
+      entries: expect.flatMap((expectation) => getPublishedEntries(expectation, labels)),
     }))
-    .filter(({ found }) => found.length > 0)
-  const all = cases.flatMap(({ found }) => found)
+    .filter(({ entries }) => entries.length > 0)
+  const all = cases.flatMap(({ entries }) => entries)
   if (all.length === 0) return undefined
   return {
     title: scenario.title,
     claim: scenario.question,
     assumptions: scenario.model === undefined ? [] : [scenario.model],
-    tolerance: words.tolerance,
+    tolerance: labels.tolerance,
     scenario,
-    axis: { title: words.axis },
+    axis: { title: labels.axis },
     seeds: Math.max(...all.map(({ seeds }) => seeds)),
     series: Object.fromEntries(all.map(({ series }) => [series.title, series])),
-    points: cases.map(({ title, patch, found }, x) => ({
+    points: cases.map(({ title, patch, entries }, x) => ({
       label: title,
       x,
-      patch: { ...patch, ...untold, question: title },
-      published: Object.fromEntries(found.map(({ series, published }) => [series.title, published])),
+      patch: { ...patch, ...noNarration, question: title },
+      published: Object.fromEntries(entries.map(({ series, published }) => [series.title, published])),
     })),
   }
 }
 
-function foundIn(expectation: Expectation, words: Wording) {
+function getPublishedEntries(expectation: Expectation, labels: ExperimentLabels) {
   const { over } = expectation
-  const wanted = over?.share ?? over?.mean
-  if (!over?.published || !wanted) return []
-  const of = over.share ? 'share' : 'mean'
-  const times = over.share ? 100 : 1
-  const published: Published = {
-    value: over.published.value * times,
-    tolerance: [wanted[0] * times, wanted[1] * times],
-    says: over.published.says,
+  const range = over?.share ?? over?.mean
+  if (!over?.published || !range) return []
+  const statistic = over.share ? 'share' : 'mean'
+  const factor = over.share ? 100 : 1
+  const published: PublishedValue = {
+    value: over.published.value * factor,
+    tolerance: [range[0] * factor, range[1] * factor],
+    note: over.published.says,
   }
-  return [{ seeds: over.seeds, series: seriesOf(expectation, of, words.series(expectation, of)), published }]
+  return [
+    {
+      seeds: over.seeds,
+      series: buildSeries(expectation, statistic, labels.series(expectation, statistic)),
+      published,
+    },
+  ]
 }
 
-function seriesOf(expectation: Expectation, of: Of, title: string): Series {
-  const perCent = { title, unit: '%', times: 100 }
+function buildSeries(expectation: Expectation, statistic: StatisticKind, title: string): StudySeries {
+  const percent = { title, unit: '%', scale: 100 }
   if ('check' in expectation) {
-    return { ...perCent, check: expectation.check, ...(expectation.holds && { times: -100, plus: 100 }) }
+    return { ...percent, check: expectation.check, ...(expectation.holds && { scale: -100, offset: 100 }) }
   }
   const { measure, min = -Infinity, max = Infinity } = expectation
-  return of === 'mean'
-    ? { title, unit: '', measure, take: 'mean' }
-    : { ...perCent, measure, take: { within: [min, max] } }
+  return statistic === 'mean'
+    ? { title, unit: '', measure, statistic: 'mean' }
+    : { ...percent, measure, statistic: { within: [min, max] } }
 }

@@ -1,70 +1,66 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 import type { SweepPoint } from '../batch/sweep.ts'
 
-/**
- * What a study is: one published result, and how to play it here. A file `studies/<id>.ts` exports `study: Study`, pure data; its name is
- * the study's id. It is found by itself.
- */
+/** A published result and the experiment that reproduces it. Each `studies/<id>.ts` exports one as `study`. */
 export interface Study extends Experiment {
   readonly source: Source
-  /** Where the numbers were read: the paper's text, or a file in its authors' repository. Never memory, never a quotation. */
-  readonly readIn: string
-  /** The source gives a rule or a model, and the numbers were worked out from it here: they are not published ones. */
-  readonly isWorkedOut?: true
-  /** Names each parameter that was fitted to the published numbers. The page and the CLI label the study as calibrated. */
+  /** Where the numbers were read: the paper or its authors' repository, never a secondary source. */
+  readonly provenance: string
+  /** Set if we calculated the expected values from the source's formula or model, which does not print them. */
+  readonly isDerived?: true
+  /** The parameters that were fitted to the published numbers. If set, the study is labelled as calibrated. */
   readonly calibration?: string
 }
 
-/** What can be played and compared. The library's scenarios give some, too. */
+/** A sweep with expected values to compare against. Comes from a study or a library scenario. */
 export interface Experiment {
   readonly title: string
-  /** What the source has found, in a sentence or two of our own. */
+  /** The source's finding, paraphrased in one or two sentences. */
   readonly claim: string
-  /** Where our model differs from the source's, and what had to be chosen because the source does not say. */
+  /** Differences from the source's model, and choices made where the source gives no detail. */
   readonly assumptions: readonly string[]
-  /** Why the tolerances are what they are: argued from sampling error and the model, before the result was seen. */
+  /** The justification for the tolerances, derived from sampling error and the model before seeing results. */
   readonly tolerance: string
-  /** What all points have in common. */
   readonly scenario: Scenario
-  /** What differs from point to point. Without a unit the points are cases, `x` only puts them in order, and no curve joins them. */
+  /** The swept quantity. Without a unit the points are categories: `x` only orders them and no line is drawn. */
   readonly axis: { readonly title: string; readonly unit?: string }
-  /** Runs of each point: under the scenario's seed and those that follow it. */
+  /** The number of runs per point, using consecutive seeds from the scenario's seed. */
   readonly seeds: number
-  /** What is read off the runs of a point, by ids of the study's own. All read the same runs. */
-  readonly series: Readonly<Record<string, Series>>
-  /** The source's own, ascending by `x`. */
+  /** The statistics to compute at each point, by id. All series use the same runs. */
+  readonly series: Readonly<Record<string, StudySeries>>
+  /** The source's data points, sorted by `x`. */
   readonly points: readonly StudyPoint[]
 }
 
 type Source = Scenario['sources'][number] & {
-  /** The section, table or figure. */
+  /** The section, table or figure that is cited. */
   readonly where: string
 }
 
-export type Series = (OfMeasure | OfCheck) & {
+export type StudySeries = (MetricSeries | CheckSeries) & {
   readonly title: string
-  /** Of the published numbers; empty where they are counts or ratios. */
+  /** The unit of the published values. Empty for counts and ratios. */
   readonly unit: string
-  /** Ours in the source's terms is `times` × what was read + `plus`: per cent from a share, periods from ms. */
-  readonly times?: number
-  readonly plus?: number
-  /** The expected values of this series were calculated here, although the rest of the study uses published ones. */
-  readonly isWorkedOut?: true
+  /** Converts our value to the source's unit: `scale` × value + `offset`. */
+  readonly scale?: number
+  readonly offset?: number
+  /** Set if we calculated this series' expected values, although the rest of the study uses published ones. */
+  readonly isDerived?: true
 }
 
-/** Where a run has nothing to measure, the point has no number: a mean of the others would flatter it. */
-interface OfMeasure {
+/** A statistic of a metric. The point has no value if any run lacks the metric, since the rest would be biased. */
+interface MetricSeries {
   readonly measure: string
-  readonly take: Statistic
+  readonly statistic: StudyStatistic
 }
 
-/** The share of runs in which it broke, from 0 to 1. If it is undecided in a run, the point has no number. */
-interface OfCheck {
+/** The fraction of runs (0 to 1) that violate a check. The point has no value if any run is undecided. */
+interface CheckSeries {
   readonly check: string
 }
 
-/** `percentile`: from 0 to 100. `within`: the share of runs, from 0 to 1, whose measure lies from the first number to the second. */
-export type Statistic =
+/** How to aggregate a metric. `percentile` is 0 to 100; `within` gives the fraction of runs inside a closed range. */
+export type StudyStatistic =
   | 'mean'
   | 'median'
   | 'max'
@@ -72,24 +68,24 @@ export type Statistic =
   | { readonly within: readonly [number, number] }
 
 export interface StudyPoint extends SweepPoint {
-  /** By the id of the series. A series of which the source says nothing here is left out. */
-  readonly published: Readonly<Record<string, Published>>
+  /** Expected values by series id. Series that the source has no value for are omitted. */
+  readonly published: Readonly<Record<string, PublishedValue>>
 }
 
-export interface Published {
+export interface PublishedValue {
   readonly value: number
-  /** How far ours may lie from it, to either side, in the same unit; or from where to where. */
+  /** The allowed deviation to either side, in the same unit, or an absolute `[min, max]` range. */
   readonly tolerance: number | readonly [number, number]
-  /** How it comes about, where the study does not say that of all its numbers. */
-  readonly says?: string
-  /** The source gives only a bound: ours may lie any distance below it (`most`) or above it (`least`). */
-  readonly at?: 'most' | 'least'
+  /** How this value was obtained, if the study's general description does not cover it. */
+  readonly note?: string
+  /** Set if the source gives only an upper (`most`) or lower (`least`) bound. */
+  readonly bound?: 'most' | 'least'
   /** Set if our result is known to lie outside the tolerance. A test checks that it does. */
-  readonly differs?: Difference
+  readonly discrepancy?: KnownDiscrepancy
 }
 
-export interface Difference {
-  /** `model`: our model differs from the source's. `source`: an independent check cannot reproduce the source's number either. */
+export interface KnownDiscrepancy {
+  /** 'model': our model differs from the source's. 'source': an independent check cannot reproduce it either. */
   readonly cause: 'model' | 'source'
   readonly why: string
 }

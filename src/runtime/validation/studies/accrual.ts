@@ -7,18 +7,23 @@ const paper = {
   year: 2004,
 }
 
-/** The per cent of a normal distribution that lie beyond ¼, ½, ¾ … 4 standard deviations, and then none. */
-const TAILS = [
+/** The percentage of a normal distribution beyond ¼, ½, ¾ … 4 standard deviations, followed by 0. */
+const NORMAL_TAIL_PCT = [
   40.1, 30.9, 22.7, 15.9, 10.6, 6.68, 4.01, 2.28, 1.22, 0.621, 0.298, 0.135, 0.0577, 0.0233, 0.00884, 0.00317, 0,
 ]
 const [MEAN_MS, DEVIATION_MS] = [50, 10]
 
-const side = (sign: 1 | -1) =>
-  TAILS.map((pct, i): [number, number] => [sign < 0 ? pct : 100 - pct, MEAN_MS + (sign * DEVIATION_MS * (i + 1)) / 4])
+const quantilesOnSide = (sign: 1 | -1) =>
+  NORMAL_TAIL_PCT.map((pct, i): [number, number] => [
+    sign < 0 ? pct : 100 - pct,
+    MEAN_MS + (sign * DEVIATION_MS * (i + 1)) / 4,
+  ])
 
-const normal: DelayMixture = [{ is: 'measured', quantiles: [...side(-1).toReversed(), [50, MEAN_MS], ...side(1)] }]
+const normal: DelayMixture = [
+  { is: 'measured', quantiles: [...quantilesOnSide(-1).toReversed(), [50, MEAN_MS], ...quantilesOnSide(1)] },
+]
 
-const at = (threshold: number, value: number, tolerance: number): StudyPoint => ({
+const point = (threshold: number, value: number, tolerance: number): StudyPoint => ({
   label: String(threshold),
   x: threshold,
   patch: { knobs: { phiThreshold: threshold } },
@@ -30,7 +35,7 @@ export const study: Study = {
   claim:
     'Whoever suspects a node at φ = 1 is contradicted by a late heartbeat about 10 % of the time; at φ = 2 about 1 %, and at φ = 3 about 0.1 %.',
   source: { ...paper, where: '§IV-A' },
-  readIn: 'The text of the paper, in its authors’ edition as JAIST’s report IS-RR-2004-010.',
+  provenance: 'The text of the paper, in its authors’ edition as JAIST’s report IS-RR-2004-010.',
   assumptions: [
     'Delays are normally distributed, as the detector assumes, and no heartbeat is lost. The paper’s measurements between Switzerland and Japan rest on a week’s trace that we do not have.',
     'As in the paper, a heartbeat leaves every 100 ms, the window holds 1,000, and nothing is counted until it is full. Mistakes are counted for each heartbeat.',
@@ -62,8 +67,8 @@ export const study: Study = {
       title: 'Heartbeats that contradict a suspicion',
       unit: '%',
       measure: 'lateBeatsPct',
-      take: 'mean',
+      statistic: 'mean',
     },
   },
-  points: [at(1, 10, 0.4), at(2, 1, 0.14), at(3, 0.1, 0.04)],
+  points: [point(1, 10, 0.4), point(2, 1, 0.14), point(3, 0.1, 0.04)],
 }

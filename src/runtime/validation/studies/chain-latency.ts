@@ -7,15 +7,15 @@ const source = {
   url: 'https://www.cs.cornell.edu/home/rvr/papers/osdi04.pdf',
 }
 
-/** What a server takes to work on a request, before it passes it on. */
-const takes = (node: string, delayMs: number) => ({ atMs: 0, do: 'slow', node, delayMs })
+/** Models a server's processing time per request as a `slow` fault. */
+const processingDelay = (node: string, delayMs: number) => ({ atMs: 0, do: 'slow', node, delayMs })
 
 export const study: Study = {
   title: 'What a chain of three takes to answer',
   claim:
     'An update passes every server in turn, and a query asks only the tail. With 1 ms for each message, an update takes 94 ms and a query 7 ms.',
   source: { ...source, where: '§5.1' },
-  readIn: 'The text of the paper, §5 and §5.1.',
+  provenance: 'The text of the paper, §5 and §5.1.',
   assumptions: [
     'The paper’s servers work for 50 ms on an update at the head, for 20 ms on it further down, and for 5 ms on a query. Here a server is made slow by that much.',
     'One request is under way at a time, so none waits for another. Heartbeats are rare, since a slow server would work as long on each of them.',
@@ -41,14 +41,14 @@ export const study: Study = {
   },
   axis: { title: 'Request' },
   seeds: 1,
-  series: { wait: { title: 'Time until the answer', unit: 'ms', measure: 'longestWaitMs', take: 'mean' } },
+  series: { wait: { title: 'Time until the answer', unit: 'ms', measure: 'longestWaitMs', statistic: 'mean' } },
   points: [
     {
       label: 'A query',
       x: 1,
       patch: {
         workload: [{ atMs: 300, client: 'c1', op: 'read', key: 'x', to: 'n3' }],
-        script: [takes('n3', 5)],
+        script: [processingDelay('n3', 5)],
       },
       published: { wait: { value: 7, tolerance: 0 } },
     },
@@ -57,7 +57,7 @@ export const study: Study = {
       x: 2,
       patch: {
         workload: [{ atMs: 300, client: 'c1', op: 'write', key: 'x', value: 1, to: 'n1' }],
-        script: [takes('n1', 50), takes('n2', 20), takes('n3', 20)],
+        script: [processingDelay('n1', 50), processingDelay('n2', 20), processingDelay('n3', 20)],
       },
       published: { wait: { value: 94, tolerance: 0 } },
     },

@@ -1,11 +1,11 @@
-import { paper } from './setups/chord.ts'
+import { chordPaper } from './setups/chord.ts'
 import type { Study, StudyPoint } from '../study.ts'
 
-/** Hashes to point 0, which n1 owns in a ring of any size. */
+/** A key that hashes to position 0, which n1 owns in a ring of any size. */
 const KEY = 'k89'
 
-/** One lookup from each peer except n1. */
-const among = (peers: number, value: number): StudyPoint => ({
+/** Builds a study point with one lookup from each peer except n1. */
+const point = (peers: number, value: number): StudyPoint => ({
   label: String(peers),
   x: peers,
   patch: {
@@ -25,9 +25,9 @@ export const study: Study = {
   title: 'How far a search goes in Chord',
   claim:
     'Among N peers, a search passes about ½ log₂ N of them: it follows a finger for each 1 in the binary distance to its key.',
-  source: { ...paper, where: '§6.3' },
-  readIn: 'The formula in the text of the paper.',
-  isWorkedOut: true,
+  source: { ...chordPaper, where: '§6.3' },
+  provenance: 'The formula in the text of the paper.',
+  isDerived: true,
   assumptions: [
     'Peers stand at equal distances on a circle of 64 points, so there are at most 64. The paper’s are placed by a hash, and are up to 16,384.',
     'The paper’s search ends at the peer before the key, which knows the answer. Ours goes on to the key’s own peer, so one step is taken off.',
@@ -41,7 +41,7 @@ export const study: Study = {
     title: 'One lookup from each peer',
     chapter: 'Is it true?',
     question: 'How many steps does a search take?',
-    sources: [paper],
+    sources: [chordPaper],
     protocol: 'chord',
     knobs: { stabiliseMs: 60_000, fingersMs: 60_000 },
     nodes: 16,
@@ -55,7 +55,7 @@ export const study: Study = {
   axis: { title: 'Peers', unit: '' },
   seeds: 1,
   series: {
-    path: { title: 'Path length, on average', unit: 'steps', measure: 'meanSteps', take: 'mean', plus: -1 },
+    path: { title: 'Path length, on average', unit: 'steps', measure: 'meanSteps', statistic: 'mean', offset: -1 },
   },
-  points: [among(4, 1), among(8, 1.5), among(16, 2), among(32, 2.5), among(64, 3)],
+  points: [point(4, 1), point(8, 1.5), point(16, 2), point(32, 2.5), point(64, 3)],
 }

@@ -1,38 +1,38 @@
-import { assumptions, outagesOf, paper, series } from './setups/copysets.ts'
+import { copysetsAssumptions, createOutageScenario, copysetsPaper, copysetsSeries } from './setups/copysets.ts'
 import type { Study } from '../study.ts'
 
-const nine = { machines: 9, failPct: 33.3, scatterWidth: 4 }
+const nineMachines = { machines: 9, failPct: 33.3, scatterWidth: 4 }
 
 export const study: Study = {
   title: 'What random replication loses',
   claim:
     'If three of nine machines die, random replication loses data in 64 % of the cases, and copysets of the same scatter width in 7 %. If 1 % of 5,000 die, random replication does so in 22.8 % with Facebook’s width of 10, and in 99.99 % if copies lie anywhere.',
-  source: { ...paper, where: '§3.2 and §4.1' },
-  readIn: 'The text of the paper.',
-  assumptions,
+  source: { ...copysetsPaper, where: '§3.2 and §4.1' },
+  provenance: 'The text of the paper.',
+  assumptions: copysetsAssumptions,
   tolerance: 'Three standard errors of a share among 20,000 outages, and half of the last digit that is printed.',
-  scenario: outagesOf('copysets-random'),
+  scenario: createOutageScenario('copysets-random'),
   axis: { title: 'Machines, and where copies lie' },
   seeds: 20,
   series: {
-    ...series,
+    ...copysetsSeries,
     exact: {
-      ...series.loss,
+      ...copysetsSeries.loss,
       title: 'The same outages, compared with the exact probability',
-      isWorkedOut: true,
+      isDerived: true,
     },
   },
   points: [
     {
       label: '9, copysets',
       x: 1,
-      patch: { knobs: nine },
+      patch: { knobs: nineMachines },
       published: { loss: { value: 7, tolerance: 1.04 } },
     },
     {
       label: '9, window of 4',
       x: 2,
-      patch: { knobs: { ...nine, scheme: 'window' } },
+      patch: { knobs: { ...nineMachines, scheme: 'window' } },
       published: { loss: { value: 64, tolerance: 1.52 } },
     },
     {
@@ -43,7 +43,7 @@ export const study: Study = {
         loss: {
           value: 22.8,
           tolerance: 0.94,
-          differs: {
+          discrepancy: {
             cause: 'source',
             why: 'The paper’s 22.8 % follows from 275,000 copysets, which is 5,000 × C(11, 2): a window of 11 machines, not 10. A window of 10 has 225,000 copysets, and the paper’s formula then gives 19.1 %. That formula also treats copysets as independent, but overlapping copysets often fail together. Counting all sets of 50 failed machines, without the simulator, gives 17.52 %.',
           },

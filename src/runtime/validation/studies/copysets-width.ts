@@ -1,7 +1,7 @@
-import { assumptions, outagesOf, paper, series } from './setups/copysets.ts'
+import { copysetsAssumptions, createOutageScenario, copysetsPaper, copysetsSeries } from './setups/copysets.ts'
 import type { Study, StudyPoint } from '../study.ts'
 
-const at = (scatterWidth: number, value: number, tolerance: number): StudyPoint => ({
+const point = (scatterWidth: number, value: number, tolerance: number): StudyPoint => ({
   label: String(scatterWidth),
   x: scatterWidth,
   patch: { knobs: { scatterWidth } },
@@ -12,13 +12,19 @@ export const study: Study = {
   title: 'Scatter width against the chance of a loss',
   claim:
     'A power outage kills 1 % of 5,000 machines. With Copyset Replication, the chance that data is lost grows about in proportion to the scatter width: from 0.15 % at a width of 2.',
-  source: { ...paper, where: '§4.1, Figure 3' },
-  readIn: 'The text of the paper for the widths 2 and 10; the others are read off the marks in Figure 3.',
-  assumptions,
+  source: { ...copysetsPaper, where: '§4.1, Figure 3' },
+  provenance: 'The text of the paper for the widths 2 and 10; the others are read off the marks in Figure 3.',
+  assumptions: copysetsAssumptions,
   tolerance: 'Three standard errors of a share among 20,000 outages, and 0.3 points for what is read off the figure.',
-  scenario: outagesOf('copysets-width'),
+  scenario: createOutageScenario('copysets-width'),
   axis: { title: 'Scatter width', unit: 'machines' },
   seeds: 20,
-  series,
-  points: [at(2, 0.15, 0.09), at(10, 0.78, 0.19), at(52, 4.1, 0.72), at(102, 7.7, 0.87), at(202, 14.7, 1.05)],
+  series: copysetsSeries,
+  points: [
+    point(2, 0.15, 0.09),
+    point(10, 0.78, 0.19),
+    point(52, 4.1, 0.72),
+    point(102, 7.7, 0.87),
+    point(202, 14.7, 1.05),
+  ],
 }

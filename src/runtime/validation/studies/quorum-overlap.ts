@@ -8,7 +8,7 @@ const source = {
 
 const REPLICAS = ['n1', 'n2', 'n3']
 
-/** The write is late at the last N − W replicas, and the reader hears these first. */
+/** Builds the worst case: the write reaches the last N − W replicas late, and those answer the read first. */
 function worstCase(r: number, w: number): StudyPoint {
   const late = REPLICAS.slice(w)
   return {
@@ -28,8 +28,9 @@ export const study: Study = {
   claim:
     'If the replicas that a read asks and those that a write reaches are more than all replicas together, one of them is in both, and the read sees the write. Otherwise it can miss it.',
   source: { ...source, where: 'the abstract' },
-  readIn: 'The abstract states the rule. The numbers follow from it: no stale read where R + W > 3, and one where not.',
-  isWorkedOut: true,
+  provenance:
+    'The abstract states the rule. The numbers follow from it: no stale read where R + W > 3, and one where not.',
+  isDerived: true,
   assumptions: [
     'There are three replicas with one vote each, and no locks.',
     'Each run is the worst case: the write is late at all replicas that it need not wait for, and the reader hears these first.',
@@ -60,6 +61,6 @@ export const study: Study = {
   },
   axis: { title: 'Quorums' },
   seeds: 1,
-  series: { stale: { title: 'Reads that miss the write', unit: '', measure: 'staleReads', take: 'mean' } },
+  series: { stale: { title: 'Reads that miss the write', unit: '', measure: 'staleReads', statistic: 'mean' } },
   points: [1, 2, 3].flatMap((r) => [1, 2, 3].map((w) => worstCase(r, w))),
 }

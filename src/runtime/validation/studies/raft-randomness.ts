@@ -1,31 +1,38 @@
 import type { Study } from '../study.ts'
-import { calibration, downtime, lanAssumptions, onLan, paper, trial } from './setups/raft.ts'
+import {
+  lanCalibration,
+  leaderlessTimeSeries,
+  lanAssumptions,
+  raftLanScenario,
+  raftPaper,
+  leaderCrashPoint,
+} from './setups/raft.ts'
 
 export const study: Study = {
   title: 'A little randomness ends split votes',
   claim:
     'With identical election timeouts, five Raft servers are without a leader for more than ten seconds after a crash. With timeouts that differ by only 5 ms, the median is 287 ms.',
-  source: { ...paper, where: 'Figure 16, top' },
-  readIn:
+  source: { ...raftPaper, where: 'Figure 16, top' },
+  provenance:
     'The same experiment in Ongaro’s dissertation (github.com/ongardie/dissertation): 10 s and 287 ms in leaderelection/real.tex, the other medians from the coordinates of the curves in benchmarks-randomness.svg.',
   assumptions: lanAssumptions,
-  calibration,
+  calibration: lanCalibration,
   tolerance:
     'A tenth of the value for sampling error, and 5 ms for the paper’s “roughly 15 ms”. For the two narrowest ranges it is a quarter, since their times scatter over many rounds.',
-  scenario: onLan,
+  scenario: raftLanScenario,
   axis: { title: 'Election timeout', unit: 'ms' },
   seeds: 300,
-  series: { median: { ...downtime, title: 'Median time without a leader', take: 'median' } },
+  series: { median: { ...leaderlessTimeSeries, title: 'Median time without a leader', statistic: 'median' } },
   points: [
     {
-      ...trial(150, 150, 10_200),
+      ...leaderCrashPoint(150, 150, 10_200),
       x: 0,
-      published: { median: { value: 10_000, tolerance: 0, at: 'least' } },
+      published: { median: { value: 10_000, tolerance: 0, bound: 'least' } },
     },
-    { ...trial(150, 151, 3000), x: 1, published: { median: { value: 1198, tolerance: 300 } } },
-    { ...trial(150, 155, 1000), x: 5, published: { median: { value: 287, tolerance: 72 } } },
-    { ...trial(150, 175, 600), x: 25, published: { median: { value: 141, tolerance: 19 } } },
-    { ...trial(150, 200, 600), x: 50, published: { median: { value: 146, tolerance: 20 } } },
-    { ...trial(150, 300, 600), x: 150, published: { median: { value: 171, tolerance: 22 } } },
+    { ...leaderCrashPoint(150, 151, 3000), x: 1, published: { median: { value: 1198, tolerance: 300 } } },
+    { ...leaderCrashPoint(150, 155, 1000), x: 5, published: { median: { value: 287, tolerance: 72 } } },
+    { ...leaderCrashPoint(150, 175, 600), x: 25, published: { median: { value: 141, tolerance: 19 } } },
+    { ...leaderCrashPoint(150, 200, 600), x: 50, published: { median: { value: 146, tolerance: 20 } } },
+    { ...leaderCrashPoint(150, 300, 600), x: 150, published: { median: { value: 171, tolerance: 22 } } },
   ],
 }

@@ -1,35 +1,42 @@
 import type { Study } from '../study.ts'
-import { calibration, downtime, lanAssumptions, onLan, paper, trial } from './setups/raft.ts'
+import {
+  lanCalibration,
+  leaderlessTimeSeries,
+  lanAssumptions,
+  raftLanScenario,
+  raftPaper,
+  leaderCrashPoint,
+} from './setups/raft.ts'
 
 export const study: Study = {
   title: 'Shorter timeouts, a new leader sooner',
   claim:
     'The time without a leader shrinks with the election timeout. With timeouts of 12 to 24 ms, five Raft servers have a new leader after 35 ms on average.',
-  source: { ...paper, where: 'Figure 16, bottom' },
-  readIn:
+  source: { ...raftPaper, where: 'Figure 16, bottom' },
+  provenance:
     'The same experiment in Ongaro’s dissertation (github.com/ongardie/dissertation): 35 ms in leaderelection/real.tex, the medians from the coordinates of the curves in benchmarks-scale.svg.',
   assumptions: lanAssumptions,
-  calibration,
+  calibration: lanCalibration,
   tolerance: 'A tenth of the value for sampling error, and 5 ms for the paper’s “roughly 15 ms”.',
-  scenario: onLan,
+  scenario: raftLanScenario,
   axis: { title: 'Election timeout', unit: 'ms' },
   seeds: 300,
   series: {
-    median: { ...downtime, title: 'Median time without a leader', take: 'median' },
-    mean: { ...downtime, title: 'Mean time without a leader', take: 'mean' },
+    median: { ...leaderlessTimeSeries, title: 'Median time without a leader', statistic: 'median' },
+    mean: { ...leaderlessTimeSeries, title: 'Mean time without a leader', statistic: 'mean' },
   },
   points: [
     {
-      ...trial(12, 24, 400),
+      ...leaderCrashPoint(12, 24, 400),
       x: 12,
       published: {
         median: { value: 30, tolerance: 8 },
         mean: { value: 35, tolerance: 8.5 },
       },
     },
-    { ...trial(25, 50, 200), x: 25, published: { median: { value: 43, tolerance: 9 } } },
-    { ...trial(50, 100, 300), x: 50, published: { median: { value: 67, tolerance: 12 } } },
-    { ...trial(100, 200, 500), x: 100, published: { median: { value: 120, tolerance: 17 } } },
-    { ...trial(150, 300, 600), x: 150, published: { median: { value: 171, tolerance: 22 } } },
+    { ...leaderCrashPoint(25, 50, 200), x: 25, published: { median: { value: 43, tolerance: 9 } } },
+    { ...leaderCrashPoint(50, 100, 300), x: 50, published: { median: { value: 67, tolerance: 12 } } },
+    { ...leaderCrashPoint(100, 200, 500), x: 100, published: { median: { value: 120, tolerance: 17 } } },
+    { ...leaderCrashPoint(150, 300, 600), x: 150, published: { median: { value: 171, tolerance: 22 } } },
   ],
 }

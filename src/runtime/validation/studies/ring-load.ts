@@ -1,15 +1,15 @@
-import { paper } from './setups/chord.ts'
+import { chordPaper } from './setups/chord.ts'
 import type { Study, StudyPoint } from '../study.ts'
 
 type Cell = readonly [value: number, tolerance: number]
 
-const at = (tokens: number, least: Cell, most: Cell): StudyPoint => ({
+const point = (tokens: number, p1: Cell, p99: Cell): StudyPoint => ({
   label: String(tokens),
   x: tokens,
   patch: { knobs: { tokens } },
   published: {
-    most: { value: most[0], tolerance: most[1] },
-    least: { value: least[0], tolerance: least[1] },
+    most: { value: p99[0], tolerance: p99[1] },
+    least: { value: p1[0], tolerance: p1[1] },
   },
 })
 
@@ -17,8 +17,8 @@ export const study: Study = {
   title: 'Virtual nodes even out a ring',
   claim:
     'With one place on the ring for each node, one node in a hundred has 4.8 times the mean load or more, and one in a hundred has none. With 20 places each, these have 1.6 and 0.5 times the mean.',
-  source: { ...paper, where: '§6.2, Figure 9' },
-  readIn: 'The text of the paper for 1 and 20 virtual nodes; the others are read off Figure 9.',
+  source: { ...chordPaper, where: '§6.2, Figure 9' },
+  provenance: 'The text of the paper for 1 and 20 virtual nodes; the others are read off Figure 9.',
   assumptions: [
     'The paper has one ring of 10,000 nodes. Here are 20 rings of 999: a percentile hardly depends on their number.',
     'The paper counts keys, 100 for each node. Here a node’s load is its part of the ring, as if keys were countless; that spreads a little less.',
@@ -31,7 +31,7 @@ export const study: Study = {
     title: 'A ring of 999 shards',
     chapter: 'Is it true?',
     question: 'How uneven are their parts?',
-    sources: [paper],
+    sources: [chordPaper],
     protocol: 'sharding',
     knobs: { placement: 'ring', shards: 999, drawsTokens: true, keys: 0 },
     nodes: 1000,
@@ -48,20 +48,20 @@ export const study: Study = {
       title: '99th percentile of the load, by the mean',
       unit: '',
       measure: 'ringPartP99',
-      take: 'mean',
+      statistic: 'mean',
     },
     least: {
       title: '1st percentile of the load, by the mean',
       unit: '',
       measure: 'ringPartP1',
-      take: 'mean',
+      statistic: 'mean',
     },
   },
   points: [
-    at(1, [0, 0.08], [4.8, 0.45]),
-    at(2, [0.07, 0.09], [3.46, 0.29]),
-    at(5, [0.24, 0.1], [2.2, 0.19]),
-    at(10, [0.37, 0.1], [1.85, 0.15]),
-    at(20, [0.5, 0.1], [1.6, 0.12]),
+    point(1, [0, 0.08], [4.8, 0.45]),
+    point(2, [0.07, 0.09], [3.46, 0.29]),
+    point(5, [0.24, 0.1], [2.2, 0.19]),
+    point(10, [0.37, 0.1], [1.85, 0.15]),
+    point(20, [0.5, 0.1], [1.6, 0.12]),
   ],
 }

@@ -1,25 +1,34 @@
-import { epidemicOf, inCycles, later, paper, readIn, row, series, tolerance } from './setups/demers.ts'
+import {
+  createEpidemicScenario,
+  synchronousCyclesAssumption,
+  meanDelayDiscrepancy,
+  demersPaper,
+  demersProvenance,
+  demersTableRow,
+  demersSeries,
+  demersTolerance,
+} from './setups/demers.ts'
 import type { Study } from '../study.ts'
 
 export const study: Study = {
   title: 'Rumours with feedback and counters',
   claim:
     'Each of 1,000 sites pushes a rumour until k calls were of no use. With k = 1, 18 % of them never hear it; with k = 5 about one in a thousand, for four times the traffic.',
-  source: { ...paper, where: '§1.4, Table 1' },
-  readIn,
-  assumptions: [inCycles],
+  source: { ...demersPaper, where: '§1.4, Table 1' },
+  provenance: demersProvenance,
+  assumptions: [synchronousCyclesAssumption],
   calibration:
     'For push, the paper leaves two questions open: whether a useful call resets the counter, and whether two calls that bring the same news in one cycle are both useful. We tried all four combinations and kept the only one that gives the paper’s residues: yes to both. The residues are therefore not an independent check.',
-  tolerance,
-  scenario: epidemicOf('rumours-counter', 60, { losesInterest: 'counter', feedback: true }),
+  tolerance: demersTolerance,
+  scenario: createEpidemicScenario('rumours-counter', 60, { losesInterest: 'counter', feedback: true }),
   axis: { title: 'Counter k', unit: '' },
   seeds: 20,
-  series,
+  series: demersSeries,
   points: [
-    row(1, [18, 2.3], [1.7, 0.09], [11, 0.19, later], [16.8, 1.3]),
-    row(2, [3.7, 0.51], [3.3, 0.08], [12.1, 0.13, later], [16.9, 1.3]),
-    row(3, [1.1, 0.36], [4.5, 0.08], [12.5, 0.13, later], [17.4, 0.9]),
-    row(4, [0.36, 0.21], [5.6, 0.09], [12.7, 0.13, later], [17.5, 0.9]),
-    row(5, [0.12, 0.11], [6.7, 0.09], [12.8, 0.13, later], [17.7, 1.3]),
+    demersTableRow(1, [18, 2.3], [1.7, 0.09], [11, 0.19, meanDelayDiscrepancy], [16.8, 1.3]),
+    demersTableRow(2, [3.7, 0.51], [3.3, 0.08], [12.1, 0.13, meanDelayDiscrepancy], [16.9, 1.3]),
+    demersTableRow(3, [1.1, 0.36], [4.5, 0.08], [12.5, 0.13, meanDelayDiscrepancy], [17.4, 0.9]),
+    demersTableRow(4, [0.36, 0.21], [5.6, 0.09], [12.7, 0.13, meanDelayDiscrepancy], [17.5, 0.9]),
+    demersTableRow(5, [0.12, 0.11], [6.7, 0.09], [12.8, 0.13, meanDelayDiscrepancy], [17.7, 1.3]),
   ],
 }

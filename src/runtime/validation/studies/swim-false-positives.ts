@@ -1,10 +1,10 @@
-import { groupOf, paper, PERIOD_MS } from './setups/swim.ts'
+import { createSwimScenario, swimPaper, SWIM_PERIOD_MS } from './setups/swim.ts'
 import type { Study, StudyPoint } from '../study.ts'
 
 /** The expected time to detect a crash, in periods. */
 const DETECTION_PERIODS = Math.E / (Math.E - 1)
 
-/** `pct` is the paper's formula with q = 0.9. The tolerance is converted to the same unit, and rounded down. */
+/** Builds a study point. `pct` is the paper's formula with q = 0.9; the tolerance is scaled to match and rounded down. */
 const withHelpers = (helpers: number, pct: number, tolerancePerPeriod: number): StudyPoint => ({
   label: String(helpers),
   x: helpers,
@@ -18,18 +18,18 @@ export const study: Study = {
   title: 'How often SWIM suspects the living',
   claim:
     'If a message arrives with a chance of q and k others are asked to help, a living member is wrongly suspected with a chance of (1 − q²)(1 − q⁴)ᵏ × e / (e − 1).',
-  source: { ...paper, where: '§3.1' },
-  readIn: 'The formula in §3.1 of the paper, for a group in which nobody has failed.',
-  isWorkedOut: true,
+  source: { ...swimPaper, where: '§3.1' },
+  provenance: 'The formula in §3.1 of the paper, for a group in which nobody has failed.',
+  isDerived: true,
   assumptions: [
     '17 members lose 10 % of their messages, as in §5.3. A member is probed once a period on average, so the share of probes that fail is the rate for a member and period.',
     'The paper says that its formula applies to one period. We read it as applying to the expected detection time, e / (e − 1) = 1.58 periods, which is its last factor. So we multiply our rate per period by 1.58. Read per period, the formula is too high by that factor.',
   ],
   tolerance: 'Three standard errors of a share among 34,000 probes, multiplied by the same 1.58.',
-  scenario: groupOf('swim-false-positives', 'How many probes of living members get no answer?', {
-    knobs: { suspicionMs: 30 * PERIOD_MS },
+  scenario: createSwimScenario('swim-false-positives', 'How many probes of living members get no answer?', {
+    knobs: { suspicionMs: 30 * SWIM_PERIOD_MS },
     network: { delayMs: [1, 1], lossPct: 10 },
-    endMs: 100 * PERIOD_MS,
+    endMs: 100 * SWIM_PERIOD_MS,
   }),
   axis: { title: 'Helpers, k', unit: '' },
   seeds: 20,
@@ -38,8 +38,8 @@ export const study: Study = {
       title: 'False suspicions per member and detection time',
       unit: '%',
       measure: 'probesMissedPct',
-      take: 'mean',
-      times: DETECTION_PERIODS,
+      statistic: 'mean',
+      scale: DETECTION_PERIODS,
     },
   },
   points: [

@@ -1,7 +1,7 @@
-import { groupOf, paper } from './setups/swim.ts'
+import { createSwimScenario, swimPaper } from './setups/swim.ts'
 import type { Study, StudyPoint } from '../study.ts'
 
-const among = (members: number): StudyPoint => ({
+const point = (members: number): StudyPoint => ({
   label: String(members),
   x: members,
   patch: { nodes: members },
@@ -12,13 +12,13 @@ export const study: Study = {
   title: 'What SWIM costs a member',
   claim:
     'A member gets about two messages in a period, however large the group: on average one probe, and the answer to its own.',
-  source: { ...paper, where: '§5.1, Figure 2' },
-  readIn: 'The text of the paper, §5.1: “around 2.0” for up to 55 members, over 40 periods.',
+  source: { ...swimPaper, where: '§5.1, Figure 2' },
+  provenance: 'The text of the paper, §5.1: “around 2.0” for up to 55 members, over 40 periods.',
   assumptions: [
     'No message is lost or late, so nobody is asked to help. On the paper’s real network a few may have been.',
   ],
   tolerance: 'The paper’s own points lie up to about 0.15 above its 2.0.',
-  scenario: groupOf('swim-load', 'How many messages does a member get?', {}),
+  scenario: createSwimScenario('swim-load', 'How many messages does a member get?', {}),
   axis: { title: 'Members', unit: '' },
   seeds: 3,
   series: {
@@ -26,8 +26,8 @@ export const study: Study = {
       title: 'Messages that a member gets in a period',
       unit: '',
       measure: 'messagesPerPeriod',
-      take: 'mean',
+      statistic: 'mean',
     },
   },
-  points: [8, 16, 28, 40, 55].map(among),
+  points: [8, 16, 28, 40, 55].map(point),
 }

@@ -11,34 +11,34 @@ const WORK_MS = 100
 
 interface Case {
   readonly servers: number
-  /** The share of the time for which a server works. */
+  /** Server utilization, from 0 to 1. */
   readonly load: number
-  /** The length of a run, in mean times of work. */
-  readonly lasts: number
-  /** Requests at a server, on average, as the source has it. */
-  readonly length: number
+  /** The run length, as a multiple of the mean service time. */
+  readonly duration: number
+  /** The mean number of requests per server, according to the source. */
+  readonly queueLength: number
   readonly tolerancePct: number
 }
 
-function pointOf({ servers, load, lasts, length, tolerancePct }: Case, place: number): StudyPoint {
+function toPoint({ servers, load, duration, queueLength, tolerancePct }: Case, index: number): StudyPoint {
   const workers = Array.from({ length: servers }, (_, i) => `w${i + 1}`)
-  const value = Math.round((1000 * length) / load) / 1000
+  const value = Math.round((1000 * queueLength) / load) / 1000
   return {
     label: `${servers} at ${Math.round(100 * load)} %`,
-    x: place,
+    x: index,
     patch: {
       nodes: [
         { id: 'balancer', disk: { asks: [workers], workMs: 0 } },
         ...workers.map((id) => ({ id, disk: { workMs: WORK_MS, varies: true } })),
       ],
-      endMs: lasts * WORK_MS,
+      endMs: duration * WORK_MS,
       workload: [{ poissonPerSecond: (servers * load * 1000) / WORK_MS, node: 'balancer', op: 'job', key: 'job' }],
     },
     published: {
       time: {
         value,
         tolerance: Math.round(value * tolerancePct * 10) / 1000,
-        says: `${length} requests at a server, divided by ${load}`,
+        note: `${queueLength} requests at a server, divided by ${load}`,
       },
     },
   }
@@ -49,7 +49,7 @@ export const study: Study = {
   claim:
     'Mitzenmacher’s two choices keep lines short even near full load: where servers work 90 % of the time, a request stays for about three times its work. By chance alone it would be ten.',
   source: { ...paper, where: 'the two-choice model' },
-  readIn:
+  provenance:
     'The simulations in Example_2choice.ipynb of the authors’ repository, github.com/ngast/rmf_tool. Mitzenmacher’s own table of 2001 could not be had.',
   assumptions: [
     'Requests come as a Poisson stream, work is exponential, and messages take next to no time. The same server may be drawn twice.',
@@ -83,14 +83,14 @@ export const study: Study = {
       title: 'Time that a request stays, by its work',
       unit: '',
       measure: 'answeredAfterMs',
-      take: 'mean',
-      times: 1 / WORK_MS,
+      statistic: 'mean',
+      scale: 1 / WORK_MS,
     },
   },
   points: [
-    { servers: 10, load: 0.7, lasts: 600, length: 1.2193, tolerancePct: 4 },
-    { servers: 100, load: 0.7, lasts: 160, length: 1.1387, tolerancePct: 4 },
-    { servers: 10, load: 0.9, lasts: 1200, length: 2.8003, tolerancePct: 10 },
-    { servers: 20, load: 0.9, lasts: 600, length: 2.5662, tolerancePct: 10 },
-  ].map(pointOf),
+    { servers: 10, load: 0.7, duration: 600, queueLength: 1.2193, tolerancePct: 4 },
+    { servers: 100, load: 0.7, duration: 160, queueLength: 1.1387, tolerancePct: 4 },
+    { servers: 10, load: 0.9, duration: 1200, queueLength: 2.8003, tolerancePct: 10 },
+    { servers: 20, load: 0.9, duration: 600, queueLength: 2.5662, tolerancePct: 10 },
+  ].map(toPoint),
 }

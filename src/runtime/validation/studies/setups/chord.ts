@@ -1,4 +1,4 @@
-export const paper = {
+export const chordPaper = {
   title: 'Chord: A Scalable Peer-to-peer Lookup Service for Internet Applications',
   author: 'Ion Stoica, Robert Morris, David Karger, M. Frans Kaashoek and Hari Balakrishnan',
   year: 2001,

@@ -1,28 +1,26 @@
 import type { Scenario } from '../../../../core/engine/scenario.ts'
 import type { Study } from '../../study.ts'
 
-/** What the studies of copysets have in common. */
-
-export const paper = {
+export const copysetsPaper = {
   title: 'Copysets: Reducing the Frequency of Data Loss in Cloud Storage',
   author: 'Asaf Cidon, Stephen Rumble, Ryan Stutsman, Sachin Katti, John Ousterhout and Mendel Rosenblum',
   year: 2013,
   url: 'https://www.usenix.org/conference/atc13/technical-sessions/presentation/cidon',
 }
 
-export const assumptions = [
+export const copysetsAssumptions = [
   'One node stands for the whole cluster. In each outage the machines that die are drawn at random, and it is looked up whether a copyset is among them. The paper works its numbers out by formula.',
   'There are so many chunks, three copies each, that every set which a scheme allows holds one.',
 ]
 
-/** A thousand power outages. */
-export const outagesOf = (id: string): Scenario => ({
+/** Returns a scenario that simulates 1,000 power outages. */
+export const createOutageScenario = (id: string): Scenario => ({
   v: 1,
   id,
   title: 'A thousand power outages',
   chapter: 'Is it true?',
   question: 'How many of them lose data?',
-  sources: [paper],
+  sources: [copysetsPaper],
   protocol: 'copysets',
   knobs: { machines: 5000, replicas: 3, failPct: 1, scheme: 'copysets' },
   nodes: 1,
@@ -35,6 +33,6 @@ export const outagesOf = (id: string): Scenario => ({
   expect: [],
 })
 
-export const series = {
-  loss: { title: 'Outages that lose data', unit: '%', measure: 'lossPct', take: 'mean' },
+export const copysetsSeries = {
+  loss: { title: 'Outages that lose data', unit: '%', measure: 'lossPct', statistic: 'mean' },
 } as const satisfies Study['series']

@@ -3,33 +3,30 @@ import type { Scenario } from '../../../../core/engine/scenario.ts'
 type Network = NonNullable<Scenario['network']>
 type ExtraDelay = NonNullable<Network['extraDelays']>[number]
 
-/** What the studies of Raft's elections share. */
-
-export const paper = {
+export const raftPaper = {
   title: 'In Search of an Understandable Consensus Algorithm',
   author: 'Diego Ongaro and John Ousterhout',
   year: 2014,
   url: 'https://raft.github.io/raft.pdf',
 }
 
-export const dissertation = {
+export const raftDissertation = {
   title: 'Consensus: Bridging Theory and Practice',
   author: 'Diego Ongaro',
   year: 2014,
   url: 'https://github.com/ongardie/dissertation',
 }
 
-/** When S5, which leads by then, sends its last heartbeat. */
 export const LAST_HEARTBEAT_MS = 200
 
-/** Five servers with timeouts so long that nobody disturbs S5's election. */
-export const five: Scenario = {
+/** Five Raft servers with timeouts long enough for S5 to be elected uncontested. */
+export const fiveServerScenario: Scenario = {
   v: 1,
   id: 'raft-election',
   title: 'The leader of five servers crashes',
   chapter: 'Is it true?',
   question: 'How long until another one leads?',
-  sources: [paper, dissertation],
+  sources: [raftPaper, raftDissertation],
   protocol: 'raft',
   knobs: { electionTimeoutMs: [1000, 2000], heartbeatMs: 500 },
   nodes: 5,
@@ -41,8 +38,8 @@ export const five: Scenario = {
   expect: [],
 }
 
-/** S5 leads. Then the timeouts are set, with heartbeats at half the shortest, and one heartbeat starts all timers anew. */
-export const untilLastHeartbeat = (min: number, max: number) => [
+/** Elects S5, sets the election timeout (heartbeats at half its minimum), and resets all timers with a heartbeat. */
+export const electLeaderScript = (min: number, max: number) => [
   { atMs: 0, do: 'timeout', node: 'n5', timer: 'election' },
   { atMs: LAST_HEARTBEAT_MS - 1, do: 'set', knob: 'electionTimeoutMs', value: [min, max] },
   { atMs: LAST_HEARTBEAT_MS - 1, do: 'set', knob: 'heartbeatMs', value: min / 2 },
@@ -62,31 +59,31 @@ const uniformDelay = (type: string, minMs: number, maxMs: number): ExtraDelay =>
   ],
 })
 
-/** Gigabit Ethernet. The extra delays model disk writes and are fitted: see `calibration`. */
+/** Gigabit Ethernet. The extra delays model disk writes and are fitted: see `lanCalibration`. */
 const lan: Network = {
   delayMs: [0.25, 0.75],
   clientDelayMs: [0, 0],
   extraDelays: [uniformDelay('requestVote', 0, 5), uniformDelay('requestVoteReply', 8, 10)],
 }
 
-export const calibration =
+export const lanCalibration =
   'The two disk delays (0 to 5 ms for a candidate, 8 to 10 ms for a voter) were fitted to the numbers of Figure 16: we tried 18 combinations. A match therefore shows that the model can reproduce these numbers, not that it predicts them. With the fitted delays, a vote takes 12.5 ms on average, where the paper says “roughly 15 ms”.'
 
-/** The benchmark's cluster. */
-export const onLan: Scenario = {
-  ...five,
+/** The cluster used in the Raft paper's election benchmark. */
+export const raftLanScenario: Scenario = {
+  ...fiveServerScenario,
   clients: 1,
   network: lan,
   workload: [{ atMs: LAST_HEARTBEAT_MS + 0.002, client: 'c1', op: 'write', key: 'x', value: 1, to: 'n5' }],
 }
 
-/** One line of the figure. A last entry misses S1 and S2, so they cannot win; S5 crashes before its next heartbeat is due. */
-export const trial = (min: number, max: number, lastsMs: number) => ({
+/** Builds one curve of Figure 16. S1 and S2 miss the last entry and cannot win; S5 crashes before its next heartbeat. */
+export const leaderCrashPoint = (min: number, max: number, durationMs: number) => ({
   label: `${min}–${max}`,
   patch: {
-    endMs: LAST_HEARTBEAT_MS + lastsMs,
+    endMs: LAST_HEARTBEAT_MS + durationMs,
     script: [
-      ...untilLastHeartbeat(min, max),
+      ...electLeaderScript(min, max),
       ...['n1', 'n2'].map((to) => ({
         atMs: LAST_HEARTBEAT_MS + 0.001,
         do: 'lossy',
@@ -106,4 +103,4 @@ export const lanAssumptions = [
   'The paper stops its clock when the new leader’s first heartbeat arrives. We stop ours when it leads, and add 0.5 ms.',
 ]
 
-export const downtime = { unit: 'ms', measure: 'leaderlessMs', plus: 0.5 }
+export const leaderlessTimeSeries = { unit: 'ms', measure: 'leaderlessMs', offset: 0.5 }
