@@ -1,11 +1,11 @@
-import type { Numbered } from '../../view-model/essay/numbered.ts'
+import type { ChapterId } from '../../view-model/essay/chapter-order.ts'
 
 /** Where the lab and the book are, seen from one page. */
 export interface Addresses {
   /** Without query or link. */
   readonly lab: string
   readonly contents: string
-  readonly chapter: (chapter: Numbered) => string
+  readonly chapter: (chapter: ChapterId) => string
 }
 
 export const fromBook: Addresses = {

@@ -1,7 +1,7 @@
 import type { Scenario } from '../../core/engine/scenario.ts'
 import type { Essay } from '../../view-model/essay/essay.ts'
 import type { Figure } from '../../view-model/essay/figure.ts'
-import type { Numbered } from '../../view-model/essay/numbered.ts'
+import type { ChapterId } from '../../view-model/essay/chapter-order.ts'
 
 /** What brings the figures of an essay to life. Plain JSON: a page of the book holds it, and loads no scenario. */
 export interface FigureData {
@@ -11,7 +11,7 @@ export interface FigureData {
 }
 
 /** A chapter of the book as the build has read it. */
-export interface ReadChapter extends Numbered {
+export interface ReadChapter extends ChapterId {
   readonly essay: Essay
 }
 

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
-import { covers } from '../../view-model/essay/covers.ts'
+import { chapterCovers } from '../../view-model/essay/chapter-covers.ts'
 import { fromLab, isOneFile } from './addresses.ts'
 
 /** What `?essay=5` comes to: on to the chapter's own page where it has one, and then nothing is shown here. `?essay` is the list of all. */
 export async function enterEssay(asked: string): Promise<ReactNode> {
-  const cover = covers.find(({ number }) => String(number) === asked)
+  const cover = chapterCovers.find(({ number }) => String(number) === asked)
   if (isOneFile || (!cover && asked !== '')) return (await import('./page.tsx')).essayPage(asked)
   const { chapter, contents } = fromLab()
   const rest = new URLSearchParams(location.search)

@@ -1,5 +1,5 @@
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
-import { covers } from '../../view-model/essay/covers.ts'
+import { chapterCovers } from '../../view-model/essay/chapter-covers.ts'
 import { hasOnlyKnownText } from '../../runtime/share-link/share-run.ts'
 import { packedIn } from '../../ui/browser/inlined-asset.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
@@ -21,7 +21,7 @@ export async function isOfBook({ origin, player }: Workspace, chapter: string): 
 async function figuresOf(chapter: number): Promise<FigureData['figures'] | undefined> {
   const packed = await packedIn<readonly ReadChapter[]>('book')
   if (packed) return packed.find(({ number }) => number === chapter)?.essay.figures
-  const cover = covers.find(({ number }) => number === chapter)
+  const cover = chapterCovers.find(({ number }) => number === chapter)
   const page = cover && (await (await fetch(fromLab().chapter(cover))).text())
   const cast = /id="cast">([^<]*)</.exec(page ?? '')?.[1]
   return cast === undefined ? undefined : (JSON.parse(cast) as FigureData).figures

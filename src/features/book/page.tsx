@@ -1,6 +1,6 @@
 import { useEffect, useRef, type ReactNode } from 'react'
-import { covers } from '../../view-model/essay/covers.ts'
-import { EssayError } from '../../view-model/essay/error.ts'
+import { chapterCovers } from '../../view-model/essay/chapter-covers.ts'
+import { EssayError } from '../../view-model/essay/essay-error.ts'
 import type { Essay } from '../../view-model/essay/essay.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { others } from '../../ui/state/time-slicing.ts'
@@ -34,7 +34,7 @@ async function ownPage(): Promise<ReactNode> {
   if (!own) return asking(strings.theBook(), strings.dropOne(), strings.dropWhat())
   const refused = (why: string) => asking(own.file, strings.notOpened(), why)
   if (own.markdown === null) return refused(strings.tooLarge())
-  const { openEssay } = await import('../../view-model/essay/open.ts')
+  const { openEssay } = await import('../../view-model/essay/open-essay.ts')
   const { markdown } = own
   try {
     const essay = await awaited(strings.checkingFigures(), (signal) =>
@@ -64,7 +64,7 @@ async function shown(essay: Essay, number: number | undefined): Promise<ReactNod
 function pageWith(title: string, main: ReactNode, foot?: ReactNode, figures: Essay['figures'] = []): ReactNode {
   document.title = strings.title({ title })
   return (
-    <Book around={{ addresses: fromLab(), covers, figures }} foot={foot}>
+    <Book around={{ addresses: fromLab(), covers: chapterCovers, figures }} foot={foot}>
       {main}
     </Book>
   )

@@ -1,4 +1,4 @@
-import { essayOf } from '../../view-model/essay/covers.ts'
+import { findChapterCover } from '../../view-model/essay/chapter-covers.ts'
 import { Section } from '../../ui/components/Section.tsx'
 import { translate } from '../../lib/i18n.ts'
 import { fromLab } from '../book/addresses.ts'
@@ -6,7 +6,7 @@ import { strings } from './strings.ts'
 
 /** The essay that a scenario belongs to: that of its chapter, `5 · Leaders and replicas`. */
 export function EssayLink({ chapter }: { chapter: string }) {
-  const cover = essayOf(chapter)
+  const cover = findChapterCover(chapter)
   if (!cover) return null
   return (
     <Section title={strings.itsEssay()}>

@@ -1,11 +1,11 @@
-import { essayOf } from '../../view-model/essay/covers.ts'
+import { findChapterCover } from '../../view-model/essay/chapter-covers.ts'
 import { translate } from '../../lib/i18n.ts'
 import { fromLab } from '../book/addresses.ts'
 import { strings } from './strings.ts'
 
 /** What a chapter begins with: the question of its essay, where a scenario has its picture. `chapter`: `5 · Leaders and replicas`. */
 export function EssayCard({ chapter }: { chapter: string }) {
-  const cover = essayOf(chapter)
+  const cover = findChapterCover(chapter)
   if (!cover) return null
   return (
     <li className="max-tablet:shrink-0">

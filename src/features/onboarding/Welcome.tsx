@@ -2,7 +2,7 @@ import { useEffect, useRef, useState, type ReactNode } from 'react'
 import { curveNatural, line } from 'd3-shape'
 import { getUserEdits, isAuthoredRun } from '../../core/engine/user-edits.ts'
 import { msToMicros } from '../../core/engine/protocol.ts'
-import { covers } from '../../view-model/essay/covers.ts'
+import { chapterCovers } from '../../view-model/essay/chapter-covers.ts'
 import { firstCut, greetingAt, type Greeting } from '../../view-model/narration/welcome.ts'
 import { strings as timeSays } from '../../ui/timeline/transport/strings.ts'
 import { intervene } from '../../ui/state/intervene.ts'
@@ -59,7 +59,7 @@ export function WelcomeHeader() {
 
 /** For those who read before they play. */
 function FirstEssay() {
-  const [cover] = covers
+  const [cover] = chapterCovers
   if (!cover) return null
   return (
     <a

@@ -1,49 +1,49 @@
 import { describe, expect, test } from 'vitest'
 import { chapters } from './chapters.ts'
-import { coverOf } from './cover.ts'
-import { marksIn, wordsIn } from './essay.ts'
-import { readEssay } from './parser/read-essay.ts'
+import { extractCover } from './cover.ts'
+import { getInlineElements, getSectionTexts } from './essay.ts'
+import { parseEssay } from './parser/parse-essay.ts'
 
-/** The form of each chapter. `book.played.test.ts` plays their figures. */
+/** These tests check the structure of each chapter. `book.figures.test.ts` runs the figures. */
 
-test('the chapters are numbered from 1, without a gap', () => {
+test('chapters are numbered consecutively from 1', () => {
   expect(chapters.map(({ number }) => number)).toEqual(Array.from({ length: 12 }, (_, i) => i + 1))
 })
 
 describe.each(chapters)('$name', async ({ number, markdown }) => {
   const text = await markdown()
-  const { essay } = readEssay(text)
+  const { essay } = parseEssay(text)
 
-  test('takes 8 to 11 minutes, and its card says what its page does', () => {
-    expect(essay).toMatchObject(coverOf(text))
+  test('takes 8 to 11 minutes to read, and its cover matches the parsed essay', () => {
+    expect(essay).toMatchObject(extractCover(text))
     expect(essay.minutes).toBeGreaterThanOrEqual(8)
     expect(essay.minutes).toBeLessThanOrEqual(11)
   })
 
-  test('ends with one sentence to remember, two doors into the lab, and the next chapter', () => {
+  test('ends with a principle, at least two scenario links and a link to the next chapter', () => {
     expect(essay.sections.at(-1)?.blocks.at(-1)?.is).toBe('rule')
-    expect(essay.doors.filter(({ is }) => is === 'scenario').length).toBeGreaterThanOrEqual(2)
-    const next = essay.doors.flatMap((door) => (door.is === 'essay' ? [door.chapter] : []))
+    expect(essay.footerLinks.filter(({ is }) => is === 'scenario').length).toBeGreaterThanOrEqual(2)
+    const next = essay.footerLinks.flatMap((link) => (link.is === 'essay' ? [link.chapter] : []))
     expect(next).toEqual(number < chapters.length ? [number + 1] : [])
   })
 
-  test('has words in its prose for all that can be set and done', () => {
+  test('has a link in the prose for every control and action of its figures', () => {
     const offered = essay.sections
-      .flatMap(wordsIn)
-      .flatMap(marksIn)
-      .flatMap((mark) => {
-        if (mark.is === 'act') return `${mark.figure} ${mark.act}`
-        if (mark.is === 'number') return `${mark.figure} ${mark.number}`
-        return mark.is === 'choice' ? `${mark.figure} ${mark.choice}=${mark.option}` : []
+      .flatMap(getSectionTexts)
+      .flatMap(getInlineElements)
+      .flatMap((inline) => {
+        if (inline.is === 'act') return `${inline.figure} ${inline.act}`
+        if (inline.is === 'number') return `${inline.figure} ${inline.number}`
+        return inline.is === 'choice' ? `${inline.figure} ${inline.choice}=${inline.option}` : []
       })
-    const wanted = essay.figures.flatMap(({ name, acts, numbers, choices }) =>
+    const required = essay.figures.flatMap(({ name, acts, numbers, choices }) =>
       [
         ...Object.keys({ ...acts, ...numbers }),
         ...Object.entries(choices).flatMap(([choice, { of }]) =>
           Object.keys(of).map((option) => `${choice}=${option}`),
         ),
-      ].map((each) => `${name} ${each}`),
+      ].map((control) => `${name} ${control}`),
     )
-    expect(wanted.filter((each) => !offered.includes(each))).toEqual([])
+    expect(required.filter((control) => !offered.includes(control))).toEqual([])
   })
 })

@@ -1,13 +1,13 @@
-import { chaptersIn, type Numbered } from './numbered.ts'
+import { sortChapters, type ChapterId } from './chapter-order.ts'
 
-/** Finds the chapters of the book. Adding one means adding its file; no text is loaded until it is asked for. */
+/** Discovers the book's chapters from their files. A chapter's text is loaded on demand. */
 
 const files = import.meta.glob<string>('../../content/essays/[0-9]*.md', { query: '?raw', import: 'default' })
 
-export interface Chapter extends Numbered {
+export interface Chapter extends ChapterId {
   readonly markdown: () => Promise<string>
 }
 
-export const chapters: readonly Chapter[] = chaptersIn(
+export const chapters: readonly Chapter[] = sortChapters(
   Object.fromEntries(Object.entries(files).map(([path, markdown]) => [path, { markdown }])),
 )

@@ -1,21 +1,21 @@
-/** What a card says of an essay. It imports nothing, so that the build's configuration can read it. */
-export interface Cover {
+/** The summary shown on an essay's card. This module has no imports, so the build config can load it. */
+export interface EssayCover {
   readonly title: string
   readonly question: string
-  /** Of reading and touching. */
+  /** Estimated reading time, including the figures. */
   readonly minutes: number
 }
 
-const WORDS_A_MINUTE = 180
-const MINUTES_A_FIGURE = 0.75
+const WORDS_PER_MINUTE = 180
+const MINUTES_PER_FIGURE = 0.75
 
-/** Of a chapter that `readEssay` accepts, and whose title and question have no links in them. */
-export function coverOf(markdown: string): Cover {
+/** Extracts the cover from a valid essay. The title and the question must not contain links. */
+export function extractCover(markdown: string): EssayCover {
   const parts = markdown.split(/^```.*$/m)
   const prose = parts.filter((_, i) => i % 2 === 0).join('')
   const [title = '', question = ''] = prose.trim().split(/\s*\n\s*\n/, 2)
   const figures = (parts.length - 1) / 2
-  const minutes = prose.split(/\s+/).length / WORDS_A_MINUTE + figures * MINUTES_A_FIGURE
+  const minutes = prose.split(/\s+/).length / WORDS_PER_MINUTE + figures * MINUTES_PER_FIGURE
   return {
     title: title.replace(/^# /, ''),
     question: question.replace(/^([*_])(.*)\1$/s, '$2'),

@@ -1,61 +1,65 @@
-import type { Cover } from './cover.ts'
+import type { EssayCover } from './cover.ts'
 import type { Figure } from './figure.ts'
 
 /**
- * A chapter as it was read: plain JSON without any markup, so that a page needs neither a Markdown nor a YAML reader, and nothing that a
- * stranger has written is ever taken for HTML. `src/content/essays/README.md` describes the file.
+ * A parsed essay: plain JSON without markup, so pages need no Markdown or YAML parser and untrusted text is never
+ * treated as HTML. `src/content/essays/README.md` describes the file format.
  */
-export interface Essay extends Cover {
-  /** The first has no heading. */
-  readonly sections: readonly Section[]
-  /** The links at its end: into the lab, and on to the next chapter. */
-  readonly doors: readonly Link[]
-  /** In the order of the text. */
+export interface Essay extends EssayCover {
+  /** The essay's sections. The first has no heading. */
+  readonly sections: readonly EssaySection[]
+  /** The links at the end of the essay, to the lab and to the next chapter. */
+  readonly footerLinks: readonly LinkNode[]
+  /** The figures, in document order. */
   readonly figures: readonly Figure[]
 }
 
-export interface Section {
+export interface EssaySection {
   readonly heading?: string
-  readonly blocks: readonly Block[]
+  readonly blocks: readonly EssayBlock[]
 }
 
-export type Block =
-  | { readonly is: 'paragraph'; readonly words: Words }
-  /** A quotation in Markdown: the sentence to remember. */
-  | { readonly is: 'rule'; readonly words: Words }
-  | { readonly is: 'list'; readonly isOrdered: boolean; readonly items: readonly Words[] }
+export type EssayBlock =
+  | { readonly is: 'paragraph'; readonly words: RichText }
+  /** A Markdown block quote, used for the principle to remember. */
+  | { readonly is: 'rule'; readonly words: RichText }
+  | { readonly is: 'list'; readonly isOrdered: boolean; readonly items: readonly RichText[] }
   | { readonly is: 'code'; readonly text: string }
   | { readonly is: 'figure'; readonly figure: string }
 
-export type Words = readonly Inline[]
+export type RichText = readonly InlineNode[]
 
-/** Text is as it is shown, and has to be escaped where it is put into HTML. */
-export type Inline = string | { readonly is: 'em' | 'strong' | 'code'; readonly words: Words } | Handle | Link
+/** Inline content. Strings are raw text and must be escaped before they are inserted into HTML. */
+export type InlineNode =
+  | string
+  | { readonly is: 'em' | 'strong' | 'code'; readonly words: RichText }
+  | FigureHandle
+  | LinkNode
 
-/** Words that belong to the figure with the name `figure`. */
-export type Handle = { readonly figure: string; readonly words: Words } & (
+/** Interactive text in the prose that controls or refers to the figure named `figure`. */
+export type FigureHandle = { readonly figure: string; readonly words: RichText } & (
   | { readonly is: 'act'; readonly act: string }
-  /** Its words are the number at which it starts: `dialText` writes the others. */
+  /** A number control. `words` shows its initial value; `formatControlValue` formats other values. */
   | { readonly is: 'number'; readonly number: string }
   | { readonly is: 'choice'; readonly choice: string; readonly option: string }
   | { readonly is: 'node'; readonly node: string }
 )
 
-export type Link = { readonly words: Words } & (
+export type LinkNode = { readonly words: RichText } & (
   | { readonly is: 'essay'; readonly chapter: number }
   | { readonly is: 'scenario'; readonly scenario: string; readonly variant?: string }
-  /** An address that begins with `https://` or `http://`. */
-  | { readonly is: 'web'; readonly address: string }
+  /** An external link. The URL starts with `https://` or `http://`. */
+  | { readonly is: 'web'; readonly url: string }
 )
 
-/** Words without their stress and their links. */
-export const plainText = (words: Words): string =>
-  words.map((each) => (typeof each === 'string' ? each : plainText(each.words))).join('')
+/** Returns the text without emphasis or links. */
+export const plainText = (words: RichText): string =>
+  words.map((inline) => (typeof inline === 'string' ? inline : plainText(inline.words))).join('')
 
-/** All runs of words in a section, in order. */
-export const wordsIn = ({ blocks }: Section): readonly Words[] =>
+/** Returns the text of each paragraph, quote and list item in a section, in order. */
+export const getSectionTexts = ({ blocks }: EssaySection): readonly RichText[] =>
   blocks.flatMap((block) => (block.is === 'list' ? block.items : 'words' in block ? [block.words] : []))
 
-/** What is more than text in these words, at any depth. */
-export const marksIn = (words: Words): readonly Exclude<Inline, string>[] =>
-  words.flatMap((each) => (typeof each === 'string' ? [] : [each, ...marksIn(each.words)]))
+/** Returns all inline elements (everything except plain strings), at any depth. */
+export const getInlineElements = (words: RichText): readonly Exclude<InlineNode, string>[] =>
+  words.flatMap((inline) => (typeof inline === 'string' ? [] : [inline, ...getInlineElements(inline.words)]))

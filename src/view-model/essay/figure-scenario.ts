@@ -3,11 +3,11 @@ import { isRecord, formatChoices, ScenarioError, formatValue } from '../../core/
 import type { Plan, PlannedNode } from '../../core/engine/plan.ts'
 import { applyVariant, mergePatch, parseScenario } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
-import type { Figure, Setting, StripSpec } from './figure.ts'
-import { startOf } from './setting.ts'
+import type { Figure, FigureSetting, StripSpec } from './figure.ts'
+import { getDefaultSetting } from './figure-settings.ts'
 
-/** The words of the library were written for another run. */
-const UNTOLD = {
+/** Merge patch that removes the library scenario's annotations, which describe a different run. */
+const CLEAR_ANNOTATIONS = {
   stops: null,
   beats: null,
   expect: [],
@@ -17,67 +17,64 @@ const UNTOLD = {
   logs: null,
 }
 
-/**
- * The run that a figure shows with what the reader has set. `origin`: the library's scenario that the figure names. Its `places` and
- * `upright` become those of the nodes. Throws a `ScenarioError`.
- */
-export function scenarioOf(figure: Figure, origin: Scenario, set: Setting = {}): Scenario {
-  const setting = { ...startOf(figure), ...set }
+/** Applies a figure and the reader's setting to the library scenario. Throws `ScenarioError`. */
+export function buildFigureScenario(figure: Figure, base: Scenario, overrides: FigureSetting = {}): Scenario {
+  const setting = { ...getDefaultSetting(figure), ...overrides }
   const chosen = Object.entries(figure.choices).map(([name, { sets, of }]) => ({
     path: sets,
     value: of[String(setting[name])],
   }))
   const variant = (chosen.find(({ path }) => path === 'variant') ?? { value: figure.variant }).value
-  const told = typeof variant === 'string' ? applyVariant(origin, variant) : origin
-  let made = mergePatch(
-    mergePatch(told, { ...UNTOLD, question: origin.title, stage: figure.stage ?? null }),
+  const authored = typeof variant === 'string' ? applyVariant(base, variant) : base
+  let draft = mergePatch(
+    mergePatch(authored, { ...CLEAR_ANNOTATIONS, question: base.title, stage: figure.stage ?? null }),
     figure.change ?? {},
   )
-  for (const { path, value } of chosen) if (path !== 'variant') made = changed(made, path, () => value)
+  for (const { path, value } of chosen) if (path !== 'variant') draft = updateAtPath(draft, path, () => value)
   for (const [name, { sets, adds }] of Object.entries(figure.numbers)) {
     const value = Number(setting[name])
-    for (const path of sets) made = changed(made, path, () => value)
-    for (const path of adds) made = changed(made, path, (before) => numberIn(before, path) + value)
+    for (const path of sets) draft = updateAtPath(draft, path, () => value)
+    for (const path of adds) draft = updateAtPath(draft, path, (before) => expectNumber(before, path) + value)
   }
-  const scenario = parseScenario(made)
-  if (scenario.protocol !== origin.protocol || scenario.program) {
+  const scenario = parseScenario(draft)
+  if (scenario.protocol !== base.protocol || scenario.program) {
     throw new ScenarioError(
       'protocol',
       'another protocol',
-      `that of ${origin.id}: name a scenario that has the one you want`,
+      `that of ${base.id}: name a scenario that has the one you want`,
     )
   }
-  return placed(scenario, figure)
+  return withPositions(scenario, figure)
 }
 
-/** Where a live figure begins, or a whole one is shown; never after the end. Throws a `ScenarioError`. */
-export function momentOf({ at, runs }: Figure, scenario: Scenario): Micros {
+/** Returns the time that a figure shows first, clamped to the run. Throws `ScenarioError`. */
+export function getFigureStartTime({ at, runs }: Figure, scenario: Scenario): Micros {
   if (at === undefined) return runs === 'live' ? 0 : msToMicros(scenario.endMs)
-  const atMs = typeof at === 'number' ? at : numberAt(scenario, at[0]) + at[1]
+  const atMs = typeof at === 'number' ? at : getNumberAtPath(scenario, at[0]) + at[1]
   return msToMicros(Math.max(0, Math.min(atMs, scenario.endMs)))
 }
 
-/** Whose lanes a strip has, from the top. Throws a `ScenarioError` for an id that the run has not. */
-export function lanesIn({ nodes }: Plan, { lanes }: StripSpec): readonly PlannedNode[] {
+/** Returns the nodes of a strip chart's lanes, top to bottom. Throws `ScenarioError` for an unknown id. */
+export function getStripLaneNodes({ nodes }: Plan, { lanes }: StripSpec): readonly PlannedNode[] {
   if (!lanes) return nodes.toSorted((a, b) => Number(b.client) - Number(a.client))
   return lanes.map((id, i) => {
-    const node = nodes.find((each) => each.id === id)
+    const node = nodes.find((planned) => planned.id === id)
     if (!node)
-      throw new ScenarioError(`strip.lanes[${i}]`, formatValue(id), formatChoices(nodes.map((each) => each.id)))
+      throw new ScenarioError(`strip.lanes[${i}]`, formatValue(id), formatChoices(nodes.map((planned) => planned.id)))
     return node
   })
 }
 
-function placed(scenario: Scenario, { places = {}, upright = {} }: Figure): Scenario {
-  const moved = (nodes: Scenario['nodes']): Scenario['nodes'] =>
+function withPositions(scenario: Scenario, { places = {}, upright = {} }: Figure): Scenario {
+  const place = (nodes: Scenario['nodes']): Scenario['nodes'] =>
     typeof nodes === 'number'
       ? nodes
       : nodes.map((node) => {
-          const [at, tall] = [places[node.id], upright[node.id]]
-          return { ...node, ...(at && { at }), ...(tall && { upright: tall }) }
+          const [at, uprightAt] = [places[node.id], upright[node.id]]
+          return { ...node, ...(at && { at }), ...(uprightAt && { upright: uprightAt }) }
         })
   const { nodes, clients } = scenario
-  return { ...scenario, nodes: moved(nodes), ...(clients !== undefined && { clients: moved(clients) }) }
+  return { ...scenario, nodes: place(nodes), ...(clients !== undefined && { clients: place(clients) }) }
 }
 
 const childOf = (value: unknown, key: string): unknown =>
@@ -85,23 +82,23 @@ const childOf = (value: unknown, key: string): unknown =>
 
 const valueAt = (value: unknown, path: string): unknown => path.split('.').reduce(childOf, value)
 
-/** The number at a path such as `script.0.atMs`. Throws a `ScenarioError` where there is none. */
-export const numberAt = (scenario: Scenario, path: string): number => numberIn(valueAt(scenario, path), path)
+/** Returns the number at a path such as `script.0.atMs`. Throws `ScenarioError` if there is none. */
+export const getNumberAtPath = (scenario: Scenario, path: string): number => expectNumber(valueAt(scenario, path), path)
 
-function numberIn(value: unknown, path: string): number {
+function expectNumber(value: unknown, path: string): number {
   if (typeof value !== 'number') throw new ScenarioError(path, formatValue(value), 'a number')
   return value
 }
 
-/** A copy with another value at a path. Objects on the way are made where they are missing; items of lists are not. */
-function changed(whole: unknown, path: string, change: (before: unknown) => unknown): unknown {
-  const within = (value: unknown, [key, ...deeper]: readonly string[]): unknown => {
+/** Returns a copy with the value at `path` updated. Creates missing objects, but not missing array items. */
+function updateAtPath(root: unknown, path: string, change: (before: unknown) => unknown): unknown {
+  const update = (value: unknown, [key, ...rest]: readonly string[]): unknown => {
     if (key === undefined) return change(value)
     const child = childOf(value, key)
-    if (!Array.isArray(value)) return { ...(isRecord(value) && value), [key]: within(child, deeper) }
+    if (!Array.isArray(value)) return { ...(isRecord(value) && value), [key]: update(child, rest) }
     if (child === undefined)
       throw new ScenarioError(path, `no item ${key}`, `one of the list’s ${value.length}, from 0`)
-    return value.with(Number(key), within(child, deeper))
+    return value.with(Number(key), update(child, rest))
   }
-  return within(whole, path.split('.'))
+  return update(root, path.split('.'))
 }

@@ -3,33 +3,33 @@ import type { DeepReadonly } from '../../core/engine/schema.ts'
 import type { UntimedIntervention } from '../../runtime/player/player.ts'
 import type { figureSchema } from './parser/figure-schema.ts'
 
-/** What stands in a figure's block: `view-model/essay/parser/figure-schema.ts` says what each field means. */
-type Written = DeepReadonly<v.InferOutput<typeof figureSchema>>
+/** A validated figure block. `view-model/essay/parser/figure-schema.ts` documents the fields. */
+type FigureBlock = DeepReadonly<v.InferOutput<typeof figureSchema>>
 
-/** A scenario of the library, what is changed in it, what the reader may set and do, and what is said of it. Plain JSON. */
-export interface Figure extends Omit<Written, 'acts'> {
-  /** One word, and no other figure of the essay has it. */
+/** An interactive essay figure: a library scenario with overrides, controls and captions. Plain JSON. */
+export interface Figure extends Omit<FigureBlock, 'acts'> {
+  /** A one-word id, unique within the essay. */
   readonly name: string
-  /** Of the file, from 1: where its block begins. */
+  /** Line of the essay file on which the figure's block starts (1-based). */
   readonly line: number
   readonly acts: Readonly<Record<string, readonly UntimedIntervention[]>>
-  /** By number: the words in the prose that stand for it, such as `0.5 s`. */
+  /** The text that represents each number control in the prose, such as `0.5 s`. */
   readonly written: Readonly<Record<string, string>>
-  /** Of a figure with `over`, once `tabled` has played it: what it says, by `keyOf` each setting. */
-  readonly table?: Readonly<Record<string, Sentence>>
+  /** Precomputed captions by `getSettingKey`. Set by `openEssay` for figures with `over`. */
+  readonly table?: Readonly<Record<string, FigureCaption>>
 }
 
-export type Dial = Figure['numbers'][string]
+export type NumberControl = Figure['numbers'][string]
 export type StripSpec = NonNullable<Figure['strip']>
-export type Saying = Figure['says'][number]
-export type Condition = Saying['if'][number]
+export type CaptionRule = Figure['says'][number]
+export type CaptionCondition = CaptionRule['if'][number]
 
-/** What the reader has set, by name: the value of a number, or the option of a choice. What is left out is as it starts. */
-export type Setting = Readonly<Record<string, number | string>>
+/** The values of a figure's number and choice controls, by name. Omitted controls have their default. */
+export type FigureSetting = Readonly<Record<string, number | string>>
 
-/** What a figure says: first what has become of somebody, in bold type; then, if anything, why. */
-export interface Sentence {
+/** A figure's caption: the outcome (`lead`, shown in bold) and an optional explanation (`rest`). */
+export interface FigureCaption {
   readonly lead: string
-  /** Begins with its space or comma. */
+  /** The text after the lead, including its leading space or comma. */
   readonly rest: string
 }

@@ -1,43 +1,49 @@
 import type { Micros } from '../../core/engine/protocol.ts'
 import { getPlaybackAdvance } from '../../runtime/player/pace.ts'
 import type { Player } from '../../runtime/player/player.ts'
-import type { Figure, Setting } from './figure.ts'
-import { ownSentenceAt } from './own-sentence.ts'
+import type { Figure, FigureSetting } from './figure.ts'
+import { getAuthoredCaption } from './authored-caption.ts'
 
-/** For paper, and for readers who want no motion: a live figure is not watched, but put where it shows what has come of an act. */
-
-/** All in ms of watching. */
-const LOOK_EVERY_MS = 500
-const CALM_MS = 4000
-const LONGEST_MS = 12_000
-/** What the sentence says has then been drawn, too. */
+/** Time between caption samples. All durations in this file are playback time, not simulated time. */
+const SAMPLE_INTERVAL_MS = 500
+const STABLE_MS = 4000
+const MAX_SEARCH_MS = 12_000
+/** Extra time after the caption changes, so that the stage has drawn the change too. */
 const AFTER_CHANGE_MS = 1500
 
-/** A run that is many times longer than this has a first stretch in which people only come to work. */
+/** Length of the initial phase in which clients start up. Skipped only in much longer runs. */
 const WARM_UP_MS = 3000
-const WARM_UP_SHARE = 0.1
+const MAX_WARM_UP_FRACTION = 0.1
 
-/** Before any act: where the cluster is seen at work, unless an act would then come too late. */
-export function warmUp(player: Player): void {
+/** Seeks past the start-up phase so that the cluster is busy, unless too little time would be left to act. */
+export function skipWarmUp(player: Player): void {
   const { plan } = player.run()
   const from = player.getState().at
-  const us = getPlaybackAdvance(plan, from, WARM_UP_MS)
-  if (us <= WARM_UP_SHARE * (plan.endsAt - from)) player.seek(Math.floor(from + us))
+  const durationUs = getPlaybackAdvance(plan, from, WARM_UP_MS)
+  if (durationUs <= MAX_WARM_UP_FRACTION * (plan.endsAt - from)) player.seek(Math.floor(from + durationUs))
 }
 
-/** Moves the player on until the figure has said the same for a while, whatever it counts, and back to shortly after it first said so. */
-export function settle(figure: Figure, setting: Setting, player: Player): void {
+/**
+ * Seeks forward until the caption (ignoring numbers) is stable, then back to just after its last change. Shows an
+ * action's outcome in print and with reduced motion.
+ */
+export function seekToKeyMoment(figure: Figure, setting: FigureSetting, player: Player): void {
   const run = player.run()
   const from = player.getState().at
-  const after = (watchedMs: number): Micros => Math.floor(from + getPlaybackAdvance(run.plan, from, watchedMs))
-  const said = () => ownSentenceAt(figure, setting, run, player.getState().moment)?.lead.replaceAll(/[\d,.]+/g, '')
-  let last = said()
+  const timeAfter = (watchedMs: number): Micros => Math.floor(from + getPlaybackAdvance(run.plan, from, watchedMs))
+  const getLead = () =>
+    getAuthoredCaption(figure, setting, run, player.getState().moment)?.lead.replaceAll(/[\d,.]+/g, '')
+  let last = getLead()
   let changedMs: number | undefined
-  for (let ms = LOOK_EVERY_MS; ms <= LONGEST_MS && ms - (changedMs ?? ms) < CALM_MS; ms += LOOK_EVERY_MS) {
-    player.seek(after(ms))
-    const now = said()
+  for (
+    let ms = SAMPLE_INTERVAL_MS;
+    ms <= MAX_SEARCH_MS && ms - (changedMs ?? ms) < STABLE_MS;
+    ms += SAMPLE_INTERVAL_MS
+  ) {
+    player.seek(timeAfter(ms))
+    const now = getLead()
     if (now !== last) changedMs = ms
     last = now
   }
-  player.seek(after((changedMs ?? 0) + AFTER_CHANGE_MS))
+  player.seek(timeAfter((changedMs ?? 0) + AFTER_CHANGE_MS))
 }

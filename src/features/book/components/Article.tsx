@@ -1,5 +1,5 @@
 import { use } from 'react'
-import type { Essay, Link } from '../../../view-model/essay/essay.ts'
+import type { Essay, LinkNode } from '../../../view-model/essay/essay.ts'
 import { strings } from '../strings.ts'
 import { AroundContext } from './around.ts'
 import { FigureBox, type KeyMoment } from './FigureBox.tsx'
@@ -19,7 +19,7 @@ interface ArticleProps {
 
 /** An essay as it stands without a script. It is never rendered again: `features/book/interactive/hydrate.ts` takes it from there. */
 export function Article({ essay, number, tellings }: ArticleProps) {
-  const { title, question, doors, figures } = essay
+  const { title, question, footerLinks: doors, figures } = essay
   const { scenes, rule } = scenesOf(essay)
   const minutes = strings.minutes({ count: essay.minutes })
   return (
@@ -71,14 +71,14 @@ export const Head = ({ kicker, title, question }: Readonly<Record<'kicker' | 'ti
   </div>
 )
 
-function Door({ door }: { door: Link }) {
+function Door({ door }: { door: LinkNode }) {
   const around = use(AroundContext)
   return (
     <a href={addressOf(door, around)} data-next={door.is === 'essay' || undefined}>
       <small>
         {door.is === 'essay' && strings.chapter({ number: door.chapter })}
         {door.is === 'scenario' && strings.inTheLab()}
-        {door.is === 'web' && <LinkHost url={door.address} />}
+        {door.is === 'web' && <LinkHost url={door.url} />}
       </small>{' '}
       <Said words={door.words} />
     </a>

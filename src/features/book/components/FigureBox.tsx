@@ -1,6 +1,6 @@
 import { use, type CSSProperties } from 'react'
 import type { Still } from '../../../ui/stage/render-static.ts'
-import type { Figure, Sentence } from '../../../view-model/essay/figure.ts'
+import type { Figure, FigureCaption } from '../../../view-model/essay/figure.ts'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { strings } from '../strings.ts'
 import { AroundContext } from './around.ts'
@@ -14,7 +14,7 @@ export const stillSizes = {
 
 /** A figure's telling moment, and what it says there. */
 export interface KeyMoment extends Readonly<Record<keyof typeof stillSizes, Still>> {
-  readonly sentence: Sentence
+  readonly sentence: FigureCaption
 }
 
 /** A figure before it runs. `telling`: what is seen of it until then, without a script, and on paper. */

@@ -1,11 +1,11 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
-import { readEssay } from '../../../view-model/essay/parser/read-essay.ts'
+import { parseEssay } from '../../../view-model/essay/parser/parse-essay.ts'
 import { Prose } from './Prose.tsx'
 
 function renderLink(url: string): string {
-  const { essay } = readEssay(`# A\n\nB?\n\nSee [good.example\u202E](${url}) for more.\n`)
+  const { essay } = parseEssay(`# A\n\nB?\n\nSee [good.example\u202E](${url}) for more.\n`)
   const blocks = essay.sections.flatMap((section) => section.blocks)
   return renderToStaticMarkup(createElement(Prose, { blocks }))
 }

@@ -1,19 +1,19 @@
 import { use, type ReactNode } from 'react'
 import {
   plainText,
-  type Block,
-  type Handle,
-  type Inline,
-  type Link,
-  type Words,
+  type EssayBlock,
+  type FigureHandle,
+  type InlineNode,
+  type LinkNode,
+  type RichText,
 } from '../../../view-model/essay/essay.ts'
-import { dialText, valuesOf } from '../../../view-model/essay/setting.ts'
+import { formatControlValue, getControlValues } from '../../../view-model/essay/figure-settings.ts'
 import { AroundContext, type Around } from './around.ts'
 import { LinkHost } from '../../../ui/components/LinkHost.tsx'
 
 /* oxlint-disable react/no-array-index-key -- an essay is rendered once, and nothing in it moves */
 
-export function Prose({ heading, blocks }: { heading?: string | undefined; blocks: readonly Block[] }) {
+export function Prose({ heading, blocks }: { heading?: string | undefined; blocks: readonly EssayBlock[] }) {
   if (heading === undefined && blocks.length === 0) return null
   return (
     <div className="essay-prose">
@@ -25,7 +25,7 @@ export function Prose({ heading, blocks }: { heading?: string | undefined; block
   )
 }
 
-function OneBlock({ block }: { block: Block }) {
+function OneBlock({ block }: { block: EssayBlock }) {
   if (block.is === 'figure') return null
   if (block.is === 'code') return <pre>{block.text}</pre>
   if (block.is === 'list') {
@@ -48,9 +48,10 @@ function OneBlock({ block }: { block: Block }) {
   )
 }
 
-export const Said = ({ words }: { words: Words }): ReactNode => words.map((each, i) => <Marked key={i} inline={each} />)
+export const Said = ({ words }: { words: RichText }): ReactNode =>
+  words.map((each, i) => <Marked key={i} inline={each} />)
 
-function Marked({ inline }: { inline: Inline }): ReactNode {
+function Marked({ inline }: { inline: InlineNode }): ReactNode {
   const around = use(AroundContext)
   if (typeof inline === 'string') return unparted(inline)
   const words = <Said words={inline.words} />
@@ -59,10 +60,10 @@ function Marked({ inline }: { inline: Inline }): ReactNode {
     // An inline block has its own text direction, so no override in the essay can move the host away from its link.
     return (
       <span style={{ display: 'inline-block' }}>
-        <a href={inline.address}>
+        <a href={inline.url}>
           <bdi>{words}</bdi>
         </a>{' '}
-        (<LinkHost url={inline.address} />)
+        (<LinkHost url={inline.url} />)
       </span>
     )
   }
@@ -77,7 +78,7 @@ const unparted = (text: string): string => text.replaceAll(/(?<=\d) (?=(?:m?s|%)
 const LONGEST_UNBROKEN = 22
 
 /** Words like all others, until the script gives them their roles. */
-function Handled({ handle, children }: { handle: Handle; children: ReactNode }) {
+function Handled({ handle, children }: { handle: FigureHandle; children: ReactNode }) {
   const figure = use(AroundContext).figures.find(({ name }) => name === handle.figure)
   const dial = handle.is === 'number' ? figure?.numbers[handle.number] : undefined
   const own = {
@@ -90,7 +91,9 @@ function Handled({ handle, children }: { handle: Handle; children: ReactNode }) 
   if (handle.is !== 'number' || !figure || !dial) return <span {...own}>{children}</span>
   return (
     <span {...own} data-number={handle.number}>
-      <span data-widest={longestOf(valuesOf(dial).map((value) => dialText(figure, handle.number, value)))}>
+      <span
+        data-widest={longestOf(getControlValues(dial).map((value) => formatControlValue(figure, handle.number, value)))}
+      >
         {children}
       </span>
     </span>
@@ -100,8 +103,8 @@ function Handled({ handle, children }: { handle: Handle; children: ReactNode }) 
 export const longestOf = (texts: readonly string[]): string =>
   texts.reduce((longest, text) => (text.length > longest.length ? text : longest), '')
 
-export function addressOf(link: Link, { addresses, covers }: Around): string {
-  if (link.is === 'web') return link.address
+export function addressOf(link: LinkNode, { addresses, covers }: Around): string {
+  if (link.is === 'web') return link.url
   if (link.is === 'essay') {
     const cover = covers.find(({ number }) => number === link.chapter)
     return cover ? addresses.chapter(cover) : addresses.contents

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { chapters } from '../../../view-model/essay/chapters.ts'
-import type { Block } from '../../../view-model/essay/essay.ts'
-import { readEssay } from '../../../view-model/essay/parser/read-essay.ts'
+import type { EssayBlock } from '../../../view-model/essay/essay.ts'
+import { parseEssay } from '../../../view-model/essay/parser/parse-essay.ts'
 import { scenesOf } from './scenes.ts'
 
 test.each(chapters)('the scenes of $name hold each block once, in its order', async ({ markdown }) => {
-  const { essay } = readEssay(await markdown())
+  const { essay } = parseEssay(await markdown())
   const { scenes, rule } = scenesOf(essay)
   const shown = scenes.flatMap(({ before, figure, held, after }) =>
     before.concat(figure === undefined ? [] : [{ is: 'figure', figure }], held, after),
@@ -14,18 +14,18 @@ test.each(chapters)('the scenes of $name hold each block once, in its order', as
 })
 
 test('each of two figures under one heading is held for its own words, and for one paragraph more', () => {
-  const plain: Block = { is: 'paragraph', words: ['So it is.'] }
-  const verb = (figure: string): Block => ({
+  const plain: EssayBlock = { is: 'paragraph', words: ['So it is.'] }
+  const verb = (figure: string): EssayBlock => ({
     is: 'paragraph',
     words: [{ is: 'act', act: 'cut', figure, words: ['Cut'] }],
   })
-  const [a, b] = ['a', 'b'].map((figure): Block => ({ is: 'figure', figure })) as [Block, Block]
+  const [a, b] = ['a', 'b'].map((figure): EssayBlock => ({ is: 'figure', figure })) as [EssayBlock, EssayBlock]
   const blocks = [plain, a, plain, verb('a'), plain, plain, verb('b'), b, plain, plain]
   const { scenes } = scenesOf({
     title: '',
     question: '',
     minutes: 1,
-    doors: [],
+    footerLinks: [],
     figures: [],
     sections: [{ blocks }],
   })

@@ -1,16 +1,22 @@
-import { marksIn, wordsIn, type Block, type Essay, type Words } from '../../../view-model/essay/essay.ts'
+import {
+  getInlineElements,
+  getSectionTexts,
+  type EssayBlock,
+  type Essay,
+  type RichText,
+} from '../../../view-model/essay/essay.ts'
 
 /** A stretch of prose with one figure at most. On a wide page it stands beside all of it; on a narrow one above what is `held`. */
 export interface Scene {
   readonly heading: string | undefined
-  readonly before: readonly Block[]
+  readonly before: readonly EssayBlock[]
   readonly figure: string | undefined
-  readonly held: readonly Block[]
-  readonly after: readonly Block[]
+  readonly held: readonly EssayBlock[]
+  readonly after: readonly EssayBlock[]
 }
 
 /** The essay's blocks in their order, and apart from them the sentence to remember, if it is the last. */
-export function scenesOf({ sections }: Essay): { scenes: readonly Scene[]; rule: Words | undefined } {
+export function scenesOf({ sections }: Essay): { scenes: readonly Scene[]; rule: RichText | undefined } {
   const last = sections.at(-1)?.blocks.at(-1)
   const rule = last?.is === 'rule' ? last : undefined
   const scenes = sections.flatMap(({ heading, blocks }) =>
@@ -20,7 +26,7 @@ export function scenesOf({ sections }: Essay): { scenes: readonly Scene[]; rule:
 }
 
 /** Between two figures, the second one's part begins after the last words that belong to the first. */
-function byFigure(blocks: readonly Block[]): readonly (readonly Block[])[] {
+function byFigure(blocks: readonly EssayBlock[]): readonly (readonly EssayBlock[])[] {
   const [first, second] = blocks.flatMap((block, at) => (block.is === 'figure' ? [{ ...block, at }] : []))
   if (!first || !second) return [blocks]
   const lastOwn = blocks.slice(0, second.at).findLastIndex((block) => speaksOf(block, first.figure))
@@ -29,7 +35,7 @@ function byFigure(blocks: readonly Block[]): readonly (readonly Block[])[] {
 }
 
 /** A figure is held for all words that belong to it, and for one block more, which tends to say what was seen. */
-function sceneOf(heading: string | undefined, blocks: readonly Block[]): Scene {
+function sceneOf(heading: string | undefined, blocks: readonly EssayBlock[]): Scene {
   const at = blocks.findIndex((block) => block.is === 'figure')
   const block = blocks[at]
   if (block?.is !== 'figure') return { heading, before: blocks, figure: undefined, held: [], after: [] }
@@ -44,7 +50,7 @@ function sceneOf(heading: string | undefined, blocks: readonly Block[]): Scene {
   }
 }
 
-const speaksOf = (block: Block, figure: string): boolean =>
-  wordsIn({ blocks: [block] })
-    .flatMap(marksIn)
+const speaksOf = (block: EssayBlock, figure: string): boolean =>
+  getSectionTexts({ blocks: [block] })
+    .flatMap(getInlineElements)
     .some((mark) => 'figure' in mark && mark.figure === figure)

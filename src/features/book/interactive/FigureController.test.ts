@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { loadScenario } from '../../../content/scenario-registry.ts'
-import { readEssay } from '../../../view-model/essay/parser/read-essay.ts'
+import { parseEssay } from '../../../view-model/essay/parser/parse-essay.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { ALONE_MS, REST_MS, FigureController } from './FigureController.ts'
 import { BETWEEN_SHOWINGS_MS, SHOWINGS } from './autoplay.ts'
@@ -30,7 +30,7 @@ beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] 
 afterEach(() => void vi.useRealTimers())
 
 async function inSight(runs: 'live' | 'whole', isStill = false) {
-  const [figure] = readEssay(chapter(runs)).essay.figures
+  const [figure] = parseEssay(chapter(runs)).essay.figures
   if (!figure) throw new Error('The chapter has a figure')
   const running = new FigureController(figure, {
     origin: await loadScenario('E3'),

@@ -1,9 +1,9 @@
 import type { Micros, Protocol } from '../../../core/engine/protocol.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import type { Figure, Setting } from '../../../view-model/essay/figure.ts'
-import { momentOf, scenarioOf } from '../../../view-model/essay/figure-scenario.ts'
-import { keyOf, startOf } from '../../../view-model/essay/setting.ts'
-import { settle, warmUp } from '../../../view-model/essay/key-moment.ts'
+import type { Figure, FigureSetting } from '../../../view-model/essay/figure.ts'
+import { getFigureStartTime, buildFigureScenario } from '../../../view-model/essay/figure-scenario.ts'
+import { getSettingKey, getDefaultSetting } from '../../../view-model/essay/figure-settings.ts'
+import { seekToKeyMoment, skipWarmUp } from '../../../view-model/essay/key-moment.ts'
 import { createPlayer, type UntimedIntervention, type Player } from '../../../runtime/player/player.ts'
 import { Run } from '../../../runtime/run.ts'
 import { inTurns } from '../../../ui/state/time-slicing.ts'
@@ -18,7 +18,7 @@ const FINGER_RESTS_MS = 180
 
 /** A run on the stage. */
 export interface Shown {
-  readonly setting: Setting
+  readonly setting: FigureSetting
   readonly player: Player
   /** Where a live one begins, and a whole one stands. */
   readonly at: Micros
@@ -38,7 +38,7 @@ export interface Surroundings {
 /** What one figure does over time: what is set, which run is shown, when it plays, and when it begins again. It draws nothing. */
 export class FigureController {
   /** As the prose shows it; the run may be a moment behind. */
-  setting: Setting
+  setting: FigureSetting
   shown: Shown | undefined
   readonly figure: Figure
   private readonly around: Surroundings
@@ -55,7 +55,7 @@ export class FigureController {
   constructor(figure: Figure, around: Surroundings) {
     this.figure = figure
     this.around = around
-    this.setting = startOf(figure)
+    this.setting = getDefaultSetting(figure)
   }
 
   get canUndo(): boolean {
@@ -126,7 +126,7 @@ export class FigureController {
     if (!this.isLive && player.getState().status === 'ended') player.seekToStart()
     player.intervene(...lines)
     if (this.around.isStill() && this.wish !== 'play')
-      return this.isLive ? settle(this.figure, setting, player) : player.seekToEnd()
+      return this.isLive ? seekToKeyMoment(this.figure, setting, player) : player.seekToEnd()
     this.wish = 'play'
     // At its end, this lets it go on.
     player.play()
@@ -176,11 +176,11 @@ export class FigureController {
   /** Each run that was begun is shown, so that the stage follows a finger that never rests. */
   private async catchUp(): Promise<void> {
     const { figure } = this
-    while (!this.shown || keyOf(figure, this.shown.setting) !== keyOf(figure, this.setting)) {
+    while (!this.shown || getSettingKey(figure, this.shown.setting) !== getSettingKey(figure, this.setting)) {
       const { setting } = this
-      const scenario = scenarioOf(figure, this.around.origin, setting)
+      const scenario = buildFigureScenario(figure, this.around.origin, setting)
       const run = Run.create(scenario, await this.around.protocolOf(scenario))
-      const at = momentOf(figure, scenario)
+      const at = getFigureStartTime(figure, scenario)
       await playUntil(run, this.isLive ? at : Infinity)
       const player = this.playerOf(run, setting, at)
       // The prose goes on: the same cut, with another rule.
@@ -190,12 +190,12 @@ export class FigureController {
     }
   }
 
-  private playerOf(run: Run, setting: Setting, at: Micros): Player {
+  private playerOf(run: Run, setting: FigureSetting, at: Micros): Player {
     const player = createPlayer({ run, at })
     if (!this.isLive) player.setSpeed(speedOfShowing(run.plan, at))
     else if (this.around.isStill() && this.wish !== 'play') {
-      if (Object.keys(this.figure.acts).length > 0) warmUp(player)
-      else settle(this.figure, setting, player)
+      if (Object.keys(this.figure.acts).length > 0) skipWarmUp(player)
+      else seekToKeyMoment(this.figure, setting, player)
     }
     const whileShown = (hear: () => void) => () => (player === this.shown?.player ? hear() : undefined)
     player.subscribe(whileShown(() => this.heard()))
@@ -268,7 +268,7 @@ export class FigureController {
       if (this.isActedOn && (!this.isSeen || (this.isLive && this.mayPlay()))) this.afresh()
       if (this.isSeen || this.past.length === 0) return
       this.past = []
-      this.setting = startOf(this.figure)
+      this.setting = getDefaultSetting(this.figure)
       this.around.onChange()
       void this.wake()
     })

@@ -1,7 +1,7 @@
 import { mountFigure, type MountedFigure } from '../../../ui/stage/figure/mount.ts'
 import { ScenarioError } from '../../../core/engine/errors.ts'
-import type { Figure, Sentence } from '../../../view-model/essay/figure.ts'
-import { ownSentenceAt, sentenceBeforehand } from '../../../view-model/essay/own-sentence.ts'
+import type { Figure, FigureCaption } from '../../../view-model/essay/figure.ts'
+import { getAuthoredCaption, getPrecomputedCaption } from '../../../view-model/essay/authored-caption.ts'
 import type { UntimedIntervention, Player } from '../../../runtime/player/player.ts'
 import { mountStrip } from '../../../ui/timeline/strip/mount.ts'
 import { lookTogether } from '../../../ui/state/throttled-subscribe.ts'
@@ -33,14 +33,14 @@ type Parts = Pick<HTMLElementTagNameMap, 'a' | 'button' | 'span'> & Pick<SVGElem
 
 /** What the lab would say: needed only after a touch that the figure has no sentence for. */
 let lab: Awaited<ReturnType<typeof importLab>> | undefined
-const importLab = () => import('../../../view-model/essay/sentence.ts')
+const importLab = () => import('../../../view-model/essay/figure-caption.ts')
 const loadLab = async () => (lab = await importLab())
 
 /** One `figure.essay-figure` of the page, kept as its run is: the stage, the sentence and the three tools. */
 export class FigureView {
   readonly running: FigureController
   readonly box: HTMLElement
-  sentence: Sentence = { lead: '', rest: '' }
+  sentence: FigureCaption = { lead: '', rest: '' }
   stage: MountedFigure | undefined
   private readonly page: Page
   private player: Player | undefined
@@ -136,17 +136,17 @@ export class FigureView {
 
   private look(): undefined {
     const { figure, setting, shown } = this.running
-    const ahead = shown?.setting === setting ? undefined : sentenceBeforehand(figure, setting)
+    const ahead = shown?.setting === setting ? undefined : getPrecomputedCaption(figure, setting)
     if (ahead) this.say(ahead)
     if (ahead || !shown) return
     const [run, { moment }] = [shown.player.run(), shown.player.getState()]
-    const sentence = (lab?.sentenceAt ?? ownSentenceAt)(figure, shown.setting, run, moment)
+    const sentence = (lab?.getFigureCaption ?? getAuthoredCaption)(figure, shown.setting, run, moment)
     // Nothing is said rather than what was true before.
     this.say(sentence ?? { lead: '', rest: '' })
     if (!sentence) loadLab().then(() => this.look(), this.fail)
   }
 
-  private say(sentence: Sentence): void {
+  private say(sentence: FigureCaption): void {
     const { lead, rest } = sentence
     if (lead === this.sentence.lead && rest === this.sentence.rest) return
     this.sentence = sentence

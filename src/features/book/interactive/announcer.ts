@@ -1,4 +1,4 @@
-import type { Sentence } from '../../../view-model/essay/figure.ts'
+import type { FigureCaption } from '../../../view-model/essay/figure.ts'
 
 /** What changes sooner is not read out. */
 const SETTLES_MS = 700
@@ -11,7 +11,7 @@ export function voiceIn(parent: HTMLElement, signal: AbortSignal) {
   let heard: string | undefined
   let latest = ''
   let timer: ReturnType<typeof setTimeout> | undefined
-  return ({ lead, rest }: Sentence, isTouch: boolean): void => {
+  return ({ lead, rest }: FigureCaption, isTouch: boolean): void => {
     latest = lead + rest
     const shape = latest.replaceAll(/[\d,.]+/g, '')
     if (shape === heard && !isTouch) return

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
 import { isSameRun } from '../../../core/engine/user-edits.ts'
 import { chapters } from '../../../view-model/essay/chapters.ts'
-import { readEssay } from '../../../view-model/essay/parser/read-essay.ts'
-import { scenarioOf } from '../../../view-model/essay/figure-scenario.ts'
+import { parseEssay } from '../../../view-model/essay/parser/parse-essay.ts'
+import { buildFigureScenario } from '../../../view-model/essay/figure-scenario.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { hasCustomText, openShareLink, hasOnlyKnownText } from '../../../runtime/share-link/share-run.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
@@ -15,10 +15,10 @@ const AT_US = 1000
 test.each(chapters)(
   'each figure of $name opens in the lab as the same run, in words that are the book’s',
   async ({ markdown }) => {
-    const { figures } = readEssay(await markdown()).essay
+    const { figures } = parseEssay(await markdown()).essay
     for (const figure of figures) {
       const origin = await loadScenario(figure.scenario)
-      const scenario = scenarioOf(figure, origin)
+      const scenario = buildFigureScenario(figure, origin)
       const protocol = await loadProtocolFor(scenario)
       const player = createPlayer({ run: Run.create(scenario, protocol), at: AT_US })
       player.intervene(...(Object.values(figure.acts)[0] ?? []))

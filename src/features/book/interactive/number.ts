@@ -1,5 +1,5 @@
-import type { Dial } from '../../../view-model/essay/figure.ts'
-import { dialText, valuesOf } from '../../../view-model/essay/setting.ts'
+import type { NumberControl } from '../../../view-model/essay/figure.ts'
+import { formatControlValue, getControlValues } from '../../../view-model/essay/figure-settings.ts'
 import { strings } from '../strings.ts'
 import type { Handle } from './FigureView.ts'
 
@@ -24,10 +24,10 @@ const keys: Readonly<Record<string, number>> = {
 }
 
 /** A number of the prose is dragged, tapped at either end, or stepped by keys. Returns what shows its present value. */
-export function handleNumber(handle: Handle, name: string, dial: Dial): () => void {
+export function handleNumber(handle: Handle, name: string, dial: NumberControl): () => void {
   const { element, view, touch, signal } = handle
   const { running } = view
-  const values = valuesOf(dial)
+  const values = getControlValues(dial)
   const last = values.length - 1
   const place = () =>
     Math.max(
@@ -85,7 +85,7 @@ export function handleNumber(handle: Handle, name: string, dial: Dial): () => vo
     const value = Number(running.setting[name])
     if (element.ariaValueNow === String(value)) return
     element.ariaValueNow = String(value)
-    element.ariaValueText = dialText(running.figure, name, value)
+    element.ariaValueText = formatControlValue(running.figure, name, value)
     element.firstElementChild?.replaceChildren(element.ariaValueText)
     element.style.setProperty('--share', String(place() / last))
   }

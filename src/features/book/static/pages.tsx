@@ -1,8 +1,8 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { chapters, type Chapter } from '../../../view-model/essay/chapters.ts'
-import { coverOf } from '../../../view-model/essay/cover.ts'
-import { EssayError } from '../../../view-model/essay/error.ts'
-import { openEssay } from '../../../view-model/essay/open.ts'
+import { extractCover } from '../../../view-model/essay/cover.ts'
+import { EssayError } from '../../../view-model/essay/essay-error.ts'
+import { openEssay } from '../../../view-model/essay/open-essay.ts'
 import { fromBook } from '../addresses.ts'
 import { castOf } from '../figure-data.ts'
 import { originOf, type FigureData, type ReadChapter } from '../chapter.ts'
@@ -34,7 +34,7 @@ export const names: readonly string[] = ['index', ...chapters.map(({ name }) => 
  */
 export async function pageOf(name: string, hasStills: boolean): Promise<Page | undefined> {
   const covers = await Promise.all(
-    chapters.map(async ({ markdown, ...place }) => Object.assign(place, coverOf(await markdown()))),
+    chapters.map(async ({ markdown, ...place }) => Object.assign(place, extractCover(await markdown()))),
   )
   const around: Around = { addresses: fromBook, covers, figures: [] }
   const chapter = chapters.find((each) => each.name === name)

@@ -1,10 +1,10 @@
 import { drawStill } from '../../../ui/stage/render-static.ts'
 import type { Scenario } from '../../../core/engine/scenario.ts'
-import { marksIn, wordsIn, type Essay } from '../../../view-model/essay/essay.ts'
+import { getInlineElements, getSectionTexts, type Essay } from '../../../view-model/essay/essay.ts'
 import type { Figure } from '../../../view-model/essay/figure.ts'
-import { momentOf, scenarioOf } from '../../../view-model/essay/figure-scenario.ts'
-import { sentenceAt } from '../../../view-model/essay/sentence.ts'
-import { settle, warmUp } from '../../../view-model/essay/key-moment.ts'
+import { getFigureStartTime, buildFigureScenario } from '../../../view-model/essay/figure-scenario.ts'
+import { getFigureCaption } from '../../../view-model/essay/figure-caption.ts'
+import { seekToKeyMoment, skipWarmUp } from '../../../view-model/essay/key-moment.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import type { Box } from '../../../view-model/scene/layout/sizes.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
@@ -14,17 +14,17 @@ import { stillSizes, type KeyMoment } from '../components/FigureBox.tsx'
 
 /** A whole figure as it stands at first; a live one with what has come of the first thing that the prose does to it. Needs a document. */
 export async function tellingOf(figure: Figure, origin: Scenario, { sections }: Essay): Promise<KeyMoment> {
-  const scenario = scenarioOf(figure, origin)
+  const scenario = buildFigureScenario(figure, origin)
   const player = createPlayer({
     run: Run.create(scenario, await loadProtocolFor(scenario)),
-    at: momentOf(figure, scenario),
+    at: getFigureStartTime(figure, scenario),
   })
   if (figure.runs === 'live') {
-    const marks = sections.flatMap(wordsIn).flatMap(marksIn)
+    const marks = sections.flatMap(getSectionTexts).flatMap(getInlineElements)
     const [first] = marks.flatMap((mark) => (mark.is === 'act' && mark.figure === figure.name ? [mark.act] : []))
-    warmUp(player)
+    skipWarmUp(player)
     if (first !== undefined) player.intervene(...(figure.acts[first] ?? []))
-    settle(figure, {}, player)
+    seekToKeyMoment(figure, {}, player)
   }
   const run = player.run()
   const { at, moment } = player.getState()
@@ -32,7 +32,7 @@ export async function tellingOf(figure: Figure, origin: Scenario, { sections }: 
   const still = async (size: Pick<Box, 'width' | 'height'>) =>
     strip ? stillStrip(run, strip, { ...size, scale: 1 }) : drawStill(run, at, { ...size, scale: 1 })
   return {
-    sentence: sentenceAt(figure, {}, run, moment),
+    sentence: getFigureCaption(figure, {}, run, moment),
     narrow: await still(stillSizes.narrow),
     wide: await still(stillSizes.wide),
   }

@@ -3,7 +3,7 @@ import type { Plan } from '../../../core/engine/plan.ts'
 import { getRoleChanges } from '../../../core/engine/role-history.ts'
 import type { Moment } from '../../../core/engine/timeline.ts'
 import type { StripSpec } from '../../../view-model/essay/figure.ts'
-import { lanesIn, numberAt } from '../../../view-model/essay/figure-scenario.ts'
+import { getStripLaneNodes, getNumberAtPath } from '../../../view-model/essay/figure-scenario.ts'
 import { lastingIn, splitsIn } from '../../../view-model/scene/fault-intervals.ts'
 import { logBookOf } from '../../../view-model/scene/logs/merged-log.ts'
 import { calledIn, roleText, upText } from '../../../view-model/scene/nodes.ts'
@@ -53,7 +53,7 @@ export function stripOf(run: Run, spec: StripSpec): Strip {
   const { timeline, plan } = run
   timeline.advanceTo(plan.endsAt)
   const end = timeline.momentAt(plan.endsAt)
-  const shown = lanesIn(plan, spec)
+  const shown = getStripLaneNodes(plan, spec)
   const world = timeline.worldAt(end)
   const refused = new Set(world.operations.flatMap(({ op, outcome }) => (outcome === 'failed' ? op.id : [])))
   const calls = callsOf(plan, world, { fates: new Map(), broken: [], isVeiled: true })
@@ -85,7 +85,7 @@ export function stripOf(run: Run, spec: StripSpec): Strip {
 function versusOf({ scenario }: Plan, spec: StripSpec): readonly StripLane[] {
   if (!spec.versus) return []
   const { name, fromMs, of, times } = spec.versus
-  const [from, lasts] = [msToMicros(fromMs), msToMicros(numberAt(scenario, of) * times)]
+  const [from, lasts] = [msToMicros(fromMs), msToMicros(getNumberAtPath(scenario, of) * times)]
   const bar: Bar = { from, to: from + lasts, is: 'versus', text: lengthText(lasts, spec), isTold: true }
   return [{ node: undefined, name, isClient: false, bars: [bar], dots: [] }]
 }

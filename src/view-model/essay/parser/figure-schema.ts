@@ -16,58 +16,56 @@ import {
   integerRangeSchema,
 } from '../../../core/engine/schema.ts'
 
-/** What may stand in a figure's block. */
-
-const word = 'one word of letters and digits'
+const nameHint = 'one word of letters and digits'
 export const nameSchema = v.pipe(
-  v.string(word),
-  v.regex(/^[A-Za-z][A-Za-z0-9]{0,31}$/, word),
+  v.string(nameHint),
+  v.regex(/^[A-Za-z][A-Za-z0-9]{0,31}$/, nameHint),
   v.check((name) => !(name in Object.prototype), 'a name that is no field of every object'),
 )
 
-/** `v.recordSchema` would drop `constructor` and its kin in silence. */
-const byName = <const Item extends v.GenericSchema>(item: Item, key: v.GenericSchema<string> = nameSchema) =>
+/** A record schema that rejects keys such as `constructor`, which Valibot would drop silently. */
+const recordOf = <const Item extends v.GenericSchema>(item: Item, key: v.GenericSchema<string> = nameSchema) =>
   v.pipe(
     recordSchema,
     v.check(
-      (all) => Object.keys(all).length <= inputLimits.shortListItems,
+      (entries) => Object.keys(entries).length <= inputLimits.shortListItems,
       `at most ${inputLimits.shortListItems} names`,
     ),
     v.check(
-      (all) => Object.keys(all).every((name) => !(name in Object.prototype) && name !== 'prototype'),
+      (entries) => Object.keys(entries).every((name) => !(name in Object.prototype) && name !== 'prototype'),
       'names that are no fields of every object',
     ),
     v.record(key, item),
   )
 
-/** One, or a list of them; it comes out as a list. */
-const some = <const Item extends v.GenericSchema>(item: Item) => {
-  const [list, one] = [
+/** Accepts one item or a list of items, and always outputs a list. */
+const oneOrMany = <const Item extends v.GenericSchema>(item: Item) => {
+  const [list, single] = [
     shortListSchema(item),
     v.pipe(
       item,
-      v.transform((only: v.InferOutput<Item>) => [only]),
+      v.transform((value: v.InferOutput<Item>) => [value]),
     ),
   ]
-  return v.lazy((input) => (Array.isArray(input) ? list : one))
+  return v.lazy((input) => (Array.isArray(input) ? list : single))
 }
 
-const dotted = 'a path into the scenario, such as knobs.timeoutMs or script.0.atMs'
+const pathHint = 'a path into the scenario, such as knobs.timeoutMs or script.0.atMs'
 const path = v.pipe(
   textSchema,
-  v.regex(/^[A-Za-z]\w*(\.\w+){0,7}$/, dotted),
-  v.check((each) => each.split('.').every((key) => !(key in Object.prototype)), dotted),
+  v.regex(/^[A-Za-z]\w*(\.\w+){0,7}$/, pathHint),
+  v.check((input) => input.split('.').every((key) => !(key in Object.prototype)), pathHint),
 )
 
-const dial = v.pipe(
+const numberControl = v.pipe(
   objectSchema({
-    /** The number stands at these paths, or is added to what stands at those. */
-    sets: v.optional(some(path), []),
-    adds: v.optional(some(path), []),
+    /** Scenario paths that are set to the number. For the paths in `adds`, the number is added instead. */
+    sets: v.optional(oneOrMany(path), []),
+    adds: v.optional(oneOrMany(path), []),
     from: numberSchema,
     to: numberSchema,
     by: positiveSchema,
-    /** Left out: `from`. */
+    /** Initial value. Defaults to `from`. */
     starts: v.optional(numberSchema),
   }),
   v.check(({ sets, adds }) => sets.length + adds.length > 0, 'a number that `sets` or `adds` something'),
@@ -83,18 +81,18 @@ const optionNames = v.pipe(
   shortListSchema(nameSchema),
   v.transform((names): Record<string, unknown> => Object.fromEntries(names.map((name) => [name, name]))),
 )
-const optionValues = byName(v.unknown())
-const choice = objectSchema({
-  /** A path; or `variant`, and then an option may be null: the scenario as it stands. */
+const optionValues = recordOf(v.unknown())
+const choiceControl = objectSchema({
+  /** A scenario path, or `variant`. With `variant`, a null option selects the base scenario. */
   sets: path,
-  /** The value of each option, or a list of options that are their own values. It starts with the first. */
+  /** Maps option names to values, or lists names that are their own values. The first is the default. */
   of: v.pipe(
     v.lazy((input) => (isRecord(input) ? optionValues : optionNames)),
     v.check((options) => Object.keys(options).length > 1, 'two options or more'),
   ),
 })
 
-/** As in a scenario's `expect`. `view-model/essay/metrics.ts` has what can be measured. */
+/** A bound on a metric, as in a scenario's `expect`. `view-model/essay/metrics.ts` defines the metrics. */
 const condition = objectSchema({
   measure: textSchema,
   min: v.optional(numberSchema),
@@ -102,62 +100,63 @@ const condition = objectSchema({
   is: v.optional(v.union([textSchema, numberSchema], 'text or a number')),
 })
 
-const saying = objectSchema({
-  /** All must hold. */
-  if: v.optional(some(condition), []),
-  /** `**What has become of somebody.** Why.` `{ok}` stands for a measure, and `{ok|page|pages}` for the word that fits it. */
+const captionRule = objectSchema({
+  /** Conditions that must all hold for this caption to be shown. */
+  if: v.optional(oneOrMany(condition), []),
+  /** Caption template: `**Outcome.** TxnAbortReason.` `{ok}` is a metric; `{ok|page|pages}` picks a plural. */
   say: textSchema,
-  /** Its conditions alone make it true, so it is also said after a touch that is none of the figure's acts. */
+  /** Allows this caption even after the reader applies an intervention that is not in the figure's `acts`. */
   anyhow: v.optional(booleanSchema),
 })
 
-const afterPath = v.strictTuple([path, msSchema], 'a time in ms, or [path, ms later]')
-const places = byName(v.strictTuple([numberSchema, numberSchema], 'a pair of numbers'), idSchema)
+const relativeTime = v.strictTuple([path, msSchema], 'a time in ms, or [path, ms later]')
+const positions = recordOf(v.strictTuple([numberSchema, numberSchema], 'a pair of numbers'), idSchema)
 
-/** A whole run as lanes along its time, where the figure speaks of durations: who waits, who works, who is off. */
+/** A Gantt-style chart of a whole run, with one lane per node, for figures about durations. */
 const strip = objectSchema({
-  /** Stands above the lanes, and says what the bars are. */
+  /** Heading above the lanes that explains the bars. */
   title: v.optional(textSchema),
-  /** A server's lane has a bar for as long as its disc would say one of these: `[19 of 20 up]`. */
+  /** A server's lane shows a bar while its status on the stage is one of these, e.g. `[19 of 20 up]`. */
   while: v.optional(shortListSchema(textSchema)),
-  /** Whose lanes, from the top. Left out: the clients', then the servers'. */
+  /** Node ids, from top to bottom. Defaults to the clients, then the servers. */
   lanes: v.optional(shortListSchema(idSchema)),
-  /** Left out: from the beginning, and to the last answer. */
+  /** Start and end of the time axis. Defaults to the start of the run and the last response. */
   fromMs: v.optional(nonNegativeMsSchema),
   toMs: v.optional(nonNegativeMsSchema),
-  /** What so many ms of the run stand for, the smallest first: `[{ ms: 1, name: min }, { ms: 60, name: h }]`. */
+  /** Display units for simulated time, smallest first: `[{ ms: 1, name: min }, { ms: 60, name: h }]`. */
   units: v.optional(shortListSchema(objectSchema({ ms: positiveSchema, name: textSchema }))),
-  /** A server's lane shows how many wait there, in place of what it has at work. */
+  /** Shows each server's queue length instead of its work in progress. */
   queues: v.optional(booleanSchema),
-  /** The servers are shown twice: by their own clocks, as their logs have it, and as it was. */
+  /** Shows the servers twice: by their local clocks (as in their logs) and by real time. */
   clocks: v.optional(booleanSchema),
-  /** One more lane, to compare the run with: a bar that lasts so many `times` the ms that stand at a path. */
+  /** An extra lane for comparison. Its bar lasts `times` × the duration at the scenario path `of`. */
   versus: v.optional(objectSchema({ name: textSchema, fromMs: nonNegativeMsSchema, of: path, times: positiveSchema })),
 })
 
+/** Schema of an essay's figure block. Authors' files use these keys, so they must not be renamed. */
 export const figureSchema = objectSchema({
-  /** The id of one in the library. */
+  /** Id of a library scenario. */
   scenario: idSchema,
   variant: v.optional(idSchema),
-  /** `live` plays, and says what is so now; `whole` is played to its end at once, and says what came of it. */
+  /** `live` animates the run and describes its state. `whole` runs it at once and gives the outcome. */
   runs: v.picklist(['live', 'whole'], '"live" or "whole"'),
-  /** In ms: where a whole run is shown, or a live one begins. `[script.0.atMs, 500]`: so long after that time, wherever it was moved. */
-  at: v.optional(v.lazy((input) => (Array.isArray(input) ? afterPath : nonNegativeMsSchema))),
-  /** A merge patch on the scenario, as in `variants`. */
+  /** Initial time shown, in ms. `[script.0.atMs, 500]` means 500 ms after the time at that path. */
+  at: v.optional(v.lazy((input) => (Array.isArray(input) ? relativeTime : nonNegativeMsSchema))),
+  /** A merge patch applied to the scenario, as in `variants`. */
   change: v.optional(recordSchema),
-  /** Where nodes stand, as shares of the stage; and where on a phone. */
-  places: v.optional(places),
-  upright: v.optional(places),
-  /** The scenario's `stage`: other words for roles and answers, clocks, who is left out. */
+  /** Node positions as fractions of the stage size. `upright` is the same for phones. */
+  places: v.optional(positions),
+  upright: v.optional(positions),
+  /** The scenario's `stage` options: labels for roles and responses, clocks and hidden nodes. */
   stage: v.optional(stageOptionsSchema),
-  /** In place of the stage. */
+  /** Shows a strip chart instead of the stage. */
   strip: v.optional(strip),
-  numbers: v.optional(byName(dial), {}),
-  choices: v.optional(byName(choice), {}),
-  /** Lines as in `script`, without their times. */
-  acts: v.optional(byName(shortListSchema(recordSchema)), {}),
-  /** So many seeds of each setting are played beforehand; 1 for a figure that is too slow to be played under a finger. */
+  numbers: v.optional(recordOf(numberControl), {}),
+  choices: v.optional(recordOf(choiceControl), {}),
+  /** Actions that the reader can trigger, by name. Each is a list of interventions without times. */
+  acts: v.optional(recordOf(shortListSchema(recordSchema)), {}),
+  /** Number of seeds to precompute per setting. Use 1 for a figure that is too slow to run interactively. */
   over: v.optional(integerRangeSchema(1, inputLimits.shortListItems)),
-  /** The first that holds is said. */
-  says: v.pipe(shortListSchema(saying), v.minLength(1, 'one sentence or more')),
+  /** Caption rules. The first rule whose conditions hold is shown. */
+  says: v.pipe(shortListSchema(captionRule), v.minLength(1, 'one sentence or more')),
 })

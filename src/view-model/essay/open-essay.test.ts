@@ -2,25 +2,25 @@ import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { inputLimits } from '../../core/engine/input-limits.ts'
-import { EssayError } from './error.ts'
-import { openEssay } from './open.ts'
-import { readEssay } from './parser/read-essay.ts'
+import { EssayError } from './essay-error.ts'
+import { openEssay } from './open-essay.ts'
+import { parseEssay } from './parser/parse-essay.ts'
 
-const format = readFileSync(new URL('../../content/essays/README.md', import.meta.url), 'utf8')
-/** The example that teachers are given. */
-const example = `${/^````markdown\n(.*?)\n````$/ms.exec(format)?.[1]}\n`
+const readme = readFileSync(new URL('../../content/essays/README.md', import.meta.url), 'utf8')
+/** The example essay from the format's README. */
+const example = `${/^````markdown\n(.*?)\n````$/ms.exec(readme)?.[1]}\n`
 
 const open = (markdown: string) => openEssay(markdown, () => Promise.resolve())
 const lineOf = (text: string, part: string): number => text.slice(0, text.indexOf(part)).split('\n').length
 
-test('the example of the format opens, as plain data', async () => {
+test('opens the README example as plain JSON data', async () => {
   const essay = await open(example)
   expect(JSON.parse(JSON.stringify(essay))).toEqual(essay)
   expect(essay).toMatchObject({
     title: 'Dinner',
     question: 'Which of two notes counts?',
     sections: [{ blocks: [{ is: 'paragraph' }, { is: 'figure', figure: 'dinner' }, { is: 'rule' }] }],
-    doors: [
+    footerLinks: [
       { is: 'scenario', scenario: 'D2' },
       { is: 'essay', chapter: 4 },
     ],
@@ -28,21 +28,21 @@ test('the example of the format opens, as plain data', async () => {
   })
 })
 
-test('a file from Windows is the same essay', () => {
-  expect(readEssay(`\uFEFF${example.replaceAll('\n', '\r\n')}`).essay.sections).toEqual(
-    readEssay(example).essay.sections,
+test('ignores a byte order mark and CRLF line endings', () => {
+  expect(parseEssay(`\uFEFF${example.replaceAll('\n', '\r\n')}`).essay.sections).toEqual(
+    parseEssay(example).essay.sections,
   )
 })
 
-test('a link belongs to the figure of its own section, though another is nearer', () => {
+test('binds a link to the figure in its own section even if another is nearer', () => {
   const block = /```figure.*?```/s.exec(example)?.[0] ?? ''
   const text = `# A\n\nB?\n\n${block}\n\n## C\n\n[0.0 s](set:ahead)\n\nD.\n\nE.\n\n${block.replace('dinner', 'supper')}\n`
-  expect(readEssay(text).links).toMatchObject([{ mark: { figure: 'supper' }, line: lineOf(text, '[0.0 s]') }])
+  expect(parseEssay(text).links).toMatchObject([{ link: { figure: 'supper' }, line: lineOf(text, '[0.0 s]') }])
 })
 
-describe('what is wrong is named by its line', () => {
-  /** What stands in the example, what stands there instead, and what is said of its line. */
-  const mistakes = [
+describe('error line numbers', () => {
+  /** Each case: text in the example, its replacement, and the expected error message. */
+  const cases = [
     ['# Dinner', 'Dinner', 'begins with its title'],
     ['Ana writes', '### Ana\n\nwrites', 'every heading begins with “## ”'],
     ['Ana writes', 'Ana <b>writes</b>', 'shows no HTML'],
@@ -75,36 +75,40 @@ describe('what is wrong is named by its line', () => {
     ['  script: [', '  workload: [{ every: 0.1, client: c1, op: read }]\n  script: [', 'requests'],
   ] as const
 
-  test.each(mistakes)('%j as %j', async (was, is, said) => {
-    const refused = await open(example.replace(was, is)).catch((error: unknown) => error)
-    expect(refused).toBeInstanceOf(EssayError)
-    expect(refused).toMatchObject({ line: lineOf(example, was), message: expect.stringContaining(said) })
+  test.each(cases)('rejects %j replaced with %j', async (original, replacement, message) => {
+    const thrown = await open(example.replace(original, replacement)).catch((error: unknown) => error)
+    expect(thrown).toBeInstanceOf(EssayError)
+    expect(thrown).toMatchObject({ line: lineOf(example, original), message: expect.stringContaining(message) })
   })
 })
 
-describe('a stranger’s file', () => {
+describe('untrusted essay files', () => {
   test.each([
-    ['too long', `${example}\n${'Tea.\n\n'.repeat(inputLimits.essayChars)}`, 'at most 50000 characters'],
-    ['a paragraph without an end', `${example}\n${'tea '.repeat(2000)}`, 'without an empty line'],
-    ['quotations in quotations', `${example}\n${'>'.repeat(3000)} a`, 'inside each other'],
-    ['stress within stress', `${example}\n${'*a _a '.repeat(30)}b${' a_ a*'.repeat(30)}`, 'inside each other'],
-    ['brackets in brackets', example.replace('runs: whole', `runs: ${'['.repeat(1500)}${']'.repeat(1500)}`), 'Line'],
-    ['keys in keys', example.replace('runs: whole', `\n${`${'? '.repeat(1900)}\n\n`.repeat(3)}`), 'Line'],
-    ['a value that holds itself', example.replace('runs: whole', 'runs: whole\nplaces: &a { S1: *a }'), 'an alias'],
+    ['too many characters', `${example}\n${'Tea.\n\n'.repeat(inputLimits.essayChars)}`, 'at most 50000 characters'],
+    ['an overlong paragraph', `${example}\n${'tea '.repeat(2000)}`, 'without an empty line'],
+    ['deeply nested quotes', `${example}\n${'>'.repeat(3000)} a`, 'inside each other'],
+    ['deeply nested emphasis', `${example}\n${'*a _a '.repeat(30)}b${' a_ a*'.repeat(30)}`, 'inside each other'],
     [
-      'many runs of many settings',
+      'deeply nested YAML lists',
+      example.replace('runs: whole', `runs: ${'['.repeat(1500)}${']'.repeat(1500)}`),
+      'Line',
+    ],
+    ['deeply nested YAML keys', example.replace('runs: whole', `\n${`${'? '.repeat(1900)}\n\n`.repeat(3)}`), 'Line'],
+    ['a cyclic YAML alias', example.replace('runs: whole', 'runs: whole\nplaces: &a { S1: *a }'), 'an alias'],
+    [
+      'too many precomputed runs',
       example.replace('by: 500', 'by: 50').replace('runs: whole', 'runs: whole\nover: 100'),
       'at most 2000',
     ],
-  ])('is refused where it is %s', async (_, text, said) => {
+  ])('rejects a file with %s', async (_, text, message) => {
     await expect(open(text)).rejects.toMatchObject({
       name: 'EssayError',
-      message: expect.stringContaining(said),
+      message: expect.stringContaining(message),
     })
   })
 
-  test('is read, or refused by a line that it has, wherever it is damaged', () => {
-    const scraps = fc.constantFrom(
+  test('either parses a randomly corrupted file or reports a valid line number', () => {
+    const fragments = fc.constantFrom(
       '',
       '\n',
       '\n\n',
@@ -127,15 +131,15 @@ describe('a stranger’s file', () => {
       '\t',
       '!!x ',
     )
-    const damage = fc.tuple(fc.nat(example.length), fc.nat(12), scraps)
+    const mutation = fc.tuple(fc.nat(example.length), fc.nat(12), fragments)
     fc.assert(
-      fc.property(fc.array(damage, { minLength: 1, maxLength: 3 }), (damages) => {
-        const text = damages.reduce(
-          (all, [at, gone, scrap]) => all.slice(0, at) + scrap + all.slice(at + gone),
+      fc.property(fc.array(mutation, { minLength: 1, maxLength: 3 }), (mutations) => {
+        const text = mutations.reduce(
+          (mutated, [at, deleted, fragment]) => mutated.slice(0, at) + fragment + mutated.slice(at + deleted),
           example,
         )
         try {
-          return readEssay(text).essay.minutes > 0
+          return parseEssay(text).essay.minutes > 0
         } catch (error) {
           return error instanceof EssayError && error.line >= 1 && error.line <= text.split('\n').length
         }

@@ -1,0 +1,57 @@
+import { msToMicros } from '../../core/engine/protocol.ts'
+import { durationText } from '../scene/units.ts'
+import { countText } from '../narration/counterfactual/phrases.ts'
+import { numberText } from '../narration/measures.ts'
+import type { CaptionCondition, CaptionRule, FigureCaption } from './figure.ts'
+import type { MetricValue, MetricReader } from './figure-metrics.ts'
+
+/** Matches `{ok}`, `{waitMs:time}` (shown as `1.5 s`) and `{ok|One page is|# pages are}`. */
+const PLACEHOLDER = /\{([\w.-]+)(?::(time)|\|([^|{}]*)\|([^|{}]*))?\}/g
+
+const getPlaceholders = ({ say }: CaptionRule): readonly string[] =>
+  Array.from(say.matchAll(PLACEHOLDER), ([, name = '']) => name)
+
+/** Returns the names of all metrics used in a caption rule's conditions and template. */
+export const getReferencedMetrics = (rule: CaptionRule): readonly string[] => [
+  ...rule.if.map(({ measure }) => measure),
+  ...getPlaceholders(rule),
+]
+
+/** Whether every brace in the caption template is part of a placeholder. */
+export const isValidCaptionTemplate = ({ say }: CaptionRule): boolean => !/[{}]/.test(say.replaceAll(PLACEHOLDER, ''))
+
+/** Whether a caption rule applies: its conditions are met and every placeholder has a value. */
+export const matchesCaptionRule = (rule: CaptionRule, readMetric: MetricReader): boolean =>
+  rule.if.every((condition) => isMet(condition, readMetric(condition.measure))) &&
+  getPlaceholders(rule).every((name) => readMetric(name) !== null)
+
+function isMet({ min, max, is }: CaptionCondition, value: MetricValue): boolean {
+  if (value === null || (is !== undefined && value !== is)) return false
+  if (min === undefined && max === undefined) return true
+  return typeof value === 'number' && value >= (min ?? -Infinity) && value <= (max ?? Infinity)
+}
+
+export function renderCaption({ say }: CaptionRule, readMetric: MetricReader): FigureCaption {
+  const text = say.replaceAll(
+    PLACEHOLDER,
+    (_, name: string, time: string | undefined, one: string | undefined, many = '', offset: number = 0) => {
+      const value = readMetric(name)
+      if (typeof value !== 'number') return value ?? ''
+      if (time) return durationText(msToMicros(value))
+      const count = Math.round(value)
+      if (one === undefined) return formatDigits(count)
+      const startsSentence = /(?:^|[.?!](?:\*\*)? )(?:\*\*)?$/.test(say.slice(0, offset))
+      const words = String(count === 1 ? one : many).replaceAll(
+        '#',
+        count > 0 && count <= MAX_SPELLED_COUNT ? countText(count) : formatDigits(count),
+      )
+      return startsSentence ? words.charAt(0).toUpperCase() + words.slice(1) : words
+    },
+  )
+  const [, lead = '', rest = text] = /^\*\*(.+?)\*\*(.*)$/s.exec(text) ?? []
+  return { lead, rest }
+}
+
+const MAX_SPELLED_COUNT = 12
+
+const formatDigits = (count: number): string => numberText(count).replace('-', '−')

@@ -1,0 +1,18 @@
+/** A book chapter's number and name, both taken from its file name. */
+export interface ChapterId {
+  /** 1-based chapter number. */
+  readonly number: number
+  /** Base name of the chapter's file and page, e.g. `5-leaders-and-replicas`. */
+  readonly name: string
+}
+
+/** Converts per-file data, keyed by essay path, into a list sorted by chapter number. */
+export const sortChapters = <Data extends object>(
+  files: Readonly<Record<string, Data>>,
+): readonly (ChapterId & Data)[] =>
+  Object.entries(files)
+    .map(([path, data]) => {
+      const name = path.slice('../../content/essays/'.length, -'.md'.length)
+      return { number: Number.parseInt(name, 10), name, ...data }
+    })
+    .toSorted((a, b) => a.number - b.number)

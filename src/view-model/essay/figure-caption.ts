@@ -1,0 +1,35 @@
+import { getUserEditsUpTo } from '../../core/engine/user-edits.ts'
+import type { Moment } from '../../core/engine/timeline.ts'
+import type { Run } from '../../runtime/run.ts'
+import { captionAt } from '../narration/caption.ts'
+import { changeAt } from '../narration/counterfactual/change.ts'
+import { didText } from '../narration/counterfactual/describe-action.ts'
+import type { Figure, FigureCaption, FigureSetting } from './figure.ts'
+import { getAuthoredCaption } from './authored-caption.ts'
+import { getCaptionMoment } from './run-to-end.ts'
+
+/**
+ * Returns a figure's caption: an authored one if it applies, otherwise a generated one. A live figure describes
+ * `moment`; a `whole` figure is simulated to its end and describes that.
+ *
+ * Too slow to call on every frame. Throws `LimitExceededError` if the run has too many steps.
+ */
+export const getFigureCaption = (figure: Figure, setting: FigureSetting, run: Run, moment: Moment): FigureCaption =>
+  getAuthoredCaption(figure, setting, run, moment) ?? generateCaption(figure, run, moment)
+
+/** Describes the last user edit and its effect or, without an edit, the latest event. */
+function generateCaption(figure: Figure, run: Run, shown: Moment): FigureCaption {
+  const moment = getCaptionMoment(figure, run, shown)
+  const edit = getUserEditsUpTo(run.plan, moment.at).at(-1)
+  const change = changeAt(run, moment)
+  const { leaderTitle: title } = run.plan.protocol
+  const roleName = title && figure.stage?.roles?.[title]
+  // Use the figure's own name for the leader role.
+  const withRoleName = (text: string): string => (title && roleName ? text.replaceAll(title, () => roleName) : text)
+  if (!edit || !change) return { lead: withRoleName(captionAt(run, moment).text), rest: '' }
+  const { now, without } = change
+  return {
+    lead: didText(edit, run.plan, moment.at),
+    rest: withRoleName(without ? ` ${now} ${without}` : ` ${now}`),
+  }
+}

@@ -1,0 +1,141 @@
+import { getUserEditsUpTo, getEditInterventions, type UserEdit } from '../../core/engine/user-edits.ts'
+import { findClosestMatch } from '../../lib/closest-match.ts'
+import { msToMicros, type Value } from '../../core/engine/protocol.ts'
+import { formatChoices, ScenarioError, formatValue } from '../../core/engine/errors.ts'
+import type { Moment } from '../../core/engine/timeline.ts'
+import type { NodeView, OperationRecord, World } from '../../core/engine/world.ts'
+import { nameOf } from '../scene/display-names.ts'
+import { answerText } from '../scene/requests.ts'
+import type { Run } from '../../runtime/run.ts'
+import { metricAt } from '../../runtime/verdicts.ts'
+import { reignsUpTo } from '../narration/counterfactual/observable-state.ts'
+import type { Figure, FigureSetting } from './figure.ts'
+import { getDefaultSetting } from './figure-settings.ts'
+import { findMatchingAction } from './match-action.ts'
+
+/** This module defines the metrics for figure captions and conditions. `src/content/essays/README.md` lists them. */
+
+/** The value of a figure metric, or null if there is nothing to measure. */
+export type MetricValue = number | string | null
+export type MetricReader = (name: string) => MetricValue
+
+/** A figure's run at the moment that its caption describes. */
+export interface FigureSnapshot {
+  readonly figure: Figure
+  readonly setting: FigureSetting
+  readonly run: Run
+  readonly moment: Moment
+}
+
+const getWorld = ({ run, moment }: FigureSnapshot): World => run.timeline.worldAt(moment)
+const getEdits = ({ run, moment }: FigureSnapshot): readonly UserEdit[] => getUserEditsUpTo(run.plan, moment.at)
+const getLeaders = ({ run, moment }: FigureSnapshot): readonly string[] => reignsUpTo(run, moment).at(-1)?.leaders ?? []
+const countNodes = (up: NodeView['state']['up'], snapshot: FigureSnapshot): number =>
+  getWorld(snapshot).nodes.filter(({ state }) => state.up === up).length
+
+/** Metrics with the prefix `now.`, such as `now.cut`. They describe the current state only. */
+const currentMetrics = {
+  cut: (snapshot) => Number(getWorld(snapshot).sides.length > 0 || getWorld(snapshot).links.some(({ cut }) => cut)),
+  down: (snapshot) => countNodes('down', snapshot),
+  paused: (snapshot) => countNodes('paused', snapshot),
+  leaders: (snapshot) => getLeaders(snapshot).length,
+  leader(snapshot) {
+    const [leader, other] = getLeaders(snapshot)
+    return leader === undefined || other !== undefined ? null : nameOf(snapshot.run.plan, leader)
+  },
+  atRisk: ({ run, moment }) => [...run.writeStatusesAt(moment).values()].filter(({ fate }) => fate === 'atRisk').length,
+  acts: (snapshot) => getEdits(snapshot).length,
+  act(snapshot) {
+    const interventions = getEdits(snapshot).flatMap(getEditInterventions)
+    const last = interventions.filter(({ atMs }) => atMs === interventions.at(-1)?.atMs)
+    return (last.length > 0 ? findMatchingAction(snapshot.figure, last) : undefined) ?? null
+  },
+} satisfies Record<string, (snapshot: FigureSnapshot) => MetricValue>
+
+/** Returns a client's finished operations in order of completion. */
+const getFinishedOps = ({ state }: NodeView, snapshot: FigureSnapshot): readonly OperationRecord[] =>
+  getWorld(snapshot)
+    .operations.filter(({ client, returnedAt }) => client === state.id && returnedAt !== undefined)
+    .toSorted((a, b) => (a.returnedAt ?? 0) - (b.returnedAt ?? 0))
+
+const toMetricValue = (value: Value | undefined): MetricValue =>
+  value === undefined || value === null ? null : typeof value === 'number' ? value : answerText(value)
+
+/** Per-node metrics: `n1.is`, `c1.told`, `n1.has.dinner`. Other names are run metrics for one client. */
+const nodeMetrics = {
+  is: ({ state }) => state.up,
+  waits: ({ state }, snapshot) =>
+    getWorld(snapshot).operations.filter(({ client, outcome }) => client === state.id && outcome === 'open').length,
+  heard: (node, snapshot) => getFinishedOps(node, snapshot).at(-1)?.outcome ?? null,
+  told: (node, snapshot) => toMetricValue(getFinishedOps(node, snapshot).at(-1)?.value),
+  label: ({ state, client }, { run }) => (client ? null : run.plan.protocol.view(state).label),
+  has({ state, client }, { run }, key) {
+    const copies = client ? [] : run.plan.protocol.replica(state)
+    return toMetricValue(copies.findLast((copy) => copy.key === key && copy.state !== 'undone')?.value)
+  },
+} satisfies Record<string, (node: NodeView, snapshot: FigureSnapshot, key: string) => MetricValue>
+
+/** Returns how much a metric has grown since the last user edit, or since the start if there is none. */
+function getIncrease(snapshot: FigureSnapshot, metric: string): MetricValue {
+  const { run, moment } = snapshot
+  const edit = getEdits(snapshot).at(-1)
+  const before = edit ? metricAt(run, run.timeline.momentAt(msToMicros(edit.intervention.atMs) - 1), metric) : 0
+  const now = metricAt(run, moment, metric)
+  return now === null ? null : now - (before ?? 0)
+}
+
+const hasKey = <T extends object>(object: T, name: string): name is keyof T & string => Object.hasOwn(object, name)
+
+/** Returns a function that computes a figure's metrics by name and caches them. */
+export function createMetricReader(snapshot: FigureSnapshot): MetricReader {
+  const cache = new Map<string, MetricValue>()
+  return (name) => {
+    if (!cache.has(name)) cache.set(name, readMetric(snapshot, name))
+    return cache.get(name) ?? null
+  }
+}
+
+function readMetric(snapshot: FigureSnapshot, name: string): MetricValue {
+  const [first = '', second, key = ''] = name.split('.')
+  if (second === undefined) return metricAt(snapshot.run, snapshot.moment, first)
+  if (first === 'new') return getIncrease(snapshot, second)
+  if (first === 'set') return { ...getDefaultSetting(snapshot.figure), ...snapshot.setting }[second] ?? null
+  if (first === 'now') return hasKey(currentMetrics, second) ? currentMetrics[second](snapshot) : null
+  const node = getWorld(snapshot).nodes.find(({ state }) => state.id === first)
+  if (!node) return null
+  if (hasKey(nodeMetrics, second)) return nodeMetrics[second](node, snapshot, key)
+  return metricAt(snapshot.run, snapshot.moment, second, { client: first, op: key || undefined })
+}
+
+/** The metric names and node ids that exist in a figure's run. */
+interface KnownNames {
+  readonly metrics: readonly string[]
+  readonly nodes: readonly string[]
+}
+
+/** Throws `ScenarioError` if `name` is not a metric that this figure can have. */
+export function assertKnownMetric(name: string, figure: Figure, { metrics, nodes }: KnownNames, path: string): void {
+  const [first = '', second] = name.split('.')
+  const namespaces = new Map<string, readonly string[]>([
+    ...nodes.map((id) => [id, [...Object.keys(nodeMetrics), ...metrics]] as const),
+    ['now', Object.keys(currentMetrics)],
+    ['new', metrics],
+    ['set', Object.keys(getDefaultSetting(figure))],
+    ...(figure.over === undefined ? [] : (['mean', 'runs'] as const).map((prefix) => [prefix, metrics] as const)),
+  ])
+  const names = second === undefined ? metrics : namespaces.get(first)
+  if (!names)
+    throw new ScenarioError(
+      path,
+      formatValue(name),
+      `before the dot ${formatChoices([...namespaces.keys()].toReversed())}`,
+    )
+  const wanted = second ?? first
+  if (names.includes(wanted)) return
+  const suggestion = findClosestMatch(wanted, names)
+  throw new ScenarioError(
+    path,
+    formatValue(name),
+    formatChoices(suggestion ? [suggestion, ...names.filter((other) => other !== suggestion)] : names),
+  )
+}

@@ -1,0 +1,216 @@
+import { Lexer, type MarkedToken, type Token } from 'marked'
+import { inputLimits } from '../../../core/engine/input-limits.ts'
+import { extractCover } from '../cover.ts'
+import { EssayError } from '../essay-error.ts'
+import { plainText } from '../essay.ts'
+import type { EssayBlock, Essay, FigureHandle, LinkNode, EssaySection, RichText } from '../essay.ts'
+import type { Figure } from '../figure.ts'
+import { formatControlValue, getDefaultSetting } from '../figure-settings.ts'
+import { parseFigure, type ParsedFigure } from './parse-figure.ts'
+import { countNewlines, unsupportedTokenError, parseInline, type InlineContext } from './parse-inline.ts'
+
+/** A link or figure handle with its line number in the essay file. */
+export interface LocatedLink {
+  readonly link: FigureHandle | LinkNode
+  readonly line: number
+}
+
+interface ParsedEssay {
+  readonly essay: Essay
+  readonly links: readonly LocatedLink[]
+  /** Returns the file line of a path in a figure's block. */
+  readonly getLine: (figure: Figure, path: string) => number
+}
+
+/** A top-level Markdown block with its position in the file. */
+interface SourceBlock extends Partial<ParsedFigure> {
+  readonly token: MarkedToken
+  readonly line: number
+  /** Number of blocks before this one. */
+  readonly index: number
+  /** Number of headings up to and including this block. */
+  readonly section: number
+}
+
+/** Parses an essay and lists its links, without loading scenarios. Throws `EssayError` if invalid. */
+export function parseEssay(markdown: string): ParsedEssay {
+  const [first, second, ...sourceBlocks] = splitBlocks(markdown)
+  const figureBlocks = sourceBlocks.filter(({ figure }) => figure)
+  const tooMany = figureBlocks[inputLimits.essayFigures]
+  if (tooMany) throw new EssayError(tooMany.line, `an essay has at most ${inputLimits.essayFigures} figures.`)
+  const links: LocatedLink[] = []
+  const getContext = (source: SourceBlock): InlineContext => ({
+    line: source.line,
+    figures: sortFiguresByDistance(source, figureBlocks),
+    onLink: (link, line) => links.push({ link, line }),
+  })
+  if (first?.token.type !== 'heading' || first.token.depth !== 1) {
+    throw new EssayError(first?.line ?? 1, 'an essay begins with its title, such as “# Time”.')
+  }
+  if (second?.token.type !== 'paragraph') {
+    throw new EssayError(second?.line ?? first.line, 'under its title an essay asks its question, in a paragraph.')
+  }
+  const title = plainText(parseInline(first.token.tokens, getContext(first)))
+  const question = plainText(parseInline(second.token.tokens, getContext(second)))
+  const { sections, footerLinks } = splitFooterLinks(parseSections(sourceBlocks, getContext))
+  const figures = collectFigures(sourceBlocks, links)
+  const getLine = ({ line }: Figure, path: string): number =>
+    sourceBlocks.find((source) => source.line === line)?.getLine?.(path) ?? line
+  const { minutes } = extractCover(markdown)
+  return { essay: { title, question, minutes, sections, footerLinks, figures }, links, getLine }
+}
+
+function splitBlocks(markdown: string): readonly SourceBlock[] {
+  const text = markdown.replace(/^\uFEFF/, '').replaceAll(/\r\n?/g, '\n')
+  assertWithinLimits(text)
+  let [from, line, index, section] = [0, 1, 0, 0]
+  return Lexer.lex(text).flatMap((lexed) => {
+    const token = lexed as MarkedToken
+    if (token.type === 'space' || token.type === 'def') return []
+    // The lexer omits duplicate link definitions, so search for each block instead of summing lengths.
+    const start = Math.max(from, text.indexOf(token.raw.split('\n', 1)[0] ?? '', from))
+    const startLine = line + countNewlines(text.slice(from, start))
+    ;[from, line] = [start + token.raw.length, startLine + countNewlines(token.raw)]
+    if (token.type === 'heading') section += 1
+    const [kind, ...name] = token.type === 'code' ? (token.lang ?? '').split(' ') : []
+    const isFigure = token.type === 'code' && kind === 'figure'
+    return [
+      {
+        token,
+        line: startLine,
+        index: index++,
+        section,
+        ...(isFigure && parseFigure(name.join(' '), token.text, startLine)),
+      },
+    ]
+  })
+}
+
+const MAX_EMPHASIS_CHARS = 300
+
+/** Rejects input on which the Markdown lexer would take superlinear time or overflow the stack. */
+function assertWithinLimits(text: string): void {
+  if (text.length > inputLimits.essayChars) {
+    const line = 1 + countNewlines(text.slice(0, inputLimits.essayChars))
+    throw new EssayError(line, `an essay has at most ${inputLimits.essayChars} characters. Begin another one here.`)
+  }
+  let [length, emphasisChars] = [0, 0]
+  for (const [i, line] of text.split('\n').entries()) {
+    length = line.trim() === '' ? 0 : length + line.length + 1
+    emphasisChars = length === 0 ? 0 : emphasisChars + line.replaceAll(/[^*_]/g, '').length
+    if (emphasisChars > MAX_EMPHASIS_CHARS) {
+      throw new EssayError(
+        i + 1,
+        `there are more than ${MAX_EMPHASIS_CHARS} of * and _ without an empty line. Add one.`,
+      )
+    }
+    if (length > inputLimits.paragraphChars) {
+      throw new EssayError(
+        i + 1,
+        `there are more than ${inputLimits.paragraphChars} characters without an empty line. Add one.`,
+      )
+    }
+    if (/^(?:\s*(?:>|[-*+]\s|\d+[.)]\s)){9}/.test(line)) {
+      throw new EssayError(i + 1, 'lists and quotations cannot stand inside each other.')
+    }
+  }
+}
+
+/** Sorts the figures by distance from a block. Figures in the same section come first. */
+function sortFiguresByDistance(
+  { index, section }: SourceBlock,
+  figureBlocks: readonly SourceBlock[],
+): readonly Figure[] {
+  const isElsewhere = (other: SourceBlock): number => Number(other.section !== section)
+  const distance = (other: SourceBlock): number => Math.abs(other.index - index)
+  return figureBlocks
+    .toSorted((a, b) => isElsewhere(a) - isElsewhere(b) || distance(a) - distance(b))
+    .flatMap(({ figure }) => figure ?? [])
+}
+
+function parseSections(
+  sourceBlocks: readonly SourceBlock[],
+  getContext: (source: SourceBlock) => InlineContext,
+): readonly EssaySection[] {
+  const sections: { heading?: string; blocks: EssayBlock[] }[] = [{ blocks: [] }]
+  for (const source of sourceBlocks) {
+    const { token, line, figure } = source
+    if (token.type !== 'heading') {
+      sections
+        .at(-1)
+        ?.blocks.push(figure ? { is: 'figure', figure: figure.name } : parseBlock(token, getContext(source)))
+    } else if (token.depth === 2) {
+      sections.push({ heading: plainText(parseInline(token.tokens, getContext(source))), blocks: [] })
+    } else throw new EssayError(line, 'after the title, every heading begins with “## ”.')
+  }
+  return sections
+}
+
+function parseBlock(token: MarkedToken, context: InlineContext): EssayBlock {
+  if (token.type === 'paragraph') return { is: 'paragraph', words: parseInline(token.tokens, context) }
+  if (token.type === 'blockquote') return { is: 'rule', words: parseNestedText(token.tokens, context) }
+  if (token.type === 'code') return { is: 'code', text: token.text }
+  if (token.type !== 'list') throw unsupportedTokenError(token, context.line)
+  let { line } = context
+  const items = token.items.map(({ tokens, raw }) => {
+    const words = parseNestedText(tokens, { ...context, line })
+    line += countNewlines(raw)
+    return words
+  })
+  return { is: 'list', isOrdered: token.ordered, items }
+}
+
+/** Parses the content of a quote or list item, joining its paragraphs into one. */
+function parseNestedText(tokens: readonly Token[], context: InlineContext): RichText {
+  const inline = tokens.map((token) => {
+    if (token.type === 'space') return { type: 'br', raw: token.raw }
+    return token.type === 'paragraph' ? { ...token, type: 'text' } : token
+  })
+  return parseInline(inline, context)
+}
+
+/** Extracts the last paragraph as the footer links if it contains only links. */
+function splitFooterLinks(sections: readonly EssaySection[]): Pick<Essay, 'sections' | 'footerLinks'> {
+  const last = sections.at(-1)
+  const block = last?.blocks.at(-1)
+  if (!last || block?.is !== 'paragraph') return { sections, footerLinks: [] }
+  const inlines = block.words.filter((inline) => typeof inline !== 'string' || /[^\s·]/.test(inline))
+  const footerLinks = inlines.filter((inline): inline is LinkNode => typeof inline !== 'string' && isLink(inline.is))
+  if (footerLinks.length < inlines.length) return { sections, footerLinks: [] }
+  return { sections: [...sections.slice(0, -1), { ...last, blocks: last.blocks.slice(0, -1) }], footerLinks }
+}
+
+const isLink = (kind: string): boolean => kind === 'essay' || kind === 'scenario' || kind === 'web'
+
+function collectFigures(sourceBlocks: readonly SourceBlock[], links: readonly LocatedLink[]): readonly Figure[] {
+  const figures = sourceBlocks.flatMap(({ figure }) => figure ?? [])
+  return figures.map((figure, i) => {
+    if (figures.findIndex(({ name }) => name === figure.name) < i) {
+      throw new EssayError(
+        figure.line,
+        `an earlier figure is called “${figure.name}”, too. Give this one another name.`,
+      )
+    }
+    return withControlTexts(figure, links)
+  })
+}
+
+/** Records the prose text of each number control. Throws if the text does not match the initial value. */
+function withControlTexts(figure: Figure, links: readonly LocatedLink[]): Figure {
+  const numbers = links.flatMap(({ link, line }) =>
+    link.is === 'number' && link.figure === figure.name
+      ? [{ name: link.number, text: plainText(link.words), line }]
+      : [],
+  )
+  const result = { ...figure, written: Object.fromEntries(numbers.map(({ name, text }) => [name, text])) }
+  for (const { name, text, line } of numbers) {
+    const expected = formatControlValue(result, name, Number(getDefaultSetting(figure)[name]))
+    if (expected !== text) {
+      throw new EssayError(
+        line,
+        `the number “${name}” starts at “${expected}”, and the link says “${text}”. Change one of them.`,
+      )
+    }
+  }
+  return result
+}

@@ -1,0 +1,79 @@
+import { isNode, LineCounter, parseDocument, type Document } from 'yaml'
+import { ScenarioError } from '../../../core/engine/errors.ts'
+import { parseWithSchema, parseIntervention } from '../../../core/engine/parse-scenario.ts'
+import type { UntimedIntervention } from '../../../runtime/player/player.ts'
+import { EssayError, toFigureError } from '../essay-error.ts'
+import type { Figure } from '../figure.ts'
+import { figureSchema, nameSchema } from './figure-schema.ts'
+
+export interface ParsedFigure {
+  readonly figure: Figure
+  /** Returns the file line of a path such as `says[1].if`, or of its nearest existing ancestor. */
+  readonly getLine: (path: string) => number
+}
+
+/** Parses a fenced `figure <name>` block that starts on `line`. Throws `EssayError`. */
+export function parseFigure(name: string, yaml: string, line: number): ParsedFigure {
+  const lineCounter = new LineCounter()
+  const document = parseYaml(yaml, lineCounter, line)
+  const lineAt = (offset: number): number => line + lineCounter.linePos(offset).line
+  const getLine = (path: string): number => {
+    const offset = findOffset(document, path) ?? findOffset(document, `change.${path}`, 2)
+    return offset === undefined ? line : lineAt(offset)
+  }
+  const [problem] = [...document.errors, ...document.warnings]
+  if (problem) {
+    throw new EssayError(lineAt(problem.pos[0]), `the figure “${name}” is not written in YAML. ${problem.message}.`)
+  }
+  try {
+    parseWithSchema(nameSchema, name, 'its name')
+    const { acts, ...figure } = parseWithSchema(figureSchema, toPlainValue(document), '')
+    const actions = Object.entries(acts).map(
+      ([action, entries]) => [action, parseInterventions(entries, `acts.${action}`)] as const,
+    )
+    const duplicate = Object.keys(figure.numbers).find((key) => key in figure.choices)
+    if (duplicate) throw new ScenarioError(`choices.${duplicate}`, 'the name of a number', 'a name of its own')
+    return { figure: { ...figure, name, line, acts: Object.fromEntries(actions), written: {} }, getLine }
+  } catch (error) {
+    throw toFigureError(error, name, getLine)
+  }
+}
+
+function parseYaml(yaml: string, lineCounter: LineCounter, line: number): Document {
+  try {
+    return parseDocument(yaml, { lineCounter, prettyErrors: false, stringKeys: true })
+  } catch {
+    // The parser collects syntax errors and throws only on stack overflow.
+    throw new EssayError(line, 'too much stands inside each other in this figure.')
+  }
+}
+
+/** Rejects YAML aliases, which could expand to millions of values or create a cycle. */
+function toPlainValue(document: Document): unknown {
+  try {
+    return document.toJS({ maxAliasCount: 0 })
+  } catch {
+    throw new ScenarioError('its block', 'an alias (*name)', 'each value written out')
+  }
+}
+
+function parseInterventions(
+  entries: readonly Readonly<Record<string, unknown>>[],
+  path: string,
+): readonly UntimedIntervention[] {
+  return entries.map((entry, i) => {
+    if ('atMs' in entry) throw new ScenarioError(`${path}[${i}].atMs`, 'a time', 'none: the reader chooses it')
+    const { atMs: _, ...untimed } = parseIntervention({ ...entry, atMs: 0 }, `${path}[${i}]`)
+    return untimed
+  })
+}
+
+/** Returns the offset of the longest existing prefix of `path` that has at least `minKeys` keys. */
+function findOffset(document: Document, path: string, minKeys = 1): number | undefined {
+  const keys = path.match(/[^.[\]]+/g) ?? []
+  for (let length = keys.length; length >= minKeys; length--) {
+    const node = document.getIn(keys.slice(0, length), true)
+    if (isNode(node) && node.range) return node.range[0]
+  }
+  return undefined
+}

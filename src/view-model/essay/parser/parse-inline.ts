@@ -1,0 +1,121 @@
+import * as v from 'valibot'
+import type { MarkedToken, Token } from 'marked'
+import { formatChoices } from '../../../core/engine/errors.ts'
+import { EssayError } from '../essay-error.ts'
+import type { FigureHandle, InlineNode, LinkNode, RichText } from '../essay.ts'
+import type { Figure } from '../figure.ts'
+
+/** The position and surroundings of the inline Markdown being parsed. */
+export interface InlineContext {
+  readonly line: number
+  /** Nesting depth of the enclosing emphasis and links. Defaults to 0. */
+  readonly depth?: number
+  /** The essay's figures, nearest first. */
+  readonly figures: readonly Figure[]
+  /** Called for each link and figure handle, with its line number. */
+  readonly onLink: (link: FigureHandle | LinkNode, line: number) => void
+}
+
+const MAX_DEPTH = 8
+
+export const countNewlines = (text: string): number => text.split('\n').length - 1
+
+/** Parses inline Markdown. Throws `EssayError` for unsupported syntax or a link that matches no figure. */
+export function parseInline(tokens: readonly Token[], context: InlineContext): RichText {
+  let { line } = context
+  const depth = (context.depth ?? 0) + 1
+  if (depth > MAX_DEPTH) throw new EssayError(line, 'too many stressed words and links stand inside each other.')
+  return tokens.flatMap((token) => {
+    const words = parseToken(token as MarkedToken, { ...context, line, depth })
+    line += countNewlines(token.raw)
+    return words
+  })
+}
+
+function parseToken(token: MarkedToken, context: InlineContext): readonly InlineNode[] {
+  if (token.type === 'text') return token.tokens ? parseInline(token.tokens, context) : [parseText(token.text, context)]
+  if (token.type === 'escape') return [token.text]
+  if (token.type === 'br') return [' ']
+  if (token.type === 'codespan') return [{ is: 'code', words: [token.text] }]
+  if (token.type === 'em' || token.type === 'strong') {
+    return [{ is: token.type, words: parseInline(token.tokens, context) }]
+  }
+  if (token.type !== 'link') throw unsupportedTokenError(token, context.line)
+  const words = parseInline(token.tokens, context)
+  const link = parseLink(token.href, words) ?? parseHandle(token.href, words, context)
+  context.onLink(link, context.line)
+  return [link]
+}
+
+const UNSUPPORTED_TOKENS: Readonly<Record<string, string>> = {
+  html: 'HTML',
+  image: 'images',
+  table: 'tables',
+  hr: 'lines across the page',
+  del: 'words that are struck out',
+  checkbox: 'boxes to tick',
+}
+
+export const unsupportedTokenError = ({ type }: Token, line: number): EssayError =>
+  new EssayError(
+    line,
+    `an essay shows no ${UNSUPPORTED_TOKENS[type] ?? `${type} in this place`}. It is made of headings, paragraphs, simple lists, quotations, code and figures.`,
+  )
+
+/** Returns plain text. Throws for malformed links and HTML entities, which Markdown leaves as text. */
+function parseText(text: string, { line }: InlineContext): string {
+  const broken = /\]\((?:act|set|node|essay):/.exec(text)
+  if (broken) {
+    throw new EssayError(line + countNewlines(text.slice(0, broken.index)), 'a name in a link has to be one word.')
+  }
+  const entity = /&#?\w{2,8};/.exec(text)
+  if (entity) {
+    const entityLine = line + countNewlines(text.slice(0, entity.index))
+    throw new EssayError(entityLine, `“${entity[0]}” is HTML. Write the character itself.`)
+  }
+  return text.replaceAll('\n', ' ')
+}
+
+const webUrlSchema = v.pipe(v.string(), v.regex(/^https?:\/\/[^\s/]/), v.url())
+
+function parseLink(href: string, words: RichText): LinkNode | undefined {
+  const [, chapter] = /^essay:(\d{1,2})$/.exec(href) ?? []
+  if (chapter) return { is: 'essay', chapter: Number(chapter), words }
+  const [, scenario, variant] = /^\?scenario=(\w+)(?:&variant=([\w-]+))?$/.exec(href) ?? []
+  if (scenario) return { is: 'scenario', scenario, ...(variant && { variant }), words }
+  return v.is(webUrlSchema, href) ? { is: 'web', url: href, words } : undefined
+}
+
+/** Binds a link to the nearest figure that defines its name. Node ids are validated later. */
+function parseHandle(href: string, words: RichText, { line, figures }: InlineContext): FigureHandle {
+  const [, kind, name = '', option] = /^(act|set|node):([\w-]+)(?:=(\w+))?$/.exec(href) ?? []
+  const findFigure = (what: string, getNames: (figure: Figure) => readonly string[], wanted = name): string => {
+    const figure = figures.find((candidate) => getNames(candidate).includes(wanted))
+    if (figure) return figure.name
+    const hint = figures[0] ? ` The nearest has ${formatChoices(getNames(figures[0]))}.` : ''
+    throw new EssayError(line, `no figure has the ${what} “${wanted}”.${hint}`)
+  }
+  if (kind === 'set' && option) {
+    const figure = findFigure('choice', getChoiceOptions, `${name}=${option}`)
+    return { is: 'choice', figure, choice: name, option, words }
+  }
+  if (kind === 'set') {
+    return {
+      is: 'number',
+      figure: findFigure('number', (candidate) => Object.keys(candidate.numbers)),
+      number: name,
+      words,
+    }
+  }
+  if (kind === 'act' && !option) {
+    return { is: 'act', figure: findFigure('act', (candidate) => Object.keys(candidate.acts)), act: name, words }
+  }
+  if (kind === 'node' && !option) return { is: 'node', figure: findFigure('node', () => [name]), node: name, words }
+  throw new EssayError(
+    line,
+    `the link “${href.slice(0, 60)}” leads nowhere. Write act:name, set:name, set:name=option, node:id, essay:5, ?scenario=E3 or https://….`,
+  )
+}
+
+const getChoiceOptions = ({ choices }: Figure): readonly string[] =>
+  Object.entries(choices).flatMap(([name, { of }]) => Object.keys(of).map((option) => `${name}=${option}`))

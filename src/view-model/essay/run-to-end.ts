@@ -1,0 +1,30 @@
+import type { Moment } from '../../core/engine/timeline.ts'
+import type { Run } from '../../runtime/run.ts'
+import type { Figure } from './figure.ts'
+
+/** Number of simulation steps that take about one animation frame. */
+const STEPS_PER_SLICE = 256
+
+/** Simulates a run to its end in time slices, yielding step counts. May throw `LimitExceededError`. */
+export function* simulateInSlices({ timeline, plan }: Run): Generator<number, Moment> {
+  for (let steps = 1; timeline.advanceStep(); steps++) {
+    if (steps % STEPS_PER_SLICE === 0) yield STEPS_PER_SLICE
+  }
+  timeline.advanceTo(plan.endsAt)
+  return timeline.momentAt(plan.endsAt)
+}
+
+/** Runs a time-sliced generator to completion and returns its result. */
+export function drainGenerator<T>(slices: Generator<number, T>): T {
+  for (;;) {
+    const slice = slices.next()
+    if (slice.done) return slice.value
+  }
+}
+
+/** Simulates a run to its end synchronously and returns the last moment. */
+export const simulateToEnd = (run: Run): Moment => drainGenerator(simulateInSlices(run))
+
+/** Returns the moment that a figure's caption describes: the end of a `whole` run, otherwise `shown`. */
+export const getCaptionMoment = ({ runs }: Figure, run: Run, shown: Moment): Moment =>
+  runs === 'whole' ? simulateToEnd(run) : shown

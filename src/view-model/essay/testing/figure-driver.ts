@@ -1,0 +1,76 @@
+import { msToMicros } from '../../../core/engine/protocol.ts'
+import type { OperationRecord } from '../../../core/engine/world.ts'
+import type { UntimedIntervention } from '../../../runtime/player/player.ts'
+import { Run } from '../../../runtime/run.ts'
+import type { Figure, FigureSetting } from '../figure.ts'
+import { simulateToEnd } from '../run-to-end.ts'
+import { createMetricReader, type MetricValue, type FigureSnapshot } from '../figure-metrics.ts'
+import { getFigureStartTime, getNumberAtPath, buildFigureScenario } from '../figure-scenario.ts'
+import { getFigureCaption } from '../figure-caption.ts'
+import type { FigureSource } from '../precompute-captions.ts'
+
+/** An immutable test driver for a figure. Each action returns a new driver, so tests can branch. */
+export class FigureDriver {
+  readonly snapshot: FigureSnapshot
+
+  private constructor(snapshot: Omit<FigureSnapshot, 'moment'>, at: number) {
+    snapshot.run.timeline.advanceTo(at)
+    this.snapshot = { ...snapshot, moment: snapshot.run.timeline.momentAt(at) }
+  }
+
+  /** Creates a driver at the start of a live figure or at the end of a `whole` figure. */
+  static create(figure: Figure, { origin, protocol }: FigureSource, setting: FigureSetting = {}): FigureDriver {
+    const scenario = buildFigureScenario(figure, origin, setting)
+    const run = Run.create(scenario, protocol)
+    return new FigureDriver(
+      { figure, setting, run },
+      figure.runs === 'live' ? getFigureStartTime(figure, scenario) : simulateToEnd(run).at,
+    )
+  }
+
+  wait(ms: number): FigureDriver {
+    return new FigureDriver(
+      this.snapshot,
+      Math.min(this.snapshot.moment.at + msToMicros(ms), this.snapshot.run.plan.endsAt),
+    )
+  }
+
+  /** Applies a named figure action or an arbitrary intervention. */
+  perform(action: string | UntimedIntervention): FigureDriver {
+    const { figure, run, moment } = this.snapshot
+    const interventions = typeof action === 'string' ? figure.acts[action] : [action]
+    if (!interventions) throw new Error(`The figure ${figure.name} has no such act.`)
+    const edited = interventions.reduce(
+      (before, intervention) => before.intervene(moment, { ...intervention, atMs: 0 }),
+      run,
+    )
+    return new FigureDriver({ ...this.snapshot, run: edited }, moment.at)
+  }
+
+  metric(name: string): MetricValue {
+    return createMetricReader(this.snapshot)(name)
+  }
+
+  /** Returns a numeric metric. Throws if the value is not a number. */
+  count(name: string): number {
+    const value = this.metric(name)
+    if (typeof value !== 'number') throw new Error(`${name} of ${this.snapshot.figure.name} is ${value}.`)
+    return value
+  }
+
+  /** Returns the number at a path in the scenario. */
+  scenarioNumber(path: string): number {
+    return getNumberAtPath(this.snapshot.run.plan.scenario, path)
+  }
+
+  /** All requests so far, in the order in which they were issued. */
+  get requests(): readonly OperationRecord[] {
+    return this.snapshot.run.timeline.worldAt(this.snapshot.moment).operations
+  }
+
+  get caption(): string {
+    const { figure, setting, run, moment } = this.snapshot
+    const { lead, rest } = getFigureCaption(figure, setting, run, moment)
+    return lead + rest
+  }
+}

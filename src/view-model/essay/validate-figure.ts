@@ -1,0 +1,89 @@
+import { createCheckerSet } from '../../core/checkers/checker-set.ts'
+import { formatChoices, ScenarioError, formatValue } from '../../core/engine/errors.ts'
+import { Run } from '../../runtime/run.ts'
+import type { Figure, FigureSetting } from './figure.ts'
+import { assertKnownMetric } from './figure-metrics.ts'
+import { isValidCaptionTemplate, getReferencedMetrics } from './caption-rules.ts'
+import { getStripLaneNodes, getFigureStartTime, getNumberAtPath, buildFigureScenario } from './figure-scenario.ts'
+import { getDefaultSetting } from './figure-settings.ts'
+import type { FigureSource } from './precompute-captions.ts'
+
+/** Returns the default setting, plus one setting for each other option and each end of a number's range. */
+function getBoundarySettings(figure: Figure): readonly FigureSetting[] {
+  const start = getDefaultSetting(figure)
+  const others = [
+    ...Object.entries(figure.choices).flatMap(([name, { of }]) =>
+      Object.keys(of).map((option) => [name, option] as const),
+    ),
+    ...Object.entries(figure.numbers).flatMap(([name, { from, to }]) => [from, to].map((end) => [name, end] as const)),
+  ]
+  return [{}, ...others.filter(([name, value]) => start[name] !== value).map(([name, value]) => ({ [name]: value }))]
+}
+
+/**
+ * Checks a figure against its scenario and returns unsimulated runs for its boundary settings, default first. Throws
+ * `ScenarioError` for an invalid path, value, action, node id or metric name.
+ */
+export function validateFigure(figure: Figure, { origin, protocol }: FigureSource): readonly Run[] {
+  const runs = getBoundarySettings(figure).map((setting) => {
+    const scenario = buildFigureScenario(figure, origin, setting)
+    const run = Run.create(scenario, protocol)
+    getFigureStartTime(figure, scenario)
+    assertValidStrip(figure, run)
+    return run
+  })
+  const nodes = getAllNodeIds(runs)
+  const idsByPath = {
+    places: Object.keys(figure.places ?? {}),
+    upright: Object.keys(figure.upright ?? {}),
+  }
+  for (const [path, ids] of Object.entries(idsByPath)) {
+    const unknownId = ids.find((id) => !nodes.includes(id))
+    if (unknownId) throw new ScenarioError(path, formatValue(unknownId), formatChoices(nodes))
+  }
+  for (const run of runs.slice(0, 1)) {
+    assertValidActions(figure, run)
+    assertValidCaptions(figure, run, nodes)
+  }
+  return runs
+}
+
+/** Returns the ids of all nodes that occur in any of the runs. */
+export const getAllNodeIds = (runs: readonly Run[]): readonly string[] => [
+  ...new Set(runs.flatMap(({ plan }) => plan.nodes.map(({ id }) => id))),
+]
+
+function assertValidStrip({ strip, runs }: Figure, { plan }: Run): void {
+  if (!strip) return
+  if (runs !== 'whole')
+    throw new ScenarioError('runs', formatValue(runs), '"whole", since a strip shows a run to its end')
+  getStripLaneNodes(plan, strip)
+  if (strip.versus) getNumberAtPath(plan.scenario, strip.versus.of)
+}
+
+function assertValidActions({ acts }: Figure, run: Run): void {
+  for (const [name, interventions] of Object.entries(acts)) {
+    try {
+      interventions.reduce(
+        (edited, intervention) => edited.intervene({ at: 0, step: 0 }, { ...intervention, atMs: 0 }),
+        run,
+      )
+    } catch (error) {
+      throw error instanceof ScenarioError ? new ScenarioError(`acts.${name}`, error.found, error.expected) : error
+    }
+  }
+}
+
+function assertValidCaptions(figure: Figure, { suite }: Run, nodes: readonly string[]): void {
+  const metrics = createCheckerSet(suite).metrics.map(({ id }) => id)
+  for (const [i, rule] of figure.says.entries()) {
+    if (!isValidCaptionTemplate(rule)) {
+      throw new ScenarioError(
+        `says[${i}].say`,
+        formatValue(rule.say),
+        'braces as in {ok}, {waitMs:time} or {ok|one|# many}',
+      )
+    }
+    for (const name of getReferencedMetrics(rule)) assertKnownMetric(name, figure, { metrics, nodes }, `says[${i}]`)
+  }
+}
