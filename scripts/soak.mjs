@@ -124,9 +124,9 @@ const turns = [
     go: (firstSeed) =>
       unit(
         [
-          'src/view-model/narration/counterfactual/storm.test.ts',
-          'src/view-model/narration/caption.storm.test.ts',
-          'src/view-model/narration/agree.storm.test.ts',
+          'src/view-model/narration/counterfactual/find-difference.fuzz.test.ts',
+          'src/view-model/narration/caption.fuzz.test.ts',
+          'src/view-model/narration/write-status.fuzz.test.ts',
         ],
         {
           SEEDS: '2000',

@@ -28,7 +28,7 @@ const longest = [
   'src/core/checkers/sequential/check.random.test.ts',
   'src/view-model/essay/book.{played,numbers}*.test.ts',
   'src/content/protocols/*/arithmetic.test.ts',
-  'src/view-model/narration/counterfactual/storm.test.ts',
+  'src/view-model/narration/counterfactual/find-difference.fuzz.test.ts',
   'src/view-model/narration/failure-combinations.test.ts',
 ]
 const leftOut = isWhole ? [] : longest.map((files) => `--exclude=${files}`)

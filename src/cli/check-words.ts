@@ -11,7 +11,7 @@ import { callText } from '../view-model/scene/requests.ts'
 import type { SkippedLines } from '../core/history-formats/jepsen-event.ts'
 import type { ImportedHistory } from '../core/history-formats/raw-history.ts'
 import type { Judged } from './check-report.ts'
-import { numberText } from '../view-model/narration/measures.ts'
+import { formatNumber } from '../view-model/narration/format-metrics.ts'
 import { mark, plural, section } from './table.ts'
 
 /** What people read of judged histories where `--json` was not asked for. */
@@ -26,7 +26,7 @@ export interface Row {
 /** One history among many. */
 export function rowOf({ named: { id, history, expected, leftOut, notes }, verdict, ms }: Judged): Row['lines'] {
   const { holds } = verdict
-  const facts = `${history.model}, ${plural(history.calls.length, 'operation')}, ${numberText(ms)} ms`
+  const facts = `${history.model}, ${plural(history.calls.length, 'operation')}, ${formatNumber(ms)} ms`
   const surprise = agrees({ holds, expected }) === false ? ` (expected: ${expected})` : ''
   const more = [
     ...(holds === true && !('rule' in verdict) ? [] : [reason(verdict)]),
@@ -41,8 +41,8 @@ function totalOf(heads: readonly Row[]): string {
   const compared = heads.map(agrees).filter((each) => each !== undefined)
   const agreed = compared.filter(Boolean).length
   return [
-    `${plural(heads.length, 'history', 'histories')}: ${plural(count(true), 'holds', 'hold')}, ${numberText(count(false))} violated, ${numberText(count(null))} undecided`,
-    ...(compared.length > 0 ? [`${numberText(agreed)} of ${numberText(compared.length)} as expected`] : []),
+    `${plural(heads.length, 'history', 'histories')}: ${plural(count(true), 'holds', 'hold')}, ${formatNumber(count(false))} violated, ${formatNumber(count(null))} undecided`,
+    ...(compared.length > 0 ? [`${formatNumber(agreed)} of ${formatNumber(compared.length)} as expected`] : []),
   ].join('; ')
 }
 
@@ -65,7 +65,7 @@ export function listingOf(judged: readonly Row[], isAll: boolean): readonly stri
     total,
     ...(worst.length > 0 ? ['', ...worst.flatMap(({ lines }) => lines)] : []),
     '',
-    `--all lists all ${numberText(judged.length)} histories.`,
+    `--all lists all ${formatNumber(judged.length)} histories.`,
   ]
 }
 
@@ -75,7 +75,7 @@ export function storyOf({ named, verdict, ms }: Judged, isAll = false): readonly
   return [
     `${mark(verdict.holds)} ${id}: ${headline(verdict)}`,
     reason(verdict),
-    `${history.model}, ${plural(history.calls.length, 'operation')}, ${numberText(ms)} ms`,
+    `${history.model}, ${plural(history.calls.length, 'operation')}, ${formatNumber(ms)} ms`,
     ...('rule' in verdict ? [verdict.rule] : []),
     ...assumptions(named),
     ...noteLines(named.notes),
@@ -113,7 +113,7 @@ function assumptions({ history: { model, initial }, assumed }: ImportedHistory):
 
 /** What the file holds beside operations: one of them may have been meant to be one. */
 const leftOutText = ({ count, line, text }: SkippedLines): string =>
-  `Left out, as nothing is judged by it: ${count === 1 ? '' : `${numberText(count)} lines, the first `}line ${line}: ${text.length > LONGEST ? `${text.slice(0, LONGEST)}…` : text}`
+  `Left out, as nothing is judged by it: ${count === 1 ? '' : `${formatNumber(count)} lines, the first `}line ${line}: ${text.length > LONGEST ? `${text.slice(0, LONGEST)}…` : text}`
 
 const LONGEST = 80
 
@@ -125,7 +125,7 @@ function headline(verdict: HistoryCheckResult): string {
 }
 
 const countText = (count: number): string =>
-  count === 0 ? 'no anomaly' : count === 1 ? 'an anomaly' : `${numberText(count)} anomalies`
+  count === 0 ? 'no anomaly' : count === 1 ? 'an anomaly' : `${formatNumber(count)} anomalies`
 
 /** Of a long order only the end matters. */
 const rowsMax = 20
@@ -148,7 +148,7 @@ function refutation(
     return call ? `after ${textOf(call)} of ${spanOf(call, named)}` : 'before all'
   }
   const endOnly = ({ length }: readonly string[]) =>
-    length > most ? `: the last ${most} of ${numberText(length)} (--all lists them)` : ''
+    length > most ? `: the last ${most} of ${formatNumber(length)} (--all lists them)` : ''
   return [
     ...section(`The smallest part that has no order by itself${endOnly(part)}`, rows(part)),
     ...section(`The longest order without the call marked →${endOnly(order)}`, rows(order)),
@@ -163,7 +163,7 @@ function offenders({ operations }: WorkloadResult, named: ImportedHistory, isAll
   const listed = new Set(isAll ? operations : operations.slice(0, rowsMax))
   const calls = named.history.calls.filter(({ id }) => listed.has(id))
   const part =
-    listed.size < operations.length ? `: ${listed.size} of ${numberText(operations.length)} (--all lists them)` : ''
+    listed.size < operations.length ? `: ${listed.size} of ${formatNumber(operations.length)} (--all lists them)` : ''
   return section(
     `The operations involved${part}`,
     calls.map((call) => cellsOf(call, named)),
@@ -185,7 +185,7 @@ function anomalies({ anomalies: found }: IsolationResult, named: ImportedHistory
         if (!first) return []
         const { type, called, why } = first
         const name = called === undefined ? type : `${type} (${called})`
-        return [[more.length === 0 ? name : `${name} × ${numberText(more.length + 1)}`, why]]
+        return [[more.length === 0 ? name : `${name} × ${formatNumber(more.length + 1)}`, why]]
       }),
     ),
     ...section(

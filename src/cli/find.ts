@@ -2,7 +2,10 @@ import { loadScenario, scenarioIds } from '../content/scenario-registry.ts'
 import { withSetting } from '../core/engine/setting.ts'
 import { ruleUnderTest } from '../runtime/fault-search/setting-under-test.ts'
 import { searchForViolation, type FaultSearchProgress } from '../runtime/fault-search/search.ts'
-import { accountOf, triedText } from '../view-model/narration/search/found.ts'
+import {
+  buildCounterexampleReport,
+  describeSearchProgress,
+} from '../view-model/narration/search/counterexample-report.ts'
 import { complain, oneNamed, print, printWhole, UsageError, type ExitStatus } from './command.ts'
 import type { Subject } from './open-input.ts'
 
@@ -29,11 +32,13 @@ export async function find({ scenario, protocol }: Subject, runsMost: number, js
   const { found, runs } = searchForViolation(quest, protocol, { library, maxRuns: runsMost, onProgress })
   if (!found) {
     print([
-      json ? JSON.stringify({ found: false, runs, undecided: undecided?.why }) : triedText({ runs, undecided }, true),
+      json
+        ? JSON.stringify({ found: false, runs, undecided: undecided?.why })
+        : describeSearchProgress({ runs, undecided }, true),
     ])
     return 3
   }
-  const { headline, steps, why, remarks, scenario: story } = accountOf(found, quest, protocol)
+  const { headline, steps, why, remarks, scenario: story } = buildCounterexampleReport(found, quest, protocol)
   for (const line of [headline, ...steps.map(({ time, what }) => `  ${time.padStart(10)}  ${what}`), why, ...remarks])
     complain(line)
   printWhole(JSON.stringify(story, null, 2))

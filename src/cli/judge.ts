@@ -4,8 +4,8 @@ import { challenges } from '../content/challenges/registry.ts'
 import type { Challenge } from '../content/challenges/challenge.ts'
 import { loadProtocolFor } from '../content/protocol-registry.ts'
 import { GRADING_RUNS, gradeRun } from '../runtime/challenge-grading/grade.ts'
-import { shortestFailure } from '../view-model/narration/workshop/failure.ts'
-import { describeUndecided } from '../view-model/narration/workshop/undecided.ts'
+import { buildMinimalFailureReport } from '../view-model/narration/workshop/failure-report.ts'
+import { describeUndecided } from '../view-model/narration/workshop/describe-undecided.ts'
 import { oneNamed, print, runProgram, typedIn, UsageError, wholeNumber, type ExitStatus } from './command.ts'
 import { mark, plural, section } from './table.ts'
 
@@ -59,7 +59,7 @@ async function judgeFile(file: string, rung: Challenge, runs: number, isBrief: b
   const held = trials.filter(({ holds }) => holds).length
   const tally = `${mark(failed ? false : open > 0 ? null : true)} ${file}: ${held} of ${plural(runs, 'run holds', 'runs hold')}${open > 0 ? `, ${open} undecided` : ''}.`
   print(isBrief ? [[tally, ...reasons].join(' ')] : [tally, ...reasons.map((reason) => `  ${reason}`)])
-  const failure = failed && !isBrief ? shortestFailure(rung, protocol, failed) : undefined
+  const failure = failed && !isBrief ? buildMinimalFailureReport(rung, protocol, failed) : undefined
   if (failure)
     print([
       ...section(

@@ -8,14 +8,14 @@ import { durationText } from '../view-model/scene/units.ts'
 import type { FinishedRun, VariantCost } from '../runtime/verdicts.ts'
 import type { Report } from './report.ts'
 import type { BatchTotals } from '../runtime/batch/totals.ts'
-import { numberText } from '../view-model/narration/measures.ts'
+import { formatNumber } from '../view-model/narration/format-metrics.ts'
 import { mark, plural, section } from './table.ts'
 
 /** What people read where `--json` was not asked for. */
 
 /** Exact, unless a second stands for something else. */
 const lengthText = ({ endsAt, protocol }: Plan): string =>
-  protocol.timeUnit === undefined ? `${numberText(endsAt / 1000)} ms` : durationText(endsAt, protocol)
+  protocol.timeUnit === undefined ? `${formatNumber(endsAt / 1000)} ms` : durationText(endsAt, protocol)
 
 export function storyOf(run: FinishedRun, report: Report): readonly string[] {
   const { scenario } = run.plan
@@ -46,11 +46,11 @@ export function storyOf(run: FinishedRun, report: Report): readonly string[] {
 }
 
 const measureRows = (measures: Readonly<Record<string, number | null>>) =>
-  Object.entries(measures).map(([name, value]) => [name, value === null ? '–' : numberText(value)])
+  Object.entries(measures).map(([name, value]) => [name, value === null ? '–' : formatNumber(value)])
 
 function priceText(price: VariantCost): string {
   if ('words' in price) return price.words
-  const [broken, fixed] = [price.broken, price.fixed].map((value) => (value === null ? '–' : numberText(value)))
+  const [broken, fixed] = [price.broken, price.fixed].map((value) => (value === null ? '–' : formatNumber(value)))
   return `${price.name}: ${broken} → ${fixed} ${price.unit}`
 }
 
@@ -68,7 +68,7 @@ export const talesOf = ({ runs, verdicts, measures, notYet = {} }: BatchTotals):
     ...Object.entries(measures).map(([name, spread]) => [
       name,
       ...(spread
-        ? [spread.min, spread.mean, spread.median, spread.p95, spread.max].map(numberText)
+        ? [spread.min, spread.mean, spread.median, spread.p95, spread.max].map(formatNumber)
         : ['–', '–', '–', '–', '–']),
     ]),
   ]),

@@ -6,14 +6,14 @@ import { findRunAtPercentile, buildSample, type BatchMetric } from '../runtime/b
 import { summarizeSample } from '../runtime/batch/summary.ts'
 import { countVerdicts } from '../runtime/batch/totals.ts'
 import {
-  amountText,
-  dialName,
-  dialNotes,
-  settingText,
-  valueText,
-  presentText,
+  formatCensored,
+  getParameterName,
+  getParameterNotes,
+  describeParameterSetting,
+  formatParameterValue,
+  formatCurrentParameterValue,
 } from '../view-model/narration/parameter-labels.ts'
-import { measureText } from '../view-model/narration/measures.ts'
+import { getMetricLabel } from '../view-model/narration/format-metrics.ts'
 import { oneNamed, print, printWhole, type ExitStatus } from './command.ts'
 import type { GridPoint, Job, Played } from './sweep-job.ts'
 import { plural, section } from './table.ts'
@@ -113,7 +113,9 @@ function linesOf({ job, plan }: Swept, rows: readonly Row[], asked: readonly Bat
   return [
     `${id} · ${title}`,
     `${plan.protocol.id}, ${plural(rows.length, 'point')} of ${plural(job.seeds, 'run')} each, from seed ${seed} on`,
-    ...dials.map((dial) => [`${dial.id}: ${dialName(dial, plan)}.`, ...dialNotes(dial, plan)].join(' ')),
+    ...dials.map((dial) =>
+      [`${dial.id}: ${getParameterName(dial, plan)}.`, ...getParameterNotes(dial, plan)].join(' '),
+    ),
     ...tables,
     ...(tables.some((line) => line.includes('≥'))
       ? ['', '≥: not yet. Some runs ended before it was over, so only the least is known.']
@@ -121,7 +123,7 @@ function linesOf({ job, plan }: Swept, rows: readonly Row[], asked: readonly Bat
     ...section(
       'Cannot be played',
       rows.flatMap(({ settings, whyNot }) =>
-        whyNot === undefined ? [] : [[settings.map((each) => settingText(each, plan)).join(', '), whyNot]],
+        whyNot === undefined ? [] : [[settings.map((each) => describeParameterSetting(each, plan)).join(', '), whyNot]],
       ),
     ),
     ...(others.length > 0 ? ['', `What else differs or breaks, for --read: ${others.join(', ')}`] : []),
@@ -145,7 +147,7 @@ function tableOf(
       [...dials.map(({ id }) => id), ...heads],
       ...rows.map(({ settings, outcomes, whyNot }) => {
         const cells = whyNot === undefined ? cellsOf(outcomes) : []
-        return [...settings.map(valueText), ...heads.map((_, i) => String(cells[i] ?? '–'))]
+        return [...settings.map(formatParameterValue), ...heads.map((_, i) => String(cells[i] ?? '–'))]
       }),
     ])
   if ('check' in reading) {
@@ -155,11 +157,16 @@ function tableOf(
     })
   }
   const heads = [...figures, 'not yet', 'lack it', 'seeds of min, median, max']
-  return table(`${reading.measure}: ${measureText(reading.measure, names.measures)}`, heads, (outcomes) => {
+  return table(`${reading.measure}: ${getMetricLabel(reading.measure, names.measures)}`, heads, (outcomes) => {
     const summary = measured(outcomes, reading.measure, names)
     if (!summary) return [...figures.map(() => null), 0, outcomes.length]
     const { notYet, silent, seeds } = summary
-    return [...figures.map((figure) => amountText(summary[figure])), notYet, silent, Object.values(seeds).join(', ')]
+    return [
+      ...figures.map((figure) => formatCensored(summary[figure])),
+      notYet,
+      silent,
+      Object.values(seeds).join(', '),
+    ]
   })
 }
 
@@ -167,6 +174,11 @@ export const dialLines = (dials: readonly SweepParameter[], plan: Plan): readonl
   `${plan.scenario.id} · ${plan.scenario.title}`,
   ...section('Dials', [
     ['', '', 'now', 'usual values'],
-    ...dials.map((dial) => [dial.id, dialName(dial, plan), presentText(dial), getDefaultSweepValues(dial).join(',')]),
+    ...dials.map((dial) => [
+      dial.id,
+      getParameterName(dial, plan),
+      formatCurrentParameterValue(dial),
+      getDefaultSweepValues(dial).join(','),
+    ]),
   ]),
 ]

@@ -1,4 +1,4 @@
-import { numberText } from '../view-model/narration/measures.ts'
+import { formatNumber } from '../view-model/narration/format-metrics.ts'
 
 /** What people read where `--json` was not asked for: its marks, numbers and columns. */
 
@@ -6,7 +6,7 @@ export const mark = (holds: boolean | null): string => (holds === null ? '?' : h
 
 /** A count with its noun: `1 run`, `1,000 runs`. */
 export const plural = (count: number, one: string, many = `${one}s`): string =>
-  `${numberText(count)} ${count === 1 ? one : many}`
+  `${formatNumber(count)} ${count === 1 ? one : many}`
 
 /** A heading and its rows; nothing where there are none. */
 export function section(title: string, rows: readonly (readonly string[])[]): readonly string[] {

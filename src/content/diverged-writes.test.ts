@@ -4,8 +4,8 @@ import type { Scenario } from '../core/engine/scenario.ts'
 import { evaluateAttempt } from '../runtime/exercise-grading/attempt.ts'
 import { Run } from '../runtime/run.ts'
 import { runToEnd } from '../runtime/verdicts.ts'
-import { verdictsOf } from '../view-model/narration/compare/verdict.ts'
-import { ledgerOf } from '../view-model/narration/ledger.ts'
+import { summarizeOutcomes } from '../view-model/narration/compare/outcomes.ts'
+import { getOperationRows } from '../view-model/narration/operation-rows.ts'
 import { loadProtocol } from './protocol-registry.ts'
 import { clusterScenario, writeOp } from './protocols/testing/scenario-builders.ts'
 import { createRandomScenario } from './protocols/testing/random-faults.ts'
@@ -106,12 +106,12 @@ describe('acknowledged writes on diverged replicas', () => {
     const scenario = splitBrain([partition], 9000)
     expect(runToEnd(scenario, primaryBackup).censored).toMatchObject({ ackedLost: 0 })
     const { run, moment } = createFinishedRun(scenario)
-    expect(ledgerOf(run, moment).filter(({ fate: risk }) => risk === 'atRisk')).toHaveLength(39)
+    expect(getOperationRows(run, moment).filter(({ risk }) => risk === 'atRisk')).toHaveLength(39)
     expect(evaluateAttempt(run, moment, scenario, { expect: [{ measure: 'ackedLost', max: 0 }] })).toMatchObject({
       state: 'missed',
       unmet: [{ is: 'atRisk' }],
     })
-    expect(verdictsOf({ run, moment }, createFinishedRun(healed))?.[0].text).toMatch(/at risk/)
+    expect(summarizeOutcomes({ run, moment }, createFinishedRun(healed))?.[0].text).toMatch(/at risk/)
   })
 
   test('writes are at risk if the servers have split into separate clusters', async () => {

@@ -18,7 +18,7 @@ import {
 import { ruleUnderTest } from '../runtime/fault-search/setting-under-test.ts'
 import { findSimplestSolution } from '../runtime/fault-search/goal-solver.ts'
 import { runToEnd, verdictsAt } from '../runtime/verdicts.ts'
-import { accountOf } from '../view-model/narration/search/found.ts'
+import { buildCounterexampleReport } from '../view-model/narration/search/counterexample-report.ts'
 
 /**
  * Tests the fault search against every safety rule and goal. `npm test` replays the counterexamples recorded in
@@ -89,7 +89,7 @@ function recordResult(
   protocol: Protocol,
   { found, runs, seconds, shrinkSeconds }: TimedResult,
 ): void {
-  const { scenario } = accountOf(found, request, protocol)
+  const { scenario } = buildCounterexampleReport(found, request, protocol)
   const { checksum } = runToEnd(scenario, protocol)
   const link = createShareLink(
     { origin: scenario, scenario, isPreset: false, protocolVersion: protocol.version, checksum },

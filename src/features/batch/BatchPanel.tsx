@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { hasFixedDelays } from '../../runtime/batch/jitter.ts'
 import { getOutcomeColumns, findWorstOutcome } from '../../runtime/batch/outcome.ts'
-import { numberText } from '../../view-model/narration/measures.ts'
+import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Octagon } from '../../ui/components/Icon.tsx'
 import { Panel } from '../../ui/components/Panel.tsx'
@@ -72,13 +72,13 @@ function Progress({ many }: { many: Many }) {
 
 function statusText({ status, done, jobs }: Many): string {
   if (status === 'done') return strings.runs(counted(done))
-  return strings[status]({ done: numberText(done), ...counted(jobs) })
+  return strings[status]({ done: formatNumber(done), ...counted(jobs) })
 }
 
 function paceText({ done, tookMs }: Many): string {
   if (done === 0) return ''
   const seconds = tookMs / 1000
-  return strings.pace({ seconds: seconds.toFixed(1), number: numberText(Math.round(done / seconds)) })
+  return strings.pace({ seconds: seconds.toFixed(1), number: formatNumber(Math.round(done / seconds)) })
 }
 
 /** Changes four times only, so that it is heard four times only. */

@@ -1,6 +1,6 @@
 import { useState, type CSSProperties, type KeyboardEvent, type MouseEvent } from 'react'
 import { isCensored } from '../../runtime/batch/sample.ts'
-import { numberText } from '../../view-model/narration/measures.ts'
+import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import './curve.css'
 import { drawingOf, neighboursOf, NOT_YET, toleratedOf } from './drawing.ts'
 import type { Drawing, Line, Spot, Tick } from './drawing.ts'
@@ -71,7 +71,7 @@ const at = (left: number, top: number): CSSProperties => ({ left: `${left}%`, to
 
 function Levels({ drawing: { upright, hasNotYet, top } }: { drawing: Drawing }) {
   const levels = [
-    ...upright.ticks.map((value) => [numberText(value), top(value)] as const),
+    ...upright.ticks.map((value) => [formatNumber(value), top(value)] as const),
     ...(hasNotYet ? [[strings.notYet(), NOT_YET.middle] as const] : []),
   ]
   return (

@@ -4,8 +4,8 @@ import { buildHistogramBins } from '../../runtime/batch/histogram.ts'
 import type { OutcomeColumns } from '../../runtime/batch/outcome.ts'
 import { isCensored, findRunAtPercentile, buildSample, type MetricSample } from '../../runtime/batch/sample.ts'
 import { summarizeSample, type SampleSummary } from '../../runtime/batch/summary.ts'
-import { amountInWords } from '../../view-model/narration/parameter-labels.ts'
-import { numberText } from '../../view-model/narration/measures.ts'
+import { describeCensored } from '../../view-model/narration/parameter-labels.ts'
+import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 import { usePlayerState } from '../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
@@ -102,12 +102,12 @@ function Stops({ sample, summary: { min, median, p95, max }, onOpen }: StopsProp
             <button
               type="button"
               title={strings.openSeed({ seed })}
-              aria-label={strings.openStop({ stop: name, value: amountInWords(amount), seed })}
+              aria-label={strings.openStop({ stop: name, value: describeCensored(amount), seed })}
               onClick={() => onOpen(seed)}
             >
               <span className="text-13 text-muted">{name}</span>
               <span className="text-16 font-semibold tabular-nums">
-                {isCensored(amount) ? strings.notYet() : numberText(amount)}
+                {isCensored(amount) ? strings.notYet() : formatNumber(amount)}
               </span>
             </button>
           </li>

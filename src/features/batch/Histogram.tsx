@@ -1,4 +1,4 @@
-import { numberText } from '../../view-model/narration/measures.ts'
+import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import { useState, type KeyboardEvent } from 'react'
 import { findBinIndex, type HistogramBin } from '../../runtime/batch/histogram.ts'
 import { isCensored, type SampleEntry } from '../../runtime/batch/sample.ts'
@@ -77,14 +77,14 @@ export function Histogram({
             className={at < 0.03 ? 'many-first' : at > 0.97 ? 'many-last' : ''}
             style={{ left: `${100 * at}%` }}
           >
-            {numberText(label)}
+            {formatNumber(label)}
           </span>
         ))}
       </div>
       {typeof value === 'number' && present && (
         <div className="many-present" dir="ltr">
           <span className={sideOf(axis.shareOf(value))} style={{ left: `${100 * axis.shareOf(value)}%` }}>
-            <b aria-hidden="true">▲</b> {strings.presentValue({ run: present.name, value: numberText(value) })}
+            <b aria-hidden="true">▲</b> {strings.presentValue({ run: present.name, value: formatNumber(value) })}
           </span>
         </div>
       )}

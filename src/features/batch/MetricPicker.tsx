@@ -7,7 +7,7 @@ import {
   type AvailableMetrics,
 } from '../../runtime/batch/metrics.ts'
 import type { BatchMetric } from '../../runtime/batch/sample.ts'
-import { measureText } from '../../view-model/narration/measures.ts'
+import { getMetricLabel } from '../../view-model/narration/format-metrics.ts'
 import { useMany, type Many } from './store.ts'
 import { strings } from './texts.ts'
 import { promiseText } from './strings.ts'
@@ -39,7 +39,7 @@ export function MetricPicker({
   offered: { varying: vary, constant: same, violated: broke },
   names,
 }: Read & { names: OutcomeColumns }) {
-  const ofMeasure = (id: string) => [id, measureText(id, names.measures)] as const
+  const ofMeasure = (id: string) => [id, getMetricLabel(id, names.measures)] as const
   const groups = [
     [strings.varies(), vary.map(ofMeasure)],
     [strings.brokeSomewhere(), broke.map((id) => [id, promiseText(id, names)] as const)],

@@ -4,7 +4,12 @@ import { commas } from '../../view-model/scene/display-names.ts'
 import { getParameterScale, type SweepParameter } from '../../runtime/batch/parameters.ts'
 import { getAxisSettings } from '../../runtime/batch/sweep-grid.ts'
 import type { SweepRange } from '../../runtime/batch/sweep-values.ts'
-import { dialName, dialNotes, presentText, valueText } from '../../view-model/narration/parameter-labels.ts'
+import {
+  getParameterName,
+  getParameterNotes,
+  formatCurrentParameterValue,
+  formatParameterValue,
+} from '../../view-model/narration/parameter-labels.ts'
 import { NumberInput } from '../../ui/components/knobs/Knobs.tsx'
 import type { DialChoice } from './store.ts'
 import { dialsOnPage, STEPS_MOST, type ChosenTurn } from './sweep.ts'
@@ -73,8 +78,8 @@ function OneDial({ place, plan, dials, turn, onChoose }: OneDialProps) {
               .map((dial) => (
                 <option key={dial.id} value={dial.id}>
                   {strings.dialNow({
-                    dial: dialName(dial, plan),
-                    value: presentText(dial),
+                    dial: getParameterName(dial, plan),
+                    value: formatCurrentParameterValue(dial),
                   })}
                 </option>
               ))}
@@ -85,14 +90,14 @@ function OneDial({ place, plan, dials, turn, onChoose }: OneDialProps) {
         <>
           <SpanFields
             turn={turn}
-            name={dialName(turn.parameter, plan)}
+            name={getParameterName(turn.parameter, plan)}
             stepsMost={STEPS_MOST[place]}
             onChange={(span) => onChoose({ id: turn.parameter.id, span })}
           />
           <p className="mt-1 text-13 text-muted">
             {[
-              ...dialNotes(turn.parameter, plan),
-              strings.playedAt({ values: commas(getAxisSettings(turn).map(valueText)) }),
+              ...getParameterNotes(turn.parameter, plan),
+              strings.playedAt({ values: commas(getAxisSettings(turn).map(formatParameterValue)) }),
             ].join(' ')}
           </p>
         </>

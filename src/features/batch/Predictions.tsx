@@ -1,4 +1,4 @@
-import { numberText } from '../../view-model/narration/measures.ts'
+import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import { getBatchPredictions, isPredictionMet, type BatchPrediction } from '../../runtime/batch/predictions.ts'
 import type { OutcomeColumns } from '../../runtime/batch/outcome.ts'
 import { translate } from '../../lib/i18n.ts'
@@ -68,7 +68,7 @@ function Sign({ isMet }: { isMet: boolean }) {
 }
 
 const valueText = (of: BatchPrediction['statistic'], value: number) =>
-  of === 'share' ? percentText(value) : numberText(value)
+  of === 'share' ? percentText(value) : formatNumber(value)
 
 /** `94.5 % ± 1.5 %` */
 function wantedText({ statistic: of, expected: [least, most] }: BatchPrediction): string {

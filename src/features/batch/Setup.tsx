@@ -1,6 +1,6 @@
 import { useMemo, type ReactNode } from 'react'
 import { hasFixedDelays } from '../../runtime/batch/jitter.ts'
-import { numberText } from '../../view-model/narration/measures.ts'
+import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Tick } from '../../ui/components/Select.tsx'
 import { usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
@@ -109,7 +109,7 @@ function Sizes({ label, sizes, chosen, isOff, onChoose }: SizesProps) {
             checked={chosen === size}
             onChange={() => onChoose(size)}
           />
-          {numberText(size)}
+          {formatNumber(size)}
         </label>
       ))}
     </fieldset>

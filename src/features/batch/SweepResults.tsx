@@ -2,8 +2,8 @@ import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react'
 import type { OutcomeColumns } from '../../runtime/batch/outcome.ts'
 import { getWorstPercentile } from '../../runtime/batch/metrics.ts'
 import { findRunAtPercentile, type SampleEntry, type BatchMetric } from '../../runtime/batch/sample.ts'
-import { amountInWords } from '../../view-model/narration/parameter-labels.ts'
-import { measureText } from '../../view-model/narration/measures.ts'
+import { describeCensored } from '../../view-model/narration/parameter-labels.ts'
+import { getMetricLabel } from '../../view-model/narration/format-metrics.ts'
 import { Radios } from '../../ui/components/Select.tsx'
 import { Section } from '../../ui/components/Section.tsx'
 import type { Workspace } from '../../ui/state/workspace.ts'
@@ -70,7 +70,7 @@ function Curves({ work, sweep, points, reading, names, spot }: CurvesProps) {
   const drawn = isCheck ? 'share' : (taken ?? (reading.measure.endsWith('Ms') ? 'median' : 'mean'))
   const upright = isCheck
     ? strings.shareBroken({ promise: promiseText(reading.check, names) })
-    : measureText(reading.measure, names.measures)
+    : getMetricLabel(reading.measure, names.measures)
   const lines = points.map((line, i) => ({
     title: sweep.lines[i]?.title ?? '',
     dots: line.map((point) => dotOf(point, drawn)),
@@ -173,7 +173,11 @@ function AtPoint({ work, point, reading, names }: AtPointProps) {
                 <span className="text-13 text-muted">
                   {strings.seedWith({
                     seed,
-                    value: check ? (amount === 1 ? strings.itBroke() : strings.itDidNotBreak()) : amountInWords(amount),
+                    value: check
+                      ? amount === 1
+                        ? strings.itBroke()
+                        : strings.itDidNotBreak()
+                      : describeCensored(amount),
                   })}
                 </span>
               </button>

@@ -1,5 +1,5 @@
 import { commas } from '../../view-model/scene/display-names.ts'
-import { amountText } from '../../view-model/narration/parameter-labels.ts'
+import { formatCensored } from '../../view-model/narration/parameter-labels.ts'
 import { brokenText, lackText, type SweptPoint } from './points.ts'
 import type { Sweep } from './store.ts'
 import { strings } from './texts.ts'
@@ -64,7 +64,7 @@ function Row({ label, point, isShare }: { label: string; point: SweptPoint; isSh
       {summary && !isShare ? (
         figures.map((figure) => (
           <td key={figure} className="whitespace-nowrap">
-            {amountText(summary[figure])}
+            {formatCensored(summary[figure])}
           </td>
         ))
       ) : (

@@ -1,6 +1,6 @@
 import { useUi } from '../../ui/state/ui-store.ts'
 import { showEvidence } from '../../ui/state/reveal.ts'
-import { standingAt } from '../../view-model/narration/run-status.ts'
+import { getRunStatus } from '../../view-model/narration/run-status.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import type { Series } from './store.ts'
 import { strings } from './texts.ts'
@@ -56,6 +56,6 @@ function showViolation({ player }: Workspace, check: string): void {
   const run = player.run()
   const { timeline, plan } = run
   timeline.advanceTo(plan.endsAt)
-  const violation = standingAt(run, timeline.momentAt(plan.endsAt)).broken.find((each) => each.check === check)
+  const violation = getRunStatus(run, timeline.momentAt(plan.endsAt)).violated.find((each) => each.check === check)
   if (violation) showEvidence(player, violation)
 }

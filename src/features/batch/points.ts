@@ -2,7 +2,7 @@ import { commas } from '../../view-model/scene/display-names.ts'
 import type { OutcomeColumns } from '../../runtime/batch/outcome.ts'
 import { lowerBoundOf, buildSample, type BatchMetric, type MetricSample } from '../../runtime/batch/sample.ts'
 import { wilsonInterval, summarizeSample, type SampleSummary } from '../../runtime/batch/summary.ts'
-import { amountInWords } from '../../view-model/narration/parameter-labels.ts'
+import { describeCensored } from '../../view-model/narration/parameter-labels.ts'
 import { translate } from '../../lib/i18n.ts'
 import type { Dot, Spot } from './drawing.ts'
 import type { Many, Series, Sweep } from './store.ts'
@@ -75,8 +75,8 @@ export function dotOf(point: SweptPoint, drawn: Drawn): Dot {
     return { amount: 100 * share, bands: [[100 * from, 100 * to]], says }
   }
   const { p5, p25, p75, p95, [drawn]: amount } = summary
-  const value = amountInWords(amount)
-  const spread = { from: amountInWords(p5), to: amountInWords(p95) }
+  const value = describeCensored(amount)
+  const spread = { from: describeCensored(p5), to: describeCensored(p95) }
   return {
     amount,
     bands: [

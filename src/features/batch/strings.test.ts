@@ -1,11 +1,11 @@
-import { numberText } from '../../view-model/narration/measures.ts'
+import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import { expect, test } from 'vitest'
 import { axisOf } from './Histogram.tsx'
 import { strings } from './texts.ts'
 import { binText, counted, countsText, expectedText, percentText } from './strings.ts'
 
 test('numbers and counts as people read them', () => {
-  expect([0, 7, 12345.678, -1000, 0.76923, 999999].map(numberText)).toEqual([
+  expect([0, 7, 12345.678, -1000, 0.76923, 999999].map(formatNumber)).toEqual([
     '0',
     '7',
     '12,345.68',

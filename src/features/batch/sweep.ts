@@ -15,7 +15,11 @@ import {
   getRangeValues,
   type SweepRange,
 } from '../../runtime/batch/sweep-values.ts'
-import { axisText, settingText, valueText } from '../../view-model/narration/parameter-labels.ts'
+import {
+  getParameterAxisLabel,
+  describeParameterSetting,
+  formatParameterValue,
+} from '../../view-model/narration/parameter-labels.ts'
 import type { Asked, DialChoice, Series } from './store.ts'
 
 /** From the dials that are chosen to the series that are played. */
@@ -50,14 +54,17 @@ export function sweepOf(plan: Plan, plain: readonly Series[], first: SweepAxis, 
   const lines = plain.flatMap((base): readonly { base: Series; settings: readonly ParameterSetting[] }[] => {
     if (!second) return [{ base, settings: [] }]
     return getAxisSettings(second).map((setting) => {
-      const title = settingText(setting, plan)
+      const title = describeParameterSetting(setting, plan)
       return { base: { ...base, title, within: title }, settings: [setting] }
     })
   })
   const cells = lines.flatMap(({ base, settings }, line) =>
     getAxisSettings(first).map((setting, step) => {
       const all = [setting, ...settings]
-      const differs = commas([...(base.differs ? [base.differs] : []), ...all.map((each) => settingText(each, plan))])
+      const differs = commas([
+        ...(base.differs ? [base.differs] : []),
+        ...all.map((each) => describeParameterSetting(each, plan)),
+      ])
       const series = { ...base, differs, spot: { line, step }, expect: [] }
       return { series, cell: buildSweepCell(base.scenario, plan.protocol, all) }
     }),
@@ -65,11 +72,11 @@ export function sweepOf(plan: Plan, plain: readonly Series[], first: SweepAxis, 
   return {
     series: cells.flatMap(({ series, cell }) => ('scenario' in cell ? [{ ...series, ...cell }] : [])),
     sweep: {
-      across: axisText(first.parameter, plan),
+      across: getParameterAxisLabel(first.parameter, plan),
       ticks: getAxisSettings(first).map((setting, step) => ({
-        label: valueText(setting),
+        label: formatParameterValue(setting),
         x: typeof setting.value === 'number' ? setting.value : step,
-        title: settingText(setting, plan),
+        title: describeParameterSetting(setting, plan),
       })),
       lines: lines.map(({ base: { title, within } }) => ({ title, within })),
       refused: cells.flatMap(({ series: { spot }, cell }) => ('error' in cell ? [{ spot, why: cell.error }] : [])),

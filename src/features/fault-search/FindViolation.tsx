@@ -3,7 +3,10 @@ import { loadScenario } from '../../content/scenario-registry.ts'
 import type { Scenario } from '../../core/engine/scenario.ts'
 import type { SettingUnderTest } from '../../runtime/fault-search/setting-under-test.ts'
 import type { Counterexample, SearchRequest } from '../../runtime/fault-search/search.ts'
-import { accountOf, triedText } from '../../view-model/narration/search/found.ts'
+import {
+  buildCounterexampleReport,
+  describeSearchProgress,
+} from '../../view-model/narration/search/counterexample-report.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { useOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
@@ -35,7 +38,9 @@ export function FindViolation({ scenario, suspect, name }: FindAWayProps) {
         <Story found={state.found} quest={quest} />
       ) : (
         <SearchButton search={search} label={strings.find()} name={name && strings.findWithout({ suspect: name })}>
-          {state && state.stage !== 'shrinking' && <p className="font-semibold text-ink">{triedText(state, false)}</p>}
+          {state && state.stage !== 'shrinking' && (
+            <p className="font-semibold text-ink">{describeSearchProgress(state, false)}</p>
+          )}
           {state && <p>{strings[state.stage]()}</p>}
         </SearchButton>
       )}
@@ -52,7 +57,7 @@ function Story({ found, quest }: { found: Counterexample; quest: SearchRequest }
   const { protocol, player } = useWorkspace()
   const opener = useOpener()
   const [{ headline, steps, why, remarks, scenario }] = useState(() =>
-    accountOf(found, quest, protocol, player.run().plan.budget),
+    buildCounterexampleReport(found, quest, protocol, player.run().plan.budget),
   )
   const box = useRef<HTMLElement>(null)
   // It takes the place of the button that was pressed. Whoever has gone on meanwhile is left alone.
@@ -78,7 +83,7 @@ function Story({ found, quest }: { found: Counterexample; quest: SearchRequest }
     >
       <p className="font-bold">{headline}</p>
       <ol className="my-2 grid grid-cols-[auto_1fr] gap-x-3 gap-y-0.5 empty:hidden">
-        {steps.map(({ place, time, what }) => (
+        {steps.map(({ index: place, time, what }) => (
           <li key={place} className="col-span-2 grid grid-cols-subgrid">
             <span className="text-end font-mono text-13 whitespace-nowrap text-muted">{time}</span>
             <span className="min-w-0 wrap-break-word">{what}</span>

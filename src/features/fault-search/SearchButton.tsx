@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { triedText } from '../../view-model/narration/search/found.ts'
+import { describeSearchProgress } from '../../view-model/narration/search/counterexample-report.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { translate } from '../../lib/i18n.ts'
 import type { useSearch } from './useSearch.ts'
@@ -35,7 +35,7 @@ export function SearchButton({ search: { state, start, stop }, label, name, chil
         </div>
       )}
       <output className="mt-2 block text-14 empty:hidden">
-        {state?.is === 'stopped' && triedText(state, true)}
+        {state?.is === 'stopped' && describeSearchProgress(state, true)}
         {state?.is === 'failed' && strings.failed({ why: translate(state.why) })}
       </output>
     </>

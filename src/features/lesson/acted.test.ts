@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import type { UntimedIntervention } from '../../runtime/player/player.ts'
-import { captionAt } from '../../view-model/narration/caption.ts'
+import { getCaption } from '../../view-model/narration/caption.ts'
 import { mendedOf } from '../../ui/state/variant.ts'
 import { openPreset, type Workspace } from '../../ui/state/workspace.ts'
 
 /** What the page says once somebody has acted: what this run did, and nothing that was written for another one. */
 
 const isTold = ({ player }: Workspace) => player.getState().stop !== undefined
-const said = ({ player }: Workspace) => captionAt(player.run(), player.getState().moment).text
+const said = ({ player }: Workspace) => getCaption(player.run(), player.getState().moment).text
 
 async function actedUpon(id: string, atMs: number, act: UntimedIntervention): Promise<Workspace> {
   const work = await openPreset(id)
@@ -51,6 +51,6 @@ describe('a run that somebody has acted upon asks nothing and grades nobody, and
     const { player, ...rest } = await openPreset('E3')
     const fixed = mendedOf(player.run(), rest)
     if (!fixed) throw new Error('E3 has a fix')
-    expect(captionAt(fixed, { at: 0, step: 0 }).text).toBe('OK only once a majority has it')
+    expect(getCaption(fixed, { at: 0, step: 0 }).text).toBe('OK only once a majority has it')
   })
 })

@@ -14,7 +14,7 @@ import { strings } from './strings.ts'
 import { isFaultKind } from '../../core/engine/interventions.ts'
 import { fillTemplate, translate } from '../../lib/i18n.ts'
 import { faultsIn } from './fault-names.ts'
-import { measureText, numberText } from '../../view-model/narration/measures.ts'
+import { getMetricLabel, formatNumber } from '../../view-model/narration/format-metrics.ts'
 
 /** A learner's own go at the goal. */
 
@@ -119,19 +119,19 @@ function lackText(lack: UnmetRequirement): string {
     return strings[lack.value ? 'mustBeOn' : 'mustBeOff']({ setting })
   }
   const { condition: wanted, actual: came } = lack
-  const value = numberText(came)
+  const value = formatNumber(came)
   const isNothing = 'measure' in wanted && came === null
   if (isNothing && wanted.nothing !== undefined) return translate(wanted.nothing)
   if (isNothing && (wanted.missed ?? '{came}').includes('{came}'))
     return strings.notMeasured({
-      measure: measureText(wanted.measure, [{ id: wanted.measure, title: lack.title }]),
+      measure: getMetricLabel(wanted.measure, [{ id: wanted.measure, title: lack.title }]),
     })
   if (wanted.missed !== undefined) return fillTemplate(translate(wanted.missed), { came: value })
   if ('check' in wanted) {
     return strings[wanted.holds ? 'mustHold' : 'mustBreak']({ promise: title || wanted.check })
   }
   const { measure: id, min, max } = wanted
-  const found = { measure: measureText(id, [{ id, title: lack.title }]), value }
+  const found = { measure: getMetricLabel(id, [{ id, title: lack.title }]), value }
   if (min === max) return strings.wantedExactly({ ...found, wanted: min ?? 0 })
   if (max === undefined) return strings.wantedLeast({ ...found, wanted: min ?? 0 })
   if (min === undefined) return strings.wantedMost({ ...found, wanted: max })

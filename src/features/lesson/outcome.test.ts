@@ -5,7 +5,7 @@ import type { TraceEvent } from '../../core/engine/trace.ts'
 import { applyPlayerPosition, getPlayerPosition } from '../../runtime/player/sync.ts'
 import { createPlayer, type Player } from '../../runtime/player/player.ts'
 import { Run } from '../../runtime/run.ts'
-import { at, openingRun } from '../../view-model/narration/testing/opening.ts'
+import { momentAtMs, runDefaultScenario } from '../../view-model/narration/testing/sample-runs.ts'
 import { calloutOf, decidingEvent, settlingEvent } from './outcome.ts'
 
 const QUESTION_US = 4_000_000
@@ -13,29 +13,29 @@ const inShort = (event: TraceEvent | undefined) =>
   event && { kind: event.kind, ms: event.at / 1000, ...('node' in event && { node: event.node }) }
 
 describe('what decides a question', () => {
-  const run = openingRun()
+  const run = runDefaultScenario()
 
   test('is the surprise that follows it, and nothing before that', () => {
-    expect(decidingEvent(run, QUESTION_US, at(run, 6000))).toBeUndefined()
-    const event = decidingEvent(run, QUESTION_US, at(run, 9700))
+    expect(decidingEvent(run, QUESTION_US, momentAtMs(run, 6000))).toBeUndefined()
+    const event = decidingEvent(run, QUESTION_US, momentAtMs(run, 9700))
     expect(event).toMatchObject({ kind: 'note', note: 'rolledBack', node: 'n1' })
   })
 
   test('happens in one step, whatever else comes later', () => {
-    const { step } = decidingEvent(run, QUESTION_US, at(run, 9700)) ?? {}
-    expect(decidingEvent(run, QUESTION_US, at(run, 12_000))?.step).toBe(step)
+    const { step } = decidingEvent(run, QUESTION_US, momentAtMs(run, 9700)) ?? {}
+    expect(decidingEvent(run, QUESTION_US, momentAtMs(run, 12_000))?.step).toBe(step)
   })
 
   test('what came before the question does not count', () => {
-    expect(decidingEvent(run, 11_000_000, at(run, 12_000))).toBeUndefined()
+    expect(decidingEvent(run, 11_000_000, momentAtMs(run, 12_000))).toBeUndefined()
   })
 
   test('a broken invariant does too: two leaders apply different entries at one index', async () => {
     const scenario = await loadScenario('F3')
     const figure8 = Run.create(scenario, await loadProtocol(scenario.protocol))
     figure8.timeline.advanceTo(figure8.plan.endsAt)
-    expect(inShort(decidingEvent(figure8, 650_000, at(figure8, 819)))).toBeUndefined()
-    expect(inShort(decidingEvent(figure8, 650_000, at(figure8, 900)))).toMatchObject({ ms: 820, node: 'n3' })
+    expect(inShort(decidingEvent(figure8, 650_000, momentAtMs(figure8, 819)))).toBeUndefined()
+    expect(inShort(decidingEvent(figure8, 650_000, momentAtMs(figure8, 900)))).toMatchObject({ ms: 820, node: 'n3' })
   })
 })
 

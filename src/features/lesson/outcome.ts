@@ -9,7 +9,7 @@ import type { Micros } from '../../core/engine/protocol.ts'
 import type { Moment } from '../../core/engine/timeline.ts'
 import type { Run } from '../../runtime/run.ts'
 import { verdictsAt } from '../../runtime/verdicts.ts'
-import { toldUpTo } from '../../view-model/narration/caption.ts'
+import { getRecentNarratedEvents } from '../../view-model/narration/caption.ts'
 
 /** What was predicted, and what is the case. */
 export function outcomeOf({ stop: { options = [] }, answer }: Pick<ShownStop, 'stop' | 'answer'>) {
@@ -89,5 +89,5 @@ export function settlingEvent(run: Run, stop: ShownStop, moment: Moment): TraceE
       if (event?.kind === 'note' && event.note === when.note) return event
     }
   }
-  return decidingEvent(run, stop.question?.at ?? stop.at, moment) ?? toldUpTo(run, moment, 1)[0]
+  return decidingEvent(run, stop.question?.at ?? stop.at, moment) ?? getRecentNarratedEvents(run, moment, 1)[0]
 }

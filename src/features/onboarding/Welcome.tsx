@@ -3,7 +3,7 @@ import { curveNatural, line } from 'd3-shape'
 import { getUserEdits, isAuthoredRun } from '../../core/engine/user-edits.ts'
 import { msToMicros } from '../../core/engine/protocol.ts'
 import { chapterCovers } from '../../view-model/essay/chapter-covers.ts'
-import { firstCut, greetingAt, type Greeting } from '../../view-model/narration/welcome.ts'
+import { welcomePartition, getWelcomeMessage, type WelcomeMessage } from '../../view-model/narration/welcome-tour.ts'
 import { strings as timeSays } from '../../ui/timeline/transport/strings.ts'
 import { intervene } from '../../ui/state/intervene.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -24,7 +24,7 @@ const SEEN_MS = 900
 /** With the fix one write is seen to get its OK before the cut comes. */
 const BEFORE_CUT = msToMicros(2000)
 
-const useGreeting = () => useView((player) => greetingAt(player.run(), player.getState().moment))
+const useGreeting = () => useView((player) => getWelcomeMessage(player.run(), player.getState().moment))
 
 /** Is there until the whole page has arrived. */
 export function Accompanying() {
@@ -72,7 +72,7 @@ function FirstEssay() {
   )
 }
 
-const way = line().curve(curveNatural)(firstCut.along.map(([x, y]) => [x, 8 + y * 0.84])) ?? ''
+const way = line().curve(curveNatural)(welcomePartition.along.map(([x, y]) => [x, 8 + y * 0.84])) ?? ''
 
 /** Over the stage: where to draw, and a finger that does it. */
 export function WhereToDraw() {
@@ -137,8 +137,8 @@ export function Welcome() {
     player.editScript([])
     player.play()
   }
-  const ways: Partial<Record<Greeting['step'], ReactNode>> = {
-    invite: offer(strings.drawForMe(), 'outline', () => intervene(player, firstCut)),
+  const ways: Partial<Record<WelcomeMessage['step'], ReactNode>> = {
+    invite: offer(strings.drawForMe(), 'outline', () => intervene(player, welcomePartition)),
     bet: (
       <>
         {offer(strings.stay({ count: greeting.count }), 'outline', heal('saidStay'))}

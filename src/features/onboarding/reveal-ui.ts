@@ -1,6 +1,6 @@
 import { getUserEdits } from '../../core/engine/user-edits.ts'
 import type { Player } from '../../runtime/player/player.ts'
-import { greetingAt, LATEST_CUT } from '../../view-model/narration/welcome.ts'
+import { getWelcomeMessage, WELCOME_PARTITION_DEADLINE } from '../../view-model/narration/welcome-tour.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { visited } from './visited.ts'
 
@@ -19,7 +19,7 @@ export function accompany(player: Player): () => void {
     if (acts > 0) visited.write('yes')
     if (beside || (welcome === 'tools' && acts > before)) return useUi.setState({ welcome: null })
     if (welcome === 'tools' || welcome === null) return
-    const isOnStory = greetingAt(player.run(), moment) !== undefined
+    const isOnStory = getWelcomeMessage(player.run(), moment) !== undefined
     const isBreaking = welcome === 'timeline' && acts > before
     useUi.setState({ welcome: isOnStory ? 'stage' : isBreaking ? 'tools' : 'timeline' })
     // There is no Play to press.
@@ -29,7 +29,8 @@ export function accompany(player: Player): () => void {
   player.play()
   const stops = [
     player.onFrame((at) => {
-      if (at >= LATEST_CUT && acts === 0 && useUi.getState().welcome === 'stage') player.setSession(start, true)
+      if (at >= WELCOME_PARTITION_DEADLINE && acts === 0 && useUi.getState().welcome === 'stage')
+        player.setSession(start, true)
     }),
     player.subscribe(look),
     useUi.subscribe(({ welcome, tool, theme, timeView, hasDetails, drawer }, before) => {

@@ -8,7 +8,7 @@ import { Icon, Octagon } from '../../ui/components/Icon.tsx'
 import { Panel } from '../../ui/components/Panel.tsx'
 import { useUi } from '../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerState, useView } from '../../ui/state/usePlayer.ts'
-import { partedText } from '../../view-model/narration/compare/setting.ts'
+import { describeFork } from '../../view-model/narration/compare/setup-differences.ts'
 import './runs.css'
 import { strings } from './strings.ts'
 import { NameField } from '../../ui/components/NameField.tsx'
@@ -73,7 +73,7 @@ function Pruned() {
               <div className="min-w-0 text-14">
                 <p className="font-semibold wrap-anywhere">{runText(entry)}</p>
                 <p className="text-muted">
-                  {partedText(
+                  {describeFork(
                     entry,
                     runs.find((each) => each.id === entry.parent),
                   )}
@@ -129,7 +129,7 @@ function Leaf({ entry, index, group }: LeafProps) {
             <span className="block text-16 font-semibold wrap-anywhere">{name || strings.run({ id })}</span>
           )}
           <span className="block text-14 text-muted">
-            {partedText(
+            {describeFork(
               entry,
               runs.find((each) => each.id === parent),
             )}

@@ -4,7 +4,7 @@ import { compareWithPublished, hasWideTolerance, type StudyComparison } from '..
 import type { KnownDiscrepancy } from '../../runtime/validation/study.ts'
 import { loadProtocol } from '../../content/protocol-registry.ts'
 import { getOutcomeColumns, type OutcomeColumns } from '../../runtime/batch/outcome.ts'
-import { numberText } from '../../view-model/narration/measures.ts'
+import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useOpener } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
@@ -80,8 +80,8 @@ interface ControlsProps {
 
 function Controls({ entry: { id, experiment, study }, playing, compared }: ControlsProps) {
   const count = experiment.seeds * experiment.points.length
-  const runs = numberText(count)
-  const done = numberText(playing?.outcomes.reduce((sum, { length }) => sum + length, 0) ?? 0)
+  const runs = formatNumber(count)
+  const done = formatNumber(playing?.outcomes.reduce((sum, { length }) => sum + length, 0) ?? 0)
   const isPlaying = playing?.status === 'playing'
   const ended = {
     playing: () => '',

@@ -6,7 +6,7 @@ import { loadProtocol } from '../../content/protocol-registry.ts'
 import { findRunAtPercentile } from '../../runtime/batch/sample.ts'
 import { applySweepPoint } from '../../runtime/batch/sweep.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
-import { numberText } from '../../view-model/narration/measures.ts'
+import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import { createRun, playThrough } from '../../ui/state/time-slicing.ts'
 import { useUi } from '../../ui/state/ui-store.ts'
 import type { Opener } from '../../ui/state/workspace.ts'
@@ -31,7 +31,7 @@ export async function openPoint(
   const plain = applySweepPoint(scenario, point)
   const title = strings.runTitle({ title: plain.title, point: point.label })
   const origin = { ...plain, title, seed }
-  const text = runs > 1 ? strings.openedMiddle({ runs: numberText(runs), seed }) : strings.opened({ seed })
+  const text = runs > 1 ? strings.openedMiddle({ runs: formatNumber(runs), seed }) : strings.opened({ seed })
   const notice = { text, actions: [{ label: strings.back(), go: () => openDrawer('literature') }] }
   openDrawer(null)
   await opener.work(async () => {

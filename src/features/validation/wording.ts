@@ -1,19 +1,19 @@
 import { hasWideTolerance, type StudyComparison } from '../../runtime/validation/compare.ts'
 import type { Experiment, PublishedValue, Study } from '../../runtime/validation/study.ts'
 import { isCensored, type CensoredNumber } from '../../runtime/batch/sample.ts'
-import { numberText } from '../../view-model/narration/measures.ts'
+import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import { translate } from '../../lib/i18n.ts'
 import { strings } from './strings.ts'
 
-/** Four digits; a small share keeps them, where `numberText` would make a 0 of it. */
+/** Four digits; a small share keeps them, where `formatNumber` would make a 0 of it. */
 function figureText(value: number): string {
   const short = Number(value.toPrecision(4))
-  return Math.abs(value) < 10 ? String(short) : numberText(Math.abs(value) < 1000 ? short : Math.round(value))
+  return Math.abs(value) < 10 ? String(short) : formatNumber(Math.abs(value) < 1000 ? short : Math.round(value))
 }
 
 /** As the source prints it, without what a multiplication leaves in the last digits. */
 const printedText = (value: number): string =>
-  Math.abs(value) < 1000 ? String(Number(value.toPrecision(10))) : numberText(value)
+  Math.abs(value) < 1000 ? String(Number(value.toPrecision(10))) : formatNumber(value)
 
 export const oursText = (ours: CensoredNumber | null): string =>
   ours === null ? '–' : isCensored(ours) ? strings.atLeast({ number: figureText(ours.atLeast) }) : figureText(ours)

@@ -4,7 +4,7 @@ import type { Moment } from '../../core/engine/timeline.ts'
 import type { MessageId, TraceEvent } from '../../core/engine/trace.ts'
 import { isSameBirth } from '../../view-model/scene/packets.ts'
 import type { Run } from '../../runtime/run.ts'
-import type { Step } from '../../view-model/narration/workshop/failure.ts'
+import type { FailureStep } from '../../view-model/narration/workshop/failure-report.ts'
 import { callStarts } from './editor/lint.ts'
 
 /** Between a run and the lines of its program, which count from 1. */
@@ -106,7 +106,7 @@ export function nameOfMessage(message: Message): string {
  * The line behind a step of a story: the handler that took a request, the line that answered it, or what was done, answered or got wrong in the very instant in which
  * somebody began to lead, an old message arrived or a promise broke. Undefined where that is no single line.
  */
-export function lineBehind(run: Run, { at, kind }: Step): number | undefined {
+export function lineBehind(run: Run, { at, kind }: FailureStep): number | undefined {
   const only = (fits: (event: TraceEvent) => boolean) => {
     const lines = new Set(deedsIn(run).flatMap(({ line, event }) => (fits(event) ? line : [])))
     return lines.size === 1 ? [...lines][0] : undefined

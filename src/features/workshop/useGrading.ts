@@ -3,14 +3,14 @@ import { toProgramFields } from '../../core/engine/user-program.ts'
 import type { Challenge } from '../../content/challenges/challenge.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import type { Run } from '../../runtime/run.ts'
-import type { Failure } from '../../view-model/narration/workshop/failure.ts'
-import { describeUndecided } from '../../view-model/narration/workshop/undecided.ts'
+import type { FailureReport } from '../../view-model/narration/workshop/failure-report.ts'
+import { describeUndecided } from '../../view-model/narration/workshop/describe-undecided.ts'
 import { createRun, inTurns } from '../../ui/state/time-slicing.ts'
 import { useStableCallback } from '../../ui/hooks/useStableCallback.ts'
 import { ask, noTrials, tryAll, tryEarly, type Trials } from './grader-pool.ts'
 
 /** The shortest story of a failure, and its run, played to the end. */
-export interface Story extends Failure {
+export interface Story extends FailureReport {
   readonly run: Run
 }
 

@@ -4,7 +4,7 @@ import type { Scenario } from '../../core/engine/scenario.ts'
 import type { Challenge } from '../../content/challenges/challenge.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { gradeScenario, gradeRun, type GradedRun } from '../../runtime/challenge-grading/grade.ts'
-import { failureOf, shortestFailure } from '../../view-model/narration/workshop/failure.ts'
+import { buildFailureReport, buildMinimalFailureReport } from '../../view-model/narration/workshop/failure-report.ts'
 
 /** Judges programs beside the page. It never pauses: whoever wants it to stop ends the worker. */
 
@@ -18,9 +18,9 @@ const judge = {
       throw error
     }),
   judge: async (rung: Challenge, scenario: Scenario) => gradeScenario(rung, await loadProtocolFor(scenario), scenario),
-  tell: async (trial: GradedRun) => failureOf(await loadProtocolFor(trial.scenario), trial),
+  tell: async (trial: GradedRun) => buildFailureReport(await loadProtocolFor(trial.scenario), trial),
   shorten: async (rung: Challenge, trial: GradedRun) =>
-    shortestFailure(rung, await loadProtocolFor(trial.scenario), trial),
+    buildMinimalFailureReport(rung, await loadProtocolFor(trial.scenario), trial),
 }
 export type Judge = typeof judge
 

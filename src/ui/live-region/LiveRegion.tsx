@@ -6,9 +6,9 @@ import { getCues } from '../../runtime/player/pace.ts'
 import { timeText, nameOf } from '../../view-model/scene/display-names.ts'
 import { isTold, narrate, sentence } from '../../view-model/scene/narrate.ts'
 import { translate } from '../../lib/i18n.ts'
-import { captionAt, toldUpTo } from '../../view-model/narration/caption.ts'
+import { getCaption, getRecentNarratedEvents } from '../../view-model/narration/caption.ts'
 import { usePlayer } from '../state/usePlayer.ts'
-import { standingAt, type Told } from '../../view-model/narration/run-status.ts'
+import { getRunStatus, type DisplayVerdict } from '../../view-model/narration/run-status.ts'
 import { strings } from './strings.ts'
 import type { Timeline } from '../../core/engine/timeline.ts'
 import { faceOf } from '../../view-model/scene/node-face.ts'
@@ -64,7 +64,7 @@ export function LiveRegion() {
   return <output ref={region} className="sr-only" />
 }
 
-const brokenOf = (player: Player) => standingAt(player.run(), player.getState().moment).broken
+const brokenOf = (player: Player) => getRunStatus(player.run(), player.getState().moment).violated
 
 const countOf = (player: Player) => player.run().timeline.traceCount(player.getState().moment)
 
@@ -74,9 +74,9 @@ const questionOf = ({ say, ask }: Stop) => (ask === undefined ? translate(say) :
 function placeText(player: Player): string {
   const run = player.run()
   const { at, moment } = player.getState()
-  const { tone, over, text } = captionAt(run, moment)
+  const { tone, heading: over, text } = getCaption(run, moment)
   // A story says what is the case; elsewhere it is what happened last.
-  const [last] = getCues(run.plan).length > 0 || tone === 'broken' ? [] : toldUpTo(run, moment, 1)
+  const [last] = getCues(run.plan).length > 0 || tone === 'broken' ? [] : getRecentNarratedEvents(run, moment, 1)
   const isOver = last !== undefined && last.at < at
   return strings[isOver ? 'placeAfter' : 'place']({
     time: timeText(at, run.plan),
@@ -103,9 +103,10 @@ const firstAndLast = <Item,>(items: readonly Item[]): readonly Item[] =>
   items.length <= MOST_SENTENCES ? items : [...items.slice(0, 1), ...items.slice(1 - MOST_SENTENCES)]
 
 /** What is said when what is broken changes; empty when it does not. `isBack`: somebody went back to before that. */
-export function changeText(before: readonly Told[], now: readonly Told[], isBack = false): string {
-  const isIn = (list: readonly Told[]) => (one: Told) => list.some(({ check }) => check === one.check)
-  const isNew = (one: Told) => !isIn(before)(one)
+export function changeText(before: readonly DisplayVerdict[], now: readonly DisplayVerdict[], isBack = false): string {
+  const isIn = (list: readonly DisplayVerdict[]) => (one: DisplayVerdict) =>
+    list.some(({ check }) => check === one.check)
+  const isNew = (one: DisplayVerdict) => !isIn(before)(one)
   return [
     ...now.filter(isNew).map(({ title, why }) => strings.nowBroken({ promise: title, why })),
     ...before

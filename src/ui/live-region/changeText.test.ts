@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
-import { at, openingRun } from '../../view-model/narration/testing/opening.ts'
-import { standingAt } from '../../view-model/narration/run-status.ts'
+import { momentAtMs, runDefaultScenario } from '../../view-model/narration/testing/sample-runs.ts'
+import { getRunStatus } from '../../view-model/narration/run-status.ts'
 import { changeText, turnText } from './LiveRegion.tsx'
 import { loadScenario } from '../../content/scenario-registry.ts'
 import { loadProtocol } from '../../content/protocol-registry.ts'
 import { Run } from '../../runtime/run.ts'
 
 test('a change is said once, in both directions', () => {
-  const run = openingRun()
-  const before = standingAt(run, at(run, 4000)).broken
-  const after = standingAt(run, at(run, 6000)).broken
+  const run = runDefaultScenario()
+  const before = getRunStatus(run, momentAtMs(run, 4000)).violated
+  const after = getRunStatus(run, momentAtMs(run, 6000)).violated
   expect(changeText(before, after)).toMatch(/^Broken: One writer at a time\. S1 and S2 have both been primary/)
   expect(changeText(after, after)).toBe('')
   expect(changeText(after, before)).toBe('No longer broken: One writer at a time.')

@@ -1,12 +1,12 @@
 import type { Micros } from '../../core/engine/protocol.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import { isAsking } from './is-asking.ts'
-import { standingAt, type RunStatus, type Told } from '../../view-model/narration/run-status.ts'
+import { getRunStatus, type RunStatus, type DisplayVerdict } from '../../view-model/narration/run-status.ts'
 
 /** How a promise stands: kept up to now, or not judged, and then it is not called kept. */
 type Stands = keyof RunStatus
 
-export interface GuaranteeStatus extends Told {
+export interface GuaranteeStatus extends DisplayVerdict {
   readonly stands: Stands
   /** Why it stands so has to be known beside it once the run is over: it cannot be decided, only the end broke it, or it is at risk. */
   readonly isExplained: boolean
@@ -30,8 +30,8 @@ export function pledgesAt(player: Player): Pledges {
   const { at, moment } = player.getState()
   const { endsAt } = run.plan
   const isOver = at >= endsAt
-  const { broken, holding, undecided, untested } = standingAt(run, moment)
-  const as = (stands: Stands, verdicts: readonly Told[]) =>
+  const { violated: broken, holding, undecided, vacuous: untested } = getRunStatus(run, moment)
+  const as = (stands: Stands, verdicts: readonly DisplayVerdict[]) =>
     verdicts.map((verdict): GuaranteeStatus => {
       const { since, violatedAt: brokeAt = since, evidence } = verdict
       const needsWhy = {
@@ -60,4 +60,4 @@ export function pledgesAt(player: Player): Pledges {
   }
 }
 
-const timeOf = ({ since }: Told): Micros => since ?? Infinity
+const timeOf = ({ since }: DisplayVerdict): Micros => since ?? Infinity

@@ -2,10 +2,10 @@ import type { NodeId } from '../../core/engine/protocol.ts'
 import type { OperationRecord } from '../../core/engine/world.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import { useUi, type Tab } from './ui-store.ts'
-import type { Told } from '../../view-model/narration/run-status.ts'
+import type { DisplayVerdict } from '../../view-model/narration/run-status.ts'
 
 /** To the first moment at which it could be known, with the operation or the node that it names selected: what broke it may have come before. */
-export function showEvidence(player: Player, { evidence, since }: Told): void {
+export function showEvidence(player: Player, { evidence, since }: DisplayVerdict): void {
   const [op] = evidence.operations ?? []
   const [node] = evidence.nodes ?? []
   const { select } = useUi.getState()

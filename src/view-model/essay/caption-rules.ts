@@ -1,7 +1,7 @@
 import { msToMicros } from '../../core/engine/protocol.ts'
 import { durationText } from '../scene/units.ts'
-import { countText } from '../narration/counterfactual/phrases.ts'
-import { numberText } from '../narration/measures.ts'
+import { spellCount } from '../narration/counterfactual/phrases.ts'
+import { formatNumber } from '../narration/format-metrics.ts'
 import type { CaptionCondition, CaptionRule, FigureCaption } from './figure.ts'
 import type { MetricValue, MetricReader } from './figure-metrics.ts'
 
@@ -43,7 +43,7 @@ export function renderCaption({ say }: CaptionRule, readMetric: MetricReader): F
       const startsSentence = /(?:^|[.?!](?:\*\*)? )(?:\*\*)?$/.test(say.slice(0, offset))
       const words = String(count === 1 ? one : many).replaceAll(
         '#',
-        count > 0 && count <= MAX_SPELLED_COUNT ? countText(count) : formatDigits(count),
+        count > 0 && count <= MAX_SPELLED_COUNT ? spellCount(count) : formatDigits(count),
       )
       return startsSentence ? words.charAt(0).toUpperCase() + words.slice(1) : words
     },
@@ -54,4 +54,4 @@ export function renderCaption({ say }: CaptionRule, readMetric: MetricReader): F
 
 const MAX_SPELLED_COUNT = 12
 
-const formatDigits = (count: number): string => numberText(count).replace('-', '−')
+const formatDigits = (count: number): string => formatNumber(count).replace('-', '−')

@@ -1,9 +1,9 @@
 import { getUserEditsUpTo } from '../../core/engine/user-edits.ts'
 import type { Moment } from '../../core/engine/timeline.ts'
 import type { Run } from '../../runtime/run.ts'
-import { captionAt } from '../narration/caption.ts'
-import { changeAt } from '../narration/counterfactual/change.ts'
-import { didText } from '../narration/counterfactual/describe-action.ts'
+import { getCaption } from '../narration/caption.ts'
+import { describeLastEditEffect } from '../narration/counterfactual/find-difference.ts'
+import { describeUserEdit } from '../narration/counterfactual/describe-action.ts'
 import type { Figure, FigureCaption, FigureSetting } from './figure.ts'
 import { getAuthoredCaption } from './authored-caption.ts'
 import { getCaptionMoment } from './run-to-end.ts'
@@ -21,15 +21,15 @@ export const getFigureCaption = (figure: Figure, setting: FigureSetting, run: Ru
 function generateCaption(figure: Figure, run: Run, shown: Moment): FigureCaption {
   const moment = getCaptionMoment(figure, run, shown)
   const edit = getUserEditsUpTo(run.plan, moment.at).at(-1)
-  const change = changeAt(run, moment)
+  const change = describeLastEditEffect(run, moment)
   const { leaderTitle: title } = run.plan.protocol
   const roleName = title && figure.stage?.roles?.[title]
   // Use the figure's own name for the leader role.
   const withRoleName = (text: string): string => (title && roleName ? text.replaceAll(title, () => roleName) : text)
-  if (!edit || !change) return { lead: withRoleName(captionAt(run, moment).text), rest: '' }
+  if (!edit || !change) return { lead: withRoleName(getCaption(run, moment).text), rest: '' }
   const { now, without } = change
   return {
-    lead: didText(edit, run.plan, moment.at),
+    lead: describeUserEdit(edit, run.plan, moment.at),
     rest: withRoleName(without ? ` ${now} ${without}` : ` ${now}`),
   }
 }

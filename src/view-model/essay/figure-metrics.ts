@@ -8,7 +8,7 @@ import { nameOf } from '../scene/display-names.ts'
 import { answerText } from '../scene/requests.ts'
 import type { Run } from '../../runtime/run.ts'
 import { metricAt } from '../../runtime/verdicts.ts'
-import { reignsUpTo } from '../narration/counterfactual/observable-state.ts'
+import { getLeadershipsUpTo } from '../narration/counterfactual/observable-state.ts'
 import type { Figure, FigureSetting } from './figure.ts'
 import { getDefaultSetting } from './figure-settings.ts'
 import { findMatchingAction } from './match-action.ts'
@@ -29,7 +29,8 @@ export interface FigureSnapshot {
 
 const getWorld = ({ run, moment }: FigureSnapshot): World => run.timeline.worldAt(moment)
 const getEdits = ({ run, moment }: FigureSnapshot): readonly UserEdit[] => getUserEditsUpTo(run.plan, moment.at)
-const getLeaders = ({ run, moment }: FigureSnapshot): readonly string[] => reignsUpTo(run, moment).at(-1)?.leaders ?? []
+const getLeaders = ({ run, moment }: FigureSnapshot): readonly string[] =>
+  getLeadershipsUpTo(run, moment).at(-1)?.leaders ?? []
 const countNodes = (up: NodeView['state']['up'], snapshot: FigureSnapshot): number =>
   getWorld(snapshot).nodes.filter(({ state }) => state.up === up).length
 

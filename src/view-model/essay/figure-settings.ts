@@ -1,4 +1,4 @@
-import { numberText } from '../narration/measures.ts'
+import { formatNumber } from '../narration/format-metrics.ts'
 import type { NumberControl, Figure, FigureSetting } from './figure.ts'
 
 /** Returns the initial value of each of the figure's number and choice controls. */
@@ -32,7 +32,7 @@ export const getSettingKey = (figure: Figure, setting: FigureSetting): string =>
 /** Formats a value with the unit and decimals used in the prose. If that unit is `s`, `value` is in ms. */
 export function formatControlValue({ written }: Figure, name: string, value: number): string {
   const [, decimals = '', unit = ''] = /^[-−]?[\d,]*(?:\.(\d+))?(.*)$/s.exec(written[name] ?? '') ?? []
-  const [whole = '', digits = ''] = numberText(unit.trim() === 's' ? value / 1000 : value).split('.')
+  const [whole = '', digits = ''] = formatNumber(unit.trim() === 's' ? value / 1000 : value).split('.')
   const fraction = digits.padEnd(decimals.length, '0')
   return `${whole.replace('-', '−')}${fraction && '.'}${fraction}${unit}`
 }

@@ -7,119 +7,122 @@ import type { Run } from '../../runtime/run.ts'
 import { listOf, nameOf, brokenText } from '../scene/display-names.ts'
 import { quoted } from '../scene/requests.ts'
 import { isTold, narrateWithSimultaneous, sentence } from '../scene/narrate.ts'
-import { harmIn, recordsThatAre, stakeAt } from './counterfactual/observable-state.ts'
-import { countText, stakeText } from './counterfactual/phrases.ts'
-import { standingAt, type Told } from './run-status.ts'
+import { getHarm, getWritesWithStatus, getImpactAt } from './counterfactual/observable-state.ts'
+import { spellCount, describeImpact } from './counterfactual/phrases.ts'
+import { getRunStatus, type DisplayVerdict } from './run-status.ts'
 import { translate } from '../../lib/i18n.ts'
 import { strings } from './strings.ts'
 
-/** What the page says under the stage: one sentence. */
+/** The one-sentence caption under the stage. */
 export interface Caption {
-  /** Only a broken promise speaks in red, with the octagon. */
+  /** `broken` marks a violated guarantee, which is shown in red with an octagon icon. */
   readonly tone: 'plain' | 'broken'
-  /** Which promise, and since when. */
-  readonly over: string
+  /** The violated guarantee and the time of the violation. Empty for plain captions. */
+  readonly heading: string
   readonly text: string
-  /** Quietly, how that came. */
+  /** Secondary text that explains the cause. */
   readonly detail: string
 }
 
-/** The last `count` events worth telling up to a moment, newest first. */
-export function toldUpTo(run: Run, moment: Moment, count: number): readonly TraceEvent[] {
+/** Returns the last `count` narrated events up to `moment`, newest first. */
+export function getRecentNarratedEvents(run: Run, moment: Moment, count: number): readonly TraceEvent[] {
   const { timeline } = run
-  const worth: TraceEvent[] = []
-  for (let id = timeline.traceCount(moment) - 1; id >= 0 && worth.length < count; id--) {
+  const events: TraceEvent[] = []
+  for (let id = timeline.traceCount(moment) - 1; id >= 0 && events.length < count; id--) {
     const event = timeline.trace[id]
-    if (event && isTold(event)) worth.push(event)
+    if (event && isTold(event)) events.push(event)
   }
-  return worth
+  return events
 }
 
 /**
- * A story speaks in its own sentences. Where there are none, the promise that broke last speaks until something else happens, and at the end
- * the gravest.
+ * Returns the caption for a moment. Authored caption cues take priority. Without them, the latest violation is shown
+ * until another event happens, and the most severe one at the end of the run.
  */
-export function captionAt(run: Run, moment: Moment): Caption {
+export function getCaption(run: Run, moment: Moment): Caption {
   const { plan } = run
-  const beat = cueAt(plan, moment.at)
-  if (beat) {
-    const said = plain(translate(beat.text))
-    const from = getPreviousCueTime(plan, beat)
-    const broken = beat.isBroken
-      ? breaksIn(run, moment).find((each) => since(each) <= beat.at && since(each) >= from)
+  const cue = cueAt(plan, moment.at)
+  if (cue) {
+    const caption = plain(translate(cue.text))
+    const from = getPreviousCueTime(plan, cue)
+    const violation = cue.isBroken
+      ? getViolations(run, moment).find((verdict) => since(verdict) <= cue.at && since(verdict) >= from)
       : undefined
-    return broken ? { ...said, ...breakText(broken, run, moment, said.text) } : said
+    return violation ? { ...caption, ...describeViolation(violation, run, moment, caption.text) } : caption
   }
   if (getCues(plan).length > 0) return plain(translate(plan.scenario.question))
-  const worth = toldUpTo(run, moment, 8)
-  const news = worth.find(({ kind }) => kind !== 'return')
+  const events = getRecentNarratedEvents(run, moment, 8)
+  const latestEvent = events.find(({ kind }) => kind !== 'return')
   const isOver = moment.at >= plan.endsAt
-  const broken = isOver ? gravestIn(run, moment) : breaksIn(run, moment)[0]
-  if (broken && (isOver || since(broken) >= (news?.at ?? 0))) return breakText(broken, run, moment)
-  const [last] = worth
+  const violation = isOver ? getWorstViolation(run, moment) : getViolations(run, moment)[0]
+  if (violation && (isOver || since(violation) >= (latestEvent?.at ?? 0)))
+    return describeViolation(violation, run, moment)
+  const [last] = events
   if (last) return plain(narrateWithSimultaneous(last, { plan, trace: run.timeline.trace }))
   if (isAuthoredUpTo(plan, moment.at)) return plain(translate(plan.authored.question))
-  // A run with a name of its own is introduced by it.
+  // If the user renamed the run, show its title.
   const { title } = plan.scenario
   return plain(title === plan.authored.title ? strings.nothingYet() : translate(title))
 }
 
-const plain = (text: string): Caption => ({ tone: 'plain', over: '', text, detail: '' })
+const plain = (text: string): Caption => ({ tone: 'plain', heading: '', text, detail: '' })
 
-const since = ({ since: at = 0 }: Told) => at
+const since = ({ since: at = 0 }: DisplayVerdict) => at
 
-/** The newest first. */
-const breaksIn = (run: Run, moment: Moment): readonly Told[] =>
-  standingAt(run, moment).broken.toSorted((a, b) => since(b) - since(a))
+/** Returns the violated guarantees, newest first. */
+const getViolations = (run: Run, moment: Moment): readonly DisplayVerdict[] =>
+  getRunStatus(run, moment).violated.toSorted((a, b) => since(b) - since(a))
 
-/** What people were told and lost goes before what servers owe each other. */
-function gravestIn(run: Run, moment: Moment): Told | undefined {
-  const { broken } = standingAt(run, moment)
-  return broken.find(({ check }) => check === 'acked-writes-survive') ?? broken[0]
+/** Returns the most severe violation. Lost acknowledged writes rank above protocol invariants. */
+function getWorstViolation(run: Run, moment: Moment): DisplayVerdict | undefined {
+  const { violated } = getRunStatus(run, moment)
+  return violated.find(({ check }) => check === 'acked-writes-survive') ?? violated[0]
 }
 
-/** `story`: how it is told there. Of lost writes, who had been told otherwise comes first, and then how it came. */
-function breakText(broken: Told, run: Run, moment: Moment, story?: string): Caption {
+/** Builds the caption for a violation. For lost writes, names the clients and gives the cause. */
+function describeViolation(violation: DisplayVerdict, run: Run, moment: Moment, authoredText?: string): Caption {
   const { plan } = run
-  const time = brokenText(broken, plan)
-  const over = strings.brokenAt({ promise: broken.title, time })
-  const lost = lostText(run, moment)
-  const isLoss = broken.check === 'acked-writes-survive' && lost !== undefined
-  if (isLoss) return { tone: 'broken', over, text: lost, detail: story ?? howLost(run, moment) }
-  const harm = story === undefined ? harmText(run, moment, broken.since) : undefined
-  return { tone: 'broken', over, text: story ?? harm ?? broken.why, detail: harm ? broken.why : '' }
+  const time = brokenText(violation, plan)
+  const heading = strings.brokenAt({ promise: violation.title, time })
+  const lost = describeLostWrites(run, moment)
+  const isLoss = violation.check === 'acked-writes-survive' && lost !== undefined
+  if (isLoss) return { tone: 'broken', heading, text: lost, detail: authoredText ?? describeLossCause(run, moment) }
+  const harm = authoredText === undefined ? describeHarm(run, moment, violation.since) : undefined
+  return { tone: 'broken', heading, text: authoredText ?? harm ?? violation.why, detail: harm ? violation.why : '' }
 }
 
-/** What people mind, in the story’s own words, where it came to pass as the promise broke. */
-function harmText(run: Run, moment: Moment, brokeAt: Micros | undefined): string | undefined {
+/** Describes the scenario's impact metric if the harm began exactly when the guarantee was violated. */
+function describeHarm(run: Run, moment: Moment, violatedAt: Micros | undefined): string | undefined {
   const { stakes } = run.plan.scenario
-  if (!stakes || brokeAt === undefined) return undefined
-  const countAt = (at: Moment) => stakeAt(run, at) ?? 0
-  const [before, then, now] = [run.timeline.momentAt(brokeAt - 1), run.timeline.momentAt(brokeAt), moment]
+  if (!stakes || violatedAt === undefined) return undefined
+  const countAt = (at: Moment) => getImpactAt(run, at) ?? 0
+  const [before, then, now] = [run.timeline.momentAt(violatedAt - 1), run.timeline.momentAt(violatedAt), moment]
     .map(countAt)
-    .map((count) => ({ count, harm: harmIn(count, stakes) }))
-  const isOfIt = before?.harm === 0 && then !== undefined && then.harm > 0 && now !== undefined && now.harm > 0
-  return isOfIt ? sentence(stakeText(stakes.now, now.count)) : undefined
+    .map((count) => ({ count, harm: getHarm(count, stakes) }))
+  const coincides = before?.harm === 0 && then !== undefined && then.harm > 0 && now !== undefined && now.harm > 0
+  return coincides ? sentence(describeImpact(stakes.now, now.count)) : undefined
 }
 
-function lostText(run: Run, moment: Moment): string | undefined {
+function describeLostWrites(run: Run, moment: Moment): string | undefined {
   const { plan } = run
-  const lost = recordsThatAre('lost', run, moment)
+  const lost = getWritesWithStatus('lost', run, moment)
   const [first, ...more] = lost
   if (!first) return undefined
-  const who = [...new Set(lost.map(({ client }) => nameOf(plan, client)))]
-  const clients = listOf(who)
+  const names = [...new Set(lost.map(({ client }) => nameOf(plan, client)))]
+  const clients = listOf(names)
   return more.length === 0
     ? strings.lost({ client: clients, write: quoted(first.op, plan) })
-    : strings.lostMany({ count: who.length, clients, number: countText(lost.length) })
+    : strings.lostMany({ count: names.length, clients, number: spellCount(lost.length) })
 }
 
-/** Of the events of the step in which the first was let go of, the note says best what happened. */
-function howLost(run: Run, moment: Moment): string {
+/** Describes the step that lost the first write, preferring a protocol note from that step. */
+function describeLossCause(run: Run, moment: Moment): string {
   const { timeline, plan } = run
   const { trace } = timeline
-  const fates = run.writeStatusesAt(moment)
-  const first = recordsThatAre('lost', run, moment).flatMap(({ op }) => fates.get(op.id)?.lostBy?.traceId ?? [])[0]
+  const statuses = run.writeStatusesAt(moment)
+  const first = getWritesWithStatus('lost', run, moment).flatMap(
+    ({ op }) => statuses.get(op.id)?.lostBy?.traceId ?? [],
+  )[0]
   const event = first === undefined ? undefined : trace[first]
   if (!event) return ''
   let id = event.id

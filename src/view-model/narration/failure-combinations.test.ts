@@ -4,7 +4,7 @@ import type { Intervention } from '../../core/engine/interventions.ts'
 import { applyVariant } from '../../core/engine/parse-scenario.ts'
 import { loadProtocol } from '../../content/protocol-registry.ts'
 import { Run } from '../../runtime/run.ts'
-import { scriptWith, waysOf } from './failure-combinations.ts'
+import { buildCrashScript, getFailureCombinations } from './failure-combinations.ts'
 
 const a8 = await loadScenario('A8')
 const protocol = await loadProtocol(a8.protocol)
@@ -12,24 +12,26 @@ const protocol = await loadProtocol(a8.protocol)
 test.each([
   ['neighbours', a8, 9],
   ['groups', applyVariant(a8, 'fixed'), 3],
-])('on %s the fatal ways are exactly those after which the database stops', (_, scenario, fatal) => {
-  const story = Run.create(scenario, protocol)
-  const all = waysOf(story)!
-  expect([all.ways.length, all.ways.filter(({ isFatal }) => isFatal).length]).toEqual([84, fatal])
-  for (const way of all.ways) {
-    const run = story.edit(scriptWith(all, way))
-    expect(waysOf(run)?.ways.find(({ isPlayed }) => isPlayed)?.dead).toEqual(way.dead)
+])('with %s placement, exactly the fatal combinations stop the database', (_, scenario, fatal) => {
+  const authored = Run.create(scenario, protocol)
+  const all = getFailureCombinations(authored)!
+  expect([all.combinations.length, all.combinations.filter(({ isFatal }) => isFatal).length]).toEqual([84, fatal])
+  for (const combination of all.combinations) {
+    const run = authored.edit(buildCrashScript(all, combination))
+    expect(getFailureCombinations(run)?.combinations.find(({ isCurrent }) => isCurrent)?.crashed).toEqual(
+      combination.crashed,
+    )
     run.timeline.advanceTo(4_000_000)
     const { nodes } = run.timeline.worldAt(run.timeline.frontier)
-    const hasStopped = nodes.some(({ state: now }) => now.up === 'up' && protocol.view(now).label === 'stopped')
-    expect(hasStopped, way.dead.join()).toBe(way.isFatal)
+    const hasStopped = nodes.some(({ state }) => state.up === 'up' && protocol.view(state).label === 'stopped')
+    expect(hasStopped, combination.crashed.join()).toBe(combination.isFatal)
   }
 })
 
 test.each<Intervention>([
   { atMs: 100, do: 'crash', node: 'n7' },
   { atMs: 100, do: 'pause', node: 'n7' },
-])('after another fault nobody can tell by the places alone which ways are fatal: $do', (line) => {
-  const story = Run.create(a8, protocol)
-  expect(waysOf(story.edit([...story.plan.script, line]))).toBeUndefined()
+])('returns undefined if the script has an additional $do', (fault) => {
+  const authored = Run.create(a8, protocol)
+  expect(getFailureCombinations(authored.edit([...authored.plan.script, fault]))).toBeUndefined()
 })

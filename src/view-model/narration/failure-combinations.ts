@@ -5,65 +5,69 @@ import { memoizeWeak } from '../../lib/memoize.ts'
 import { marksOf } from '../scene/node-face.ts'
 import type { Run } from '../../runtime/run.ts'
 
-/** One choice of the servers that crash together. */
+/** A set of servers that crash at the same time. */
 export interface FailureCombination {
-  readonly dead: readonly NodeId[]
-  /** Every copy of some part of the data is on them. */
+  readonly crashed: readonly NodeId[]
+  /** True if these servers hold all replicas of some shard. */
   readonly isFatal: boolean
-  /** It is the one that this run plays. */
-  readonly isPlayed: boolean
+  /** True for the combination in the current run's script. */
+  readonly isCurrent: boolean
 }
 
-export interface Ways {
+export interface FailureCombinationSet {
   readonly servers: readonly NodeId[]
-  /** The lines of the script that crash them. */
-  readonly lines: readonly Intervention[]
-  /** The fatal ones first. */
-  readonly ways: readonly FailureCombination[]
+  /** The crash interventions in the script. */
+  readonly crashes: readonly Intervention[]
+  /** All combinations, fatal ones first. */
+  readonly combinations: readonly FailureCombination[]
 }
 
-/** More than these nobody looks through. */
-const MOST = 126
-const MOST_SERVERS = 12
+/** With more combinations than this, the list is too long to show. */
+const MAX_COMBINATIONS = 126
+const MAX_SERVERS = 12
 
 /**
- * Where servers share parts of the data and the script crashes several at one instant, and nothing else is done or set: all ways to choose as many (Cidon et
- * al. 2013, "Copysets"). The parts are those of the instant before. Undefined for any other run.
+ * For a sharded run whose only interventions are k simultaneous crashes, returns all ways to choose k servers (Cidon et
+ * al. 2013, "Copysets"). Uses the shard placement just before the crash. `undefined` for other runs.
  */
-export const waysOf = memoizeWeak(({ plan, timeline }: Run): Ways | undefined => {
-  const lines = plan.script.filter((line) => line.do === 'crash')
+export const getFailureCombinations = memoizeWeak(({ plan, timeline }: Run): FailureCombinationSet | undefined => {
+  const crashes = plan.script.filter((intervention) => intervention.do === 'crash')
   const servers = plan.nodes.flatMap(({ id, client }) => (client ? [] : id))
-  const played = servers.filter((id) => lines.some(({ node }) => node === id))
-  const [first] = lines
-  const isTogether = lines.every(({ atMs }) => atMs === first?.atMs) && played.length === lines.length
-  // A server that another fault has put out of the cluster holds no copy, whatever it is meant to.
-  const isPlain = lines.length === plan.script.length && getFirstEditTime(plan) > 0
-  if (!first || lines.length < 2 || !isTogether || !isPlain || servers.length > MOST_SERVERS) return undefined
+  const currentlyCrashed = servers.filter((id) => crashes.some(({ node }) => node === id))
+  const [first] = crashes
+  const isSimultaneous = crashes.every(({ atMs }) => atMs === first?.atMs) && currentlyCrashed.length === crashes.length
+  // Another fault could remove a server from the cluster, so that it lacks the replicas assigned to it.
+  const hasOnlyCrashes = crashes.length === plan.script.length && getFirstEditTime(plan) > 0
+  if (!first || crashes.length < 2 || !isSimultaneous || !hasOnlyCrashes || servers.length > MAX_SERVERS)
+    return undefined
   const before = Math.max(0, Math.min(msToMicros(first.atMs), plan.endsAt) - 1)
   timeline.advanceTo(before)
-  const parts = timeline
+  const shards = timeline
     .worldAt(timeline.momentAt(before))
-    .nodes.flatMap(({ state: now }) => (now.up === 'up' ? marksOf(plan.protocol, now) : []))
-    .flatMap((mark) => (mark.is === 'tie' && mark.as === 'part' ? [mark.nodeIds] : []))
-  const choices = choicesOf(servers, lines.length)
-  if (parts.length === 0 || choices.length > MOST) return undefined
-  const ways = choices.map((dead) => ({
-    dead,
-    isFatal: parts.some((hosts) => hosts.every((id) => dead.includes(id))),
-    isPlayed: dead.join() === played.join(),
+    .nodes.flatMap(({ state }) => (state.up === 'up' ? marksOf(plan.protocol, state) : []))
+    .flatMap((visual) => (visual.is === 'tie' && visual.as === 'part' ? [visual.nodeIds] : []))
+  const choices = subsets(servers, crashes.length)
+  if (shards.length === 0 || choices.length > MAX_COMBINATIONS) return undefined
+  const combinations = choices.map((crashed) => ({
+    crashed,
+    isFatal: shards.some((hosts) => hosts.every((id) => crashed.includes(id))),
+    isCurrent: crashed.join() === currentlyCrashed.join(),
   }))
-  return { servers, lines, ways: ways.toSorted((a, b) => Number(b.isFatal) - Number(a.isFatal)) }
+  return { servers, crashes, combinations: combinations.toSorted((a, b) => Number(b.isFatal) - Number(a.isFatal)) }
 })
 
-const choicesOf = (ids: readonly NodeId[], count: number): readonly (readonly NodeId[])[] =>
-  count === 0 ? [[]] : ids.flatMap((id, i) => choicesOf(ids.slice(i + 1), count - 1).map((rest) => [id].concat(rest)))
+const subsets = (ids: readonly NodeId[], count: number): readonly (readonly NodeId[])[] =>
+  count === 0 ? [[]] : ids.flatMap((id, i) => subsets(ids.slice(i + 1), count - 1).map((rest) => [id].concat(rest)))
 
-/** The script in which these crash instead; lines that stay are the same objects. */
-export const scriptWith = ({ lines }: Ways, { dead }: FailureCombination): readonly Intervention[] =>
-  dead.map(
+/** Returns the script for another failure combination. Unchanged interventions keep their identity. */
+export const buildCrashScript = (
+  { crashes }: FailureCombinationSet,
+  { crashed }: FailureCombination,
+): readonly Intervention[] =>
+  crashed.map(
     (node) =>
-      lines.find((line) => line.do === 'crash' && line.node === node) ?? {
-        atMs: lines[0]?.atMs ?? 0,
+      crashes.find((intervention) => intervention.do === 'crash' && intervention.node === node) ?? {
+        atMs: crashes[0]?.atMs ?? 0,
         do: 'crash',
         node,
       },

@@ -7,29 +7,29 @@ import { forPeople } from '../scene/narrate.ts'
 import { verdictsAt } from '../../runtime/verdicts.ts'
 import { translate } from '../../lib/i18n.ts'
 
-/** A verdict in people's words, and since when it is so: what is judged at the end has not been broken before. */
-export interface Told extends Verdict {
+/** A verdict with translated, readable text. `since` is the time at which it became true, if known. */
+export interface DisplayVerdict extends Verdict {
   readonly since?: Micros
 }
 
-/** How a run stands at a moment. */
+/** The verdicts of a run at one moment, grouped by result. */
 export interface RunStatus {
-  /** The gravest first. */
-  readonly broken: readonly Told[]
-  readonly undecided: readonly Told[]
-  readonly holding: readonly Told[]
-  /** What nothing could have broken yet: neither kept nor waited for. */
-  readonly untested: readonly Told[]
+  /** Violated guarantees, most severe first. */
+  readonly violated: readonly DisplayVerdict[]
+  readonly undecided: readonly DisplayVerdict[]
+  readonly holding: readonly DisplayVerdict[]
+  /** Vacuous verdicts: nothing has happened yet that could violate the guarantee. */
+  readonly vacuous: readonly DisplayVerdict[]
 }
 
-export function standingAt(run: Run, moment: Moment): RunStatus {
-  return standingOf(run.checkInputAt(moment), run, moment)
+export function getRunStatus(run: Run, moment: Moment): RunStatus {
+  return computeRunStatus(run.checkInputAt(moment), run, moment)
 }
 
-/** Several views ask the same of one moment. */
-const standingOf = memoizeWeak((_facts: object, run: Run, moment: Moment): RunStatus => {
+/** Memoized by check input, because several views request the status of the same moment. */
+const computeRunStatus = memoizeWeak((_input: object, run: Run, moment: Moment): RunStatus => {
   const { plan } = run
-  const verdicts = verdictsAt(run, moment).map((verdict): Told => {
+  const verdicts = verdictsAt(run, moment).map((verdict): DisplayVerdict => {
     const { at: since } = verdict
     return {
       ...verdict,
@@ -39,11 +39,12 @@ const standingOf = memoizeWeak((_facts: object, run: Run, moment: Moment): RunSt
     }
   })
   const invariants = new Set(plan.protocol.invariants.map(({ id }) => id))
-  const gravity = ({ check }: Told) => (invariants.has(check) ? 0 : check === 'acked-writes-survive' ? 1 : 2)
+  const severityRank = ({ check }: DisplayVerdict) =>
+    invariants.has(check) ? 0 : check === 'acked-writes-survive' ? 1 : 2
   return {
-    broken: verdicts.filter(({ holds }) => holds === false).toSorted((a, b) => gravity(a) - gravity(b)),
-    undecided: verdicts.filter(({ holds, isVacuous: isUntested }) => holds === null && !isUntested),
+    violated: verdicts.filter(({ holds }) => holds === false).toSorted((a, b) => severityRank(a) - severityRank(b)),
+    undecided: verdicts.filter(({ holds, isVacuous }) => holds === null && !isVacuous),
     holding: verdicts.filter(({ holds }) => holds === true),
-    untested: verdicts.filter(({ isVacuous: isUntested }) => isUntested),
+    vacuous: verdicts.filter(({ isVacuous }) => isVacuous),
   }
 })

@@ -10,22 +10,22 @@ export const strings = defineStrings('tell', {
     other: `{clients} were told OK for {number} writes that are ${writeStatusLabels.lost}.`,
   },
 
-  // What a client was told, and where the write is.
+  // The response that a client got, and where its write is stored.
   waiting: 'waits for an answer',
   ok: 'OK',
   refused: 'refused',
   noEffect: 'no effect',
   unknown: 'no answer',
   unknownHint: '{who} cannot know whether it was done',
-  noLonger: 'no longer on any server',
-  othersRow: 'shown a row of {client}',
+  noLongerStored: 'no longer on any server',
+  otherClientsRow: 'shown a row of {client}',
   committed: 'committed',
   rolledBack: 'rolled back',
   thenLost: `OK, then ${writeStatusLabels.lost}`,
   atRisk: `OK, ${writeStatusLabels.atRisk}`,
   outOfReach: `OK, ${writeStatusLabels.outOfReach}`,
   overwritten: 'replaced by another write',
-  replacedStill: 'replaced since, still {where}',
+  replacedButStored: 'replaced since, still {where}',
   removed: 'removed since',
   on: 'on {node}',
   onOnly: 'on {node} only',
@@ -35,14 +35,14 @@ export const strings = defineStrings('tell', {
     one: '{running}, and on the disk of {nodes}',
     other: '{running}, and on the disks of {nodes}',
   },
-  aside: 'set aside on {nodes}',
+  discardedOn: 'set aside on {nodes}',
   onNone: 'on no server',
 
   inMs: '{measure}, ms',
 })
 
-/** Of every run, by the id that `core/checkers/checker-set.ts` gives it. What only a protocol measures has its title there. */
-export const measures = defineStrings('measures', {
+/** Names of the common metrics, by their ids in `core/checkers/checker-set.ts`. Protocols name their own. */
+export const metricNames = defineStrings('measures', {
   ok: 'Requests answered',
   failed: 'Requests failed',
   unknown: 'No answer in time',

@@ -104,7 +104,7 @@ function Each({ rows, chosen }: { rows: Group['rows']; chosen: string | undefine
     <div className="px-3 pb-2">
       {rows.length > 1 && (
         <ul aria-label={strings.each()} className="flex max-h-40 flex-wrap gap-1 overflow-y-auto">
-          {rows.map(({ op, what }) => (
+          {rows.map(({ op, request: what }) => (
             <li key={op}>
               <button
                 type="button"
@@ -122,7 +122,7 @@ function Each({ rows, chosen }: { rows: Group['rows']; chosen: string | undefine
         <Button
           look="link"
           className="text-14"
-          aria-label={strings.showLoss({ write: one.what, time })}
+          aria-label={strings.showLoss({ write: one.request, time })}
           onClick={() => player.seek(one.lostAt ?? 0)}
         >
           {strings.lostAt({ time })}

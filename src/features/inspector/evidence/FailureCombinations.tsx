@@ -1,8 +1,12 @@
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import { listOf, nameOf } from '../../../view-model/scene/display-names.ts'
 import { isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
-import { countText } from '../../../view-model/narration/counterfactual/phrases.ts'
-import { scriptWith, waysOf, type FailureCombination } from '../../../view-model/narration/failure-combinations.ts'
+import { spellCount } from '../../../view-model/narration/counterfactual/phrases.ts'
+import {
+  buildCrashScript,
+  getFailureCombinations,
+  type FailureCombination,
+} from '../../../view-model/narration/failure-combinations.ts'
 import { Section } from '../../../ui/components/Section.tsx'
 import { usePlayer, usePlayerState, useView } from '../../../ui/state/usePlayer.ts'
 import { strings } from './strings.ts'
@@ -17,18 +21,18 @@ export function FailureCombinations() {
   // Red would give the answer away.
   const isHidden = useView(isOutcomeHidden)
   const run = player.run()
-  const all = waysOf(run)
+  const all = getFailureCombinations(run)
   if (!all || isHidden) return null
-  const { servers, ways, lines } = all
+  const { servers, combinations: ways, crashes: lines } = all
   const title = strings.allWays({
     count: ways.length,
-    dead: countText(lines.length),
-    of: countText(servers.length),
+    dead: spellCount(lines.length),
+    of: spellCount(servers.length),
   })
-  const labelOf = ({ dead, isFatal }: FailureCombination) =>
+  const labelOf = ({ crashed: dead, isFatal }: FailureCombination) =>
     strings[isFatal ? 'fatalWay' : 'harmlessWay']({ servers: listOf(dead.map((id) => nameOf(run.plan, id))) })
   const play = (way: FailureCombination) => {
-    player.editScript(scriptWith(all, way))
+    player.editScript(buildCrashScript(all, way))
     player.seek(msToMicros(lines[0]?.atMs ?? 0) - run.plan.pace * BEFORE_MS)
     player.play()
   }
@@ -38,7 +42,7 @@ export function FailureCombinations() {
       <div role="radiogroup" aria-label={title} className="grid grid-cols-[repeat(auto-fill,minmax(2.75rem,1fr))]">
         {ways.map((way) => (
           <label
-            key={way.dead.join()}
+            key={way.crashed.join()}
             title={labelOf(way)}
             className="relative cursor-pointer rounded-cell -outline-offset-2 outline-ink hover:bg-line has-checked:outline-2 has-focus-visible:outline-4"
           >
@@ -47,7 +51,7 @@ export function FailureCombinations() {
               name="way"
               className="absolute inset-0 size-full cursor-pointer opacity-0"
               aria-label={labelOf(way)}
-              checked={way.isPlayed}
+              checked={way.isCurrent}
               onChange={() => play(way)}
             />
             <Trio way={way} servers={servers} />
@@ -59,7 +63,7 @@ export function FailureCombinations() {
 }
 
 /** The servers on a circle, clockwise from the top, and the dead ones joined. */
-function Trio({ way: { dead, isFatal }, servers }: { way: FailureCombination; servers: readonly string[] }) {
+function Trio({ way: { crashed: dead, isFatal }, servers }: { way: FailureCombination; servers: readonly string[] }) {
   const placeOf = (id: string) => {
     const turn = (2 * Math.PI * servers.indexOf(id)) / servers.length
     return `${(16 * Math.sin(turn)).toFixed(1)},${(-16 * Math.cos(turn)).toFixed(1)}`

@@ -5,7 +5,7 @@ import { useUi } from '../../../ui/state/ui-store.ts'
 import { usePlayerState, useView, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { usePrice } from '../../runs/compare/fix-cost.ts'
 import { mendedOf, mendedPair } from '../../../ui/state/variant.ts'
-import { measureText, numberText } from '../../../view-model/narration/measures.ts'
+import { getMetricLabel, formatNumber } from '../../../view-model/narration/format-metrics.ts'
 import { strings } from './strings.ts'
 
 /** What can be measured of the run up to now, what the fix costs, and the way to many runs. */
@@ -21,9 +21,9 @@ export function Measures() {
           {measures.map(([name, value]) => (
             <tr key={name} className="border-b border-line">
               <th scope="row" className="py-1.5 text-start font-normal">
-                {measureText(name, protocol.metrics)}
+                {getMetricLabel(name, protocol.metrics)}
               </th>
-              <td className="py-1.5 text-end font-mono">{numberText(value)}</td>
+              <td className="py-1.5 text-end font-mono">{formatNumber(value)}</td>
             </tr>
           ))}
         </tbody>

@@ -1,7 +1,7 @@
 import { timeText } from '../../../view-model/scene/display-names.ts'
 import { usePlayer, useView } from '../../../ui/state/usePlayer.ts'
 import { narrate } from '../../../view-model/scene/narrate.ts'
-import { toldUpTo } from '../../../view-model/narration/caption.ts'
+import { getRecentNarratedEvents } from '../../../view-model/narration/caption.ts'
 import { strings } from './strings.ts'
 
 export interface Told {
@@ -43,7 +43,7 @@ export function SoFar() {
   const events = useView(() => {
     const run = player.run()
     const { plan, timeline } = run
-    return toldUpTo(run, player.getState().moment, MOST).map((event) => ({
+    return getRecentNarratedEvents(run, player.getState().moment, MOST).map((event) => ({
       key: String(event.id),
       at: event.at,
       words: narrate(event, { plan, trace: timeline.trace }),

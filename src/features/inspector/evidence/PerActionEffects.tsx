@@ -1,11 +1,11 @@
 import { getUserEditsUpTo } from '../../../core/engine/user-edits.ts'
 import { msToMicros } from '../../../core/engine/protocol.ts'
-import { sentencesOf } from '../../../view-model/narration/counterfactual/sentences.ts'
+import { describeFinding } from '../../../view-model/narration/counterfactual/describe-finding.ts'
 import { getUnansweredQuestions } from '../../../runtime/player/stops.ts'
 import { useEach } from '../../../ui/timeline/counterfactual/useCounterfactual.ts'
 import { Section } from '../../../ui/components/Section.tsx'
 import { usePlayerState, useView, useWorkspace } from '../../../ui/state/usePlayer.ts'
-import { didTextAt } from '../../../view-model/narration/counterfactual/describe-action.ts'
+import { describeEditWithDuration } from '../../../view-model/narration/counterfactual/describe-action.ts'
 import { Moments } from './Moments.tsx'
 import { strings } from './strings.ts'
 
@@ -28,8 +28,8 @@ function Acts() {
     const act = acts[place]
     if (!act) return []
     const at = msToMicros(act.intervention.atMs)
-    const { now, without } = sentencesOf(finding, plan, moment.at >= plan.endsAt)
-    const did = didTextAt(act, run, moment, sent?.includes(act.intervention) === true)
+    const { now, without } = describeFinding(finding, plan, moment.at >= plan.endsAt)
+    const did = describeEditWithDuration(act, run, moment, sent?.includes(act.intervention) === true)
     return [
       {
         key: `${place} ${at}`,

@@ -3,9 +3,9 @@ import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import { brokenText } from '../../../view-model/scene/display-names.ts'
 import { durationText } from '../../../view-model/scene/units.ts'
-import type { CounterfactualDiff } from '../../../view-model/narration/counterfactual/diff.ts'
+import type { CounterfactualDiff } from '../../../view-model/narration/counterfactual/diff-results.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { measureName, numberText } from '../../../view-model/narration/measures.ts'
+import { getMetricName, formatNumber } from '../../../view-model/narration/format-metrics.ts'
 import { strings as tells } from '../../../view-model/narration/strings.ts'
 import { strings } from './strings.ts'
 
@@ -16,7 +16,7 @@ const names: Readonly<Record<string, () => string>> = {
 }
 
 /** Promises that only one of the two runs has broken, and what is counted otherwise. `isOver`: nothing more will be decided. */
-export function rowsOf({ broken, measured }: CounterfactualDiff, plan: Plan, isOver: boolean) {
+export function rowsOf({ verdicts: broken, metrics: measured }: CounterfactualDiff, plan: Plan, isOver: boolean) {
   // How many are lost says that one is.
   const isCounted = measured.some(({ measure }) => measure === 'ackedLost')
   const standing = (verdict: Verdict) => ({
@@ -35,14 +35,14 @@ export function rowsOf({ broken, measured }: CounterfactualDiff, plan: Plan, isO
     isBad: (measure === 'ackedLost' || measure === 'outOfReach') && value > 0,
   })
   return [
-    ...measured.map(({ measure, yours, story }) => ({
-      what: names[measure]?.() ?? measureName(measure, plan.protocol.metrics),
+    ...measured.map(({ measure, actual: yours, counterfactual: story }) => ({
+      what: names[measure]?.() ?? getMetricName(measure, plan.protocol.metrics),
       yours: amount(measure, yours),
       story: amount(measure, story),
     })),
     ...broken
-      .filter(({ yours }) => !isCounted || yours.check !== 'acked-writes-survive')
-      .map(({ yours, story }) => ({
+      .filter(({ actual: yours }) => !isCounted || yours.check !== 'acked-writes-survive')
+      .map(({ actual: yours, counterfactual: story }) => ({
         what: translate(yours.title),
         yours: standing(yours),
         story: standing(story),
@@ -53,5 +53,5 @@ export function rowsOf({ broken, measured }: CounterfactualDiff, plan: Plan, isO
 
 function amountText(measure: string, value: number, { protocol }: Plan): string {
   if (measure === 'leaderlessMs' && value === 0) return strings.never()
-  return measure.endsWith('Ms') ? durationText(msToMicros(value), protocol) : numberText(value)
+  return measure.endsWith('Ms') ? durationText(msToMicros(value), protocol) : formatNumber(value)
 }

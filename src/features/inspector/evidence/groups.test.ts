@@ -4,13 +4,13 @@ import { loadProtocol } from '../../../content/protocol-registry.ts'
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import { Run } from '../../../runtime/run.ts'
 import { groupsOf, rangeText } from './groups.ts'
-import { ledgerOf } from '../../../view-model/narration/ledger.ts'
+import { getOperationRows } from '../../../view-model/narration/operation-rows.ts'
 
 async function groupsAt(id: string, ms: number): Promise<readonly string[]> {
   const scenario = await loadScenario(id)
   const run = Run.create(scenario, await loadProtocol(scenario.protocol))
   run.timeline.advanceTo(msToMicros(ms))
-  return groupsOf(ledgerOf(run, run.timeline.momentAt(msToMicros(ms)))).map(
+  return groupsOf(getOperationRows(run, run.timeline.momentAt(msToMicros(ms)))).map(
     ({ who, what, rows, words, where }) => `${who} ${what} (${rows.length}): ${words}, ${where}`,
   )
 }

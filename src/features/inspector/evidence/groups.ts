@@ -1,4 +1,4 @@
-import type { LedgerRow } from '../../../view-model/narration/ledger.ts'
+import type { OperationRow } from '../../../view-model/narration/operation-rows.ts'
 import { strings } from './strings.ts'
 
 /** Requests that are told as one: of one client and one kind, one after the other, and with the same end. */
@@ -7,12 +7,12 @@ export interface Group {
   readonly id: string
   readonly who: string
   readonly what: string
-  readonly kind: LedgerRow['kind']
-  readonly told: LedgerRow['told']
-  readonly fate?: LedgerRow['fate']
+  readonly kind: OperationRow['kind']
+  readonly told: OperationRow['outcome']
+  readonly fate?: OperationRow['risk']
   readonly words: string
   readonly where: string
-  readonly rows: readonly LedgerRow[]
+  readonly rows: readonly OperationRow[]
 }
 
 /** `x = 51` is `x = ` and 51. */
@@ -24,11 +24,11 @@ const numbered = (text: string): readonly [stem: string, number: number] | undef
 const stemOf = (text: string): string => numbered(text)?.[0] ?? text
 
 /** Of what one client asks in turns (writes and reads, say), each kind has its own row. */
-export function groupsOf(rows: readonly LedgerRow[]): readonly Group[] {
-  const groups: LedgerRow[][] = []
-  const latest = new Map<string, LedgerRow[]>()
+export function groupsOf(rows: readonly OperationRow[]): readonly Group[] {
+  const groups: OperationRow[][] = []
+  const latest = new Map<string, OperationRow[]>()
   for (const row of rows) {
-    const kind = `${row.who}\n${row.kind}\n${stemOf(row.what)}`
+    const kind = `${row.clientName}\n${row.kind}\n${stemOf(row.request)}`
     const last = latest.get(kind)
     if (last?.[0] && endOf(last[0]) === endOf(row)) last.push(row)
     else {
@@ -40,13 +40,14 @@ export function groupsOf(rows: readonly LedgerRow[]): readonly Group[] {
   return groups.flatMap((group) => {
     const [first] = group
     if (!first) return []
-    const { op: id, who, kind, told, fate, words, where } = first
-    const what = rangeText(group.map((row) => row.what))
+    const { op: id, clientName: who, kind, outcome: told, risk: fate, outcomeText: words, detail: where } = first
+    const what = rangeText(group.map((row) => row.request))
     return [{ id, who, what, kind, told, ...(fate && { fate }), words, where, rows: group }]
   })
 }
 
-export const endOf = ({ told, fate, words, where }: LedgerRow): string => [told, fate, words, where].join('\n')
+export const endOf = ({ outcome: told, risk: fate, outcomeText: words, detail: where }: OperationRow): string =>
+  [told, fate, words, where].join('\n')
 
 const NAMED = 3
 

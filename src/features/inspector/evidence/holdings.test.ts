@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { createPlayer } from '../../../runtime/player/player.ts'
-import { opened } from '../../../view-model/narration/testing/opening.ts'
+import { runLibraryScenario } from '../../../view-model/narration/testing/sample-runs.ts'
 import { holdingsAt } from './holdings.ts'
-import { ledgerOf } from '../../../view-model/narration/ledger.ts'
+import { getOperationRows } from '../../../view-model/narration/operation-rows.ts'
 
 test('E4: what is not final on the stage is not ticked in the panel, and a copy on a dead disk is told beside the running ones', async () => {
-  const run = await opened('E4')
+  const run = await runLibraryScenario('E4')
   const acted = run.intervene(run.timeline.momentAt(5_660_000), { atMs: 0, do: 'crash', node: 'n2' })
   const seen = (shown: typeof run) => {
     const holdings = holdingsAt(createPlayer({ run: shown, at: 5_660_000 }))
@@ -23,6 +23,6 @@ test('E4: what is not final on the stage is not ticked in the panel, and a copy 
     ['open', 'open'],
     ['sure', 'open'],
   ])
-  const [first] = ledgerOf(acted, acted.timeline.momentAt(5_660_000))
-  expect(first).toMatchObject({ words: 'OK', where: 'on 2 of 3, and on the disk of S2' })
+  const [first] = getOperationRows(acted, acted.timeline.momentAt(5_660_000))
+  expect(first).toMatchObject({ outcomeText: 'OK', detail: 'on 2 of 3, and on the disk of S2' })
 })

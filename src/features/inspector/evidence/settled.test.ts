@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { createPlayer, type Player } from '../../../runtime/player/player.ts'
 import { openPreset } from '../../../ui/state/workspace.ts'
-import { openingRun } from '../../../view-model/narration/testing/opening.ts'
+import { runDefaultScenario } from '../../../view-model/narration/testing/sample-runs.ts'
 import { holdingsAt } from './holdings.ts'
 import { ledgerAt } from './settled.ts'
 
-const told = (player: Player) => ledgerAt(player).map(({ what, told: how }) => `${what} ${how}`)
+const told = (player: Player) => ledgerAt(player).map(({ request: what, outcome: how }) => `${what} ${how}`)
 
 const watch = (player: Player, ms: number, look: () => void): void => {
   for (let passed = 0; passed < ms; passed += 20) {
@@ -15,7 +15,7 @@ const watch = (player: Player, ms: number, look: () => void): void => {
 }
 
 test('what stood beside a question does not leave with it, nor when it is answered', () => {
-  const player = createPlayer({ run: openingRun(), at: 3_990_000 })
+  const player = createPlayer({ run: runDefaultScenario(), at: 3_990_000 })
   player.play()
   watch(player, 400, () => {})
   expect(player.getState().status).toBe('asking')

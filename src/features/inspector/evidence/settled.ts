@@ -1,7 +1,7 @@
 import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { endOf } from './groups.ts'
-import { ledgerOf, type LedgerRow } from '../../../view-model/narration/ledger.ts'
+import { getOperationRows, type OperationRow } from '../../../view-model/narration/operation-rows.ts'
 import { strings } from '../../../view-model/narration/strings.ts'
 import { isAsking } from '../../../ui/state/is-asking.ts'
 
@@ -23,16 +23,16 @@ export function isFresh(calledAt: Micros, player: Player): boolean {
   return status === 'playing' && isNew
 }
 
-export function ledgerAt(player: Player): readonly LedgerRow[] {
-  const rows: LedgerRow[] = []
-  for (const row of ledgerOf(player.run(), player.getState().moment)) {
-    const before = rows.findLast(({ who }) => who === row.who)
+export function ledgerAt(player: Player): readonly OperationRow[] {
+  const rows: OperationRow[] = []
+  for (const row of getOperationRows(player.run(), player.getState().moment)) {
+    const before = rows.findLast(({ clientName: who }) => who === row.clientName)
     const isAlike = before !== undefined && endOf(before) === endOf(row)
     if (isAlike || !isFresh(row.calledAt, player)) rows.push(row)
   }
   if (!isAsking(player)) return rows
-  return rows.map(({ fate, ...row }) => {
-    if (fate !== 'atRisk') return { ...row, ...(fate && { fate }) }
-    return { ...row, words: strings.ok(), where: '' }
+  return rows.map(({ risk: fate, ...row }) => {
+    if (fate !== 'atRisk') return { ...row, ...(fate && { risk: fate }) }
+    return { ...row, outcomeText: strings.ok(), detail: '' }
   })
 }

@@ -4,11 +4,11 @@ import { clusterScenario } from '../../../content/protocols/testing/scenario-bui
 import type { Scenario } from '../../../core/engine/scenario.ts'
 import { Run } from '../../../runtime/run.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
-import { openingRun } from '../../../view-model/narration/testing/opening.ts'
+import { runDefaultScenario } from '../../../view-model/narration/testing/sample-runs.ts'
 import { summaryOf } from './node.ts'
 
 test('a server is slow while it runs: not while it is paused, nor while it is down', () => {
-  const player = createPlayer({ run: openingRun(), at: 1_000_000 })
+  const player = createPlayer({ run: runDefaultScenario(), at: 1_000_000 })
   const troubles = () => summaryOf(player, 'n2')?.troubles
   player.intervene({ do: 'slow', node: 'n2', delayMs: 600 })
   expect(troubles()).toEqual(['slow +600 ms'])

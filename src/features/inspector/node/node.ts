@@ -9,7 +9,7 @@ import { roleText, troublesOf } from '../../../view-model/scene/nodes.ts'
 import { inState } from '../../../view-model/scene/strings.ts'
 import { pilesOf } from '../../../view-model/scene/node-storage.ts'
 import { durationText, offsetText } from '../../../view-model/scene/units.ts'
-import { wordsOf } from '../../../view-model/narration/measures.ts'
+import { splitCamelCase } from '../../../view-model/narration/format-metrics.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { strings } from './strings.ts'
 
@@ -58,7 +58,7 @@ export function summaryOf(player: Player, id: string): NodeSummary | undefined {
     clock: clockFacts.join(', '),
     timers: timers.map(({ name, dueAt }) =>
       strings.timer({
-        timer: translate(wordsOf(name)),
+        timer: translate(splitCamelCase(name)),
         duration: durationText(Math.max(0, dueAt - at), plan.protocol),
       }),
     ),
@@ -111,7 +111,7 @@ function rowsOf(context: unknown, disk: unknown): readonly StateRow[] {
     // Some protocols work on a field of the same name outside `disk`, such as Raft's `log`. That field is the copy in memory.
     const value = name in volatile ? volatile[name] : persistent[name]
     return {
-      name: translate(wordsOf(name)),
+      name: translate(splitCamelCase(name)),
       memory: shortText(value),
       disk: shortText(stored[name]),
       differs: stored[name] !== value && shortText(stored[name]) !== shortText(value),
@@ -119,7 +119,7 @@ function rowsOf(context: unknown, disk: unknown): readonly StateRow[] {
   })
   const lost = Object.entries(volatile)
     .filter(([name]) => !fixed.has(name) && !(name in persistent))
-    .map(([name, value]) => ({ name: translate(wordsOf(name)), memory: shortText(value), differs: false }))
+    .map(([name, value]) => ({ name: translate(splitCamelCase(name)), memory: shortText(value), differs: false }))
   return [...kept, ...lost]
 }
 

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 import { getItemContent } from '../../../core/engine/visuals.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { at, openingRun } from '../../../view-model/narration/testing/opening.ts'
+import { momentAtMs, runDefaultScenario } from '../../../view-model/narration/testing/sample-runs.ts'
 import { cellText } from './Replicated.tsx'
 import { replicatedAt, type Replicated } from './matrices.ts'
 import type { Matrix } from './matrix.ts'
 
-const run = openingRun()
+const run = runDefaultScenario()
 const seen = (ms: number) => {
-  const moment = at(run, ms)
+  const moment = momentAtMs(run, ms)
   return replicatedAt({
     run: () => run,
     getState: () => ({ moment }),

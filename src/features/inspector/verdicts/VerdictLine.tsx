@@ -3,7 +3,7 @@ import { brokenText } from '../../../view-model/scene/display-names.ts'
 import { Icon, Octagon } from '../../../ui/components/Icon.tsx'
 import { usePlayer, useView } from '../../../ui/state/usePlayer.ts'
 import { showEvidence } from '../../../ui/state/reveal.ts'
-import { standingAt } from '../../../view-model/narration/run-status.ts'
+import { getRunStatus } from '../../../view-model/narration/run-status.ts'
 import './verdicts.css'
 import { strings } from './strings.ts'
 
@@ -14,7 +14,7 @@ const NAMED = 2
 export function VerdictLine({ children }: { children: ReactNode }) {
   const player = usePlayer()
   const { plan } = player.run()
-  const { broken, undecided, holding } = useView(() => standingAt(player.run(), player.getState().moment))
+  const { violated: broken, undecided, holding } = useView(() => getRunStatus(player.run(), player.getState().moment))
   const [worst, ...others] = broken
   const unnamed = others.length - NAMED
   return (

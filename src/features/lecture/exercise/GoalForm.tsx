@@ -4,7 +4,7 @@ import type { ExerciseGoal } from '../../../runtime/lecture/lecture.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Select } from '../../../ui/components/Select.tsx'
 import { TextArea } from '../../../ui/components/TextArea.tsx'
-import { measureText } from '../../../view-model/narration/measures.ts'
+import { getMetricLabel } from '../../../view-model/narration/format-metrics.ts'
 import {
   expectationOf,
   isMeasured,
@@ -71,7 +71,7 @@ export function GoalForm({ goal, judges, onChange }: GoalFormProps) {
           <optgroup label={strings.measured()}>
             {Object.keys(judges.measures).map((id) => (
               <option key={id} value={`measure ${id}`}>
-                {measureText(id, judges.protocol.metrics)}
+                {getMetricLabel(id, judges.protocol.metrics)}
               </option>
             ))}
           </optgroup>

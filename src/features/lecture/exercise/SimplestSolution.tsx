@@ -1,7 +1,7 @@
 import type { Plan } from '../../../core/engine/plan.ts'
 import type { GoalSpec } from '../../../core/engine/scenario.ts'
 import type { GoalSolution } from '../../../runtime/fault-search/goal-solver.ts'
-import { numberText } from '../../../view-model/narration/measures.ts'
+import { formatNumber } from '../../../view-model/narration/format-metrics.ts'
 import { SearchButton } from '../../fault-search/SearchButton.tsx'
 import { useSearch } from '../../fault-search/useSearch.ts'
 import { strings } from '../../fault-search/strings.ts'
@@ -18,7 +18,7 @@ export function SimplestSolution({ goal, given }: { goal: GoalSpec; given: Plan 
   return (
     <div className="mt-3">
       <SearchButton search={search} label={strings.findWay()}>
-        {state && strings.tryingWays({ count: state.runs, number: numberText(state.runs) })}
+        {state && strings.tryingWays({ count: state.runs, number: formatNumber(state.runs) })}
       </SearchButton>
       <output className="mt-2 block text-14 empty:hidden">
         {way && (

@@ -2,7 +2,7 @@ import type { Expectation, GoalSpec } from '../../../core/engine/scenario.ts'
 import type { RunResult } from '../../../core/checkers/expectations.ts'
 import type { Protocol } from '../../../core/engine/protocol.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { measureText } from '../../../view-model/narration/measures.ts'
+import { getMetricLabel } from '../../../view-model/narration/format-metrics.ts'
 import { strings } from './strings.ts'
 
 /** What a goal of one's own can ask for: one promise, or one measure. */
@@ -47,7 +47,7 @@ export function sentenceOf(reached: GoalSpec, { verdicts, protocol }: Judges): s
   if (!wish) return ''
   if (isMeasured(wish))
     return measured[wish.kind]({
-      measure: measureText(wish.id, protocol.metrics),
+      measure: getMetricLabel(wish.id, protocol.metrics),
       wanted: wish.amount,
     })
   const promise = translate(verdicts.find(({ check }) => check === wish.id)?.title ?? wish.id)

@@ -5,7 +5,7 @@ import { addressOf } from '../../share/site.ts'
 import type { Table } from '../../../ui/browser/table-export.ts'
 import { strings } from './strings.ts'
 import { isReached, judgementText } from './grade.ts'
-import { settingDifferences } from '../../../view-model/narration/compare/setting.ts'
+import { diffRunSetups } from '../../../view-model/narration/compare/setup-differences.ts'
 import { strings as compared } from '../../../view-model/narration/compare/strings.ts'
 import type { ExerciseSolution } from '../../../runtime/exercise-grading/grade.ts'
 
@@ -96,7 +96,7 @@ export function accountOf(
 /** Act by act, and setting by setting. */
 export function doneText(done: Partial<ExerciseSolution>, given: Plan): string {
   const plan = createPlan({ ...given.scenario, ...done }, given.protocol)
-  const differences = settingDifferences(given, plan).map(({ what, a, b }) =>
+  const differences = diffRunSetups(given, plan).map(({ label: what, a, b }) =>
     b === compared.absent() ? strings.without({ what, act: a }) : strings.didSo({ what, act: b }),
   )
   return differences.join('; ')

@@ -6,7 +6,7 @@ import { useHasHint } from '../store.ts'
 import { strings } from '../strings.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { usePlayerState, useView } from '../../../ui/state/usePlayer.ts'
-import { captionAt } from '../../../view-model/narration/caption.ts'
+import { getCaption } from '../../../view-model/narration/caption.ts'
 import { CaptionBox, useInView } from './CaptionBox.tsx'
 import { useSteady } from './useSteady.ts'
 import { SeeTheFix } from '../fix.tsx'
@@ -25,8 +25,8 @@ export function Caption() {
 }
 
 function Happening() {
-  const now = useView((player) => captionAt(player.run(), player.getState().moment))
-  const { tone, over, text, detail, isNew } = useSteady(now)
+  const now = useView((player) => getCaption(player.run(), player.getState().moment))
+  const { tone, heading: over, text, detail, isNew } = useSteady(now)
   useInView(undefined)
   const goal = useGoal()
   const isBegun = usePlayerState().at > 0

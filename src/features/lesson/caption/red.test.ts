@@ -6,8 +6,8 @@ import { getCues, getPlaybackAdvance } from '../../../runtime/player/pace.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
 import { Run } from '../../../runtime/run.ts'
 import { stepSignificant } from '../../../ui/timeline/stepping/violation.ts'
-import { standingAt } from '../../../view-model/narration/run-status.ts'
-import { captionAt } from '../../../view-model/narration/caption.ts'
+import { getRunStatus } from '../../../view-model/narration/run-status.ts'
+import { getCaption } from '../../../view-model/narration/caption.ts'
 
 /** What every story says while it plays. */
 
@@ -23,7 +23,7 @@ test.each(runs)('%s: red is said where a promise has just broken, and only there
   timeline.advanceTo(plan.endsAt)
   const red = getCues(plan).map(({ at, text: say }) => ({
     say,
-    isRed: captionAt(run, timeline.momentAt(at)).tone === 'broken',
+    isRed: getCaption(run, timeline.momentAt(at)).tone === 'broken',
   }))
   expect(red).toEqual(getCues(plan).map(({ text: say, isBroken }) => ({ say, isRed: isBroken })))
 })
@@ -31,7 +31,7 @@ test.each(runs)('%s: red is said where a promise has just broken, and only there
 test.each(runs)('%s: a step by significant events passes no moment at which a promise breaks', (_, run) => {
   const { plan, timeline } = run
   timeline.advanceTo(plan.endsAt)
-  const { broken } = standingAt(run, timeline.momentAt(plan.endsAt))
+  const { violated: broken } = getRunStatus(run, timeline.momentAt(plan.endsAt))
   const times = broken.flatMap(({ since = plan.endsAt }) => (since < plan.endsAt ? since : []))
   const player = createPlayer({ run, at: 0 })
   player.setNarration('none')

@@ -3,14 +3,14 @@ import { getUserEditsUpTo, hasExactlyOneEdit } from '../../../core/engine/user-e
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { Stop } from '../../../core/engine/scenario.ts'
 import type { Moment } from '../../../core/engine/timeline.ts'
-import { reignsUpTo } from '../../../view-model/narration/counterfactual/observable-state.ts'
-import { openlyOf, sentencesOf } from '../../../view-model/narration/counterfactual/sentences.ts'
+import { getLeadershipsUpTo } from '../../../view-model/narration/counterfactual/observable-state.ts'
+import { withoutSpoilers, describeFinding } from '../../../view-model/narration/counterfactual/describe-finding.ts'
 import type { Finding } from '../../../view-model/narration/counterfactual/claims.ts'
-import { isSoStill, recounted } from '../../../view-model/narration/counterfactual/revalidate.ts'
+import { isFindingStillTrue, refreshFindingCounts } from '../../../view-model/narration/counterfactual/revalidate.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { simulateToTime } from '../../../runtime/player/session.ts'
 import { getUnansweredQuestions } from '../../../runtime/player/stops.ts'
-import { captionAt } from '../../../view-model/narration/caption.ts'
+import { getCaption } from '../../../view-model/narration/caption.ts'
 import { BigPlayButton } from '../../../ui/timeline/transport/BigPlayButton.tsx'
 import { CaptionBox } from '../caption/CaptionBox.tsx'
 import { LEAST_MS, useSteady } from '../caption/useSteady.ts'
@@ -19,10 +19,10 @@ import { GoalLine, useGoal } from '../GoalLine.tsx'
 import { askAside, useOutcome } from '../aside.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
-import { standingAt } from '../../../view-model/narration/run-status.ts'
+import { getRunStatus } from '../../../view-model/narration/run-status.ts'
 import { usePlayer, usePlayerState, useView, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { bandOf, saysWhatCame } from './band.ts'
-import { didTextAt } from '../../../view-model/narration/counterfactual/describe-action.ts'
+import { describeEditWithDuration } from '../../../view-model/narration/counterfactual/describe-action.ts'
 import { askWhatWillHappen, cameSo, canExpect, guessText, useExpected } from './expected.ts'
 import { backToStory } from './story.ts'
 import { icons } from '../../../ui/timeline/lanes/icons.ts'
@@ -33,19 +33,19 @@ import { strings } from './strings.ts'
 export function Changed() {
   const player = usePlayer()
   const state = usePlayerState()
-  const caption = useView(() => captionAt(player.run(), player.getState().moment))
+  const caption = useView(() => getCaption(player.run(), player.getState().moment))
   // The stage shows first what the act has done.
   const [isFresh] = useState(() => state.status === 'playing')
   const run = player.run()
   const { plan } = run
   const change = useChange()?.finding
-  const found = useView(() => change && recounted(change, run, player.getState().moment))
+  const found = useView(() => change && refreshFindingCounts(change, run, player.getState().moment))
   const isPast = useView(() => found !== undefined && !isSoUntilRead(found, player))
-  const leaders = useView(() => reignsUpTo(run, player.getState().moment).at(-1)?.leaders)
+  const leaders = useView(() => getLeadershipsUpTo(run, player.getState().moment).at(-1)?.leaders)
   const finding = isPast ? undefined : found
   const [question] = getUnansweredQuestions(plan, player.session())
   // What is so all the same would answer what the story still asks.
-  const shown = finding && question ? openlyOf(finding) : finding
+  const shown = finding && question ? withoutSpoilers(finding) : finding
   const last = getUserEditsUpTo(plan, state.at).at(-1)
   const { expected } = useExpected()
   const came = useView(() => (expected ? cameSo(expected, player) : ''))
@@ -58,12 +58,12 @@ export function Changed() {
     return standing && standing.kind === 'attempt' && standing.state === 'reached'
   })
   const hasBroken = (moment: Moment) =>
-    standingAt(run, moment).broken.some(({ since = 0 }) => since > msToMicros(last?.intervention.atMs ?? 0))
+    getRunStatus(run, moment).violated.some(({ since = 0 }) => since > msToMicros(last?.intervention.atMs ?? 0))
   const isNews = useView(() => hasBroken(state.moment))
   const said = bandOf({
-    did: last ? didTextAt(last, run, state.moment, isSent) : '',
+    did: last ? describeEditWithDuration(last, run, state.moment, isSent) : '',
     finding,
-    change: shown && sentencesOf(shown, plan, state.at >= plan.endsAt),
+    change: shown && describeFinding(shown, plan, state.at >= plan.endsAt),
     caption,
     isOnlyAct: hasExactlyOneEdit(plan, state.at),
     isNews,
@@ -76,7 +76,7 @@ export function Changed() {
     { ...said, finding },
     (before) => {
       const { moment } = player.getState()
-      const isSo = !before.finding || isSoStill(before.finding, run, moment)
+      const isSo = !before.finding || isFindingStillTrue(before.finding, run, moment)
       return isSo && (before.tone === 'broken' ? hasBroken(moment) : saysWhatCame(before.finding))
     },
     leaders?.join(),
@@ -110,10 +110,10 @@ export function Changed() {
 function isSoUntilRead(found: Finding, player: Player): boolean {
   const run = player.run()
   const { status, at, moment, speed } = player.getState()
-  if (status !== 'playing' || !isSoStill(found, run, moment)) return isSoStill(found, run, moment)
+  if (status !== 'playing' || !isFindingStillTrue(found, run, moment)) return isFindingStillTrue(found, run, moment)
   const { pace, endsAt } = run.plan
   const then = simulateToTime(run.timeline, Math.min(at + Math.round(pace * speed * LEAST_MS), endsAt))
-  return isSoStill(recounted(found, run, then), run, then)
+  return isFindingStillTrue(refreshFindingCounts(found, run, then), run, then)
 }
 
 /** Predict, then observe: also what one has done oneself. */

@@ -4,16 +4,16 @@ import { hasExactlyOneEdit } from '../../../core/engine/user-edits.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { applyVariant } from '../../../core/engine/parse-scenario.ts'
 import { loadProtocol } from '../../../content/protocol-registry.ts'
-import { findingAt } from '../../../view-model/narration/counterfactual/change.ts'
+import { findLastEditEffect } from '../../../view-model/narration/counterfactual/find-difference.ts'
 import type { Finding } from '../../../view-model/narration/counterfactual/claims.ts'
 import { Run } from '../../../runtime/run.ts'
-import { captionAt } from '../../../view-model/narration/caption.ts'
+import { getCaption } from '../../../view-model/narration/caption.ts'
 import { bandOf, saysWhatCame, type Band, type Known } from './band.ts'
 
 /** What is said, in which colour, and what is asked, after an act of one's own. */
 
-const finding = (speaks: Finding['speaks'], is: Finding['now'][number]['is'] = 'writes'): Finding => ({
-  speaks,
+const finding = (speaks: Finding['effect'], is: Finding['now'][number]['is'] = 'writes'): Finding => ({
+  effect: speaks,
   now: [{ is } as Finding['now'][number]],
   without: speaks === 'nothing' ? [] : [{ is } as Finding['now'][number]],
 })
@@ -25,7 +25,7 @@ const lost: Known = {
   did: 'You killed S1.',
   finding: finding('harm'),
   change: { now: 'So a write is lost.', without: 'Without that: none is lost.' },
-  caption: { tone: 'broken', over, text: 'An acknowledged write is gone.' },
+  caption: { tone: 'broken', heading: over, text: 'An acknowledged write is gone.' },
   isOnlyAct: true,
   isNews: true,
   hasQuestion: false,
@@ -55,7 +55,7 @@ test.each<[string, Partial<Known>, Partial<Band>]>([
   ],
   [
     'the same is not said twice',
-    { caption: { tone: 'broken', over, text: 'A write is lost.' } },
+    { caption: { tone: 'broken', heading: over, text: 'A write is lost.' } },
     { ...red, text: acted, why: 'Without that: none is lost.' },
   ],
   [
@@ -101,7 +101,7 @@ test.each<[string, Partial<Known>, Partial<Band>]>([
   ],
   [
     'before the first difference is found, only the act is said',
-    { finding: undefined, change: undefined, caption: { tone: 'plain', over: '', text: 'Ana asks.' } },
+    { finding: undefined, change: undefined, caption: { tone: 'plain', heading: '', text: 'Ana asks.' } },
     { ...plain, text: 'You killed S1.', why: '', asks: false },
   ],
 ])('%s', (_what, change, band) => {
@@ -136,8 +136,8 @@ test.each<[string, string, number, readonly Intervention[], boolean]>([
   const moment = run.timeline.momentAt(seconds * 1_000_000)
   const { tone, why } = bandOf({
     ...lost,
-    finding: findingAt(run, moment),
-    caption: captionAt(run, moment),
+    finding: findLastEditEffect(run, moment),
+    caption: getCaption(run, moment),
     isOnlyAct: hasExactlyOneEdit(run.plan, moment.at),
   })
   expect([tone, why.includes('in the story')]).toEqual(['broken', isSo])

@@ -1,5 +1,5 @@
 import type { Finding } from '../../../view-model/narration/counterfactual/claims.ts'
-import type { Sentences } from '../../../view-model/narration/counterfactual/sentences.ts'
+import type { FindingText } from '../../../view-model/narration/counterfactual/describe-finding.ts'
 import type { Caption } from '../../../view-model/narration/caption.ts'
 import { strings } from './strings.ts'
 
@@ -10,8 +10,8 @@ export interface Known {
   /** What the act has changed; undefined: that is not known yet. */
   readonly finding: Finding | undefined
   /** The same in words. */
-  readonly change: Sentences | undefined
-  readonly caption: Pick<Caption, 'tone' | 'over' | 'text'>
+  readonly change: FindingText | undefined
+  readonly caption: Pick<Caption, 'tone' | 'heading' | 'text'>
   /** Nothing else was done by then to the run as it is told. */
   readonly isOnlyAct: boolean
   /** A promise has broken since the act. */
@@ -40,7 +40,7 @@ export function bandOf(known: Known): Band {
   const { did, finding, change, caption, isOnlyAct, isNews, hasQuestion, isGoal, isReached, outcomes } = known
   const now = change?.now ?? ''
   const isDrawnRed = caption.tone === 'broken' && isNews && !isReached
-  const isBroken = isDrawnRed && finding?.speaks !== 'rescue'
+  const isBroken = isDrawnRed && finding?.effect !== 'rescue'
   const wouldTell = hasQuestion && finding !== undefined && finding.without.length > 0
   // Only of runs that are alike to the last event, and never before the story's question was answered.
   const isStoryToo =
@@ -53,7 +53,7 @@ export function bandOf(known: Known): Band {
   const isSaid = now.toLowerCase().includes(caption.text.toLowerCase().replace(/\.$/, ''))
   const isCaption = isBroken && !isSaid
   // Beside a goal nothing says what is so all the same.
-  const isBlamed = !isGoal || finding === undefined || ['harm', 'more'].includes(finding.speaks)
+  const isBlamed = !isGoal || finding === undefined || ['harm', 'more'].includes(finding.effect)
   const why = [
     ...outcomes,
     isStoryToo ? strings.inStoryToo() : '',
@@ -62,7 +62,7 @@ export function bandOf(known: Known): Band {
   ]
   return {
     tone: isBroken ? 'broken' : 'plain',
-    over: isDrawnRed ? caption.over : '',
+    over: isDrawnRed ? caption.heading : '',
     text: isCaption ? caption.text : joined([did, now]),
     why: joined(why),
     // “And without that?” asks about what was said.
@@ -74,4 +74,4 @@ const joined = (texts: readonly string[]): string => texts.filter(Boolean).join(
 
 /** The act by itself, and that it has changed nothing yet, only wait for what comes of it: neither need be read to its end. */
 export const saysWhatCame = (finding: Finding | undefined): finding is Finding =>
-  finding !== undefined && finding.speaks !== 'nothing'
+  finding !== undefined && finding.effect !== 'nothing'

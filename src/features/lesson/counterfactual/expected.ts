@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import { standingAt } from '../../../view-model/narration/run-status.ts'
+import { getRunStatus } from '../../../view-model/narration/run-status.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import type { Run } from '../../../runtime/run.ts'
 import type { StopAnswer } from '../../../runtime/player/session.ts'
@@ -52,7 +52,7 @@ export function askWhatWillHappen(player: Player): void {
 export function cameSo({ run, check, answer }: Expected, player: Player): string {
   if (run !== player.run()) return ''
   const { at, moment } = player.getState()
-  const { broken, undecided } = standingAt(run, moment)
+  const { violated: broken, undecided } = getRunStatus(run, moment)
   const isMeant = (each: { readonly check: string }) => check === null || each.check === check
   if (broken.some(isMeant)) return strings[check === null ? 'cameOtherwise' : 'cameSo']({ answer })
   if (at < run.plan.endsAt) return ''

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { loadProtocol } from '../../../content/protocol-registry.ts'
 import { getUserEdits, isAuthoredRun } from '../../../core/engine/user-edits.ts'
 import { applyVariant } from '../../../core/engine/parse-scenario.ts'
-import { stakeAt } from '../../../view-model/narration/counterfactual/observable-state.ts'
-import { harmIn } from '../../../view-model/narration/counterfactual/observable-state.ts'
+import { getImpactAt } from '../../../view-model/narration/counterfactual/observable-state.ts'
+import { getHarm } from '../../../view-model/narration/counterfactual/observable-state.ts'
 import { runToEnd, metricAt } from '../../../runtime/verdicts.ts'
 import { hasTestData, readTestData, testDataTitle } from '../../../testing/test-data.ts'
 import { anomalies, levels, atLevel, playAll, openAt } from './grid.ts'
@@ -107,7 +107,7 @@ describe.each(named)('%s: what opens', (_name, { anomaly, level, happens }) => {
     const end = run.timeline.momentAt(run.plan.endsAt)
     // What was sent without being paid has no phrase of its own.
     const { stakes } = origin
-    const harm = stakes ? harmIn(stakeAt(run, end) ?? 0, stakes) : metricAt(run, end, 'total')
+    const harm = stakes ? getHarm(getImpactAt(run, end) ?? 0, stakes) : metricAt(run, end, 'total')
     expect(harm !== 0).toBe(happens)
   })
 })

@@ -6,7 +6,7 @@ import { findAdjacentStop, type LocatedStop } from '../../../runtime/player/stop
 import type { Run } from '../../../runtime/run.ts'
 import { timeText } from '../../../view-model/scene/display-names.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { captionAt } from '../../../view-model/narration/caption.ts'
+import { getCaption } from '../../../view-model/narration/caption.ts'
 import { lazily } from '../../../ui/components/lazy-component.tsx'
 import { Stage } from '../../../ui/stage/Stage.tsx'
 import { usePlayer, usePlayerState, useView } from '../../../ui/state/usePlayer.ts'
@@ -58,7 +58,7 @@ export function SpeakerView() {
 
 function Caption() {
   const player = usePlayer()
-  const { text, detail } = useView(() => captionAt(player.run(), player.getState().moment))
+  const { text, detail } = useView(() => getCaption(player.run(), player.getState().moment))
   return (
     <>
       <p className="text-18 font-semibold">{text}</p>

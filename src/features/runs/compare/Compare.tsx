@@ -12,11 +12,11 @@ import { isMendedBy } from '../../../ui/state/variant.ts'
 import { strings } from './strings.ts'
 import { timeText } from '../../../view-model/scene/display-names.ts'
 import {
-  beginAlike,
-  nextIn,
-  partingIn,
+  haveSameInitialState,
+  describeDivergence,
+  findRunDivergence,
   type TraceDivergence as Parted,
-} from '../../../view-model/narration/compare/divergence.ts'
+} from '../../../view-model/narration/compare/trace-divergence.ts'
 
 const Lesson = lazily(() => import('../../lesson/Lesson.tsx'), 'Lesson')
 
@@ -95,7 +95,10 @@ function Parting({ isAlone }: { isAlone: boolean }) {
   const player = usePlayer()
   const { parting, isFromBeginning } = useView((each) => {
     const pair = pairIn(each.getState())
-    return { parting: pair && partingIn(pair), isFromBeginning: pair !== undefined && !beginAlike(pair) }
+    return {
+      parting: pair && findRunDivergence(pair),
+      isFromBeginning: pair !== undefined && !haveSameInitialState(pair),
+    }
   })
   const { plan } = player.run()
   if (!parting) {
@@ -114,7 +117,7 @@ function Parting({ isAlone }: { isAlone: boolean }) {
         {time === timeText(0, plan) ? strings.apart() : strings.sameUntil({ time })}
       </Button>
       {isAlone &&
-        nextIn(parting, plan).map((text) => (
+        describeDivergence(parting, plan).map((text) => (
           <p key={text} className="text-14">
             {text}
           </p>

@@ -1,5 +1,5 @@
-import type { Difference } from '../../../view-model/narration/compare/differences.ts'
-import { settingDifferences } from '../../../view-model/narration/compare/setting.ts'
+import type { RunDifference } from '../../../view-model/narration/compare/node-differences.ts'
+import { diffRunSetups } from '../../../view-model/narration/compare/setup-differences.ts'
 import { InlineForm } from '../../../ui/components/InlineForm.tsx'
 import { Panel } from '../../../ui/components/Panel.tsx'
 import { Section } from '../../../ui/components/Section.tsx'
@@ -18,7 +18,7 @@ import { playBeside } from '../../../ui/state/variant.ts'
 /** So many differences of one node are worth reading. */
 const MOST = 6
 
-const rowsOf = (differences: readonly Difference[]) =>
+const rowsOf = (differences: readonly RunDifference[]) =>
   differences.map((one) => ({ id: Object.values(one).join(), ...one }))
 
 /** Two runs in words: what they were given, where they stand, what they kept, and what it cost. */
@@ -31,7 +31,7 @@ export function ComparePanel() {
   if (!pair) return null
   const [a, b] = pair
   const heads = [runText(a), runText(b)] as const
-  const setting = settingDifferences(a.run.plan, b.run.plan)
+  const setting = diffRunSetups(a.run.plan, b.run.plan)
   return (
     <Panel title={strings.inDetail()} onClose={close}>
       <Guarantees pair={pair} />

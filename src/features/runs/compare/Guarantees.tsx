@@ -10,7 +10,7 @@ import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { Section } from '../../../ui/components/Section.tsx'
 import { usePlayer, useView, useWorkspace } from '../../../ui/state/usePlayer.ts'
-import { measureText, numberText } from '../../../view-model/narration/measures.ts'
+import { getMetricLabel, formatNumber } from '../../../view-model/narration/format-metrics.ts'
 import { runText, sidesOf } from './pair.ts'
 import { usePrice } from './fix-cost.ts'
 import { isMendedBy } from '../../../ui/state/variant.ts'
@@ -49,15 +49,15 @@ export function Guarantees({ pair: [a, b] }: { pair: readonly [RunEntry, RunEntr
     const isPrice = name === price?.name
     const [first = null, second = null] = isPrice ? price.numbers : [one.a, one.b]
     const text = (value: number | null) => (
-      <span className={`font-mono ${one.a === one.b ? '' : 'font-bold'}`}>{numberText(value)}</span>
+      <span className={`font-mono ${one.a === one.b ? '' : 'font-bold'}`}>{formatNumber(value)}</span>
     )
     const what = (
       <>
-        {measureText(name, a.run.plan.protocol.metrics)}
+        {getMetricLabel(name, a.run.plan.protocol.metrics)}
         {isPrice && <span className="block text-13 text-muted">{strings.priceOverall()}</span>}
       </>
     )
-    return { id: name, what, a: text(first), b: text(second) }
+    return { id: name, label: what, a: text(first), b: text(second) }
   }
   return (
     <>
@@ -67,7 +67,7 @@ export function Guarantees({ pair: [a, b] }: { pair: readonly [RunEntry, RunEntr
           heads={heads}
           rows={(isWhole || worth.length === 0 ? kept : worth).map((one) => ({
             id: one.check,
-            what: translate(one.title),
+            label: translate(one.title),
             a: <Standing verdict={one.a} plan={a.run.plan} />,
             b: <Standing verdict={one.b} plan={b.run.plan} />,
           }))}
@@ -112,7 +112,7 @@ interface TableProps {
   readonly heads: readonly [string, string]
   readonly rows: readonly {
     readonly id: string
-    readonly what: ReactNode
+    readonly label: ReactNode
     readonly a: ReactNode
     readonly b: ReactNode
   }[]
@@ -136,7 +136,7 @@ export function Table({ caption, heads, rows }: TableProps) {
         </tr>
       </thead>
       <tbody>
-        {rows.map(({ id, what, a, b }) => (
+        {rows.map(({ id, label: what, a, b }) => (
           <tr key={id} className="border-t border-line align-top">
             <th scope="row" className="py-1.5 pe-3 text-start font-normal">
               {what}

@@ -1,10 +1,10 @@
-import { differencesOf, type NodeDifferences } from '../../../view-model/narration/compare/differences.ts'
+import { diffNodes, type NodeDifferences } from '../../../view-model/narration/compare/node-differences.ts'
 import { type ReactNode, useMemo } from 'react'
 import { Stage } from '../../../ui/stage/Stage.tsx'
 import type { RunEntry } from '../../../runtime/player/run-list.ts'
 import { usePlayer, usePlayerState, useWorkspace, WorkspaceContext } from '../../../ui/state/usePlayer.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { partedText } from '../../../view-model/narration/compare/setting.ts'
+import { describeFork } from '../../../view-model/narration/compare/setup-differences.ts'
 import { pairOf, runText, sidesOf, usePair } from './pair.ts'
 import { isMendedBy } from '../../../ui/state/variant.ts'
 import { strings } from './strings.ts'
@@ -80,7 +80,7 @@ function useTitle(entry: RunEntry): string {
     return strings.titled({ name, what: translate(fix.title) })
   }
   const parent = runs.find(({ id }) => id === entry.parent)
-  return parent ? strings.titled({ name, what: partedText(entry, parent) }) : name
+  return parent ? strings.titled({ name, what: describeFork(entry, parent) }) : name
 }
 
 /** Whatever is inside sees the run `id` as the one that is shown. */
@@ -127,5 +127,5 @@ function paneOf(player: Player, id: string): Player {
 /** Where the two compared runs are not in the same state at the playhead. */
 export function differencesAt(player: Player): readonly NodeDifferences[] {
   const [a, b] = sidesOf(player)
-  return a && b ? differencesOf(a, b) : []
+  return a && b ? diffNodes(a, b) : []
 }

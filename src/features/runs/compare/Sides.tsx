@@ -5,7 +5,7 @@ import { usePair, endComparing, runText, sidesOf } from './pair.ts'
 import { differencesAt, Side } from './Side.tsx'
 import { Octagon, Icon } from '../../../ui/components/Icon.tsx'
 import { listOf } from '../../../view-model/scene/display-names.ts'
-import { type Said, verdictsOf } from '../../../view-model/narration/compare/verdict.ts'
+import { type OutcomeSummary, summarizeOutcomes } from '../../../view-model/narration/compare/outcomes.ts'
 import { strings } from './strings.ts'
 import { isAuthoredRun } from '../../../core/engine/user-edits.ts'
 import { isMendedBy } from '../../../ui/state/variant.ts'
@@ -39,10 +39,10 @@ export function Sides() {
 }
 
 /** What became of one run, and which promises it breaks, whatever the other does. */
-function Verdict({ said, isFirst }: { said: Said | undefined; isFirst: boolean }) {
+function Verdict({ said, isFirst }: { said: OutcomeSummary | undefined; isFirst: boolean }) {
   // What is so of both is said once.
   if (!said) return <p className="compare-verdict text-16 text-muted">{isFirst && strings.noDifference()}</p>
-  const { tone, text, price, broken, why } = said
+  const { tone, text, cost: price, broken, why } = said
   return (
     <div className="compare-verdict" data-tone={tone}>
       <p className="text-20 leading-tight font-bold">{text}</p>
@@ -78,11 +78,11 @@ const stillText = (broken: readonly string[], why: string | undefined): string =
     : strings.stillBreaks({ promises: promisesText(broken) })
 
 /** What became of both compared runs up to the playhead; undefined where nothing differs that people would mind. */
-function useVerdicts(): readonly [Said, Said] | undefined {
+function useVerdicts(): readonly [OutcomeSummary, OutcomeSummary] | undefined {
   const work = useWorkspace()
   return useView((player) => {
     const [a, b] = sidesOf(player)
-    const said = a && b && verdictsOf(a, b)
+    const said = a && b && summarizeOutcomes(a, b)
     if (!said) return undefined
     // Of a story whose fix breaks nothing less its author knows that it is one.
     const isFix = isAuthoredRun(a.run.plan) && isMendedBy(a.run, b.run, work)

@@ -4,7 +4,7 @@ import type { Run } from '../../../runtime/run.ts'
 import { metricsAt, getVariantCost } from '../../../runtime/verdicts.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { measureName, numberText } from '../../../view-model/narration/measures.ts'
+import { getMetricName, formatNumber } from '../../../view-model/narration/format-metrics.ts'
 import { strings } from './strings.ts'
 import { useEffect, useReducer } from 'react'
 import type { RunEntry } from '../../../runtime/player/run-list.ts'
@@ -49,13 +49,13 @@ export function priceIn(broken: Run, fixed: Run, { origin }: Pick<Workspace, 'or
     return { text, measured, ...(bars && { bars }) }
   }
   if (shares.has(name) ? price.fixed >= price.broken : price.fixed <= price.broken) return undefined
-  const [one, other] = numbers.map((value) => ({ value, text: withUnit(numberText(value), unit) }))
+  const [one, other] = numbers.map((value) => ({ value, text: withUnit(formatNumber(value), unit) }))
   if (!one || !other) return undefined
   const values = { broken: one.text, fixed: other.text }
   const text =
     name === 'ackLatencyMs'
       ? strings.slowerWrites(values)
-      : strings.costs({ measure: measureName(name, protocol.metrics), ...values })
+      : strings.costs({ measure: getMetricName(name, protocol.metrics), ...values })
   return { text, measured, bars: [one, other] }
 }
 

@@ -5,10 +5,14 @@ import { openPreset } from '../../../ui/state/workspace.ts'
 import { isOwn } from '../../saved-work/unsaved.ts'
 import { placesIn } from '../../lesson/counterfactual/story.ts'
 import { offersNext } from '../../lesson/offers-next.ts'
-import { beginAlike, nextIn, partingIn } from '../../../view-model/narration/compare/divergence.ts'
+import {
+  haveSameInitialState,
+  describeDivergence,
+  findRunDivergence,
+} from '../../../view-model/narration/compare/trace-divergence.ts'
 import { endComparing, pairIn } from './pair.ts'
 import { isFixed, mendedOf, playBeside } from '../../../ui/state/variant.ts'
-import { verdictsOf } from '../../../view-model/narration/compare/verdict.ts'
+import { summarizeOutcomes } from '../../../view-model/narration/compare/outcomes.ts'
 
 function compared(player: Player) {
   const pair = pairIn(player.getState())
@@ -67,7 +71,7 @@ test('what the fix does not mend is said of it, and how it was', async () => {
     run.timeline.advanceTo(run.plan.endsAt)
     return { run, moment: run.timeline.momentAt(run.plan.endsAt) }
   })
-  const fixed = a && b && verdictsOf(a, b)?.[1]
+  const fixed = a && b && summarizeOutcomes(a, b)?.[1]
   expect(fixed).toMatchObject({
     tone: 'kept',
     broken: ['One writer at a time'],
@@ -78,16 +82,16 @@ test('what the fix does not mend is said of it, and how it was', async () => {
 test('Three shards become four: runs that begin with other data differ from the beginning, and the price is no outcome', async () => {
   const { player } = await atItsFix('K3')
   player.seek(20_000)
-  expect(beginAlike(compared(player))).toBe(false)
-  expect(partingIn(compared(player))?.at).toBe(0)
+  expect(haveSameInitialState(compared(player))).toBe(false)
+  expect(findRunDivergence(compared(player))?.at).toBe(0)
   const [a, b] = player.getState().runs.map(({ run }) => ({ run, moment: run.timeline.momentAt(20_000) }))
-  expect(a && b && verdictsOf(a, b)?.[1]).toMatchObject({ text: 'S1 has 318 keys.', isNeutral: true })
+  expect(a && b && summarizeOutcomes(a, b)?.[1]).toMatchObject({ text: 'S1 has 318 keys.', isNeutral: true })
 })
 
 test('Safe mode isn’t: runs that begin alike are the same until something else happens', async () => {
   const { player } = await atItsFix('E3')
-  expect(beginAlike(compared(player))).toBe(true)
-  expect(partingIn(compared(player))?.at).toBeGreaterThan(0)
+  expect(haveSameInitialState(compared(player))).toBe(true)
+  expect(findRunDivergence(compared(player))?.at).toBeGreaterThan(0)
 })
 
 test.each([
@@ -100,11 +104,11 @@ test.each([
   if (!other) throw new Error('there is no such variant')
   playBeside(work, other, 'in whatever language')
   player.seek(ms * 1000 - 1)
-  expect(partingIn(compared(player))).toBeUndefined()
+  expect(findRunDivergence(compared(player))).toBeUndefined()
   player.seek(ms * 1000)
-  expect(partingIn(compared(player))?.at).toBe(ms * 1000)
+  expect(findRunDivergence(compared(player))?.at).toBe(ms * 1000)
   player.seek(2_000_000)
-  expect(partingIn(compared(player))?.at).toBe(ms * 1000)
+  expect(findRunDivergence(compared(player))?.at).toBe(ms * 1000)
 })
 
 test('Vector clocks catch concurrency, and its fix: where they part is told by what differs', async () => {
@@ -119,8 +123,8 @@ test('Vector clocks catch concurrency, and its fix: where they part is told by w
   player.addRun(fixed, { title: 'fixed' })
   player.compare(mine)
   player.seekToEnd()
-  const parting = partingIn(compared(player))
-  expect(parting && nextIn(parting, run.plan)).toEqual([
+  const parting = findRunDivergence(compared(player))
+  expect(parting && describeDivergence(parting, run.plan)).toEqual([
     '0.84 s: Ana writes cart = tea through S1; the write is stamped 3.840 s.',
     '0.84 s: Ana writes cart = tea through S1; the write is stamped {S1:1}.',
   ])
@@ -129,8 +133,8 @@ test('Vector clocks catch concurrency, and its fix: where they part is told by w
 test('what no words tell apart is said once', async () => {
   const { plan } = (await openPreset('D7')).player.run()
   const first = { at: 840_000, step: 9, text: 'S1 sends ok to Ana.' }
-  const branch = { first, told: undefined }
-  expect(nextIn({ at: first.at, a: branch, b: branch }, plan)).toEqual([
+  const branch = { first, notable: undefined }
+  expect(describeDivergence({ at: first.at, a: branch, b: branch }, plan)).toEqual([
     '0.84 s: S1 sends ok to Ana. That is so in both runs, but not with the same data.',
   ])
 })

@@ -1,7 +1,7 @@
 import { isAuthoredRun } from '../../../core/engine/user-edits.ts'
 import type { RunEntry } from '../../../runtime/player/run-list.ts'
 import type { Player, PlayerState } from '../../../runtime/player/player.ts'
-import type { Moved } from '../../../view-model/narration/compare/verdict.ts'
+import type { RunSnapshot } from '../../../view-model/narration/compare/outcomes.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { useUi } from '../../../ui/state/ui-store.ts'
 import { usePlayerState } from '../../../ui/state/usePlayer.ts'
@@ -22,7 +22,7 @@ export function pairIn(state: PlayerState): readonly [RunEntry, RunEntry] | unde
 export const usePair = () => pairIn(usePlayerState())
 
 /** Each up to the playhead; none while nothing is compared. */
-export function sidesOf(player: Player): readonly Moved[] {
+export function sidesOf(player: Player): readonly RunSnapshot[] {
   const state = player.getState()
   return (pairOf(state) ?? []).flatMap((index) => {
     const run = state.runs[index]?.run

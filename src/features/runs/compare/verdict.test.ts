@@ -9,7 +9,7 @@ import { openPreset } from '../../../ui/state/workspace.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { priceIn } from './fix-cost.ts'
 import { mendedOf } from '../../../ui/state/variant.ts'
-import { verdictsOf, type Moved } from '../../../view-model/narration/compare/verdict.ts'
+import { summarizeOutcomes, type RunSnapshot } from '../../../view-model/narration/compare/outcomes.ts'
 
 /** What the page says of a story and of the same with its fix, once both have been played to their end. */
 
@@ -30,7 +30,7 @@ async function compare(id: string) {
   return {
     ended: { broken: finished(run), fixed: finished(fixed) },
     price: priceIn(run, fixed, work),
-    verdicts: a && b && verdictsOf(a, b),
+    verdicts: a && b && summarizeOutcomes(a, b),
   }
 }
 
@@ -102,7 +102,7 @@ test('as people read it', async () => {
   const lines = []
   for (const id of mended) {
     const { verdicts, price } = await comparedTo(id)
-    const said = verdicts?.map(({ tone, text, price: instead = '' }) => `${tone}: ${text} ${instead}`.trim())
+    const said = verdicts?.map(({ tone, text, cost: instead = '' }) => `${tone}: ${text} ${instead}`.trim())
     lines.push([id, ...(said ?? []), price?.text, price?.bars?.map(({ text }) => text).join(' → ')].join('\n  '))
   }
   await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('golden/fixes.txt')
@@ -115,7 +115,7 @@ test('as many writes are said to be at risk as the stage marks', async () => {
     one.timeline.advanceTo(one.plan.endsAt)
     return { run: one, moment: one.timeline.momentAt(5_500_000) }
   })
-  const [one, other] = sides as [Moved, Moved]
+  const [one, other] = sides as [RunSnapshot, RunSnapshot]
   expect(endangeredAt(other.run, other.moment).size).toBe(24)
-  expect(verdictsOf(one, other)?.[1].text).toBe('24 of Ana’s writes are out of reach.')
+  expect(summarizeOutcomes(one, other)?.[1].text).toBe('24 of Ana’s writes are out of reach.')
 })

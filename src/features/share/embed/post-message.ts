@@ -8,7 +8,7 @@ import { microsToMs, msToMicros } from '../../../core/engine/protocol.ts'
 import { nameOf } from '../../../view-model/scene/display-names.ts'
 import { isTold, narrate } from '../../../view-model/scene/narrate.ts'
 import type { Player, UntimedIntervention } from '../../../runtime/player/player.ts'
-import { standingAt, type Told } from '../../../view-model/narration/run-status.ts'
+import { getRunStatus, type DisplayVerdict } from '../../../view-model/narration/run-status.ts'
 
 /** The page around this one, and the only origin that it may have; `*`: any. */
 interface Host {
@@ -84,7 +84,7 @@ function introduce({ origin, player }: Workspace): News {
 function tellOf(player: Player, tell: (news: News) => void, nowMs: () => number): () => void {
   let run = player.run()
   let count = run.timeline.traceCount(player.getState().moment)
-  let broken: readonly Told[] = []
+  let broken: readonly DisplayVerdict[] = []
   let toldAtMs = -Infinity
   let last = ''
 
@@ -103,7 +103,7 @@ function tellOf(player: Player, tell: (news: News) => void, nowMs: () => number)
     count = timeline.traceCount(moment)
     for (const event of eventsBetween(player, before, count)) tell(event)
 
-    const now = standingAt(run, moment).broken
+    const now = getRunStatus(run, moment).violated
     for (const news of changes(broken, now, microsToMs(at))) tell(news)
     broken = now
   }
@@ -129,9 +129,10 @@ function eventsBetween(player: Player, from: number, to: number): readonly News[
     }))
 }
 
-function changes(before: readonly Told[], now: readonly Told[], atMs: number): readonly News[] {
-  const isIn = (list: readonly Told[]) => (one: Told) => list.some(({ check }) => check === one.check)
-  const news = (one: Told, holds: boolean): News => {
+function changes(before: readonly DisplayVerdict[], now: readonly DisplayVerdict[], atMs: number): readonly News[] {
+  const isIn = (list: readonly DisplayVerdict[]) => (one: DisplayVerdict) =>
+    list.some(({ check }) => check === one.check)
+  const news = (one: DisplayVerdict, holds: boolean): News => {
     const { check, title, why } = one
     return { type: 'verdict', check, title, holds, why: holds ? '' : why, atMs }
   }

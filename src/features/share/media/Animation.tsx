@@ -3,7 +3,7 @@ import type { LoopInterval } from '../../../runtime/player/session.ts'
 import { isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
 import { timeText } from '../../../view-model/scene/display-names.ts'
 import { narrate } from '../../../view-model/scene/narrate.ts'
-import { toldUpTo } from '../../../view-model/narration/caption.ts'
+import { getRecentNarratedEvents } from '../../../view-model/narration/caption.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Select } from '../../../ui/components/Select.tsx'
 import { loopText } from '../../../ui/timeline/stepping/loop.ts'
@@ -24,7 +24,7 @@ export function Animation({ look }: { look: Look }) {
   const formats = useFormats()
   const run = player.run()
   const { plan, timeline } = run
-  const events = toldUpTo(run, moment, BEGINNINGS).filter((event) => event.at < at)
+  const events = getRecentNarratedEvents(run, moment, BEGINNINGS).filter((event) => event.at < at)
   const [from, setFrom] = useState<number>()
   const begin = events.find(({ id }) => id === from)
   const stretch: LoopInterval = loop ?? (begin ? { from: begin.at, to: at } : lastStretch(at, plan.pace))

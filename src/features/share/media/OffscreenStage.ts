@@ -15,7 +15,7 @@ import { hasPicture, loadPicture, pictureAt } from '../../../ui/stage/overlay/re
 import { serialised } from './serialise.ts'
 import './pictures.css'
 import { timeText } from '../../../view-model/scene/display-names.ts'
-import { captionAt } from '../../../view-model/narration/caption.ts'
+import { getCaption } from '../../../view-model/narration/caption.ts'
 import { fitted, textWidth } from '../../../ui/stage/draw/text-measure.ts'
 import { wrapped } from '../../../ui/stage/draw/wrap.ts'
 import { sizes, type Look } from './frames.ts'
@@ -118,7 +118,7 @@ interface Placed {
 
 function legendOf(run: Run, moment: Moment, { width, y, palette }: Placed): string {
   const { plan } = run
-  const { tone, text } = captionAt(run, moment)
+  const { tone, text } = getCaption(run, moment)
   const room = width - 2 * MARGIN_PX
   const time = timeText(moment.at, plan)
   const title = fitted(translate(plan.scenario.title), TITLE_PX, room - textWidth(time, TITLE_PX) - MARGIN_PX)

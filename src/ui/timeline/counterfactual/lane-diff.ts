@@ -1,6 +1,6 @@
 import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
 import type { Stop } from '../../../core/engine/scenario.ts'
-import { twinsAt } from '../../../view-model/narration/counterfactual/run-pair.ts'
+import { getRunPairAt } from '../../../view-model/narration/counterfactual/run-pair.ts'
 import { locateStops } from '../../../runtime/player/stops.ts'
 import type { Run } from '../../../runtime/run.ts'
 import type { Break } from '../lanes/violations.ts'
@@ -23,10 +23,10 @@ export interface Without {
  * away. Undefined: nobody has acted by then, or nothing differs.
  */
 export function withoutAt(run: Run, at: Micros, open: readonly Stop[]): Without | undefined {
-  const twins = twinsAt(run, at)
+  const twins = getRunPairAt(run, at)
   if (!twins) return undefined
   const { timeline } = twins.without
-  const since = msToMicros(twins.act.intervention.atMs)
+  const since = msToMicros(twins.edit.intervention.atMs)
   timeline.advanceTo(at)
   const question = locateStops(open, timeline)[0]?.moment
   const to = Math.min(at, question?.at ?? Infinity)
@@ -46,7 +46,7 @@ export function withoutAt(run: Run, at: Micros, open: readonly Stop[]): Without 
     to,
     lanes: lanes.map((lane) => later(lane, since)),
     breaks: there.breaks.filter(isShown),
-    isMoved: twins.act.replaced !== undefined,
+    isMoved: twins.edit.replaced !== undefined,
     isAsked: to < at,
   }
 }

@@ -3,11 +3,14 @@ import { getUserEditsUpTo } from '../../../core/engine/user-edits.ts'
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { Scenario, Stop } from '../../../core/engine/scenario.ts'
 import type { Moment } from '../../../core/engine/timeline.ts'
-import { findingAt, findingOf } from '../../../view-model/narration/counterfactual/change.ts'
+import { findLastEditEffect, findEditEffect } from '../../../view-model/narration/counterfactual/find-difference.ts'
 import type { Finding } from '../../../view-model/narration/counterfactual/claims.ts'
-import { twinsBy } from '../../../view-model/narration/counterfactual/run-pair.ts'
+import { getRunPairForEdit } from '../../../view-model/narration/counterfactual/run-pair.ts'
 import { Run } from '../../../runtime/run.ts'
-import { apartAt, type CounterfactualDiff } from '../../../view-model/narration/counterfactual/diff.ts'
+import {
+  getCounterfactualDiff,
+  type CounterfactualDiff,
+} from '../../../view-model/narration/counterfactual/diff-results.ts'
 import { withoutAt, type Without } from './lane-diff.ts'
 import { extendedBudget } from '../../../core/engine/budget.ts'
 
@@ -27,7 +30,7 @@ export const twin = {
   /** What one of the acts up to then has changed by itself. */
   changeOf(nth: number, moment: Moment): Finding | undefined {
     const act = this.run && getUserEditsUpTo(this.run.plan, moment.at)[nth]
-    return this.run && act && findingOf(twinsBy(this.run, act), moment)
+    return this.run && act && findEditEffect(getRunPairForEdit(this.run, act), moment)
   },
 
   withoutAt(at: Micros, open: readonly Stop[]): Without | undefined {
@@ -44,7 +47,7 @@ export interface Compared {
 
 /** Null: nobody has acted by then. */
 function comparedAt(run: Run, moment: Moment): Compared | null {
-  const finding = findingAt(run, moment)
-  const apart = apartAt(run, moment)
+  const finding = findLastEditEffect(run, moment)
+  const apart = getCounterfactualDiff(run, moment)
   return finding && apart ? { finding, apart } : null
 }

@@ -10,7 +10,7 @@ import { frontierOf } from '../frontier.ts'
 import { useUi } from '../../state/ui-store.ts'
 import { usePlayer, useView } from '../../state/usePlayer.ts'
 import { showOperation } from '../../state/reveal.ts'
-import { standingAt } from '../../../view-model/narration/run-status.ts'
+import { getRunStatus } from '../../../view-model/narration/run-status.ts'
 import { bandsOf } from '../../../view-model/scene/fault-intervals.ts'
 import { HistoryChart } from './HistoryChart.tsx'
 import { strings } from './strings.ts'
@@ -81,7 +81,7 @@ function seenOf(player: Player) {
   const frontier = frontierOf(player)
   const operations = operationsOf(player)
   const waiting = operations.filter(({ outcome }) => outcome === 'open').map(({ op }) => op.id)
-  const { broken } = standingAt(run, frontier)
+  const { violated: broken } = getRunStatus(run, frontier)
   return {
     calls: operations.length,
     answers: operations.filter(({ late }) => late).length + operations.length - waiting.length,

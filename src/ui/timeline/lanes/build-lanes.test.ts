@@ -6,7 +6,7 @@ import type { Intervention } from '../../../core/engine/interventions.ts'
 import { Run } from '../../../runtime/run.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
 import { getHiddenNodes } from '../../../runtime/player/spoilers.ts'
-import { standingAt } from '../../../view-model/narration/run-status.ts'
+import { getRunStatus } from '../../../view-model/narration/run-status.ts'
 import { withoutAt } from '../counterfactual/lane-diff.ts'
 import { lanesOf, type RunInLanes } from './build-lanes.ts'
 
@@ -65,7 +65,7 @@ test.each([
   const { endsAt } = run.plan
   run.timeline.advanceTo(endsAt)
   const isLost = ({ check }: { readonly check: string }) => check === 'acked-writes-survive'
-  const said = (us: number) => standingAt(run, run.timeline.momentAt(us)).broken.find(isLost)
+  const said = (us: number) => getRunStatus(run, run.timeline.momentAt(us)).violated.find(isLost)
   expect(said(endsAt)?.since).toBe(lostAtMs * 1000)
   expect(said(lostAtMs * 1000 - 1)).toBeUndefined()
   expect(said(lostAtMs * 1000)).toBeDefined()

@@ -13,7 +13,7 @@ import {
   type Split,
 } from '../../../view-model/scene/fault-intervals.ts'
 import { nameOf } from '../../../view-model/scene/display-names.ts'
-import { standingAt } from '../../../view-model/narration/run-status.ts'
+import { getRunStatus } from '../../../view-model/narration/run-status.ts'
 import type { HiddenNodes } from '../../../runtime/player/spoilers.ts'
 import { breaksOf, type Break } from './violations.ts'
 import { callsOf, type Call } from './calls.ts'
@@ -76,7 +76,7 @@ export function lanesOf(run: Run, moment: Moment, isVeiled: boolean, hidden?: Hi
   const bands = bandsOf(getRoleChanges(timeline, moment), plan.protocol)
   const world = timeline.worldAt(moment)
   const fates = run.writeStatusesAt(moment)
-  const broken = isVeiled ? [] : standingAt(run, moment).broken
+  const broken = isVeiled ? [] : getRunStatus(run, moment).violated
   const calls = callsOf(plan, world, { fates, broken, isVeiled })
   const lanes = world.nodes
     .map(({ state: { id }, client }): Lane => {

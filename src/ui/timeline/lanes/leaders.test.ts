@@ -5,7 +5,7 @@ import { loadProtocol, protocolIds } from '../../../content/protocol-registry.ts
 import { createRandomScenario } from '../../../content/protocols/testing/random-faults.ts'
 import { DiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
 import { lookAt, spansOf } from '../../../view-model/scene/spacetime/spans.ts'
-import { reignsUpTo } from '../../../view-model/narration/counterfactual/observable-state.ts'
+import { getLeadershipsUpTo } from '../../../view-model/narration/counterfactual/observable-state.ts'
 import { Run } from '../../../runtime/run.ts'
 import { lanesOf } from './build-lanes.ts'
 
@@ -33,7 +33,7 @@ test('stage, lanes, diagram and sentences name the same leaders at every moment,
         const looks = servers.flatMap(({ state: { id } }) => ({ id, ...lookAt(spans.get(id), at) }))
         expect(looks.flatMap(({ id, up, kind }) => (up === 'up' && kind === 'leader' ? [id] : []))).toEqual(leaders)
         // Of those who were appointed nobody says that they lead.
-        const said = protocol.leaderTitle === null ? leaders : (reignsUpTo(run, moment).at(-1)?.leaders ?? [])
+        const said = protocol.leaderTitle === null ? leaders : (getLeadershipsUpTo(run, moment).at(-1)?.leaders ?? [])
         expect(said).toEqual(leaders)
       }
     }),

@@ -2,7 +2,7 @@ import type { DurabilityByWrite } from '../../../core/checkers/write-status.ts'
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
 import type { World } from '../../../core/engine/world.ts'
-import type { Told } from '../../../view-model/narration/run-status.ts'
+import type { DisplayVerdict } from '../../../view-model/narration/run-status.ts'
 import type { Band } from './bands.ts'
 
 /** A promise is broken: an octagon on the lane that broke it. */
@@ -14,7 +14,7 @@ export interface Break {
 }
 
 interface Seen {
-  readonly broken: readonly Told[]
+  readonly broken: readonly DisplayVerdict[]
   readonly trace: readonly TraceEvent[]
   readonly world: World
   readonly fates: DurabilityByWrite
@@ -35,7 +35,7 @@ export function breaksOf(seen: Seen): readonly Break[] {
 }
 
 /** What clients were promised breaks on the lane of the client, the rest on that of the server which broke it. */
-function breakOf({ since, evidence }: Told, seen: Seen): readonly Break[] {
+function breakOf({ since, evidence }: DisplayVerdict, seen: Seen): readonly Break[] {
   const { operations = [], nodes = [], trace } = evidence
   const [op] = operations
   const client = seen.world.operations.find((record) => record.op.id === op)?.client

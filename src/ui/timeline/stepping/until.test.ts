@@ -6,7 +6,7 @@ import type { Moment } from '../../../core/engine/timeline.ts'
 import { Run } from '../../../runtime/run.ts'
 import { findNextQuietMoment } from '../../../runtime/player/stepping.ts'
 import { verdictsAt } from '../../../runtime/verdicts.ts'
-import { at, openingRun } from '../../../view-model/narration/testing/opening.ts'
+import { momentAtMs, runDefaultScenario } from '../../../view-model/narration/testing/sample-runs.ts'
 import { untilViolation, untilQuietOrBroken } from './violation.ts'
 import { untilLed } from './runUntil.ts'
 
@@ -20,7 +20,7 @@ const brokenAt = (run: Run, moment: Moment) =>
 
 describe('until something breaks', () => {
   test('first two write at once, later the write is lost, then nothing more breaks', () => {
-    const run = openingRun()
+    const run = runDefaultScenario()
     const places: Moment[] = []
     for (let next = untilViolation(run, { at: 0, step: 0 }); next; next = untilViolation(run, next)) places.push(next)
     expect(brokenAt(run, places[0]!)).toEqual(['one-writer-at-once'])
@@ -80,8 +80,8 @@ describe('until it is quiet', () => {
 
 describe('until somebody leads', () => {
   test('the first leader, then the next one, then nobody', () => {
-    const run = openingRun()
-    const next = untilLed(run.timeline, at(run, 1000))
+    const run = runDefaultScenario()
+    const next = untilLed(run.timeline, momentAtMs(run, 1000))
     const faces = run.timeline
       .worldAt(next!)
       .nodes.map(({ state: now }) => run.plan.protocol.view(now))

@@ -1,6 +1,6 @@
 import { microsToMs, type Micros } from '../../../core/engine/protocol.ts'
 import type { StripSpec } from '../../../view-model/essay/figure.ts'
-import { numberText } from '../../../view-model/narration/measures.ts'
+import { formatNumber } from '../../../view-model/narration/format-metrics.ts'
 import { strings } from './strings.ts'
 
 interface Unit {
@@ -19,7 +19,7 @@ export function unitFor(us: Micros, { units = [] }: StripSpec): Unit {
 export function lengthText(us: Micros, spec: StripSpec, { ms, name }: Unit = unitFor(us, spec)): string {
   const number = microsToMs(us) / ms
   return strings.inUnits({
-    number: numberText(number < 100 ? Number(number.toPrecision(3)) : Math.round(number)),
+    number: formatNumber(number < 100 ? Number(number.toPrecision(3)) : Math.round(number)),
     unit: name,
   })
 }

@@ -2,7 +2,7 @@ import { loadScenario } from '../../../content/scenario-registry.ts'
 import { applyVariant } from '../../../core/engine/parse-scenario.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { runToEnd } from '../../../runtime/verdicts.ts'
-import { numberText } from '../../narration/measures.ts'
+import { formatNumber } from '../../narration/format-metrics.ts'
 import { chapters } from '../chapters.ts'
 import { plainText, getSectionTexts, type Essay, type RichText } from '../essay.ts'
 import type { Figure, FigureSetting } from '../figure.ts'
@@ -103,7 +103,7 @@ export const phraseIf = (isTrue: boolean, phrase: string): string => (isTrue ? p
 export const citedFrom = (_source: string, ...phrases: readonly string[]): readonly string[] => phrases
 
 /** Formats a number as a rounded integer with thousands separators. */
-export const rounded = (value: number | undefined): string => numberText(Math.round(value ?? Number.NaN))
+export const rounded = (value: number | undefined): string => formatNumber(Math.round(value ?? Number.NaN))
 
 /** Formats milliseconds as seconds, without a unit. */
 export const seconds = (ms: number | undefined, digits = 1): string =>

@@ -6,27 +6,27 @@ import { applyVariant } from '../../../core/engine/parse-scenario.ts'
 import { Timeline } from '../../../core/engine/timeline.ts'
 import { protocol } from '../../../content/protocols/primary-backup/protocol.ts'
 import { scenario } from '../../../content/scenarios/e3-write-concern.ts'
-import { differencesOf, type Side } from './differences.ts'
-import { partingAt, type Seen } from './divergence.ts'
-import { settingDifferences } from './setting.ts'
+import { diffNodes, type ComparedRun } from './node-differences.ts'
+import { getDivergenceAt, type ViewedTrace } from './trace-divergence.ts'
+import { diffRunSetups } from './setup-differences.ts'
 
-const opening = applyVariant(scenario, 'opening')
-const openingWith = (...more: readonly Intervention[]): Plan =>
-  createPlan({ ...opening, script: [...opening.script, ...more] }, protocol)
-const broken = createPlan(opening, protocol)
-/** The opening under the fix: the primary waits for a majority. */
-const fixed = createPlan({ ...opening, knobs: { ...opening.knobs, ack: 'majority' } }, protocol)
+const base = applyVariant(scenario, 'opening')
+const planWith = (...more: readonly Intervention[]): Plan =>
+  createPlan({ ...base, script: [...base.script, ...more] }, protocol)
+const broken = createPlan(base, protocol)
+/** The default scenario with the fix: the primary waits for a majority. */
+const fixed = createPlan({ ...base, knobs: { ...base.knobs, ack: 'majority' } }, protocol)
 
-function play(plan: Plan): Timeline {
+function simulate(plan: Plan): Timeline {
   const timeline = new Timeline(plan, [])
   timeline.advanceTo(plan.endsAt)
   return timeline
 }
-const sideAt = (plan: Plan, ms: number): Side => {
-  const timeline = play(plan)
+const sideAt = (plan: Plan, ms: number): ComparedRun => {
+  const timeline = simulate(plan)
   return { run: { plan, timeline }, moment: timeline.momentAt(msToMicros(ms)) }
 }
-const seen = ({ plan, trace }: Timeline, count = trace.length): Seen => ({
+const viewed = ({ plan, trace }: Timeline, count = trace.length): ViewedTrace => ({
   plan,
   trace,
   count,
@@ -35,109 +35,109 @@ const seen = ({ plan, trace }: Timeline, count = trace.length): Seen => ({
 const firstDifference = (a: Timeline, b: Timeline): number =>
   a.trace.findIndex((event, i) => JSON.stringify(event) !== JSON.stringify(b.trace[i]))
 
-describe('what two runs were given', () => {
-  test('the fix differs from the broken run in one knob', () => {
-    expect(settingDifferences(broken, fixed)).toEqual([{ what: 'OK once a write is on', a: 'async', b: 'majority' }])
+describe('diffRunSetups', () => {
+  test('reports the knob that the fix changes', () => {
+    expect(diffRunSetups(broken, fixed)).toEqual([{ label: 'OK once a write is on', a: 'async', b: 'majority' }])
   })
 
-  test('a fork differs in the line that made it, a rule in being switched off', () => {
-    const fork = openingWith({ atMs: 2000, do: 'crash', node: 'n2' })
-    expect(settingDifferences(broken, fork)).toEqual([{ what: 'At 2.00 s', a: '–', b: 'Crash S2' }])
+  test('reports an added intervention and a disabled safety rule', () => {
+    const fork = planWith({ atMs: 2000, do: 'crash', node: 'n2' })
+    expect(diffRunSetups(broken, fork)).toEqual([{ label: 'At 2.00 s', a: '–', b: 'Crash S2' }])
     const rule = protocol.rules[0]!
-    const without = createPlan({ ...opening, rulesOff: [rule.id] }, protocol)
-    expect(settingDifferences(without, broken)).toEqual([{ what: `Rule: ${rule.title}`, a: 'off', b: 'on' }])
+    const without = createPlan({ ...base, rulesOff: [rule.id] }, protocol)
+    expect(diffRunSetups(without, broken)).toEqual([{ label: `Rule: ${rule.title}`, a: 'off', b: 'on' }])
   })
 
-  test('a run and itself were given the same', () => {
-    expect(settingDifferences(broken, openingWith())).toEqual([])
+  test('reports nothing for identical setups', () => {
+    expect(diffRunSetups(broken, planWith())).toEqual([])
   })
 })
 
-describe('where two runs part', () => {
-  test('the broken primary answers at once, where the fixed one waits', () => {
-    const [a, b] = [play(broken), play(fixed)]
-    const parting = partingAt(firstDifference(a, b), seen(a), seen(b))!
-    // Ana's first write reaches S1, which answers at once in the one run only.
-    expect(parting.a.first?.text).toBe('S1 sends ok to Ana.')
-    expect(parting.a.first?.at).toBe(parting.at)
-    expect(parting.a.told?.text).toMatch(/^Ana is told that x = 2 is done/)
-    expect(parting.b.told?.text).not.toBe(parting.a.told?.text)
+describe('getDivergenceAt', () => {
+  test('finds where the broken primary acknowledges and the fixed one waits', () => {
+    const [a, b] = [simulate(broken), simulate(fixed)]
+    const divergence = getDivergenceAt(firstDifference(a, b), viewed(a), viewed(b))!
+    // Ana's first write reaches S1, which responds immediately in only one run.
+    expect(divergence.a.first?.text).toBe('S1 sends ok to Ana.')
+    expect(divergence.a.first?.at).toBe(divergence.at)
+    expect(divergence.a.notable?.text).toMatch(/^Ana is told that x = 2 is done/)
+    expect(divergence.b.notable?.text).not.toBe(divergence.a.notable?.text)
   })
 
-  test('nothing is told that has not been shown of both', () => {
-    const [a, b] = [play(broken), play(fixed)]
-    const place = firstDifference(a, b)
-    expect(partingAt(place, seen(a, place), seen(b))).toBeUndefined()
-    expect(partingAt(place, seen(a), seen(b, place))).toBeUndefined()
-    const parting = partingAt(place, seen(a, place + 1), seen(b, place + 1))
-    expect(parting?.a.told).toEqual(parting?.a.first)
+  test('reports nothing until the divergence has been shown in both runs', () => {
+    const [a, b] = [simulate(broken), simulate(fixed)]
+    const index = firstDifference(a, b)
+    expect(getDivergenceAt(index, viewed(a, index), viewed(b))).toBeUndefined()
+    expect(getDivergenceAt(index, viewed(a), viewed(b, index))).toBeUndefined()
+    const divergence = getDivergenceAt(index, viewed(a, index + 1), viewed(b, index + 1))
+    expect(divergence?.a.notable).toEqual(divergence?.a.first)
   })
 
-  test('whoever has nothing to do meanwhile has parted from the other, too', () => {
-    const fork = openingWith({ atMs: 2000, do: 'crash', node: 'n2' })
-    const [a, b] = [play(broken), play(fork)]
-    const place = firstDifference(a, b)
-    const next = a.trace[place]?.at ?? 0
-    const idle = { ...seen(a, place), at: next - 1 }
-    expect(partingAt(place, idle, seen(b, place + 1))).toMatchObject({
+  test('reports a divergence even if one run has no event at that time', () => {
+    const fork = planWith({ atMs: 2000, do: 'crash', node: 'n2' })
+    const [a, b] = [simulate(broken), simulate(fork)]
+    const index = firstDifference(a, b)
+    const next = a.trace[index]?.at ?? 0
+    const idle = { ...viewed(a, index), at: next - 1 }
+    expect(getDivergenceAt(index, idle, viewed(b, index + 1))).toMatchObject({
       at: 2_000_000,
       a: { first: undefined },
     })
-    expect(partingAt(place, { ...idle, at: 1_999_999 }, seen(b, place + 1))).toBeUndefined()
+    expect(getDivergenceAt(index, { ...idle, at: 1_999_999 }, viewed(b, index + 1))).toBeUndefined()
   })
 
-  test('before it the traces are the same, at it they differ', () => {
-    const fork = openingWith({ atMs: 2000, do: 'crash', node: 'n2' })
-    const [a, b] = [play(broken), play(fork)]
-    const parting = partingAt(firstDifference(a, b), seen(a), seen(b))!
-    // The other run goes on with something later.
-    expect(parting.a.first?.at).toBeGreaterThan(2_000_000)
-    expect(parting.at).toBe(2_000_000)
-    expect(parting.b.first).toMatchObject({
+  test('returns the time of the earliest differing event', () => {
+    const fork = planWith({ atMs: 2000, do: 'crash', node: 'n2' })
+    const [a, b] = [simulate(broken), simulate(fork)]
+    const divergence = getDivergenceAt(firstDifference(a, b), viewed(a), viewed(b))!
+    // The next event of the other run comes later.
+    expect(divergence.a.first?.at).toBeGreaterThan(2_000_000)
+    expect(divergence.at).toBe(2_000_000)
+    expect(divergence.b.first).toMatchObject({
       at: 2_000_000,
       text: 'S2 crashes: only what is on its disk stays.',
     })
   })
 })
 
-describe('where their states differ', () => {
-  test('nowhere, as long as both are one run', () => {
-    const fork = openingWith({ atMs: 2000, do: 'crash', node: 'n2' })
-    expect(differencesOf(sideAt(broken, 1999), sideAt(fork, 1999))).toEqual([])
+describe('diffNodes', () => {
+  test('reports nothing before the runs diverge', () => {
+    const fork = planWith({ atMs: 2000, do: 'crash', node: 'n2' })
+    expect(diffNodes(sideAt(broken, 1999), sideAt(fork, 1999))).toEqual([])
   })
 
-  test('a crashed node is down in one run only, and has forgotten what it knew to be safe', () => {
-    const fork = openingWith({ atMs: 2000, do: 'crash', node: 'n2' })
-    expect(differencesOf(sideAt(broken, 2000), sideAt(fork, 2000))).toEqual([
+  test('reports a crashed node as down and its entries as no longer committed', () => {
+    const fork = planWith({ atMs: 2000, do: 'crash', node: 'n2' })
+    expect(diffNodes(sideAt(broken, 2000), sideAt(fork, 2000))).toEqual([
       {
         node: 'n2',
         name: 'S2',
         differences: [
-          { what: 'State', a: 'replica E1', b: 'down' },
-          { what: 'Log: 1', a: 'x = 1 · epoch 1, confirmed', b: 'x = 1 · epoch 1, not final' },
-          { what: 'Store: x', a: '1, confirmed', b: '1, not final' },
+          { label: 'State', a: 'replica E1', b: 'down' },
+          { label: 'Log: 1', a: 'x = 1 · epoch 1, confirmed', b: 'x = 1 · epoch 1, not final' },
+          { label: 'Store: x', a: '1, confirmed', b: '1, not final' },
         ],
       },
     ])
   })
 
-  test('a skewed clock, and what only one log holds, in words', () => {
-    const skewed = openingWith({ atMs: 3000, do: 'skew', node: 'n3', offsetMs: 5000 })
-    expect(differencesOf(sideAt(broken, 3000), sideAt(skewed, 3000))).toEqual([
-      { node: 'n3', name: 'S3', differences: [{ what: 'Clock', a: 'exact', b: '+5 s' }] },
+  test('reports clock skew and data that only one run has', () => {
+    const skewed = planWith({ atMs: 3000, do: 'skew', node: 'n3', offsetMs: 5000 })
+    expect(diffNodes(sideAt(broken, 3000), sideAt(skewed, 3000))).toEqual([
+      { node: 'n3', name: 'S3', differences: [{ label: 'Clock', a: 'exact', b: '+5 s' }] },
     ])
-    const silent = createPlan({ ...opening, workload: [] }, protocol)
-    const [first] = differencesOf(sideAt(broken, 2000), sideAt(silent, 2000))
+    const noWorkload = createPlan({ ...base, workload: [] }, protocol)
+    const [first] = diffNodes(sideAt(broken, 2000), sideAt(noWorkload, 2000))
     expect(first).toMatchObject({ name: 'S1' })
-    expect(first?.differences).toContainEqual({ what: 'Store: x', a: '1, confirmed', b: '–' })
+    expect(first?.differences).toContainEqual({ label: 'Store: x', a: '1, confirmed', b: '–' })
   })
 
-  test('a node that one run does not have is told as not there', () => {
-    const larger = openingWith({ atMs: 1000, do: 'add', node: 'n4' })
-    const differences = differencesOf(sideAt(broken, 1500), sideAt(larger, 1500))
+  test('reports a node that exists in only one run', () => {
+    const larger = planWith({ atMs: 1000, do: 'add', node: 'n4' })
+    const differences = diffNodes(sideAt(broken, 1500), sideAt(larger, 1500))
     expect(differences.find(({ node }) => node === 'n4')).toMatchObject({
       name: 'N4',
-      differences: expect.arrayContaining([expect.objectContaining({ what: 'State', a: 'not there' })]),
+      differences: expect.arrayContaining([expect.objectContaining({ label: 'State', a: 'not there' })]),
     })
   })
 })

@@ -1,14 +1,14 @@
 import { defineStrings } from '../../../lib/i18n.ts'
 
-/** What is said of two runs side by side. */
+/** Strings for comparing two runs side by side. */
 export const strings = defineStrings('compare-scene', {
   absent: '–',
-  notThere: 'not there',
+  nodeMissing: 'not there',
   state: 'State',
   stateAnd: '{up}, {label}',
   clock: 'Clock',
   exact: 'exact',
-  thing: '{place}: {column}',
+  itemLabel: '{place}: {column}',
 
   scenario: 'Scenario',
   protocol: 'Protocol',
@@ -16,22 +16,22 @@ export const strings = defineStrings('compare-scene', {
   rule: 'Rule: {rule}',
   script: 'At {time}',
 
-  // By what a run was parted from another.
-  asOpened: 'as it was opened',
-  partedAt: '{what}, at {time}',
+  // The edit that distinguishes one run from another.
+  original: 'as it was opened',
+  forkedAt: '{what}, at {time}',
   fromTheStart: '{what}, from the start',
   moved: '{act}, at another time',
   without: 'Without: {act}',
   changed: '{what}: {before} → {after}',
-  otherwise: 'A run of its own',
+  separateRun: 'A run of its own',
 
   next: '{time}: {what}',
   nextInBoth: '{time}: {what} That is so in both runs, but not with the same data.',
 
-  // What became of one of them.
+  // The outcome of one of the runs.
   fewerOks: '{name} is served {times}, not {other}.',
   fewerOksOfAll: 'People are served {times}, not {other}.',
-  nobodyOks: 'Nobody is served; in the other run people are, {other}.',
+  noOksOfAll: 'Nobody is served; in the other run people are, {other}.',
   noOks: '{name} is never served; in the other run {other}.',
   noOksSoFar: '{name} has not been served; in the other run {other}.',
   once: 'once',

@@ -1,42 +1,42 @@
 import type { Micros, NodeId, Op, Value } from '../../../core/engine/protocol.ts'
 import type { WriteStatus } from '../../../lib/write-status.ts'
 
-/** What is said of one run up to one moment: each can be looked up in what happened. */
+/** A verifiable statement about one run up to one moment, used to compare the run with its counterfactual. */
 export type Claim =
-  /** So much of what the story is about. */
+  /** The value of the scenario's impact metric. */
   | { readonly is: 'stake'; readonly count: number }
   /**
-   * What became of these writes, and of no other of that kind; of one client's, where all are one's. `on`: why they are out of reach, the
-   * servers that have them and are down.
+   * Exactly these writes have the outcome `fate`. `whose` is set if the claim covers only one client's writes. For
+   * out-of-reach writes, `on` lists the crashed servers that store them.
    */
   | {
       readonly is: 'writes'
-      readonly fate: Became
-      readonly writes: readonly Write[]
+      readonly fate: WriteOutcome
+      readonly writes: readonly ClientWrite[]
       readonly whose?: NodeId
       readonly on?: readonly NodeId[]
     }
-  /** Kept by now, or broken; null: that cannot be judged. */
+  /** Whether a guarantee holds so far. `holds` is null if the guarantee cannot be checked. */
   | {
       readonly is: 'promise'
       readonly promise: string
       readonly title: string
       readonly holds: boolean | null
     }
-  /** They lead; or they did, in that stretch of time. */
+  /** These nodes are leaders now, or were leaders in the interval `during`. */
   | {
       readonly is: 'leads'
       readonly who: readonly NodeId[]
       readonly during?: readonly [from: Micros, to: Micros]
     }
-  /** Nobody leads, because these stand against each other. */
+  /** There is no leader because these candidates compete with each other. */
   | { readonly is: 'rivals'; readonly who: readonly NodeId[] }
-  /** It has led, and never does in the other run; `beside`: somebody else led then, too. */
+  /** The node became leader only in this run. `beside` means that another node was leader too. */
   | { readonly is: 'takesOver'; readonly who: NodeId; readonly beside: boolean }
-  | { readonly is: 'answer'; readonly client: NodeId; readonly op: Op; readonly answer: Answer }
+  | { readonly is: 'answer'; readonly client: NodeId; readonly op: Op; readonly answer: ClaimedResponse }
   /**
-   * How many requests were answered OK in time, and how many fewer than in the other run; `isLate`: others were, too late. `client` left out: of all
-   * together.
+   * The number of requests that succeeded in time, and how many `fewer` that is than in the other run. `isLate` means
+   * that others succeeded too late. Without `client`, it covers all clients.
    */
   | {
       readonly is: 'answers'
@@ -45,57 +45,58 @@ export type Claim =
       readonly fewer: number
       readonly isLate?: true
     }
-  /** The answer took so much longer than in the other run, or less. */
+  /** The response took `laterBy` longer than in the other run (negative if it was faster). */
   | { readonly is: 'takes'; readonly client: NodeId; readonly op: Op; readonly laterBy: Micros }
   | { readonly is: 'holds'; readonly node: NodeId; readonly key: string; readonly values: readonly Value[] }
-  /** So many writes. */
+  /** The node stores `count` writes. */
   | { readonly is: 'has'; readonly node: NodeId; readonly count: number }
   | { readonly is: 'shows'; readonly node: NodeId; readonly label: string }
-  /** Running servers have these acknowledged writes. */
-  | { readonly is: 'copies'; readonly writes: readonly Write[]; readonly on: readonly NodeId[] }
-  /** The line of the script did not apply, in the engine's words, or waits for its message. */
+  /** These acknowledged writes are stored on the running servers `on`. */
+  | { readonly is: 'copies'; readonly writes: readonly ClientWrite[]; readonly on: readonly NodeId[] }
+  /** The intervention did not apply (`reason` says why), or is still waiting for its target message. */
   | { readonly is: 'unfit'; readonly reason?: string }
-  /** All was as the act would have made it. */
+  /** The edit had no effect because the system was already in the state that it would produce. */
   | { readonly is: 'already' }
-  /** Nothing that is asked here makes a rule read the time of day: clocks count seconds, and a wrong one does, too. */
+  /** The clock change has no effect: this workload depends only on durations, not on the time of day. */
   | { readonly is: 'noClock' }
-  /** The next message of the kind that the act took, so long after that one was due. */
+  /** The next message of the same type arrived `after` later than the dropped one was due. */
   | { readonly is: 'heardAgain'; readonly from: NodeId; readonly to: NodeId; readonly after: Micros }
-  /** No node is, or has been, in another state than in the other run. */
-  | { readonly is: 'unchanged'; readonly because?: Idle }
-  /** But for those that were acted upon, nobody has lived through anything else than in the other run. */
+  /** Every node has had the same states as in the other run. */
+  | { readonly is: 'unchanged'; readonly because?: NoEffectReason }
+  /** Only the nodes that the edit targeted experienced anything different from the other run. */
   | { readonly is: 'unnoticed' }
-  /** Somebody has, and nothing of all the above has come of it. */
+  /** Other nodes were affected, but none of the differences above resulted. */
   | { readonly is: 'unharmed' }
 
-export type Write = Pick<Extract<Claim, { is: 'answer' }>, 'client' | 'op'>
+export type ClientWrite = Pick<Extract<Claim, { is: 'answer' }>, 'client' | 'op'>
 
-/** `replaced`: by a later write, which is no loss. `waits`, `unacknowledged`: its client has no OK yet, or got none in time. */
-export type Became = WriteStatus | 'replaced' | 'waits' | 'unacknowledged'
+/** A write's outcome. `replaced`: overwritten; `waits`: no OK yet; `unacknowledged`: no OK in time. */
+export type WriteOutcome = WriteStatus | 'replaced' | 'waits' | 'unacknowledged'
 
-/** `open`: its client still waits; `none`: it waits no more. */
-export interface Answer {
+/** The response that a client got. `open`: the client is still waiting; `none`: it gave up. */
+export interface ClaimedResponse {
   readonly outcome: 'ok' | 'failed' | 'open' | 'none'
   readonly value?: Value
 }
 
-/** Why nothing has come of an act since. `quiet`: no message was due between the two. */
-export interface Idle {
+/** The reason why a user edit has had no effect so far. `quiet`: no message was due on the link. */
+export interface NoEffectReason {
   readonly is: 'stillDown' | 'nothingToStore' | 'nothingToDo' | 'noTimer' | 'notCrashed' | 'quiet'
   readonly node: NodeId
   readonly to?: NodeId
 }
 
-/** Whether people are worse off, or better; `nothing`: the act has changed nothing of what is said. */
-export type Speaks = 'harm' | 'rescue' | 'more' | 'less' | 'otherwise' | 'nothing'
+/** Whether a user edit made things worse or better for clients. `nothing` means no visible difference. */
+export type FindingEffect = 'harm' | 'rescue' | 'more' | 'less' | 'otherwise' | 'nothing'
 
+/** One difference between a run and its counterfactual, with the claims that describe each side. */
 export interface Finding {
-  readonly speaks: Speaks
-  /** Of the run that is shown, and of the one without the act. */
+  readonly effect: FindingEffect
+  /** Claims about the displayed run. `without` has the claims about the run without the edit. */
   readonly now: readonly Claim[]
   readonly without: readonly Claim[]
-  /** The act was brought forward: the other run has it at this time; or it was told otherwise, as the other run has it. */
+  /** The intervention's time in the other run if the edit moved it, or `otherwise` if the edit changed it. */
   readonly was?: Micros | 'otherwise'
-  /** The run is over while a server that is slow, or stands still, has yet to do what it was sent. */
+  /** True if the run ended while a slow or paused server still had messages to process. */
   readonly isOpen?: true
 }

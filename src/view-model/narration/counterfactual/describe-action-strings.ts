@@ -2,11 +2,11 @@ import { defineStrings } from '../../../lib/i18n.ts'
 
 export const strings = defineStrings('did', {
   killed: 'You killed {node}.',
-  started: 'You started {node} again.',
+  restarted: 'You started {node} again.',
   paused: 'You paused {node}.',
-  woke: 'You woke {node}.',
+  resumed: 'You woke {node}.',
   wiped: { one: 'You wiped the disk of {node}.', other: 'You wiped the disks of {node}.' },
-  cutNetwork: 'You cut the network.',
+  partitioned: 'You cut the network.',
   cut: 'You cut {from} from {to}.',
   cutMany: 'You cut {count} links.',
   healed: 'You healed the network.',
@@ -17,8 +17,8 @@ export const strings = defineStrings('did', {
   skewed: 'You set the clock of {node}.',
   skewedUntil: 'You set the clock of {node}, until it is set again at {time}.',
   set: 'You set “{knob}” to {value}.',
-  did: 'Your act: {act}.',
-  thatLasted: '{did} That lasted until {time}.',
-  sent: 'Done in this run: {act}.',
-  tookBack: 'Taken back: {act}.',
+  yourAction: 'Your act: {act}.',
+  lastedUntil: '{did} That lasted until {time}.',
+  fromLink: 'Done in this run: {act}.',
+  undone: 'Taken back: {act}.',
 })

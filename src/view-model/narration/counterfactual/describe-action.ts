@@ -4,133 +4,150 @@ import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { Plan } from '../../../core/engine/plan.ts'
 import type { Moment, Timeline } from '../../../core/engine/timeline.ts'
 import { calledOf, listOf, timeText } from '../../scene/display-names.ts'
-import { countText } from './phrases.ts'
+import { spellCount } from './phrases.ts'
 import { describeIntervention, describeInterventions, knobName, settingText } from '../../scene/intervention-labels.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { strings } from './describe-action-strings.ts'
 import { lastingIn, splitsIn, togetherAt } from '../../scene/fault-intervals.ts'
 
-/** What somebody did, and until when it was so, as far as that is over. `isSent`: it came with the run, and whoever reads it did nothing. */
-export function didTextAt(act: UserEdit, run: Run, moment: Moment, isSent = false): string {
-  const did = isSent
-    ? strings.sent({ act: describeInterventions(getEditInterventions(act), run.plan) })
-    : didText(act, run.plan, moment.at)
-  const end = endedAt(run, act, moment)
-  return end === undefined ? did : strings.thatLasted({ did, time: timeText(end, run.plan) })
+/** Describes a user edit and when its effect ended. With `isFromLink`, the text avoids saying "You". */
+export function describeEditWithDuration(edit: UserEdit, run: Run, moment: Moment, isFromLink = false): string {
+  const text = isFromLink
+    ? strings.fromLink({ act: describeInterventions(getEditInterventions(edit), run.plan) })
+    : describeUserEdit(edit, run.plan, moment.at)
+  const end = getEditEndTime(run, edit, moment)
+  return end === undefined ? text : strings.lastedUntil({ did: text, time: timeText(end, run.plan) })
 }
 
-/** What somebody did, as it is told to them. */
-export function didText(act: UserEdit, plan: Plan, at: Micros = msToMicros(act.intervention.atMs)): string {
-  const { intervention: line, isRemoved: isTakenAway } = act
-  if (isTakenAway) return strings.tookBack({ act: describeInterventions(getEditInterventions(act), plan) })
-  const nodes = getEditInterventions(act).flatMap((each) =>
-    isLifecycleIntervention(each) ? calledOf(plan, each.node) : [],
+/** Describes a user edit in the second person, e.g. `You killed S1.` */
+export function describeUserEdit(edit: UserEdit, plan: Plan, at: Micros = msToMicros(edit.intervention.atMs)): string {
+  const { intervention, isRemoved } = edit
+  if (isRemoved) return strings.undone({ act: describeInterventions(getEditInterventions(edit), plan) })
+  const nodes = getEditInterventions(edit).flatMap((other) =>
+    isLifecycleIntervention(other) ? calledOf(plan, other.node) : [],
   )
-  const who = { node: listOf([...new Set(nodes)]) }
-  switch (line.do) {
+  const names = { node: listOf([...new Set(nodes)]) }
+  switch (intervention.do) {
     case 'crash':
-      return strings.killed(who)
+      return strings.killed(names)
     case 'restart':
-      return strings.started(who)
+      return strings.restarted(names)
     case 'pause':
-      return strings.paused(who)
+      return strings.paused(names)
     case 'resume':
-      return strings.woke(who)
+      return strings.resumed(names)
     case 'wipe':
-      return strings.wiped({ ...who, count: new Set(nodes).size })
+      return strings.wiped({ ...names, count: new Set(nodes).size })
     case 'skew': {
-      const node = calledOf(plan, line.node)
-      const next = plan.script.find((each) => isSkewOf(each, line.node) && each.atMs > line.atMs)
+      const node = calledOf(plan, intervention.node)
+      const next = plan.script.find((other) => isSkewOnNode(other, intervention.node) && other.atMs > intervention.atMs)
       return next && at < msToMicros(next.atMs)
         ? strings.skewedUntil({ node, time: timeText(msToMicros(next.atMs), plan) })
         : strings.skewed({ node })
     }
     case 'partition':
-      return strings.cutNetwork()
+      return strings.partitioned()
     case 'heal':
-      if (line.partitionOnly) return strings.healedPartition()
-      if (line.from && line.to && !line.all) return linksText(act, plan, 'healedLink', 'healedMany')
-      return line.from || line.to || line.all
-        ? strings.did({ act: describeIntervention(line, plan) })
+      if (intervention.partitionOnly) return strings.healedPartition()
+      if (intervention.from && intervention.to && !intervention.all)
+        return describeLinkEdit(edit, plan, 'healedLink', 'healedMany')
+      return intervention.from || intervention.to || intervention.all
+        ? strings.yourAction({ act: describeIntervention(intervention, plan) })
         : strings.healed()
     case 'cut':
-      return line.oneWay || line.type
-        ? strings.did({ act: describeIntervention(line, plan) })
-        : linksText(act, plan, 'cut', 'cutMany')
+      return intervention.oneWay || intervention.type
+        ? strings.yourAction({ act: describeIntervention(intervention, plan) })
+        : describeLinkEdit(edit, plan, 'cut', 'cutMany')
     case 'drop':
-      // The next one may never be sent.
-      if (line.sentAtMs === undefined) return strings.did({ act: describeIntervention(line, plan) })
-      return strings.dropped({ from: calledOf(plan, line.from), to: calledOf(plan, line.to) })
+      // This drop waits for the next message, which may never be sent.
+      if (intervention.sentAtMs === undefined)
+        return strings.yourAction({ act: describeIntervention(intervention, plan) })
+      return strings.dropped({ from: calledOf(plan, intervention.from), to: calledOf(plan, intervention.to) })
     case 'set': {
-      const knob = plan.protocol.knobs[line.knob ?? '']
-      if (!knob) return strings.did({ act: describeIntervention(line, plan) })
-      return strings.set({ knob: knobName(knob), value: settingText(knob, line.value) })
+      const knob = plan.protocol.knobs[intervention.knob ?? '']
+      if (!knob) return strings.yourAction({ act: describeIntervention(intervention, plan) })
+      return strings.set({ knob: knobName(knob), value: settingText(knob, intervention.value) })
     }
     default:
-      return strings.did({ act: describeIntervention(line, plan) })
+      return strings.yourAction({ act: describeIntervention(intervention, plan) })
   }
 }
 
-/** Between whom, where one of them stands at the end of every link. */
-function linksText(act: UserEdit, plan: Plan, between: 'cut' | 'healedLink', many: 'cutMany' | 'healedMany'): string {
-  const ends = getEditInterventions(act).flatMap((line) =>
-    'from' in line && line.from !== undefined && line.to !== undefined ? [[line.from, line.to]] : [],
+/** Names the endpoints if one node is on every link. Otherwise gives the number of links. */
+function describeLinkEdit(
+  edit: UserEdit,
+  plan: Plan,
+  singleKey: 'cut' | 'healedLink',
+  manyKey: 'cutMany' | 'healedMany',
+): string {
+  const ends = getEditInterventions(edit).flatMap((intervention) =>
+    'from' in intervention && intervention.from !== undefined && intervention.to !== undefined
+      ? [[intervention.from, intervention.to]]
+      : [],
   )
   const keys = ends.map((link) => link.toSorted().join())
-  const links = ends.filter((_, place) => keys.indexOf(keys[place] ?? '') === place)
-  const one = links[0]?.find((end) => links.every((link) => link.includes(end)))
-  if (one === undefined) return strings[many]({ count: countText(links.length) })
-  const others = links.flatMap((link) => link.filter((end) => end !== one))
-  return strings[between]({ from: calledOf(plan, one), to: listOf(others.map((end) => calledOf(plan, end))) })
+  const links = ends.filter((_, i) => keys.indexOf(keys[i] ?? '') === i)
+  const hub = links[0]?.find((end) => links.every((link) => link.includes(end)))
+  if (hub === undefined) return strings[manyKey]({ count: spellCount(links.length) })
+  const others = links.flatMap((link) => link.filter((end) => end !== hub))
+  return strings[singleKey]({ from: calledOf(plan, hub), to: listOf(others.map((end) => calledOf(plan, end))) })
 }
 
-const isSkewOf = (line: Intervention, node: string): boolean => line.do === 'skew' && line.node === node
+const isSkewOnNode = (intervention: Intervention, node: string): boolean =>
+  intervention.do === 'skew' && intervention.node === node
 
-/** When the story, another act, or time had undone what somebody did; undefined: it is still so, or was never. */
-function endedAt({ plan, timeline }: Run, act: UserEdit, moment: Moment): Micros | undefined {
+/** Returns when an edit's effect ended, or `undefined` if it is still in force or never applied. */
+function getEditEndTime({ plan, timeline }: Run, edit: UserEdit, moment: Moment): Micros | undefined {
   const states = timeline.worldAt(moment).script
-  const isDone = (line: Intervention) => states[plan.script.indexOf(line)]?.state === 'applied'
-  if (act.isRemoved || !isDone(act.intervention)) return undefined
+  const isApplied = (intervention: Intervention) => states[plan.script.indexOf(intervention)]?.state === 'applied'
+  if (edit.isRemoved || !isApplied(edit.intervention)) return undefined
   const isCut =
-    act.intervention.do === 'partition' || (act.intervention.do === 'cut' && act.intervention.type === undefined)
-  if (isCut) return healedAt(timeline, act, moment)
+    edit.intervention.do === 'partition' || (edit.intervention.do === 'cut' && edit.intervention.type === undefined)
+  if (isCut) return getHealTime(timeline, edit, moment)
   const end = plan.script.find(
-    (line) =>
-      line.atMs > act.intervention.atMs &&
-      isDone(line) &&
-      getEditInterventions(act).every((each) => isEndOf(each, line)),
+    (intervention) =>
+      intervention.atMs > edit.intervention.atMs &&
+      isApplied(intervention) &&
+      getEditInterventions(edit).every((other) => isUndoneBy(other, intervention)),
   )
   return end && msToMicros(end.atMs)
 }
 
-function healedAt(timeline: Timeline, act: UserEdit, moment: Moment): Micros | undefined {
-  const splits = splitsIn(lastingIn(timeline, timeline.traceCount(moment)))
-  const own = splits.filter(({ line }) => line && getEditInterventions(act).includes(line))
-  const at = own.length === 0 ? Infinity : togetherAt(own, splits)
+function getHealTime(timeline: Timeline, edit: UserEdit, moment: Moment): Micros | undefined {
+  const partitions = splitsIn(lastingIn(timeline, timeline.traceCount(moment)))
+  const own = partitions.filter(
+    ({ line: intervention }) => intervention && getEditInterventions(edit).includes(intervention),
+  )
+  const at = own.length === 0 ? Infinity : togetherAt(own, partitions)
   return at <= moment.at ? at : undefined
 }
 
-function isEndOf(done: Intervention, line: Intervention): boolean {
-  switch (done.do) {
+function isUndoneBy(earlier: Intervention, intervention: Intervention): boolean {
+  switch (earlier.do) {
     case 'crash':
-      return isWhole(line) || isOf(done.node, line, ['restart', 'remove'])
+      return isHealAll(intervention) || targetsNode(earlier.node, intervention, ['restart', 'remove'])
     case 'pause':
-      return isWhole(line) || isOf(done.node, line, ['resume', 'crash', 'remove'])
+      return isHealAll(intervention) || targetsNode(earlier.node, intervention, ['resume', 'crash', 'remove'])
     case 'restart':
     case 'resume':
-      return isOf(done.node, line, ['pause', 'crash', 'remove'])
+      return targetsNode(earlier.node, intervention, ['pause', 'crash', 'remove'])
     case 'skew':
-      return isOf(done.node, line, ['skew'])
+      return targetsNode(earlier.node, intervention, ['skew'])
     case 'cut': {
-      const ends = [undefined, done.from, done.to]
-      return line.do === 'heal' && !line.partitionOnly && ends.includes(line.from) && ends.includes(line.to)
+      const ends = [undefined, earlier.from, earlier.to]
+      return (
+        intervention.do === 'heal' &&
+        !intervention.partitionOnly &&
+        ends.includes(intervention.from) &&
+        ends.includes(intervention.to)
+      )
     }
     default:
       return false
   }
 }
 
-const isWhole = (line: Intervention): boolean => line.do === 'heal' && line.all === true
+const isHealAll = (intervention: Intervention): boolean => intervention.do === 'heal' && intervention.all === true
 
-const isOf = (node: string, line: Intervention, kinds: readonly Intervention['do'][]): boolean =>
-  kinds.includes(line.do) && 'node' in line && line.node === node
+const targetsNode = (node: string, intervention: Intervention, kinds: readonly Intervention['do'][]): boolean =>
+  kinds.includes(intervention.do) && 'node' in intervention && intervention.node === node

@@ -2,40 +2,46 @@ import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { Timeline } from '../../../core/engine/timeline.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
 
-/** What a node lives through; what it sends, and what becomes of that, it shares with others. */
-const isLived = (event: TraceEvent): event is Exclude<TraceEvent, { kind: 'script' }> =>
+/** Whether an event happens at a single node. Excludes script events and the sending or loss of messages. */
+const isNodeActivity = (event: TraceEvent): event is Exclude<TraceEvent, { kind: 'script' }> =>
   event.kind !== 'script' && event.kind !== 'send' && event.kind !== 'gone'
 
-/** Whether somebody who is not in `but` has lived through something else by then. */
-export type Divergence = (at: Micros) => boolean
+/** Returns true if any node that is not ignored has had different events in the two runs by time `at`. */
+export type DivergenceCheck = (at: Micros) => boolean
 
-/** Both runs must have been played that far. It goes on from where it was asked last. */
-export function partingOf(a: Timeline, b: Timeline, since: Micros, but: ReadonlySet<NodeId>): Divergence {
+/** Creates an incremental comparison of two traces. Both runs must be simulated up to each queried time. */
+export function createDivergenceCheck(
+  a: Timeline,
+  b: Timeline,
+  since: Micros,
+  ignored: ReadonlySet<NodeId>,
+): DivergenceCheck {
   for (const timeline of [a, b]) timeline.advanceTo(since)
-  const places = new Map([a, b].map((each) => [each, each.traceCount(each.momentAt(since - 1))]))
-  /** Whoever looks at an earlier moment again finds them together. */
-  let partedAt = Infinity
+  const cursors = new Map([a, b].map((timeline) => [timeline, timeline.traceCount(timeline.momentAt(since - 1))]))
+  /** Time of the first difference. Stored so that queries for earlier times still return false. */
+  let divergedAt = Infinity
   const next = (timeline: Timeline, at: Micros): TraceEvent | undefined => {
-    let place = places.get(timeline) ?? 0
-    for (let event = timeline.trace[place]; event && event.at <= at; event = timeline.trace[++place])
-      if (isLived(event) && !but.has(event.node)) break
-    places.set(timeline, place)
-    const event = timeline.trace[place]
+    let index = cursors.get(timeline) ?? 0
+    for (let event = timeline.trace[index]; event && event.at <= at; event = timeline.trace[++index])
+      if (isNodeActivity(event) && !ignored.has(event.node)) break
+    cursors.set(timeline, index)
+    const event = timeline.trace[index]
     return event && event.at <= at ? event : undefined
   }
   return (at) => {
-    while (partedAt === Infinity) {
-      const [one, other] = [next(a, at), next(b, at)]
-      if (!one && !other) return false
-      if (!one || !other || !isSame(one, other)) partedAt = Math.min(one?.at ?? Infinity, other?.at ?? Infinity)
-      for (const [timeline, place] of places) places.set(timeline, place + 1)
+    while (divergedAt === Infinity) {
+      const [eventA, eventB] = [next(a, at), next(b, at)]
+      if (!eventA && !eventB) return false
+      if (!eventA || !eventB || !isSameEvent(eventA, eventB))
+        divergedAt = Math.min(eventA?.at ?? Infinity, eventB?.at ?? Infinity)
+      for (const [timeline, index] of cursors) cursors.set(timeline, index + 1)
     }
-    return partedAt <= at
+    return divergedAt <= at
   }
 }
 
-/** Without numbers within the trace, which differ where something else has happened elsewhere. */
-const plain = (event: TraceEvent): string =>
+/** Serializes an event without its trace indexes, which shift when unrelated events differ. */
+const serializeEvent = (event: TraceEvent): string =>
   JSON.stringify({ ...event, id: 0, step: 0, cause: 0, ...('send' in event && { send: 0 }) })
 
-const isSame = (one: TraceEvent, other: TraceEvent): boolean => one === other || plain(one) === plain(other)
+const isSameEvent = (a: TraceEvent, b: TraceEvent): boolean => a === b || serializeEvent(a) === serializeEvent(b)

@@ -4,54 +4,55 @@ import type { Intervention } from '../../../core/engine/interventions.ts'
 import { applyVariant } from '../../../core/engine/parse-scenario.ts'
 import { loadProtocol } from '../../../content/protocol-registry.ts'
 import { Run } from '../../../runtime/run.ts'
-import { describeIntervention as describeLine } from '../../scene/intervention-labels.ts'
-import { changeAt, findingAt } from './change.ts'
-import { isSoStill, recounted } from './revalidate.ts'
-import { acts } from './testing/acts.ts'
-import { cases } from './testing/cases.ts'
+import { describeIntervention } from '../../scene/intervention-labels.ts'
+import { describeLastEditEffect, findLastEditEffect } from './find-difference.ts'
+import { isFindingStillTrue, refreshFindingCounts } from './revalidate.ts'
+import { sampleEdits } from './testing/sample-edits.ts'
+import { narrationRegressionCases } from './testing/regression-cases.ts'
 
-const stories = new Map<string, Run>()
+const authoredRuns = new Map<string, Run>()
 
-/** `E3`, or `E3 fixed`, with these acts, played to its end. */
-async function playedWith(name: string, lines: readonly Intervention[]): Promise<Run> {
+/** Simulates a scenario such as `E3` or `E3 fixed` to its end with the given edits. */
+async function runWithEdits(name: string, edits: readonly Intervention[]): Promise<Run> {
   const [id = '', variant] = name.split(' ')
-  const origin = await loadScenario(id)
-  const scenario = variant === undefined ? origin : applyVariant(origin, variant)
-  const story = stories.get(name) ?? Run.create(scenario, await loadProtocol(scenario.protocol))
-  stories.set(name, story)
-  const run = story.edit([...story.plan.script, ...lines])
+  const base = await loadScenario(id)
+  const scenario = variant === undefined ? base : applyVariant(base, variant)
+  const authored = authoredRuns.get(name) ?? Run.create(scenario, await loadProtocol(scenario.protocol))
+  authoredRuns.set(name, authored)
+  const run = authored.edit([...authored.plan.script, ...edits])
   run.timeline.advanceTo(run.plan.endsAt)
   return run
 }
 
-function toldAt(run: Run, at: number): readonly string[] {
-  const { now, without } = changeAt(run, run.timeline.momentAt(at)) ?? {}
+function describeEffectAt(run: Run, at: number): readonly string[] {
+  const { now, without } = describeLastEditEffect(run, run.timeline.momentAt(at)) ?? {}
   return [now, without].flatMap((text) => (text === undefined ? [] : `  ${text}`))
 }
 
-test('what each act has changed by the end is told as it was', { timeout: 300_000 }, async () => {
+test('the final effect of each sample edit matches the golden file', { timeout: 300_000 }, async () => {
   const lines: string[] = []
-  for (const { scenario: id, before = [], act } of acts) {
-    const run = await playedWith(id, [...before, act])
+  for (const { scenario: id, before = [], edit } of sampleEdits) {
+    const run = await runWithEdits(id, [...before, edit])
     const { plan, timeline } = run
-    // What leaves as soon as it is untrue is true when it is found.
-    const half = timeline.momentAt(Math.round(act.atMs * 500 + plan.endsAt / 2))
-    const found = findingAt(run, half)
-    expect(found && isSoStill(found, run, half), JSON.stringify(found?.now)).toBe(true)
-    expect(found && recounted(found, run, half)).toEqual(found)
-    lines.push(`${id}, ${act.atMs} ms: ${describeLine(act, plan)}`, ...toldAt(run, plan.endsAt))
+    // A finding must pass revalidation at the moment for which it was computed.
+    const half = timeline.momentAt(Math.round(edit.atMs * 500 + plan.endsAt / 2))
+    const finding = findLastEditEffect(run, half)
+    expect(finding && isFindingStillTrue(finding, run, half), JSON.stringify(finding?.now)).toBe(true)
+    expect(finding && refreshFindingCounts(finding, run, half)).toEqual(finding)
+    lines.push(`${id}, ${edit.atMs} ms: ${describeIntervention(edit, plan)}`, ...describeEffectAt(run, plan.endsAt))
   }
   await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('golden/acts.txt')
 })
 
-test('what people have found wanting is told as it was', { timeout: 300_000 }, async () => {
+test('the narration of the regression cases matches the golden file', { timeout: 300_000 }, async () => {
   const lines: string[] = []
-  for (const [why, told] of Object.entries(cases)) {
-    lines.push('', `${why}:`)
-    for (const [name, done, ...seconds] of told) {
-      const run = await playedWith(name, done)
-      const did = done.map((line) => `${line.atMs} ms: ${describeLine(line, run.plan)}`).join(', ')
-      for (const at of seconds) lines.push(`${name}, ${did}; at ${at} s`, ...toldAt(run, at * 1_000_000))
+  for (const [heading, entries] of Object.entries(narrationRegressionCases)) {
+    lines.push('', `${heading}:`)
+    for (const [name, edits, ...seconds] of entries) {
+      const run = await runWithEdits(name, edits)
+      const editsText = edits.map((edit) => `${edit.atMs} ms: ${describeIntervention(edit, run.plan)}`).join(', ')
+      for (const at of seconds)
+        lines.push(`${name}, ${editsText}; at ${at} s`, ...describeEffectAt(run, at * 1_000_000))
     }
   }
   await expect(`${lines.join('\n').trim()}\n`).toMatchFileSnapshot('golden/cases.txt')

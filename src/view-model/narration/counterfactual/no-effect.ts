@@ -5,41 +5,41 @@ import type { TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
 import type { World } from '../../../core/engine/world.ts'
 import type { Run } from '../../../runtime/run.ts'
 import type { ObservableState } from './observable-state.ts'
-import type { Claim, Idle } from './claims.ts'
+import type { Claim, NoEffectReason } from './claims.ts'
 
-/** The act never came to anything: it did not apply, waits for its message, set a clock that nobody reads, or found all as it is. */
-export function undoneOf({ world, run }: ObservableState, act: UserEdit): Claim | undefined {
-  if (act.isRemoved) return undefined
-  const states = getEditInterventions(act).map((line) => world.script[run.plan.script.indexOf(line)])
+/** Returns a claim if the edit was skipped, is pending, was redundant or skewed an unused clock. */
+export function getNoOpClaim({ world, run }: ObservableState, edit: UserEdit): Claim | undefined {
+  if (edit.isRemoved) return undefined
+  const states = getEditInterventions(edit).map((intervention) => world.script[run.plan.script.indexOf(intervention)])
   const [state] = states
-  if (state?.state === 'unfit' && states.every((each) => each?.state === 'unfit'))
+  if (state?.state === 'unfit' && states.every((other) => other?.state === 'unfit'))
     return { is: 'unfit', reason: state.reason }
   if (state?.state === 'armed') return { is: 'unfit' }
   if (
-    getInterventionTraits(act.intervention.do).setsState &&
-    getEditInterventions(act).every((line) => wasSoBefore(run, line))
+    getInterventionTraits(edit.intervention.do).setsState &&
+    getEditInterventions(edit).every((intervention) => wasAlreadyInEffect(run, intervention))
   )
     return { is: 'already' }
-  return act.intervention.do === 'skew' && !asksForTheTime(run) ? { is: 'noClock' } : undefined
+  return edit.intervention.do === 'skew' && !usesTimeOfDay(run) ? { is: 'noClock' } : undefined
 }
 
-/** Of one instant, too, only what came before it counts. */
-function wasSoBefore({ timeline, plan }: Run, line: Intervention): boolean {
-  const done = timeline.trace.find((event) => event.kind === 'script' && plan.script[event.line] === line)
-  if (!done) return false
-  const [before, after] = [done.step - 1, done.step].map((step) =>
-    settingsIn(timeline.worldAt(timeline.momentOfStep(step))),
+/** Returns true if the intervention changed no setting. Compares by step, so order within one instant matters. */
+function wasAlreadyInEffect({ timeline, plan }: Run, intervention: Intervention): boolean {
+  const applied = timeline.trace.find((event) => event.kind === 'script' && plan.script[event.line] === intervention)
+  if (!applied) return false
+  const [before, after] = [applied.step - 1, applied.step].map((step) =>
+    serializeSettings(timeline.worldAt(timeline.momentOfStep(step))),
   )
   return before === after
 }
 
-/** All that an act can set. */
-const settingsIn = ({ nodes, links, sides, config }: World): string =>
+/** Serializes all the state that an intervention can set, for comparison. */
+const serializeSettings = ({ nodes, links, sides, config }: World): string =>
   JSON.stringify([
     nodes.map(
-      ({ state: now, clock, timers: _timers, disk: _disk, deferredCount: _waiting, inbox: _inbox, ...set }) => ({
-        ...set,
-        up: now.up,
+      ({ state, clock, timers: _timers, disk: _disk, deferredCount: _deferred, inbox: _inbox, ...settings }) => ({
+        ...settings,
+        up: state.up,
         clock: [clock.offset, clock.driftPpm],
       }),
     ),
@@ -48,63 +48,70 @@ const settingsIn = ({ nodes, links, sides, config }: World): string =>
     config,
   ])
 
-/** Why an act on a node does not show, by what has to happen there first. */
-const missing = {
+/** The reason to report while a node fault has had no effect, by the kind of event that would trigger the fault. */
+const reasonByAwaitedEvent = {
   persist: 'nothingToStore',
   timer: 'noTimer',
   anything: 'nothingToDo',
   start: 'notCrashed',
-} as const satisfies Partial<Record<TraceEvent['kind'] | 'anything', Idle['is']>>
+} as const satisfies Partial<Record<TraceEvent['kind'] | 'anything', NoEffectReason['is']>>
 
-/** Why nobody has lived through anything else since an act that was carried out; undefined where that is not plain to see. */
-export function idleReason(here: ObservableState, without: ObservableState, act: UserEdit): Idle | undefined {
-  const { intervention: line, isRemoved: isTakenAway } = act
-  if (isTakenAway) return undefined
-  const { target: to, lasting: lasts } = getInterventionTraits(line.do)
-  if ('node' in line && line.node !== undefined) {
+/** Returns why an applied edit has not affected any node yet, if there is an obvious reason. */
+export function findNoEffectReason(
+  state: ObservableState,
+  without: ObservableState,
+  edit: UserEdit,
+): NoEffectReason | undefined {
+  const { intervention, isRemoved } = edit
+  if (isRemoved) return undefined
+  const { target, lasting } = getInterventionTraits(intervention.do)
+  if ('node' in intervention && intervention.node !== undefined) {
     // These reasons are about a single node.
-    if (act.grouped) return undefined
-    const { node } = line
-    const isDown = here.world.nodes.some(({ state: now }) => now.id === node && now.up === 'down')
-    // Who was killed is down: that is no reason.
-    if (isDown && line.do !== 'crash') return { is: 'stillDown', node }
-    const awaited = lasts && 'takesEffectOn' in lasts ? lasts.takesEffectOn : null
-    const isSuch = (event: TraceEvent) =>
-      'node' in event && event.node === node && isLived(event) && (awaited === 'anything' || event.kind === awaited)
-    return awaited && !since(here).some(isSuch) ? { is: missing[awaited], node } : undefined
+    if (edit.grouped) return undefined
+    const { node } = intervention
+    const isDown = state.world.nodes.some(({ state: now }) => now.id === node && now.up === 'down')
+    // After a crash, "the node is down" is the effect itself, not a reason for having none.
+    if (isDown && intervention.do !== 'crash') return { is: 'stillDown', node }
+    const awaited = lasting && 'takesEffectOn' in lasting ? lasting.takesEffectOn : null
+    const isAwaited = (event: TraceEvent) =>
+      'node' in event &&
+      event.node === node &&
+      isNodeActivity(event) &&
+      (awaited === 'anything' || event.kind === awaited)
+    return awaited && !eventsSinceEdit(state).some(isAwaited) ? { is: reasonByAwaitedEvent[awaited], node } : undefined
   }
-  if (to !== 'link') return undefined
-  const links = getEditInterventions(act).flatMap((each) =>
-    'from' in each && each.from !== undefined && each.to !== undefined ? [[each.from, each.to] as const] : [],
+  if (target !== 'link') return undefined
+  const links = getEditInterventions(edit).flatMap((part) =>
+    'from' in part && part.from !== undefined && part.to !== undefined ? [[part.from, part.to] as const] : [],
   )
-  const isThere = ({ birth }: { readonly birth: { readonly from: NodeId; readonly to: NodeId } }) =>
+  const isOnLink = ({ birth }: { readonly birth: { readonly from: NodeId; readonly to: NodeId } }) =>
     links.some((link) => link.includes(birth.from) && link.includes(birth.to))
-  // None that was due, and none that was sent there and did not arrive, for whatever reason.
+  // Quiet means that no message was delivered on the link in the other run, and none was lost in this one.
   const isQuiet =
-    !since(without).some((event) => event.kind === 'deliver' && isThere(event)) &&
-    !since(here).some((event) => event.kind === 'gone' && isThere(event))
+    !eventsSinceEdit(without).some((event) => event.kind === 'deliver' && isOnLink(event)) &&
+    !eventsSinceEdit(state).some((event) => event.kind === 'gone' && isOnLink(event))
   const [link] = links
   return isQuiet && link ? { is: 'quiet', node: link[0], to: link[1] } : undefined
 }
 
-const isLived = ({ kind }: TraceEvent): boolean => !['script', 'send', 'gone'].includes(kind)
+const isNodeActivity = ({ kind }: TraceEvent): boolean => !['script', 'send', 'gone'].includes(kind)
 
-const since = ({ run: { timeline }, moment, since: at }: ObservableState): readonly TraceEvent[] =>
-  timeline.trace.slice(timeline.traceCount(timeline.momentAt(at - 1)), timeline.traceCount(moment))
+const eventsSinceEdit = ({ run: { timeline }, moment, editAt }: ObservableState): readonly TraceEvent[] =>
+  timeline.trace.slice(timeline.traceCount(timeline.momentAt(editAt - 1)), timeline.traceCount(moment))
 
-/** What the act took is followed by the next message of its kind. */
-export function heardAgain(account: ObservableState, { intervention: line }: UserEdit): Claim | undefined {
-  if (line.do !== 'drop') return undefined
-  const { trace, plan } = account.run.timeline
-  const lived = since(account)
-  const lost = lived.find((event): event is TraceEventOf<'gone'> => {
+/** For a dropped message, returns a claim about when the next message of the same type arrived. */
+export function findNextDeliveryClaim(state: ObservableState, { intervention }: UserEdit): Claim | undefined {
+  if (intervention.do !== 'drop') return undefined
+  const { trace, plan } = state.run.timeline
+  const events = eventsSinceEdit(state)
+  const lost = events.find((event): event is TraceEventOf<'gone'> => {
     const cause = event.kind === 'gone' ? trace[event.cause] : undefined
-    return cause?.kind === 'script' && plan.script[cause.line] === line
+    return cause?.kind === 'script' && plan.script[cause.line] === intervention
   })
   const sent = trace[lost?.send ?? -1]
   if (!lost || sent?.kind !== 'send') return undefined
   const { from, to, type, sentAt } = lost.birth
-  const next = lived.find(
+  const next = events.find(
     ({ kind, ...event }) =>
       kind === 'deliver' &&
       'birth' in event &&
@@ -117,9 +124,9 @@ export function heardAgain(account: ObservableState, { intervention: line }: Use
   return after > 0 ? { is: 'heardAgain', from, to, after } : undefined
 }
 
-/** Something is asked in this run that makes a rule read the time of day; or people read it in logs. */
-function asksForTheTime({ plan }: Run): boolean {
-  const { wallClockOps: readsTimeOfDay = [] } = plan.protocol
-  const asked = [...plan.workload, ...plan.script.filter((line) => line.do === 'op')]
-  return plan.scenario.logs !== undefined || asked.some(({ op }) => readsTimeOfDay.includes(op))
+/** Whether the time of day matters in this run: an operation reads it, or the scenario shows logs. */
+function usesTimeOfDay({ plan }: Run): boolean {
+  const { wallClockOps = [] } = plan.protocol
+  const requests = [...plan.workload, ...plan.script.filter((intervention) => intervention.do === 'op')]
+  return plan.scenario.logs !== undefined || requests.some(({ op }) => wallClockOps.includes(op))
 }

@@ -8,66 +8,66 @@ import type { Run } from '../../../runtime/run.ts'
 import { metricAt } from '../../../runtime/verdicts.ts'
 import { getWriteStatus, type WriteStatus } from '../../../lib/write-status.ts'
 
-/** What people can see of a run at a moment, as far as they would mind if it were otherwise. */
+/** The user-visible state of a run at one moment, used to compare it with a counterfactual run. */
 export interface ObservableState {
   readonly run: Run
   readonly moment: Moment
-  /** When the act was done: what had been so before is no news. */
-  readonly since: Micros
+  /** Time of the user edit. Anything that was already true before it is not reported. */
+  readonly editAt: Micros
   readonly world: World
-  readonly stake: number | null
-  readonly fates: DurabilityByWrite
-  /** Acknowledged, and nobody can bring it back. */
+  readonly impact: number | null
+  readonly writeStatuses: DurabilityByWrite
+  /** Acknowledged writes that cannot be recovered. */
   readonly lost: readonly OperationRecord[]
-  /** Acknowledged, and out of reach. */
-  readonly away: readonly OperationRecord[]
-  readonly reigns: readonly LeadershipInterval[]
+  /** Acknowledged writes that are currently out of reach. */
+  readonly outOfReach: readonly OperationRecord[]
+  readonly leaderships: readonly LeadershipInterval[]
 }
 
-export const accountOf = (run: Run, moment: Moment, since: Micros = 0): ObservableState => ({
+export const getObservableState = (run: Run, moment: Moment, editAt: Micros = 0): ObservableState => ({
   run,
   moment,
-  since,
+  editAt,
   world: run.timeline.worldAt(moment),
-  stake: stakeAt(run, moment),
-  fates: run.writeStatusesAt(moment),
-  lost: recordsThatAre('lost', run, moment),
-  away: recordsThatAre('outOfReach', run, moment),
-  reigns: reignsUpTo(run, moment),
+  impact: getImpactAt(run, moment),
+  writeStatuses: run.writeStatusesAt(moment),
+  lost: getWritesWithStatus('lost', run, moment),
+  outOfReach: getWritesWithStatus('outOfReach', run, moment),
+  leaderships: getLeadershipsUpTo(run, moment),
 })
 
-/** What the story is about, counted; null where there is nothing yet to count. */
-export function stakeAt(run: Run, moment: Moment): number | null {
+/** Returns the value of the scenario's impact metric (`stakes`), or null if it cannot be measured. */
+export function getImpactAt(run: Run, moment: Moment): number | null {
   const { stakes } = run.plan.scenario
   const value = stakes ? metricAt(run, moment, stakes.measure, stakes) : null
   if (value === null) return null
   const world = run.timeline.worldAt(moment)
-  if (isDiminished(run, world) || isAugmented(run, world)) return null
-  // Some may come to have more than there was: nothing is missing then.
+  if (hasRemovedServer(run, world) || hasAddedServer(run, world)) return null
+  // With `of`, the impact is the missing amount. A surplus counts as 0.
   return Math.round(stakes?.of === undefined ? value : Math.max(0, stakes.of - value))
 }
 
-/** So much of what is counted is harm. */
-export function harmIn(count: number, { atMost, atLeast }: ImpactMetric): number {
+/** Returns how far `count` is outside the acceptable range of the impact metric. */
+export function getHarm(count: number, { atMost, atLeast }: ImpactMetric): number {
   if (atLeast !== undefined) return Math.max(0, atLeast - count)
   return Math.max(0, count - (atMost ?? 0))
 }
 
-/** Of a server that was removed nobody can tell how much of what is counted it had. */
-const isDiminished = ({ plan }: Run, { nodes }: World): boolean =>
-  plan.nodes.some(({ id, client }) => !client && !nodes.some(({ state: now }) => now.id === id))
+/** Returns true if a server was removed. Its contribution to the impact metric is then unknown. */
+const hasRemovedServer = ({ plan }: Run, { nodes }: World): boolean =>
+  plan.nodes.some(({ id, client }) => !client && !nodes.some(({ state }) => state.id === id))
 
-/** A server that was added may bring more of what should be there, and hide what is missing. */
-const isAugmented = ({ plan }: Run, { nodes }: World): boolean =>
+/** Returns true if a server was added that could contribute to the expected total and so hide a loss. */
+const hasAddedServer = ({ plan }: Run, { nodes }: World): boolean =>
   plan.scenario.stakes?.of !== undefined &&
-  nodes.some(({ state: now, client }) => !client && !plan.nodes.some(({ id }) => id === now.id))
+  nodes.some(({ state, client }) => !client && !plan.nodes.some(({ id }) => id === state.id))
 
-/** The writes that were answered OK, and of which this has become: every part of the page that counts them asks here. */
-export function recordsThatAre(fate: WriteStatus, run: Run, moment: Moment): readonly OperationRecord[] {
-  const fates = run.writeStatusesAt(moment)
-  return run.timeline.worldAt(moment).operations.filter(({ op }) => getWriteStatus(fates.get(op.id)) === fate)
+/** Returns the acknowledged writes that have the given status. All counts in the UI use this function. */
+export function getWritesWithStatus(status: WriteStatus, run: Run, moment: Moment): readonly OperationRecord[] {
+  const writeStatuses = run.writeStatusesAt(moment)
+  return run.timeline.worldAt(moment).operations.filter(({ op }) => getWriteStatus(writeStatuses.get(op.id)) === status)
 }
 
-/** Who led when, up to a moment; empty where nobody can take over from anybody. */
-export const reignsUpTo = ({ timeline, plan }: Run, moment: Moment): readonly LeadershipInterval[] =>
+/** Returns the leadership periods up to `moment`. Empty if the protocol never changes leaders. */
+export const getLeadershipsUpTo = ({ timeline, plan }: Run, moment: Moment): readonly LeadershipInterval[] =>
   plan.protocol.leaderTitle === null ? [] : getLeadershipIntervals(getRoleChanges(timeline, moment))

@@ -4,10 +4,10 @@ import type { Plan } from '../../../core/engine/plan.ts'
 import { listOf, calledOf } from '../../scene/display-names.ts'
 import { quoted, valueText } from '../../scene/requests.ts'
 import { fillTemplate, translate } from '../../../lib/i18n.ts'
-import type { Claim, Write } from './claims.ts'
+import type { Claim, ClientWrite } from './claims.ts'
 import { strings } from './strings.ts'
 
-const NUMBERS = [
+const NUMBER_WORDS = [
   'none',
   'one',
   'two',
@@ -23,64 +23,65 @@ const NUMBERS = [
   'twelve',
 ]
 
-export const countText = (count: number): string => NUMBERS[count] ?? String(Math.round(count))
+export const spellCount = (count: number): string => NUMBER_WORDS[count] ?? String(Math.round(count))
 
-export function stakeText(phrases: readonly string[] = [], count: number): string {
+export function describeImpact(phrases: readonly string[] = [], count: number): string {
   const text = phrases[Math.min(count, phrases.length - 1)] ?? ''
-  return fillTemplate(translate(text), { count: countText(count) })
+  return fillTemplate(translate(text), { count: spellCount(count) })
 }
 
-export const namesOf = (ids: readonly string[], plan: Plan): string => listOf(ids.map((id) => calledOf(plan, id)))
+export const formatNodeNames = (ids: readonly string[], plan: Plan): string =>
+  listOf(ids.map((id) => calledOf(plan, id)))
 
-/** `Ana’s “read x”` */
-export function requestOf(client: NodeId, op: Op, plan: Plan): string {
+/** Describes a client's request, e.g. `Ana’s “read x”`. */
+export function describeClientRequest(client: NodeId, op: Op, plan: Plan): string {
   const who = calledOf(plan, client)
   return op.txn ? strings.transactionOf({ who }) : strings.requestOf({ who, request: quoted(op, plan) })
 }
 
-export function writeText({ client, op }: Write, plan: Plan): string {
+export function describeClientWrite({ client, op }: ClientWrite, plan: Plan): string {
   const name = calledOf(plan, client)
-  const does = createOpKindLookup(plan.protocol)({ op })
+  const opKind = createOpKindLookup(plan.protocol)({ op })
   if (typeof op.value === 'string' && op.value.includes(name)) return strings.ownWriteOf({ name })
-  // What is appended has a name of its own: Ana’s “x”.
-  const isRow = does === 'write' && isNumber(op.key ?? '')
+  // An append is named by its value: Ana’s “x”.
+  const isRow = opKind === 'write' && isNumeric(op.key ?? '')
   const write = isRow
-    ? keyText(op.key ?? '', plan)
-    : does === 'append' && typeof op.value === 'string'
-      ? strings.called({ text: op.value })
+    ? describeKey(op.key ?? '', plan)
+    : opKind === 'append' && typeof op.value === 'string'
+      ? strings.quoted({ text: op.value })
       : quoted(op, plan)
   return strings.writeOf({ name, write })
 }
 
-/** `ten of Ana’s writes`, `no acknowledged write` */
-export function amountText(
+/** Describes a number of writes, e.g. `ten of Ana’s writes` or `no acknowledged write`. */
+export function describeWriteCount(
   { writes, whose }: Pick<Extract<Claim, { is: 'writes' }>, 'writes' | 'whose'>,
   plan: Plan,
 ): string {
-  const [count, number] = [writes.length, countText(writes.length)]
+  const [count, number] = [writes.length, spellCount(writes.length)]
   if (whose !== undefined) return strings.writesOf({ number, name: calledOf(plan, whose) })
   return count === 0 ? strings.noWrite() : strings.writes({ count, number })
 }
 
-/** Read where nothing was written, or all was removed. */
-export const isNothing = (value: Value | undefined): boolean =>
+/** Whether a read found nothing, because the key was never written or all its values were removed. */
+export const isEmptyResult = (value: Value | undefined): boolean =>
   value === undefined || value === null || (Array.isArray(value) && value.length === 0)
 
-/** The answer says no more than that it is done. */
-export const isOnlyDone = (value: Value | undefined, does: OpSemantics | undefined): boolean =>
-  value === undefined || does === 'txn' || (does !== undefined && isNothing(value))
+/** Whether a response only confirms success and has no value worth showing. */
+export const isBareAck = (value: Value | undefined, opKind: OpSemantics | undefined): boolean =>
+  value === undefined || opKind === 'txn' || (opKind !== undefined && isEmptyResult(value))
 
-const isNumber = (key: string): boolean => /^\d+$/.test(key)
+const isNumeric = (key: string): boolean => /^\d+$/.test(key)
 
-const keyText = (key: string, plan: Plan): string =>
-  isNumber(key) ? strings.row({ number: key }) : calledOf(plan, key)
+const describeKey = (key: string, plan: Plan): string =>
+  isNumeric(key) ? strings.row({ number: key }) : calledOf(plan, key)
 
-/** `x = blue`, `m1 and m3`, `no x`. */
-export function heldText(key: string, values: readonly Value[], plan: Plan): string {
-  const shown = keyText(key, plan)
+/** Describes the values stored under a key, e.g. `x = blue`, `m1 and m3` or `no x`. */
+export function describeStoredValues(key: string, values: readonly Value[], plan: Plan): string {
+  const keyName = describeKey(key, plan)
   const list = values.length === 0 ? strings.nothing() : listOf(values.map(valueText))
-  // What was taken from somebody’s account.
+  // A key that is a client's name holds amounts taken from that client's account.
   if (plan.nodes.some(({ name, client }) => client && name === key)) return strings.from({ what: list, name: key })
-  if (values.length === 0) return key === '' ? list : strings.nothingOf({ key: shown })
-  return key === '' ? list : strings.keyIs({ key: shown, value: list })
+  if (values.length === 0) return key === '' ? list : strings.nothingOf({ key: keyName })
+  return key === '' ? list : strings.keyIs({ key: keyName, value: list })
 }

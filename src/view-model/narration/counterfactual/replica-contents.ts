@@ -3,96 +3,108 @@ import type { NodeView } from '../../../core/engine/world.ts'
 import { faceOf } from '../../scene/node-face.ts'
 import type { ObservableState } from './observable-state.ts'
 import type { Claim } from './claims.ts'
-import { isSame, topic } from './topics.ts'
+import { isJsonEqual, createComparator } from './comparators.ts'
 
-/** The first server of both runs for which something is found. */
-function firstIn<T>(
+/** Calls `find` for each server that exists in both runs, and returns the first defined result. */
+function findInServers<T>(
   { world, run }: ObservableState,
   without: ObservableState,
-  find: (now: NodeState, twin: NodeState, protocol: Protocol) => T | undefined,
+  find: (now: NodeState, counterpart: NodeState, protocol: Protocol) => T | undefined,
 ): T | undefined {
   const { protocol } = run.plan
-  for (const { state: now, client } of world.nodes) {
-    const twin = nodeIn(without, now.id)?.state
-    // Of who is down people ask what it has, only where nobody else could have it.
-    const isComparable = twin && (now.up === twin.up || protocol.replicates === false)
-    const found = !client && isComparable ? find(now, twin, protocol) : undefined
+  for (const { state, client } of world.nodes) {
+    const counterpart = findNode(without, state.id)?.state
+    // Compare a crashed server with a running one only if the protocol does not replicate data.
+    const isComparable = counterpart && (state.up === counterpart.up || protocol.replicates === false)
+    const found = !client && isComparable ? find(state, counterpart, protocol) : undefined
     if (found !== undefined) return found
   }
   return undefined
 }
 
-const nodeIn = ({ world }: ObservableState, id: string): NodeView | undefined =>
-  world.nodes.find(({ state: now }) => now.id === id)
+const findNode = ({ world }: ObservableState, id: string): NodeView | undefined =>
+  world.nodes.find(({ state }) => state.id === id)
 
-/** More than that nobody reads; and of several numbers under one key, which were added or came one after the other, nobody sees what they are. */
-const FEW = 3
+/** Maximum number of values to list. Longer lists, and several numbers under one key, are reported as a count. */
+const MAX_LISTED_VALUES = 3
 
 const isReadable = (values: readonly Value[]): boolean =>
-  values.length < 2 || (values.length <= FEW && values.every((value) => typeof value === 'string'))
+  values.length < 2 || (values.length <= MAX_LISTED_VALUES && values.every((value) => typeof value === 'string'))
 
-/** A server has something else: under one key, or more in all. */
-export const holdingOf = topic(
+/** Finds a server whose stored values differ between the runs, for one key or in total number. */
+export const compareStoredData = createComparator(
   (run, without) =>
-    firstIn(run, without, (now, twin, protocol) => {
-      const [here, there] = [now, twin].map((node) => servedBy(protocol, node))
-      const keys = new Set([...(here?.keys() ?? []), ...(there?.keys() ?? [])])
-      const key = [...keys].find((each) => !isSame(here?.get(each), there?.get(each)))
+    findInServers(run, without, (now, counterpart, protocol) => {
+      const [inRun, inOther] = [now, counterpart].map((node) => getValuesByKey(protocol, node))
+      const keys = new Set([...(inRun?.keys() ?? []), ...(inOther?.keys() ?? [])])
+      const key = [...keys].find((name) => !isJsonEqual(inRun?.get(name), inOther?.get(name)))
       if (key === undefined) return undefined
-      const areReadable = [here, there].every((each) => isReadable(each?.get(key) ?? []))
+      const areReadable = [inRun, inOther].every((values) => isReadable(values?.get(key) ?? []))
       return { node: now.id, ...(areReadable && { key }) }
     }),
-  (account, what: { node: string; key?: string }) => heldIn(account, what),
+  (state, diff: { node: string; key?: string }) => getStoredDataClaim(state, diff),
 )
 
-export function heldIn(account: ObservableState, { node, key }: { node: string; key?: string }): Claim | undefined {
-  const now = nodeIn(account, node)?.state
-  const has = now && servedBy(account.run.plan.protocol, now)
-  if (!has) return undefined
-  if (key === undefined) return { is: 'has', node, count: [...has.values()].flat().length }
-  return { is: 'holds', node, key, values: has.get(key) ?? [] }
+export function getStoredDataClaim(
+  state: ObservableState,
+  { node, key }: { node: string; key?: string },
+): Claim | undefined {
+  const now = findNode(state, node)?.state
+  const stored = now && getValuesByKey(state.run.plan.protocol, now)
+  if (!stored) return undefined
+  if (key === undefined) return { is: 'has', node, count: [...stored.values()].flat().length }
+  return { is: 'holds', node, key, values: stored.get(key) ?? [] }
 }
 
-/** By key: `x[3]` is the third entry of a log, and wrote x; '' for the places of one list. */
-function servedBy(protocol: Protocol, node: NodeState): ReadonlyMap<string, readonly Value[]> {
-  const found = new Map<string, readonly Value[]>()
-  for (const { key, value, state: fate } of protocol.replica(node)) {
+/** Groups a replica's values by key, ignoring log indexes: `x[3]` counts as `x`, and `[3]` as `''`. */
+function getValuesByKey(protocol: Protocol, node: NodeState): ReadonlyMap<string, readonly Value[]> {
+  const byKey = new Map<string, readonly Value[]>()
+  for (const { key, value, state } of protocol.replica(node)) {
     const name = key.replace(/\[\d+\]$/, '')
-    if (fate !== 'undone') found.set(name, [...(found.get(name) ?? []), value])
+    if (state !== 'undone') byKey.set(name, [...(byKey.get(name) ?? []), value])
   }
-  return found
+  return byKey
 }
 
-/** What a server is in the protocol's own terms: who leads was told before, and the rest is not for people. */
-const isRole = (label: string): boolean => /\b([A-Z]{3,}|[TE]\d+)\b/.test(label)
+/** Returns true for a role, term or epoch label. These are skipped, since leadership is compared separately. */
+const isRoleLabel = (label: string): boolean => /\b([A-Z]{3,}|[TE]\d+)\b/.test(label)
 
-export const showingOf = topic(
+export const compareNodeLabels = createComparator(
   (run, without) =>
-    firstIn(run, without, (now, twin, protocol) => {
-      const labels = [now, twin].map((node) => faceOf(protocol, node).label)
-      return now.up === 'up' && twin.up === 'up' && labels[0] !== labels[1] && !labels.some(isRole) ? now.id : undefined
+    findInServers(run, without, (now, counterpart, protocol) => {
+      const labels = [now, counterpart].map((node) => faceOf(protocol, node).label)
+      return now.up === 'up' && counterpart.up === 'up' && labels[0] !== labels[1] && !labels.some(isRoleLabel)
+        ? now.id
+        : undefined
     }),
-  (account, node): Claim | undefined => {
-    const now = nodeIn(account, node)?.state
-    return now && { is: 'shows', node, label: faceOf(account.run.plan.protocol, now).label }
+  (state, node): Claim | undefined => {
+    const now = findNode(state, node)?.state
+    return now && { is: 'shows', node, label: faceOf(state.run.plan.protocol, now).label }
   },
 )
 
-/** Both were told OK for it, and running servers have it, but not as many: all that are alike with the one that fewest have. */
-export const copiesOf = topic(
+/** Finds the least replicated acknowledged writes whose number of live copies differs between runs. */
+export const compareReplicaCounts = createComparator(
   (run, without) => {
-    const on = (account: ObservableState, id: string): readonly string[] => account.fates.get(id)?.liveOn ?? []
-    const okThere = new Set(without.world.operations.flatMap((each) => (each.outcome === 'ok' ? each.op.id : [])))
+    const liveReplicas = (state: ObservableState, id: string): readonly string[] =>
+      state.writeStatuses.get(id)?.liveOn ?? []
+    const ackedInOther = new Set(
+      without.world.operations.flatMap((record) => (record.outcome === 'ok' ? record.op.id : [])),
+    )
     const copied = run.world.operations.flatMap(({ client, op, outcome }) => {
-      const [here, there] = [on(run, op.id), on(without, op.id)]
-      const isPromised = outcome === 'ok' && okThere.has(op.id)
-      const least = Math.min(here.length, there.length)
-      return isPromised && least > 0 && here.length !== there.length
-        ? [{ write: { client, op }, least, places: `${here.join()} ${there.join()}` }]
+      const [inRun, inOther] = [liveReplicas(run, op.id), liveReplicas(without, op.id)]
+      const isAckedInBoth = outcome === 'ok' && ackedInOther.has(op.id)
+      const minCopies = Math.min(inRun.length, inOther.length)
+      return isAckedInBoth && minCopies > 0 && inRun.length !== inOther.length
+        ? [{ write: { client, op }, minCopies, placement: `${inRun.join()} ${inOther.join()}` }]
         : []
     })
-    const [worst] = copied.toSorted((a, b) => a.least - b.least)
-    return worst && copied.filter(({ places }) => places === worst.places).map(({ write }) => write)
+    const [worst] = copied.toSorted((a, b) => a.minCopies - b.minCopies)
+    return worst && copied.filter(({ placement }) => placement === worst.placement).map(({ write }) => write)
   },
-  ({ fates }, writes): Claim => ({ is: 'copies', writes, on: fates.get(writes[0]?.op.id ?? '')?.liveOn ?? [] }),
+  ({ writeStatuses }, writes): Claim => ({
+    is: 'copies',
+    writes,
+    on: writeStatuses.get(writes[0]?.op.id ?? '')?.liveOn ?? [],
+  }),
 )

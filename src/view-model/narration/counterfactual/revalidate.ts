@@ -1,63 +1,63 @@
 import type { Moment } from '../../../core/engine/timeline.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { accountOf, type ObservableState } from './observable-state.ts'
-import { toldIn } from './answers.ts'
+import { getObservableState, type ObservableState } from './observable-state.ts'
+import { getResponseClaim } from './compare-responses.ts'
 import type { Claim, Finding } from './claims.ts'
-import { heldIn } from './replica-contents.ts'
-import { leadIn } from './leadership.ts'
-import { amountOf, badIn, isSame, promiseIn, stakeIn } from './topics.ts'
-import { writeIn, writesThatAre } from './writes.ts'
+import { getStoredDataClaim } from './replica-contents.ts'
+import { getLeaderClaim } from './compare-leadership.ts'
+import { getClaimAmount, getClaimHarm, isJsonEqual, getGuaranteeClaim, getImpactClaim } from './comparators.ts'
+import { getSingleWriteClaim, getWritesClaim } from './writes.ts'
 
-/** Of the whole instant, as it was found. */
-const thatOf = (run: Run, { at }: Moment): ObservableState => accountOf(run, run.timeline.momentAt(at))
+/** Returns the state after all steps at this instant, as `findEditEffect` does. */
+const getStateAt = (run: Run, { at }: Moment): ObservableState => getObservableState(run, run.timeline.momentAt(at))
 
-/** Whether what was found a moment ago is so by now: the page shows at once who has a copy, who leads, what is broken, and who was told what. */
-export function isSoStill({ now }: Finding, run: Run, moment: Moment): boolean {
-  const account = thatOf(run, moment)
-  return now.every((claim) => isSame(toldAgain(claim, account), claim))
+/** Whether an earlier finding is still true at `moment`, so that its text does not contradict the stage. */
+export function isFindingStillTrue({ now }: Finding, run: Run, moment: Moment): boolean {
+  const state = getStateAt(run, moment)
+  return now.every((claim) => isJsonEqual(recomputeClaim(claim, state), claim))
 }
 
-/** As it was found, with what is counted as it is by now; the same where that would be another difference. */
-export function recounted(finding: Finding, run: Run, moment: Moment): Finding {
-  const account = thatOf(run, moment)
+/** Updates the counts in a finding to `moment`, except where that would change a claim's meaning. */
+export function refreshFindingCounts(finding: Finding, run: Run, moment: Moment): Finding {
+  const state = getStateAt(run, moment)
   return {
     ...finding,
     now: finding.now.map((claim) => {
-      const later = toldAgain(claim, account)
-      const there = finding.without.find((each) => each.is === claim.is)
-      const [was, is, other = Infinity] = [claim, later, there].map((each) => each && amountOf(each))
-      if (!later || was === undefined || is === undefined) return claim
-      const isBad = (each: Claim) => (badIn(each, run.plan) ?? 0) > 0
-      const isAlike = isBad(claim) === isBad(later) && Math.sign(was - other) === Math.sign(is - other)
-      return isAlike && is > 1 && was > 1 ? later : claim
+      const later = recomputeClaim(claim, state)
+      const counterpart = finding.without.find((candidate) => candidate.is === claim.is)
+      const [before, after, other = Infinity] = [claim, later, counterpart].map((side) => side && getClaimAmount(side))
+      if (!later || before === undefined || after === undefined) return claim
+      const isHarm = (candidate: Claim) => (getClaimHarm(candidate, run.plan) ?? 0) > 0
+      const isSameKind = isHarm(claim) === isHarm(later) && Math.sign(before - other) === Math.sign(after - other)
+      return isSameKind && after > 1 && before > 1 ? later : claim
     }),
   }
 }
 
-/** The same of a later moment; undefined where there is nothing any more of which it could be said. */
-function toldAgain(claim: Claim, account: ObservableState): Claim | undefined {
+/** Recomputes a claim for a later state. Returns `undefined` if its subject no longer exists. */
+function recomputeClaim(claim: Claim, state: ObservableState): Claim | undefined {
   switch (claim.is) {
     case 'stake':
-      return stakeIn(account)
+      return getImpactClaim(state)
     case 'writes': {
       const [only, ...more] = claim.writes
-      // Why it is out of reach may have been left out.
+      // Keep the original `on`, because the reason may have been omitted on purpose.
       const on = claim.on && { on: claim.on }
       if (only && more.length === 0 && claim.whose === undefined)
-        return { ...writeIn(account, only.op.id), ...on } as Claim
-      return claim.fate === 'lost' ? writesThatAre('lost', account, claim.whose) : claim
+        return { ...getSingleWriteClaim(state, only.op.id), ...on } as Claim
+      return claim.fate === 'lost' ? getWritesClaim('lost', state, claim.whose) : claim
     }
     case 'promise':
-      return promiseIn(account, claim.promise)
+      return getGuaranteeClaim(state, claim.promise)
     case 'leads':
-      return claim.during ? claim : leadIn(account)
+      return claim.during ? claim : getLeaderClaim(state)
     case 'answer':
-      return toldIn(account, claim.op.id)
+      return getResponseClaim(state, claim.op.id)
     case 'holds':
-      return heldIn(account, claim)
+      return getStoredDataClaim(state, claim)
     case 'copies': {
-      const on = claim.writes.map(({ op }) => account.fates.get(op.id)?.liveOn ?? [])
-      return { ...claim, on: on.find((each) => !isSame(each, claim.on)) ?? claim.on }
+      const on = claim.writes.map(({ op }) => state.writeStatuses.get(op.id)?.liveOn ?? [])
+      return { ...claim, on: on.find((nodes) => !isJsonEqual(nodes, claim.on)) ?? claim.on }
     }
     default:
       return claim

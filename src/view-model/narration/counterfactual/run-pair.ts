@@ -2,48 +2,50 @@ import { getUserEditsUpTo, getEditInterventions, type UserEdit } from '../../../
 import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { partingOf, type Divergence } from './divergence.ts'
+import { createDivergenceCheck, type DivergenceCheck } from './divergence.ts'
 
-/** A run, and the same run without one act. */
+/** A run and its counterfactual: the same run without one user edit. */
 export interface RunPair {
   readonly run: Run
   readonly without: Run
-  readonly act: UserEdit
-  /** Of all nodes, and of those that the act does not name. */
-  readonly anybody: Divergence
-  readonly others: Divergence
+  readonly edit: UserEdit
+  /** Checks whether any node's events differ between the two runs. */
+  readonly anyNodeDiverged: DivergenceCheck
+  /** Like `anyNodeDiverged`, but ignores the nodes that the edit targets. */
+  readonly otherNodesDiverged: DivergenceCheck
 }
 
-const known = new WeakMap<Run, Map<UserEdit, RunPair>>()
+const cache = new WeakMap<Run, Map<UserEdit, RunPair>>()
 
-/** Compared with the run without its last act up to `at`; undefined where nobody has acted by then. */
-export function twinsAt(run: Run, at: Micros): RunPair | undefined {
-  const act = getUserEditsUpTo(run.plan, at).at(-1)
-  return act && twinsBy(run, act)
+/** Pairs a run with its counterfactual for the last user edit up to `at`. `undefined` if there is no edit. */
+export function getRunPairAt(run: Run, at: Micros): RunPair | undefined {
+  const edit = getUserEditsUpTo(run.plan, at).at(-1)
+  return edit && getRunPairForEdit(run, edit)
 }
 
-/** Compared with the run without this act, whatever was done after it. */
-export function twinsBy(run: Run, act: UserEdit): RunPair {
-  const ofRun = known.get(run) ?? new Map<UserEdit, RunPair>()
-  known.set(run, ofRun)
-  const found = ofRun.get(act) ?? twinsOf(run, act)
-  ofRun.set(act, found)
-  return found
+/** Pairs a run with its counterfactual for `edit`. Later edits stay in both runs. Cached. */
+export function getRunPairForEdit(run: Run, edit: UserEdit): RunPair {
+  const pairs = cache.get(run) ?? new Map<UserEdit, RunPair>()
+  cache.set(run, pairs)
+  const pair = pairs.get(edit) ?? createRunPair(run, edit)
+  pairs.set(edit, pair)
+  return pair
 }
 
-function twinsOf(run: Run, act: UserEdit): RunPair {
+function createRunPair(run: Run, edit: UserEdit): RunPair {
   const { script } = run.plan
-  const { intervention: line, isRemoved: isTakenAway, replaced: was } = act
-  const lines = getEditInterventions(act)
-  const rest = isTakenAway ? [...script, ...lines] : script.filter((each) => !lines.includes(each))
-  const without = run.edit(was ? [...rest, was] : rest)
-  // Whom a request names hears of it like everybody else.
-  const named = (each: Intervention) => (each.do === 'op' ? [each.node, each.client] : Object.values(each))
-  const touched = new Set(lines.flatMap((each) => named(each).flatMap(namesIn)))
-  const parting = (but: ReadonlySet<string>) => partingOf(run.timeline, without.timeline, msToMicros(line.atMs), but)
-  return { run, without, act, anybody: parting(new Set()), others: parting(touched) }
+  const { intervention, isRemoved, replaced } = edit
+  const interventions = getEditInterventions(edit)
+  const rest = isRemoved ? [...script, ...interventions] : script.filter((other) => !interventions.includes(other))
+  const without = run.edit(replaced ? [...rest, replaced] : rest)
+  // A request targets only its client and server, not nodes that its arguments mention.
+  const getTargets = (part: Intervention) => (part.do === 'op' ? [part.node, part.client] : Object.values(part))
+  const touched = new Set(interventions.flatMap((part) => getTargets(part).flatMap(collectStrings)))
+  const createCheck = (ignored: ReadonlySet<string>) =>
+    createDivergenceCheck(run.timeline, without.timeline, msToMicros(intervention.atMs), ignored)
+  return { run, without, edit, anyNodeDiverged: createCheck(new Set()), otherNodesDiverged: createCheck(touched) }
 }
 
-/** A node by its id, or the sides of a split. */
-const namesIn = (value: unknown): readonly string[] =>
-  Array.isArray(value) ? value.flatMap(namesIn) : typeof value === 'string' ? [value] : []
+/** Collects the strings in a field of an intervention, such as a node id or the sides of a partition. */
+const collectStrings = (value: unknown): readonly string[] =>
+  Array.isArray(value) ? value.flatMap(collectStrings) : typeof value === 'string' ? [value] : []

@@ -1,25 +1,25 @@
 import { writeStatusTemplates } from '../../../lib/write-status.ts'
 import { defineStrings } from '../../../lib/i18n.ts'
 
-/** What an act has changed, which was told just before: what is so now, and what is so without it, in the same sentences. */
+/** Sentence templates that compare the current run with the same run without a user edit. */
 export const strings = defineStrings('counterfactual', {
   sentence: '{text}.',
   without: 'Without that: {text}.',
-  withThatAt: 'With that at {time}: {text}.',
-  withThatAsTold: 'With that as in the story: {text}.',
+  withEditAt: 'With that at {time}: {text}.',
+  withAuthoredEdit: 'With that as in the story: {text}.',
   and: '{first}, and {next}',
   but: '{first}, but {next}',
-  price: 'But {text}.',
+  cost: 'But {text}.',
   thus: 'so {text}',
   soFar: 'so far {text}',
   only: 'only {text}',
-  allTheSame: '{text} all the same',
+  anyway: '{text} all the same',
   insteadOf: '{text} instead of {other}',
   once: 'once',
   twice: 'twice',
   times: '{number} times',
   no: 'no',
-  called: '“{text}”',
+  quoted: '“{text}”',
   they: { one: 'it', other: 'they' },
 
   // Acknowledged writes.
@@ -36,32 +36,32 @@ export const strings = defineStrings('counterfactual', {
   writesOf: '{number} of {name}’s writes',
   writeOf: '{name}’s {write}',
   ownWriteOf: '{name}’s write',
-  // A server that is down may have it on its disk.
+  // Counts only running servers. A crashed server may also have the write on its disk.
   areOn: { one: '{what} is on {servers}', other: '{what} are on {servers}' },
   running: { one: '{number} running server', other: '{number} running servers' },
 
-  // Who leads.
+  // Leadership.
   nobody: 'nobody',
   leads: { one: '{who} leads', other: '{who} lead' },
   led: '{who} led',
-  isInOffice: { one: '{who} is {office}', other: '{who} are {office}' },
-  wasInOffice: { one: '{who} was {office}', other: '{who} were {office}' },
-  atOnce: '{text} at the same time',
+  hasLeaderTitle: { one: '{who} is {office}', other: '{who} are {office}' },
+  hadLeaderTitle: { one: '{who} was {office}', other: '{who} were {office}' },
+  simultaneously: '{text} at the same time',
   lasted: 'for {time} {text}',
   atThatTime: '{text} then',
   takesOver: '{who} takes over',
   leadsToo: '{who} also led',
-  inOfficeToo: '{who} also became {office}',
-  inEachOthersWay: '{text}: {who} stand against each other',
+  alsoGotLeaderTitle: '{who} also became {office}',
+  competingCandidates: '{text}: {who} stand against each other',
 
-  // What is promised.
-  somePromise: 'a promise',
+  // Guarantees.
+  someGuarantee: 'a promise',
   broken: '{promise} is broken',
-  unbroken: '{promise} still holds',
-  unjudged: '{promise} cannot be judged',
+  stillHolds: '{promise} still holds',
+  unchecked: '{promise} cannot be judged',
 
-  // What somebody was told.
-  nobodyOks: 'nobody has an OK',
+  // Responses to clients.
+  noClientHasOk: 'nobody has an OK',
   noOks: '{who} has no OK',
   fewerServed: {
     one: '{number} fewer of {who}’s requests succeeds',
@@ -81,7 +81,7 @@ export const strings = defineStrings('counterfactual', {
   takesLonger: '{request} takes {time} longer',
   takesLess: '{request} is answered {time} sooner',
 
-  // What somebody has.
+  // Data stored on nodes.
   holds: '{node} has {what}',
   keyIs: '{key} = {value}',
   nothing: 'nothing',
@@ -91,7 +91,7 @@ export const strings = defineStrings('counterfactual', {
   has: { one: '{node} has {number} write', other: '{node} has {number} writes' },
   shows: '{node} shows “{label}”',
 
-  // Nothing.
+  // No difference.
   unfit: '{reason}, so nothing changed',
   notSent: 'no such message has been sent yet, so nothing has changed',
   already: 'it was so already, so nothing changed',

@@ -2,72 +2,76 @@ import { findDivergedWrites } from '../../../core/checkers/write-status.ts'
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { OperationRecord } from '../../../core/engine/world.ts'
 import { getWriteStatus, type WriteStatus } from '../../../lib/write-status.ts'
-import { recordsThatAre, type ObservableState } from './observable-state.ts'
-import type { Became, Claim } from './claims.ts'
-import { topic } from './topics.ts'
+import { getWritesWithStatus, type ObservableState } from './observable-state.ts'
+import type { WriteOutcome, Claim } from './claims.ts'
+import { createComparator } from './comparators.ts'
 
-type Writes = Extract<Claim, { is: 'writes' }>
+type WritesClaim = Extract<Claim, { is: 'writes' }>
 
-/** All writes of which this has become; of one client's, if `whose` is given. */
-export function writesThatAre(fate: WriteStatus, { run, moment, world }: ObservableState, whose?: NodeId): Writes {
-  const records = recordsThatAre(fate, run, moment).filter(({ client }) => client === (whose ?? client))
-  const down = world.nodes.filter(({ state: now, client }) => !client && now.up === 'down')
-  const disks = down.map(({ state: now }) => ({
-    id: now.id,
-    ops: run.plan.protocol.replica(now).flatMap((copy) => (copy.state === 'undone' ? [] : [copy.op])),
+/** Returns a claim about all writes with the given status, limited to the client `whose` if it is set. */
+export function getWritesClaim(
+  status: WriteStatus,
+  { run, moment, world }: ObservableState,
+  whose?: NodeId,
+): WritesClaim {
+  const records = getWritesWithStatus(status, run, moment).filter(({ client }) => client === (whose ?? client))
+  const down = world.nodes.filter(({ state, client }) => !client && state.up === 'down')
+  const disks = down.map(({ state }) => ({
+    id: state.id,
+    ops: run.plan.protocol.replica(state).flatMap((copy) => (copy.state === 'undone' ? [] : [copy.op])),
   }))
-  // Only if that is why, of each of them.
+  // Name the crashed servers as the reason only if each of the writes is on one of their disks.
   const isOnDisk = records.every(({ op }) => disks.some(({ ops }) => ops.includes(op.id)))
   const on = disks.filter(({ ops }) => records.some(({ op }) => ops.includes(op.id))).map(({ id }) => id)
   return {
     is: 'writes',
-    fate,
+    fate: status,
     writes: records.map(({ client, op }) => ({ client, op })),
     ...(whose !== undefined && { whose }),
-    ...(fate === 'outOfReach' && isOnDisk && { on: on.toSorted() }),
+    ...(status === 'outOfReach' && isOnDisk && { on: on.toSorted() }),
   }
 }
 
-/** One write, whatever has become of it; undefined: nobody has asked for it. */
-export function writeIn(account: ObservableState, id: string): Writes | undefined {
-  const record = account.world.operations.find(({ op }) => op.id === id)
+/** Returns a claim about the outcome of one write, or `undefined` if it was not requested in this run. */
+export function getSingleWriteClaim(state: ObservableState, id: string): WritesClaim | undefined {
+  const record = state.world.operations.find(({ op }) => op.id === id)
   if (!record) return undefined
   const { client, op } = record
-  const fate = becameOf(account, record)
-  const { on } = fate === 'outOfReach' ? writesThatAre(fate, account) : {}
-  return { is: 'writes', fate, writes: [{ client, op }], ...(on && { on }) }
+  const outcome = getWriteOutcome(state, record)
+  const { on } = outcome === 'outOfReach' ? getWritesClaim(outcome, state) : {}
+  return { is: 'writes', fate: outcome, writes: [{ client, op }], ...(on && { on }) }
 }
 
-function becameOf({ fates }: ObservableState, { op, outcome }: OperationRecord): Became {
+function getWriteOutcome({ writeStatuses }: ObservableState, { op, outcome }: OperationRecord): WriteOutcome {
   if (outcome !== 'ok') return outcome === 'open' ? 'waits' : 'unacknowledged'
-  const fate = fates.get(op.id)
-  return fate?.fate === 'overwritten' ? 'replaced' : (getWriteStatus(fate) ?? 'kept')
+  const durability = writeStatuses.get(op.id)
+  return durability?.fate === 'overwritten' ? 'replaced' : (getWriteStatus(durability) ?? 'kept')
 }
 
-/** Acknowledged writes that are lost, more or fewer; where as many are, those that are out of reach. */
-export const goneOf = topic(
+/** Compares the number of lost acknowledged writes or, if that is equal, the number that are out of reach. */
+export const compareLostWrites = createComparator(
   (run, without) => {
-    const of = (['lost', 'away'] as const).find((each) => run[each].length !== without[each].length)
-    return of && { of, records: [...run[of], ...without[of]] }
+    const field = (['lost', 'outOfReach'] as const).find((key) => run[key].length !== without[key].length)
+    return field && { field, records: [...run[field], ...without[field]] }
   },
-  (account, { of, records }): Claim => {
+  (state, { field, records }): Claim => {
     const ids = new Set(records.map(({ op }) => op.id))
     const [only = '', ...more] = ids
-    const one = more.length === 0 ? writeIn(account, only) : undefined
-    if (one) return one
+    const single = more.length === 0 ? getSingleWriteClaim(state, only) : undefined
+    if (single) return single
     const [client, ...others] = new Set(records.map((record) => record.client))
     const whose = others.length === 0 ? client : undefined
-    const { moment, run } = account
+    const { moment, run } = state
     // At the end no further fault can lose a write, but diverged replicas still can.
-    const canBeLost = moment.at < run.plan.endsAt || findDivergedWrites(account.fates).some((op) => ids.has(op))
-    const dangers = canBeLost ? (['outOfReach', 'atRisk'] as const) : (['outOfReach'] as const)
-    const found = [...(of === 'lost' ? (['lost'] as const) : []), ...dangers]
-      .map((fate) => writesThatAre(fate, account, whose))
+    const canBeLost = moment.at < run.plan.endsAt || findDivergedWrites(state.writeStatuses).some((op) => ids.has(op))
+    const riskStatuses = canBeLost ? (['outOfReach', 'atRisk'] as const) : (['outOfReach'] as const)
+    const found = [...(field === 'lost' ? (['lost'] as const) : []), ...riskStatuses]
+      .map((status) => getWritesClaim(status, state, whose))
       .find(({ writes }) => writes.some(({ op }) => ids.has(op.id)))
     return (
       found ?? {
         is: 'writes',
-        fate: of === 'lost' ? 'lost' : 'outOfReach',
+        fate: field === 'lost' ? 'lost' : 'outOfReach',
         writes: [],
         ...(whose !== undefined && { whose }),
       }

@@ -6,41 +6,45 @@ import type { TraceEvent } from '../../../core/engine/trace.ts'
 
 type Delivery = Extract<TraceEvent, { kind: 'deliver' }>
 
-/** What the same run breaks with so much of its network changed. */
-export type Retrial = (changed: NetworkSpec) => Verdict | undefined
+/** Reruns a scenario with network overrides and returns the violation, if there is one. */
+export type RerunWithNetwork = (overrides: NetworkSpec) => Verdict | undefined
 
-/** A story names so many at most, and plays itself again for so many lines. */
-const [NAMED_MOST, LINES_MOST] = [2, 8]
+/** Limits on the number of reordered messages reported and the number of links tested by a rerun. */
+const [MAX_REPORTED, MAX_LINKS_TRIED] = [2, 8]
 
 /**
- * A cause that stands in no script: old messages that arrived after newer ones, the last first. None unless the run keeps every promise once
- * all lines keep their messages in order; and only the last of each line whose order decides that it breaks at this very moment.
- * The timeline must have been played that far.
+ * Returns the out-of-order deliveries that caused a violation, latest first. Empty unless the run passes with FIFO on
+ * all links. Includes the last one on each link where FIFO alone removes or moves the violation. The timeline must be
+ * simulated up to the violation.
  */
-export function overtakenBehind(broken: Verdict, timeline: Timeline, retried: Retrial): readonly Delivery[] {
-  const late = lastOfEachLine(timeline, broken.at ?? Infinity)
-  if (late.length === 0 || retried({ fifo: true })) return []
+export function findCausalReorderings(
+  violation: Verdict,
+  timeline: Timeline,
+  rerun: RerunWithNetwork,
+): readonly Delivery[] {
+  const late = getLastReorderingPerLink(timeline, violation.at ?? Infinity)
+  if (late.length === 0 || rerun({ fifo: true })) return []
   const { links = [] } = timeline.plan.scenario.network ?? {}
-  const decides = ({ birth: { from, to } }: Delivery): boolean => {
-    const again = retried({ links: [...links, { from, to, fifo: true }] })
-    return !again || again.at !== broken.at
+  const isDecisive = ({ birth: { from, to } }: Delivery): boolean => {
+    const result = rerun({ links: [...links, { from, to, fifo: true }] })
+    return !result || result.at !== violation.at
   }
-  return late.slice(0, LINES_MOST).filter(decides).slice(0, NAMED_MOST)
+  return late.slice(0, MAX_LINKS_TRIED).filter(isDecisive).slice(0, MAX_REPORTED)
 }
 
-/** Between servers, the last first. */
-function lastOfEachLine({ plan, trace }: Timeline, until: number): readonly Delivery[] {
+/** Returns the last out-of-order delivery on each link between servers, latest first. */
+function getLastReorderingPerLink({ plan, trace }: Timeline, until: number): readonly Delivery[] {
   const isServer = (node: NodeId) => plan.nodes.some(({ id }) => id === node)
-  // By the place of its sending in the trace: two messages may leave in one instant.
+  // Order by the trace index of the send, because two messages can have the same send time.
   const newest = new Map<string, number>()
   const late = new Map<string, Delivery>()
   for (const event of trace) {
     if (event.kind !== 'deliver' || event.at > until) continue
     const { from, to } = event.birth
     if (!isServer(from) || !isServer(to)) continue
-    const line = JSON.stringify([from, to])
-    if (event.send < (newest.get(line) ?? 0)) late.set(line, event)
-    else newest.set(line, event.send)
+    const link = JSON.stringify([from, to])
+    if (event.send < (newest.get(link) ?? 0)) late.set(link, event)
+    else newest.set(link, event.send)
   }
   return [...late.values()].toSorted((a, b) => b.id - a.id)
 }

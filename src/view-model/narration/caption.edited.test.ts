@@ -1,0 +1,77 @@
+import { expect, test } from 'vitest'
+import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
+import type { Scenario } from '../../core/engine/scenario.ts'
+import { loadProtocol, loadProtocolFor } from '../../content/protocol-registry.ts'
+import { describeLastEditEffect } from './counterfactual/find-difference.ts'
+import { createShareLink, openShareLink } from '../../runtime/share-link/share-run.ts'
+import { Run } from '../../runtime/run.ts'
+import { getRunStatus } from './run-status.ts'
+import { getCaption } from './caption.ts'
+
+/** These tests cover the captions of runs with user edits. */
+
+async function openRun(link: string): Promise<Run> {
+  const { scenario, authored } = await openShareLink(link, { ids: scenarioIds, loadScenario, loadProtocolFor })
+  return Run.create(scenario, await loadProtocol(scenario.protocol), authored)
+}
+
+function captionTextAt(run: Run, ms: number): string {
+  run.timeline.advanceTo(ms * 1000)
+  const { text, detail } = getCaption(run, run.timeline.momentAt(ms * 1000))
+  return [text, detail].filter(Boolean).join(' ')
+}
+
+test('banks: explains that a dropped payment is missing from the snapshot’s total', async () => {
+  const run = await openRun('#AFwE9pmCbra2sIstvCbORfqUMxQVkOUp3Z-A')
+  expect(captionTextAt(run, 4000)).toBe(
+    '20 euros that were sent are in no bank’s count. Bank B counted 280, but the banks began with 300: 20 had been sent and had not arrived.',
+  )
+})
+
+test('leases: uses the past tense for a worker that has stopped working on a task', async () => {
+  const early = await openRun('#ADnviLgIdK8fvFcKoW977YIw')
+  expect(captionTextAt(early, 22_000)).toBe('W2 worked on task 2, although Spare had taken it over.')
+  const late = await openRun('#ADvJtLgIdFL8zm1HSNvf4qRw')
+  expect(captionTextAt(late, 22_000)).toBe('W3 worked on task 3, although W2 had taken it over.')
+})
+
+test('E9: does not claim that a successor lacks an update just because it is not resent', async () => {
+  const scenario = await loadScenario('E9')
+  const authoredRun = Run.create(scenario, await loadProtocol(scenario.protocol))
+  const run = authoredRun.intervene({ at: 230_000, step: 0 }, { atMs: 230, do: 'crash', node: 'n5' })
+  expect(captionTextAt(run, 611)).toBe(
+    'S4 now comes after S2, and S2 does not send it what the tail has not confirmed, whether S4 has it or not: x = 2.',
+  )
+})
+
+test('D2: reports the lost write while the timestamp invariant still holds', async () => {
+  const scenario = await loadScenario('D2')
+  const run = Run.create(scenario, await loadProtocol(scenario.protocol))
+  expect(captionTextAt(run, 4500)).toMatch(/^Ana was told OK for x = new. It is lost\./)
+  const { holding } = getRunStatus(run, run.timeline.frontier)
+  expect(holding.map(({ title }) => title)).toContain(
+    'By its stamp, what a server drops is older than what it has instead',
+  )
+})
+
+test('E2: counts writes that a crashed server would roll back on restart as lost', async () => {
+  const scenario = await loadScenario('E2')
+  const authoredRun = Run.create(scenario, await loadProtocol(scenario.protocol))
+  const run = authoredRun.intervene({ at: 1_280_000, step: 0 }, { atMs: 1280, do: 'crash', node: 'n3' })
+  expect(captionTextAt(run, 7000)).toMatch(/^Ana was told OK for 30 writes that are lost\./)
+  expect(describeLastEditEffect(run, run.timeline.frontier)?.now).toBe('30 acknowledged writes are lost all the same.')
+})
+
+test('shows a custom scenario’s question at time 0 even if it has later edits', async () => {
+  const { id: _, beats: __, stops: ___, lesson: ____, variants: _____, ...rest } = await loadScenario('E3')
+  const origin: Scenario = { ...rest, id: 'own', question: 'Who has the last word?' }
+  const protocol = await loadProtocol(origin.protocol)
+  const edited = Run.create(origin, protocol).intervene(
+    { at: 3_000_000, step: 0 },
+    { atMs: 0, do: 'crash', node: 'n2' },
+  )
+  const { scenario } = edited.plan
+  const fingerprint = { protocolVersion: protocol.version, checksum: edited.timeline.checksum() }
+  const link = createShareLink({ origin, isPreset: false, scenario, hasStaleText: true, ...fingerprint }, protocol)
+  expect(captionTextAt(await openRun(link), 0)).toBe('Who has the last word?')
+})

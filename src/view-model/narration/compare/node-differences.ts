@@ -1,0 +1,75 @@
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import { getItemContent } from '../../../core/engine/visuals.ts'
+import type { Moment } from '../../../core/engine/timeline.ts'
+import type { NodeView } from '../../../core/engine/world.ts'
+import type { Run } from '../../../runtime/run.ts'
+import { translate } from '../../../lib/i18n.ts'
+import { nameOf } from '../../scene/display-names.ts'
+import { faceOf, placesOf } from '../../scene/node-face.ts'
+import { upText } from '../../scene/nodes.ts'
+import { inState } from '../../scene/strings.ts'
+import { offsetText } from '../../scene/units.ts'
+import { strings } from './strings.ts'
+
+/** A labelled property whose displayed value differs between run A and run B. */
+export interface RunDifference {
+  readonly label: string
+  readonly a: string
+  readonly b: string
+}
+
+export interface NodeDifferences {
+  readonly node: NodeId
+  readonly name: string
+  readonly differences: readonly RunDifference[]
+}
+
+/** One side of a comparison: a run at a given moment. */
+export interface ComparedRun {
+  readonly run: Pick<Run, 'plan' | 'timeline'>
+  readonly moment: Moment
+}
+
+/** Returns the differences in node state between two runs, in the scenario's node order. */
+export function diffNodes(a: ComparedRun, b: ComparedRun): readonly NodeDifferences[] {
+  const [nodesA, nodesB] = [a, b].map(({ run, moment }) => run.timeline.worldAt(moment).nodes)
+  const ids = new Set([...(nodesA ?? []), ...(nodesB ?? [])].map(({ state }) => state.id))
+  return [...ids].flatMap((node) => {
+    const isInA = nodesA?.some(({ state }) => state.id === node)
+    const differences = diffProperties(getNodeProperties(a, node), getNodeProperties(b, node))
+    const name = nameOf((isInA ? a : b).run.plan, node)
+    return differences.length === 0 ? [] : [{ node, name, differences }]
+  })
+}
+
+type Properties = ReadonlyMap<string, string>
+
+function diffProperties(a: Properties, b: Properties): readonly RunDifference[] {
+  const names = new Set([...a.keys(), ...b.keys()])
+  return [...names]
+    .map((label) => ({ label, a: a.get(label) ?? strings.absent(), b: b.get(label) ?? strings.absent() }))
+    .filter((diff) => diff.a !== diff.b)
+}
+
+function getNodeProperties({ run: { plan, timeline }, moment }: ComparedRun, node: NodeId): Properties {
+  const view = timeline.worldAt(moment).nodes.find(({ state }) => state.id === node)
+  if (!view) return new Map([[strings.state(), strings.nodeMissing()]])
+  const display = faceOf(plan.protocol, view.state)
+  const itemEntries = placesOf(plan.protocol, view.state).flatMap(({ name, items }) =>
+    items.map((item, i): [string, string] => [
+      strings.itemLabel({ place: translate(name), column: nameOf(plan, String(item.at ?? i + 1)) }),
+      inState[item.state ?? 'plain']({ text: getItemContent(item) }),
+    ]),
+  )
+  return new Map([
+    [strings.state(), describeState(view, display.label)],
+    [strings.clock(), view.clock.offset === 0 ? strings.exact() : offsetText(view.clock.offset, plan.protocol)],
+    ...itemEntries,
+  ])
+}
+
+function describeState({ state }: NodeView, label: string): string {
+  const up = upText(state.up)
+  if (state.up === 'down') return up
+  return up === '' ? translate(label) : strings.stateAnd({ up, label: translate(label) })
+}

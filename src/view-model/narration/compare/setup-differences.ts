@@ -1,0 +1,88 @@
+import { subtractScript, isJsonEqual } from '../../../core/engine/user-edits.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
+import type { Plan } from '../../../core/engine/plan.ts'
+import type { RunEntry } from '../../../runtime/player/run-list.ts'
+import { translate } from '../../../lib/i18n.ts'
+import { timeText } from '../../scene/display-names.ts'
+import {
+  describeIntervention,
+  describeInterventions,
+  knobName,
+  knobText,
+  settingText,
+} from '../../scene/intervention-labels.ts'
+import type { RunDifference } from './node-differences.ts'
+import { strings } from './strings.ts'
+
+/** Returns the differences in the inputs of two runs: scenario, protocol, knobs, rules, seed and script. */
+export function diffRunSetups(a: Plan, b: Plan): readonly RunDifference[] {
+  return [
+    { label: strings.scenario(), a: translate(a.scenario.title), b: translate(b.scenario.title) },
+    { label: strings.protocol(), a: translate(a.protocol.title), b: translate(b.protocol.title) },
+    ...(a.protocol === b.protocol ? [...pairKnobValues(a, b), ...pairRuleStates(a, b)] : []),
+    { label: strings.seed(), a: String(a.seed), b: String(b.seed) },
+    ...diffScripts(a, b),
+  ].filter((row) => row.a !== row.b)
+}
+
+/** Returns the values of every knob in both runs, including those that are equal. */
+export const pairKnobValues = (a: Plan, b: Plan): readonly RunDifference[] =>
+  Object.entries(a.protocol.knobs).map(([id, knob]) => {
+    const text = ({ config }: Plan) => settingText(knob, config[id])
+    return { label: knobName(knob), a: text(a), b: text(b) }
+  })
+
+const pairRuleStates = (a: Plan, b: Plan): readonly RunDifference[] =>
+  a.protocol.rules.map(({ id, title }) => {
+    const text = ({ config }: Plan) => knobText(config.rules[id] !== false)
+    return { label: strings.rule({ rule: translate(title) }), a: text(a), b: text(b) }
+  })
+
+/** Returns the interventions that occur in only one of the two scripts. */
+function diffScripts(a: Plan, b: Plan): readonly RunDifference[] {
+  const uniqueTo = (plan: Plan, other: Plan) =>
+    subtractScript(plan.script, other.script).map((intervention) => {
+      const label = strings.script({ time: timeText(msToMicros(intervention.atMs), plan) })
+      const [text, none] = [describeIntervention(intervention, plan), strings.absent()]
+      return {
+        atMs: intervention.atMs,
+        difference: plan === a ? { label, a: text, b: none } : { label, a: none, b: text },
+      }
+    })
+  return [...uniqueTo(a, b), ...uniqueTo(b, a)].toSorted((x, y) => x.atMs - y.atMs).map(({ difference }) => difference)
+}
+
+/** Describes how a run differs from its parent run, and from what time. */
+export function describeFork(entry: RunEntry, parent: RunEntry | undefined): string {
+  if (!parent) return strings.original()
+  const what = describeForkCause(entry, parent)
+  return entry.forkedAt
+    ? strings.forkedAt({ what, time: timeText(entry.forkedAt, entry.run.plan) })
+    : strings.fromTheStart({ what })
+}
+
+/** Returns the run's own title, else the first script difference, else the first changed setting. */
+function describeForkCause(entry: RunEntry, parent: RunEntry): string {
+  if (entry.title !== undefined && entry.title !== parent.title) return translate(entry.title)
+  const scriptChange = describeFirstScriptChange(entry, parent)
+  if (scriptChange !== undefined) return scriptChange
+  const [setting] = diffRunSetups(parent.run.plan, entry.run.plan)
+  return setting ? strings.changed({ what: setting.label, before: setting.a, after: setting.b }) : strings.separateRun()
+}
+
+function describeFirstScriptChange(
+  { run: { plan } }: RunEntry,
+  { run: { plan: before } }: RunEntry,
+): string | undefined {
+  const added = getEarliest(subtractScript(plan.script, before.script))
+  const removed = getEarliest(subtractScript(before.script, plan.script))
+  if (added.length === 0)
+    return removed.length === 0 ? undefined : strings.without({ act: describeInterventions(removed, before) })
+  const moved = added.filter((intervention) =>
+    removed.some((old) => isJsonEqual({ ...old, atMs: intervention.atMs }, intervention)),
+  )
+  const act = describeInterventions(added, plan)
+  return moved.length === added.length ? strings.moved({ act }) : act
+}
+
+const getEarliest = (script: Plan['script']): Plan['script'] => script.filter(({ atMs }) => atMs === script[0]?.atMs)

@@ -1,0 +1,156 @@
+import type { Micros } from '../../../core/engine/protocol.ts'
+import type { Plan } from '../../../core/engine/plan.ts'
+import { memoizeWeak } from '../../../lib/memoize.ts'
+import type { TraceEvent } from '../../../core/engine/trace.ts'
+import { timeText } from '../../scene/display-names.ts'
+import { isTold, narrate } from '../../scene/narrate.ts'
+import type { RunEntry } from '../../../runtime/player/run-list.ts'
+import { findDivergence, countSharedSteps } from '../../../runtime/player/divergence.ts'
+import type { Run } from '../../../runtime/run.ts'
+import { diffNodes } from './node-differences.ts'
+import { strings } from './strings.ts'
+
+/** The part of a run's trace that the user has seen. */
+export interface ViewedTrace {
+  readonly plan: Plan
+  readonly trace: readonly TraceEvent[]
+  /** Number of events shown so far. */
+  readonly count: number
+  /** The latest time shown so far. */
+  readonly at: Micros
+}
+
+interface NarratedEvent {
+  readonly at: Micros
+  readonly step: number
+  readonly text: string
+}
+
+/** The events of one run after the two runs diverge. */
+interface Branch {
+  /** The first event that differs from the other run, or `undefined` if there is none so far. */
+  readonly first: NarratedEvent | undefined
+  /** The first event whose description the other run lacks, preferring important events. */
+  readonly notable: NarratedEvent | undefined
+}
+
+export interface TraceDivergence {
+  /** The time up to which both runs have identical events. */
+  readonly at: Micros
+  readonly a: Branch
+  readonly b: Branch
+}
+
+/** Returns the divergence of two traces at `index`, or `undefined` until it has been shown in both runs. */
+export function getDivergenceAt(index: number, a: ViewedTrace, b: ViewedTrace): TraceDivergence | undefined {
+  const at = Math.min(a.trace[index]?.at ?? Infinity, b.trace[index]?.at ?? Infinity)
+  // One run may have no event for a while after the other one continues.
+  const isShown = ({ trace, count, at: until }: ViewedTrace): boolean =>
+    index < count || (until >= at && trace[index]?.at !== at)
+  if (at === Infinity || !isShown(a) || !isShown(b)) return undefined
+  const [notableA, notableB] = findDistinctEvents(index, a, b)
+  return {
+    at,
+    a: { first: narrateAt(index, a), notable: notableA },
+    b: { first: narrateAt(index, b), notable: notableB },
+  }
+}
+
+/** Filters to try in order: narrated events, then protocol notes, then any event. */
+const eventFilters: readonly ((event: TraceEvent) => boolean)[] = [isTold, ({ kind }) => kind === 'note', () => true]
+
+function findDistinctEvents(index: number, a: ViewedTrace, b: ViewedTrace): readonly (NarratedEvent | undefined)[] {
+  for (const filter of eventFilters) {
+    const [eventsA, eventsB] = [narrateFrom(index, a, filter), narrateFrom(index, b, filter)]
+    const found = [findFirstUnique(eventsA, eventsB), findFirstUnique(eventsB, eventsA)]
+    if (found.some((event) => event !== undefined)) return found
+  }
+  return []
+}
+
+function narrateAt(index: number, viewed: ViewedTrace): NarratedEvent | undefined {
+  const event = index < viewed.count ? viewed.trace[index] : undefined
+  return event && toNarrated(event, viewed)
+}
+
+const toNarrated = (event: TraceEvent, { plan, trace }: ViewedTrace): NarratedEvent => ({
+  at: event.at,
+  step: event.step,
+  text: narrate(event, { plan, trace }),
+})
+
+const narrateFrom = (
+  index: number,
+  viewed: ViewedTrace,
+  filter: (event: TraceEvent) => boolean,
+): readonly NarratedEvent[] =>
+  viewed.trace
+    .slice(index, viewed.count)
+    .filter(filter)
+    .slice(0, LOOK_AHEAD)
+    .map((event) => toNarrated(event, viewed))
+
+/** Number of events to search for one that the other run does not have. */
+const LOOK_AHEAD = 40
+
+const findFirstUnique = (
+  events: readonly NarratedEvent[],
+  others: readonly NarratedEvent[],
+): NarratedEvent | undefined => events.find(({ text }) => !others.some((other) => other.text === text))
+
+type Pair = readonly [RunEntry, RunEntry]
+
+/** Returns where two compared runs diverge, or `undefined` if the parts shown so far are identical. */
+export function findRunDivergence([a, b]: Pair): TraceDivergence | undefined {
+  const { timeline } = a.run
+  const last = Math.min(countSharedSteps(timeline, b.run.timeline), a.frontier.step, b.frontier.step)
+  const step = findFirstDifferentStep(a.run, b.run, last)
+  const index =
+    step === undefined
+      ? findDivergence(timeline, b.run.timeline)
+      : step && timeline.traceCount(timeline.momentOfStep(step - 1))
+  return index === undefined ? undefined : getDivergenceAt(index, getViewedTrace(a), getViewedTrace(b))
+}
+
+/** Returns true if both runs start in the same state, which requires the same initial data and layout settings. */
+export const haveSameInitialState = ([a, b]: Pair): boolean => findFirstDifferentStep(a.run, b.run, 0) !== 0
+
+/** Binary search bounds: the last step with equal states and the first with different ones. */
+interface Bisection {
+  lastEqual: number
+  firstDifferent?: number
+}
+
+const getBisections = memoizeWeak((_run: Run) => new WeakMap<Run, Bisection>())
+
+/** Finds the first step after which node states differ, which can precede any differing event. */
+function findFirstDifferentStep(a: Run, b: Run, last: number): number | undefined {
+  const range = getBisections(a).get(b) ?? { lastEqual: -1 }
+  getBisections(a).set(b, range)
+  const probe = (step: number): void => {
+    const [sideA, sideB] = [a, b].map((run) => ({ run, moment: run.timeline.momentOfStep(step) }))
+    if (sideA && sideB && diffNodes(sideA, sideB).length > 0) range.firstDifferent = step
+    else range.lastEqual = step
+  }
+  if (range.firstDifferent === undefined && range.lastEqual < 0) probe(0)
+  if (range.firstDifferent === undefined && range.lastEqual < last) probe(last)
+  while (range.firstDifferent !== undefined && range.firstDifferent - range.lastEqual > 1)
+    probe((range.lastEqual + range.firstDifferent) >> 1)
+  return range.firstDifferent
+}
+
+const getViewedTrace = ({ run: { plan, timeline }, frontier }: RunEntry): ViewedTrace => ({
+  plan,
+  trace: timeline.trace,
+  count: timeline.traceCount(frontier),
+  at: frontier.at,
+})
+
+/** Describes the next event in each run. Returns one sentence if both descriptions are the same. */
+export function describeDivergence({ a, b }: TraceDivergence, plan: Plan): readonly string[] {
+  const next = [a, b].flatMap(({ notable, first }) => notable ?? first ?? [])
+  const isSameText = next.length > 1 && next[0]?.text === next[1]?.text
+  return (isSameText ? next.slice(0, 1) : next).map(({ at, text }) =>
+    strings[isSameText ? 'nextInBoth' : 'next']({ time: timeText(at, plan), what: text }),
+  )
+}

@@ -1,0 +1,97 @@
+import type { Plan } from '../../../core/engine/plan.ts'
+import { verdictsAt } from '../../../runtime/verdicts.ts'
+import { getHarm, type ObservableState } from './observable-state.ts'
+import type { Claim, Finding, FindingEffect } from './claims.ts'
+import { describeImpact } from './phrases.ts'
+
+/** Compares one aspect of a run and its counterfactual. Returns `undefined` if they do not differ in it. */
+export type RunComparator = (run: ObservableState, without: ObservableState) => Finding | undefined
+
+export const isJsonEqual = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)
+
+/** Builds a comparator: `find` locates a difference, and `toClaim` describes it for each of the two runs. */
+export const createComparator =
+  <Diff>(
+    find: (run: ObservableState, without: ObservableState) => Diff | undefined | false,
+    toClaim: (state: ObservableState, diff: Diff) => Claim | undefined,
+  ): RunComparator =>
+  (run, without) => {
+    const diff = find(run, without)
+    if (diff === undefined || diff === false) return undefined
+    const [now, other] = [toClaim(run, diff), toClaim(without, diff)]
+    if (!now || !other || isJsonEqual(now, other)) return undefined
+    const { plan } = run.run
+    return { effect: classifyEffect(getClaimHarm(now, plan), getClaimHarm(other, plan)), now: [now], without: [other] }
+  }
+
+/** Returns the amount of harm that a claim describes, or `undefined` if the claim is neither good nor bad. */
+export function getClaimHarm(claim: Claim, { scenario: { stakes } }: Plan): number | undefined {
+  if (claim.is === 'stake') return stakes && getHarm(claim.count, stakes)
+  if (claim.is === 'promise') return claim.holds === null ? undefined : Number(!claim.holds)
+  return claim.is === 'writes' ? getClaimAmount(claim) : undefined
+}
+
+function classifyEffect(inRun: number | undefined, inOther: number | undefined): FindingEffect {
+  if (inRun === undefined || inOther === undefined || inRun === inOther) return 'otherwise'
+  if (inRun === 0) return 'rescue'
+  return inOther === 0 ? 'harm' : inRun > inOther ? 'more' : 'less'
+}
+
+/** Returns the quantity in a claim (copies, impact, or lost or unreachable writes), or 0 if it has none. */
+export function getClaimAmount(claim: Claim): number {
+  if (claim.is === 'copies') return claim.on.length
+  if (claim.is === 'stake') return claim.count
+  const isGone = claim.is === 'writes' && (claim.fate === 'lost' || claim.fate === 'outOfReach')
+  return isGone ? claim.writes.length : 0
+}
+
+/** Finds a claim in `others` that is equal to `claim` or differs only in amount. */
+export const findMatchingClaim = (claim: Claim, others: readonly Claim[]): Claim | undefined =>
+  others.find(
+    (other) =>
+      isJsonEqual(other, claim) ||
+      (getClaimAmount(claim) > 0 && getClaimAmount(other) > 0 && hasSameSubject(claim, other)),
+  )
+
+function hasSameSubject(a: Claim, b: Claim): boolean {
+  if (a.is !== 'writes' || b.is !== 'writes') return a.is === b.is
+  // Two different single writes are separate subjects, because each is mentioned by name.
+  const areMany = a.writes.length > 1 || b.writes.length > 1
+  return a.fate === b.fate && (areMany || a.writes[0]?.op.id === b.writes[0]?.op.id)
+}
+
+export const getImpactClaim = ({ impact: count }: ObservableState): Claim | undefined =>
+  count === null ? undefined : { is: 'stake', count }
+
+/** Compares the impact metric by its wording, because one phrase can cover several values. */
+export const compareImpact = createComparator((run, without) => {
+  const [inRun, inOther] = [run, without].map(({ impact }) =>
+    impact === null ? undefined : describeImpact(run.run.plan.scenario.stakes?.now, impact),
+  )
+  return inRun !== undefined && inOther !== undefined && inRun !== inOther
+}, getImpactClaim)
+
+export function getGuaranteeClaim({ run, moment }: ObservableState, id: string): Claim | undefined {
+  const verdict = verdictsAt(run, moment).find(({ check }) => check === id)
+  return verdict && { is: 'promise', promise: id, title: verdict.title, holds: verdict.holds }
+}
+
+/** Returns the ids of the protocol invariants that have been violated so far. */
+export const getViolatedInvariants = ({ run, moment }: ObservableState): readonly string[] =>
+  run.suite.invariants.flatMap(({ id, monitor }) =>
+    run.timeline.reducerStateAt(monitor, moment).violation === undefined ? [] : [id],
+  )
+
+/** Finds a protocol invariant that is violated in only one of the two runs. */
+export const compareInvariants = createComparator((run, without) => {
+  const [inRun, inOther] = [getViolatedInvariants(run), getViolatedInvariants(without)]
+  return inRun.find((id) => !inOther.includes(id)) ?? inOther.find((id) => !inRun.includes(id))
+}, getGuaranteeClaim)
+
+/** Finds any guarantee that is violated in only one of the two runs. */
+export const compareGuarantees = createComparator((run, without) => {
+  const others = new Map(verdictsAt(without.run, without.moment).map(({ check, holds }) => [check, holds]))
+  return verdictsAt(run.run, run.moment).find(
+    ({ check, holds }) => others.has(check) && (holds === false) !== (others.get(check) === false),
+  )?.check
+}, getGuaranteeClaim)

@@ -1,0 +1,90 @@
+import { msToMicros, type NodeId } from '../../../core/engine/protocol.ts'
+import type { LeadershipInterval } from '../../../core/engine/role-history.ts'
+import { faceOf } from '../../scene/node-face.ts'
+import { getLeadershipsUpTo, type ObservableState } from './observable-state.ts'
+import type { Claim } from './claims.ts'
+import { isJsonEqual, createComparator, type RunComparator } from './comparators.ts'
+
+/** Leadership differences shorter than this, in seconds of playback time, are ignored. */
+const TOLERANCE_SECONDS = 0.5
+
+type RunAtMoment = Pick<ObservableState, 'run' | 'moment'>
+
+/** Returns the current leaders. A paused leader still counts until another node takes over. */
+function getLeaders({ run, moment }: RunAtMoment): readonly NodeId[] {
+  const leaders = getLeadershipsUpTo(run, moment).at(-1)?.leaders
+  if (leaders === undefined || leaders.length > 0) return leaders ?? []
+  return run.timeline
+    .worldAt(moment)
+    .nodes.flatMap(({ state, client }) =>
+      !client && state.up === 'paused' && faceOf(run.plan.protocol, state).kind === 'leader' ? [state.id] : [],
+    )
+}
+
+export const getLeaderClaim = (state: RunAtMoment): Claim => ({ is: 'leads', who: getLeaders(state) })
+
+/** Finds a different leader in the two runs, ignoring small timing differences. May simulate past the end. */
+export const compareLeaders = createComparator((run, without) => {
+  const differsAfter = (seconds: number): boolean => {
+    const [inRun, inOther] = [run, without].map((state) => {
+      const { timeline, plan } = state.run
+      const at = state.moment.at + msToMicros(plan.pace * seconds)
+      timeline.advanceTo(at)
+      return getLeaders({ run: state.run, moment: timeline.momentAt(at) })
+    })
+    return !isJsonEqual(inRun, inOther)
+  }
+  return differsAfter(0) && (differsAfter(TOLERANCE_SECONDS) || differsAfter(-TOLERANCE_SECONDS))
+}, getLeaderClaim)
+
+/** Finds the latest period with the most concurrent leaders, if there are more than in the other run. */
+export const compareConcurrentLeaders = createComparator(
+  (run, without) => {
+    const [inRun, inOther] = [findPeakLeadership(run), findPeakLeadership(without)]
+    return inRun && inRun.leaders.length > Math.max(1, inOther?.leaders.length ?? 0) && inRun
+  },
+  (state, { from, to }): Claim => {
+    const peak = findPeakLeadership(state)
+    if (peak && peak.leaders.length > 1) return toLeaderClaim(peak)
+    if (to === Infinity) return getLeaderClaim(state)
+    const leaders = state.leaderships.findLast((period) => period.from <= from)?.leaders ?? []
+    return toLeaderClaim({ leaders, from, to })
+  },
+)
+
+const findPeakLeadership = ({ leaderships, editAt }: ObservableState): LeadershipInterval | undefined =>
+  leaderships
+    .filter(({ to }) => to > editAt)
+    .reduce<LeadershipInterval | undefined>((a, b) => (a && a.leaders.length > b.leaders.length ? a : b), undefined)
+
+const toLeaderClaim = ({ leaders, from, to }: LeadershipInterval): Claim => ({
+  is: 'leads',
+  who: leaders,
+  ...(to !== Infinity && { during: [from, to] as const }),
+})
+
+/** Returns a claim about a node that replaces a leader in `state` but never leads in `other`. */
+export function getTakeoverClaims(state: ObservableState, other: ObservableState): readonly Claim[] {
+  const first = state.leaderships.findIndex(({ leaders }) => leaders.length > 0)
+  const known = new Set(
+    [...other.leaderships, ...state.leaderships.slice(0, first + 1)].flatMap(({ leaders }) => leaders),
+  )
+  const period = state.leaderships.find(({ leaders }) => leaders.some((id) => !known.has(id)))
+  const newLeader = period?.leaders.find((id) => !known.has(id))
+  return newLeader === undefined || !period
+    ? []
+    : [{ is: 'takesOver', who: newLeader, beside: period.leaders.length > 1 }]
+}
+
+/** Reports that neither run has an elected leader, and names any competing candidates. */
+export const findLeaderlessInBoth: RunComparator = (run, without) => {
+  const views = run.world.nodes.map(({ state }) => ({ ...faceOf(run.run.plan.protocol, state), ...state }))
+  const candidates = views.filter(({ up, kind }) => up === 'up' && kind === 'candidate').map(({ id }) => id)
+  const hasElections =
+    views.some(({ epoch }) => epoch !== undefined) && (run.leaderships.length > 1 || candidates.length > 0)
+  const hasLeader = run.leaderships.length === 0 || [run, without].some((state) => getLeaders(state).length > 0)
+  if (!hasElections || hasLeader) return undefined
+  const nobody: Claim = { is: 'leads', who: [] }
+  const reason: readonly Claim[] = candidates.length > 1 ? [{ is: 'rivals', who: candidates }] : []
+  return { effect: 'nothing', now: [nobody, ...reason], without: [nobody] }
+}

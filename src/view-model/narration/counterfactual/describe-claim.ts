@@ -1,0 +1,254 @@
+import { createOpKindLookup } from '../../../core/checkers/operations.ts'
+import type { Plan } from '../../../core/engine/plan.ts'
+import { calledOf } from '../../scene/display-names.ts'
+import { forPeople } from '../../scene/narrate.ts'
+import { answerText } from '../../scene/requests.ts'
+import { durationText } from '../../scene/units.ts'
+import { translate } from '../../../lib/i18n.ts'
+import type { Claim } from './claims.ts'
+import {
+  describeWriteCount,
+  spellCount,
+  describeStoredValues,
+  isEmptyResult,
+  isBareAck,
+  formatNodeNames,
+  describeClientRequest,
+  describeImpact,
+  describeClientWrite,
+} from './phrases.ts'
+import { getClaimAmount } from './comparators.ts'
+import { strings } from './strings.ts'
+
+type ClaimOf<Kind extends Claim['is']> = Extract<Claim, { readonly is: Kind }>
+
+interface PhrasingContext {
+  readonly plan: Plan
+  /** True if the run has ended, so the text can drop "yet" and "so far". */
+  readonly isOver: boolean
+  /** The claims already stated, whose subjects can be replaced by a pronoun. */
+  readonly preceding?: readonly Claim[]
+  /** The claims about the other run. */
+  readonly others?: readonly Claim[]
+}
+
+/** Returns the text for a claim. The wording is the same for the actual run and the counterfactual. */
+export function describeClaim(claim: Claim, context: PhrasingContext): string {
+  const { plan, isOver, preceding = [] } = context
+  const name = (id: string) => calledOf(plan, id)
+  switch (claim.is) {
+    case 'stake':
+      return describeImpact(plan.scenario.stakes?.now, claim.count)
+    case 'writes':
+      return describeWritesClaim(claim, context)
+    case 'promise': {
+      // Omit the guarantee's title if it follows another claim or is long.
+      const promise = wasJustMentioned(claim, preceding)
+        ? strings.they({ count: 1 })
+        : preceding.length > 0 || claim.title.split(' ').length > 8
+          ? strings.someGuarantee()
+          : strings.quoted({ text: translate(claim.title) })
+      if (claim.holds === null) return strings.unchecked({ promise })
+      return claim.holds ? strings.stillHolds({ promise }) : strings.broken({ promise })
+    }
+    case 'leads':
+      return describeLeaders(claim, context)
+    case 'takesOver': {
+      const [who, { leaderTitle: title }] = [name(claim.who), plan.protocol]
+      if (!claim.beside) return strings.takesOver({ who })
+      return title ? strings.alsoGotLeaderTitle({ who, office: title }) : strings.leadsToo({ who })
+    }
+    case 'answers': {
+      const { client, count, fewer, isLate } = claim
+      const isNone = count === 0 && !isLate
+      const values = { count: fewer, number: spellCount(fewer) }
+      if (client === undefined) return isNone ? strings.noClientHasOk() : strings.fewerServedOfAll(values)
+      const who = name(client)
+      return isNone ? strings.noOks({ who }) : strings.fewerServed({ who, ...values })
+    }
+    case 'answer':
+      return describeResponseClaim(claim, context)
+    case 'takes': {
+      const time = durationText(claim.laterBy, plan.protocol)
+      const values = { request: describeClientRequest(claim.client, claim.op, plan), time }
+      return claim.laterBy > 0 ? strings.takesLonger(values) : strings.takesLess(values)
+    }
+    case 'holds':
+      return strings.holds({ node: name(claim.node), what: describeStoredValues(claim.key, claim.values, plan) })
+    case 'has': {
+      const { count } = claim
+      const number = count === 0 ? strings.no() : spellCount(count)
+      return strings.has({ node: name(claim.node), count, number })
+    }
+    case 'shows': {
+      const [node, label] = [name(claim.node), translate(claim.label)]
+      // Matches labels such as `3 tasks` and `has 100`.
+      const isCount = /^(has .*|(no|\d+) [a-z].*)$/.test(claim.label)
+      return isCount ? strings.holds({ node, what: label.replace(/^has /, '') }) : strings.shows({ node, label })
+    }
+    case 'copies': {
+      const { writes, on } = claim
+      const [first] = writes
+      const count = writes.length
+      const what = wasJustMentioned(claim, preceding)
+        ? strings.they({ count })
+        : count === 1 && first
+          ? describeClientWrite(first, plan)
+          : strings.someWrites()
+      return strings.areOn({
+        what,
+        count,
+        servers: strings.running({ count: on.length, number: spellCount(on.length) }),
+      })
+    }
+    case 'heardAgain': {
+      const time = durationText(claim.after, plan.protocol)
+      return strings.heardAgain({ from: name(claim.from), to: name(claim.to), time })
+    }
+    case 'unfit':
+      return claim.reason === undefined
+        ? strings.notSent()
+        : strings.unfit({ reason: toPastTense(translate(forPeople(claim.reason, plan))) })
+    case 'unchanged': {
+      const { because } = claim
+      if (!because) return isOver ? strings.unchangedToTheEnd() : strings.unchanged()
+      const nodes = { node: name(because.node), to: name(because.to ?? because.node) }
+      return strings[isOver ? 'unchangedToTheEndBecause' : 'unchangedBecause']({
+        why: strings[because.is](nodes),
+      })
+    }
+    case 'unnoticed':
+      return isOver ? strings.unnoticedToTheEnd() : strings.unnoticed()
+    case 'unharmed':
+      return isOver ? strings.unharmedToTheEnd() : strings.unharmed()
+    case 'already':
+    case 'noClock':
+      return strings[claim.is]()
+    // `describeFinding` appends this claim to the previous one as its reason.
+    case 'rivals':
+      return ''
+  }
+}
+
+/** Describes both runs in one phrase if possible: `nine visits fail instead of eight`. */
+export function describeClaimPair(claim: Claim, counterpart: Claim, context: PhrasingContext): string | undefined {
+  const [count, otherCount] = [getClaimAmount(claim), getClaimAmount(counterpart)]
+  // Use a number even for a single write, and omit the reason, which would separate the two numbers.
+  const [text = '', other] = [claim, counterpart].map((side) =>
+    side.is === 'writes' && count !== otherCount
+      ? describeWriteOutcome(side, describeWriteCount(side, context.plan))
+      : describeClaim(side.is === 'writes' ? { ...side, on: [] } : side, context),
+  )
+  if (text === other) return strings.anyway({ text })
+  if (count === otherCount) return undefined
+  // Produces `three times instead of five`, or `instead of twice`.
+  if (new RegExp(`(^|\\s)(${count}|${spellCount(count)})\\s${otherCount > 2 ? '' : '(?!times)'}`).test(text))
+    return strings.insteadOf({ text, other: spellCount(otherCount) })
+  return /\b(once|twice|times)\b/.test(text) ? strings.insteadOf({ text, other: describeTimes(otherCount) }) : undefined
+}
+
+const describeTimes = (count: number): string =>
+  count === 1 ? strings.once() : count === 2 ? strings.twice() : strings.times({ number: spellCount(count) })
+
+/** Whether the claim's subject (a guarantee or requests) is the most recently mentioned one. */
+function wasJustMentioned(claim: Claim, preceding: readonly Claim[]): boolean {
+  const subject = getSubjectKey(claim)
+  return subject !== undefined && preceding.flatMap((previous) => getSubjectKey(previous) ?? []).at(-1) === subject
+}
+
+function getSubjectKey(claim: Claim): string | undefined {
+  if ('promise' in claim) return claim.promise
+  if ('writes' in claim) return claim.writes.map(({ op }) => op.id).join() || undefined
+  return 'op' in claim ? claim.op.id : undefined
+}
+
+function describeLeaders({ who, during }: ClaimOf<'leads'>, { plan, others = [] }: PhrasingContext): string {
+  const title = plan.protocol.leaderTitle ?? ''
+  const [count, names] = [who.length || 1, who.length === 0 ? strings.nobody() : formatNodeNames(who, plan)]
+  const values = { count, who: names, office: title }
+  const text = during
+    ? title
+      ? strings.hadLeaderTitle(values)
+      : strings.led(values)
+    : title
+      ? strings.hasLeaderTitle(values)
+      : strings.leads(values)
+  if (who.length > 1) {
+    const concurrent = strings.simultaneously({ text })
+    return during
+      ? strings.lasted({ text: concurrent, time: durationText(during[1] - during[0], plan.protocol) })
+      : concurrent
+  }
+  // If the other run has additional leaders, the difference is that this node is the only one.
+  const isAlone = others.some(
+    (other) => other.is === 'leads' && other.who.length > 1 && who.some((id) => other.who.includes(id)),
+  )
+  const alone = isAlone ? strings.only({ text }) : text
+  return during ? strings.atThatTime({ text: alone }) : alone
+}
+
+/** Describes the outcome of writes, using the same status words as the rest of the UI. */
+function describeWritesClaim(claim: ClaimOf<'writes'>, { plan, isOver, preceding = [] }: PhrasingContext): string {
+  const { writes, whose, on = [] } = claim
+  const [only, ...more] = writes
+  const last = preceding.at(-1)
+  const count = writes.length
+  const isMentioned = wasJustMentioned(claim, preceding)
+  if (isMentioned && last?.is === 'writes' && ['waits', 'unacknowledged'].includes(last.fate)) {
+    // The other run gave no OK, so point out that this run acknowledged the write despite its status.
+    const pronoun = strings.they({ count })
+    return strings.but({ first: strings.getsOk({ request: pronoun }), next: describeWriteOutcome(claim, pronoun) })
+  }
+  const sharesSubject = last?.is === 'writes' && count !== 1 && (whose === undefined || last.whose === whose)
+  const what = isMentioned
+    ? strings.they({ count })
+    : sharesSubject
+      ? spellCount(count)
+      : only && more.length === 0
+        ? describeClientWrite(only, plan)
+        : describeWriteCount(claim, plan)
+  const text = describeWriteOutcome(claim, what)
+  if (count === 0 && !isOver) return strings.yet({ text })
+  if (on.length === 0) return text
+  return strings.because({ text, why: strings.areDown({ count: on.length, nodes: formatNodeNames(on, plan) }) })
+}
+
+function describeWriteOutcome({ fate, writes }: ClaimOf<'writes'>, what: string): string {
+  return strings[fate]({ what, count: writes.length || 1 })
+}
+
+function describeResponseClaim(claim: ClaimOf<'answer'>, { plan, preceding = [] }: PhrasingContext): string {
+  const { client, op, answer } = claim
+  const opKind = createOpKindLookup(plan.protocol)({ op })
+  if (answer.outcome === 'ok' && opKind === 'read') {
+    const [who, key] = [calledOf(plan, client), op.key ?? '']
+    return isEmptyResult(answer.value)
+      ? strings.findsNothing({ who, key })
+      : strings.reads({ who, key, value: answerText(answer.value) })
+  }
+  const request = wasJustMentioned(claim, preceding)
+    ? strings.they({ count: 1 })
+    : describeClientRequest(client, op, plan)
+  switch (answer.outcome) {
+    case 'open':
+      return opKind === 'write' ? strings.waits({ what: request }) : strings.hasNoAnswerYet({ request })
+    case 'none':
+      return opKind === 'write' ? strings.unacknowledged({ what: request }) : strings.getsNoAnswer({ request })
+    case 'failed':
+      return strings.fails({ request })
+    case 'ok':
+      // A response that only echoes the requested key is treated as a plain acknowledgement.
+      if (!isBareAck(answer.value, opKind) && answer.value !== op.key)
+        return strings.returns({ request, answer: answerText(answer.value) })
+      return opKind === 'write' ? strings.getsOk({ request }) : strings.isAnswered({ request })
+  }
+}
+
+const PAST_TENSE: Readonly<Record<string, string>> = { is: 'was', has: 'had', leads: 'led' }
+
+/** Puts the engine's reason for skipping an intervention into the past tense: `S2 was running already`. */
+const toPastTense = (reason: string): string =>
+  reason
+    .replace(/\b(is|has|leads)\b/, (word) => PAST_TENSE[word] ?? word)
+    .replace(/ running$/, ' running already')
+    .replace(/ now$/, ' any more')

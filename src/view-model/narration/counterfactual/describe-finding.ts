@@ -1,0 +1,90 @@
+import type { Plan } from '../../../core/engine/plan.ts'
+import { timeText } from '../../scene/display-names.ts'
+import type { Claim, Finding } from './claims.ts'
+import { describeClaimPair, describeClaim } from './describe-claim.ts'
+import { formatNodeNames } from './phrases.ts'
+import { findMatchingClaim } from './comparators.ts'
+import { strings } from './strings.ts'
+
+export interface FindingText {
+  readonly now: string
+  readonly without?: string
+}
+
+/** Word limits that keep each sentence readable during playback. */
+const MAX_WORDS = { now: 15, without: 18 }
+
+/**
+ * Keeps only the claims caused by the user edit, for use while the scenario's question is unanswered. Claims that hold
+ * in both runs would reveal the answer or be wrongly attributed to the edit.
+ */
+export function withoutSpoilers(finding: Finding): Finding {
+  const now = finding.now.filter((claim) => !findMatchingClaim(claim, finding.without))
+  // No claim is specific to the edit, so describe the current state without attributing it.
+  return now.length > 0 ? { ...finding, now } : { effect: 'nothing', now: finding.now.slice(0, 1), without: [] }
+}
+
+/** Returns the sentences for a finding. `isOver` is true if the run has ended, so the outcome is final. */
+export function describeFinding(finding: Finding, plan: Plan, isOver: boolean): FindingText {
+  const { effect, now, without, was, isOpen } = finding
+  const describePair = (claim: Claim): string | undefined => {
+    const counterpart = findMatchingClaim(claim, without)
+    return counterpart && describeClaimPair(claim, counterpart, { plan, isOver })
+  }
+  const describe = (claims: readonly Claim[]): string =>
+    claims.reduce((first, claim, i) => {
+      if (claim.is === 'rivals')
+        return strings.competingCandidates({ text: first, who: formatNodeNames(claim.who, plan) })
+      const next =
+        describePair(claim) ?? describeClaim(claim, { plan, isOver, preceding: claims.slice(0, i), others: without })
+      if (i === 0) return next
+      return effect === 'rescue' || effect === 'less' ? strings.but({ first, next }) : strings.and({ first, next })
+    }, '')
+  const stated = fitToLength(now, MAX_WORDS.now, describe)
+  const text = describe(stated)
+  // Skip claims that the first sentence already covers for both runs.
+  const remaining = without.filter((claim) => !now.some((own) => describePair(own) && findMatchingClaim(own, [claim])))
+  // Only the first claim may use a pronoun. After another subject it would be ambiguous.
+  const describeOther = (claims: readonly Claim[]): string =>
+    claims
+      .map((claim, i) => describeClaim(claim, { plan, isOver, preceding: i === 0 ? stated : [], others: now }))
+      .reduce((first, next) => strings.and({ first, next }))
+  // If the first sentence had no room for the cost of a benefit, state it in the second.
+  const cost = remaining.length > 0 ? [] : now.filter((own) => own.is !== 'takesOver' && !stated.includes(own))
+  return {
+    // The edit was described just before, so phrase the difference as its consequence.
+    now: strings.sentence({
+      text: capitalize(effect === 'nothing' ? text : strings[isOpen ? 'soFar' : 'thus']({ text })),
+    }),
+    ...(now[0]?.is === 'noClock' && { without: strings.clockMatters() }),
+    ...(cost.length > 0 && { without: strings.cost({ text: describe(cost) }) }),
+    ...(remaining.length > 0 && {
+      without: introduceCounterfactual(
+        describeOther(fitToLength(remaining, MAX_WORDS.without, describeOther)),
+        was,
+        plan,
+      ),
+    }),
+  }
+}
+
+function introduceCounterfactual(text: string, was: Finding['was'], plan: Plan): string {
+  if (was === undefined) return strings.without({ text })
+  return was === 'otherwise'
+    ? strings.withAuthoredEdit({ text })
+    : strings.withEditAt({ time: timeText(was, plan), text })
+}
+
+/** Drops claims to fit `maxWords`: first a takeover, then all but the first claim. */
+function fitToLength(
+  claims: readonly Claim[],
+  maxWords: number,
+  describe: (claims: readonly Claim[]) => string,
+): readonly Claim[] {
+  const [first, ...rest] = claims
+  const words = describe(claims).match(/\S*[\p{L}\p{N}]\S*/gu) ?? []
+  if (!first || rest.length === 0 || words.length <= maxWords) return claims
+  return first.is === 'takesOver' ? fitToLength(rest, maxWords, describe) : [first]
+}
+
+const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)

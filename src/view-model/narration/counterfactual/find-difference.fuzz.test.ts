@@ -1,0 +1,80 @@
+import { describe, expect, test } from 'vitest'
+import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
+import { loadProtocol } from '../../../content/protocol-registry.ts'
+import { timeText } from '../../scene/display-names.ts'
+import { applyRandomEdits, getScenarioCaseName, getScenarioCases, pickScenarioCase } from './testing/edited-runs.ts'
+import { describeAppliedEdits, verifyEditedRun } from './testing/verify-edited-run.ts'
+
+/** Set `SEEDS` and `FIRST_SEED` in the environment to run more or different seeds. */
+const SEEDS = Number(process.env['SEEDS'] ?? 20)
+const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 1)
+const MAX_FAILURES = 5
+
+const cases = await Promise.all(
+  scenarioIds.map(async (id) => {
+    const scenario = await loadScenario(id)
+    return getScenarioCases(scenario, await loadProtocol(scenario.protocol))
+  }),
+)
+
+/** Returns a message for each false narration under a seed, with the edits and a link to the moment. */
+function checkSeed(seed: number, name?: string): readonly string[] {
+  const scenarioCase = pickScenarioCase(cases, seed, name)
+  const edited = applyRandomEdits(scenarioCase, seed)
+  const { plan } = edited.run
+  return verifyEditedRun(edited)
+    .filter(({ problems }) => problems.length > 0)
+    .map(
+      ({ at, text, problems }) => `Seed ${seed}, ${plan.scenario.id}: ${describeAppliedEdits(edited)}
+  at ${timeText(at, plan)} it says: ${text}
+  but: ${problems.join('\n       ')}
+  see it on the page: ${edited.linkTo(at)}
+  pin it:             '${getScenarioCaseName(scenarioCase)} ${seed}': ${JSON.stringify(problems[0])},`,
+    )
+}
+
+/** Regression cases: scenario and seed, and the bug that they exposed. */
+const pinned: Readonly<Record<string, string>> = {
+  'F3 260': 'a write stored only on a crashed server was reported as kept',
+  'D1/larger 3624': 'a write that existed only in flight was reported as kept',
+  'E3/opening 470': 'a rolled-back write was reported as kept',
+  'F2 3958': 'writes queued at a paused server were reported as lost',
+  'H1/both-write 129': 'a violation caused by an empty new server was reported as unnoticed',
+  'H1/both-write 1700319': 'a stale read with a higher version number was not counted',
+  'D1/fixed 52035': 'an overwritten write was reported as reachable',
+  'J4/compared 52081': 'an added server was given an empty name',
+  'G3/cas 52156': 'a copy lost with a removed server was not reported',
+  'H2/b-dies 52159': 'copies on a restarted server were not reported',
+  'E5 9000084': 'the oracle miscounted cross-user reads',
+  'C8 1797798744': 'a guarantee was said to hold without mentioning a lost write',
+  'I6 77100360': 'the oracle treated an undecidable guarantee as decided',
+  'K2 770000003': 'empty responses were counted before they were delivered',
+  'F11/two-tongues 64115': 'lieutenants were said to disobey an order that was still in flight',
+  'I6/ask-the-other 88108': 'late responses were reported as unchanged',
+  'C5/fixed 770000031': 'naming six servers exceeded the word limit',
+  'E5 31138': 'a long title exceeded the word limit; the oracle misread rolled-back rows',
+  'G4 120252': 'the oracle treated an older write as overwriting an at-risk one',
+  'G6 120253': 'the oracle treated a write in a read response as recoverable',
+  'I6/fixed 800098': 'the balance of an added bank hid missing money',
+  'I5/guard-changed 800178': 'a sentence contained “Ana’s the transaction”',
+  'C7 800219': 'an added write was described in the run that never requested it',
+  'D11/overtaken 62300531': 'the oracle treated a snapshot as wrong before it was taken',
+  'K8 143': 'the oracle ignored that duplicate checks were enabled mid-run',
+  'F3/five 7000060': 'a write that a restart would roll back was reported as out of reach',
+  'F3/five 700042': 'a response with a tampered outcome was reported as OK',
+}
+
+describe('counterfactual narration under random edits', () => {
+  test(`agrees with the oracle (${SEEDS} seeds from ${FIRST_SEED})`, { timeout: 120_000 + 3000 * SEEDS }, () => {
+    const failures: string[] = []
+    for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS && failures.length < MAX_FAILURES; seed++) {
+      failures.push(...checkSeed(seed))
+    }
+    expect(failures.join('\n\n')).toBe('')
+  })
+
+  test.each(Object.entries(pinned))('regression %s: %s', (key) => {
+    const [name, seed] = key.split(' ')
+    expect(checkSeed(Number(seed), name).join('\n\n')).toBe('')
+  })
+})

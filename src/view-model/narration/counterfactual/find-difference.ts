@@ -1,0 +1,194 @@
+import { isLaterCopy, type UserEdit } from '../../../core/engine/user-edits.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
+import type { Moment } from '../../../core/engine/timeline.ts'
+import type { World } from '../../../core/engine/world.ts'
+import type { Run } from '../../../runtime/run.ts'
+import { getObservableState, type ObservableState } from './observable-state.ts'
+import {
+  compareResponses,
+  compareLatencies,
+  getFewerSuccessClaims,
+  findAddedRequestOutcome,
+  compareSuccessCounts,
+} from './compare-responses.ts'
+import type { Claim, Finding } from './claims.ts'
+import { compareReplicaCounts, compareStoredData, compareNodeLabels } from './replica-contents.ts'
+import { findNextDeliveryClaim, findNoEffectReason, getNoOpClaim } from './no-effect.ts'
+import {
+  compareLeaders,
+  findLeaderlessInBoth,
+  compareConcurrentLeaders,
+  getTakeoverClaims,
+} from './compare-leadership.ts'
+import { describeFinding, type FindingText } from './describe-finding.ts'
+import {
+  getClaimHarm,
+  getViolatedInvariants,
+  compareInvariants,
+  getGuaranteeClaim,
+  compareGuarantees,
+  getImpactClaim,
+  compareImpact,
+  findMatchingClaim,
+  type RunComparator,
+} from './comparators.ts'
+import { getRunPairAt, type RunPair } from './run-pair.ts'
+import { compareLostWrites, getWritesClaim } from './writes.ts'
+
+/** Returns the effect of the last user edit up to `moment`, if any. Simulates the counterfactual run. */
+export function findLastEditEffect(run: Run, moment: Moment): Finding | undefined {
+  const pair = getRunPairAt(run, moment.at)
+  return pair && findEditEffect(pair, moment)
+}
+
+/** Returns the most important difference that the pair's edit has made up to a moment. */
+export function findEditEffect(pair: RunPair, { at }: Moment): Finding {
+  const { edit, run, without } = pair
+  const [state, other] = [run, without].map((side) => {
+    // Include all steps at this instant, because their order is not visible to the user.
+    side.timeline.advanceTo(at)
+    return getObservableState(side, side.timeline.momentAt(at), msToMicros(edit.intervention.atMs))
+  }) as [ObservableState, ObservableState]
+  const noOp = getNoOpClaim(state, edit)
+  const finding = noOp
+    ? noEffect(noOp)
+    : (findDifference(state, other, edit) ?? explainNoDifference(state, other, pair))
+  const isOpen = at >= run.plan.endsAt && state.world.nodes.some(({ inbox }) => inbox.length > 0)
+  return {
+    ...finding,
+    ...(isOpen && { isOpen }),
+    ...(edit.replaced && {
+      was: isLaterCopy(edit.replaced, edit.intervention) ? msToMicros(edit.replaced.atMs) : 'otherwise',
+    }),
+  }
+}
+
+/** Describes the effect of the last user edit up to `moment` as text. */
+export function describeLastEditEffect(run: Run, moment: Moment): FindingText | undefined {
+  const finding = findLastEditEffect(run, moment)
+  return finding && describeFinding(finding, run.plan, moment.at >= run.plan.endsAt)
+}
+
+/** Extends a comparator's finding: adds the cost of a benefit, or the takeover that preceded a harm. */
+export const withTradeOffs =
+  (find: RunComparator): RunComparator =>
+  (run, without) => {
+    const finding = find(run, without)
+    const [claim] = finding?.now ?? []
+    const isMissing = claim?.is === 'writes' && ['waits', 'unacknowledged'].includes(claim.fate)
+    if (!finding || !claim || isMissing || finding.effect === 'otherwise') return finding
+    const { effect, now, without: other } = finding
+    if (effect === 'harm' || effect === 'more') return { ...finding, now: [...getTakeoverClaims(run, without), ...now] }
+    const cost = getCostClaims(run, without, claim)
+    return {
+      effect,
+      now: [...now, ...cost.now],
+      without: [...getTakeoverClaims(without, run), ...other, ...cost.without],
+    }
+  }
+
+/** Returns the cost of a benefit: lost or unreachable writes, a violated invariant, or fewer successes. */
+function getCostClaims(run: ObservableState, without: ObservableState, claim: Claim): Pick<Finding, 'now' | 'without'> {
+  const isHarmless = (getClaimHarm(claim, run.run.plan) ?? 0) === 0
+  if (claim.is !== 'writes' && run.lost.length > (isHarmless ? 0 : without.lost.length)) {
+    const [state, other] = [run, without].map((side) => getWritesClaim('lost', side)) as [Claim, Claim]
+    return { now: [state], without: without.lost.length > 0 ? [other] : [] }
+  }
+  if (run.outOfReach.length > without.outOfReach.length)
+    return { now: [{ ...getWritesClaim('outOfReach', run), on: [] }], without: [] }
+  return { now: findNewViolation(run, without)?.now ?? getFewerSuccessClaims(run, without), without: [] }
+}
+
+/**
+ * Finds an invariant that only this run violates. The reverse is not reported, because the edit may just have left
+ * fewer chances to violate it.
+ */
+const findNewViolation: RunComparator = (run, without) => {
+  const finding = compareInvariants(run, without)
+  return finding?.effect === 'harm' ? finding : undefined
+}
+
+/** Builds a comparator for harm that began after the edit and also occurs without it. */
+const harmInBoth =
+  (find: (side: ObservableState) => Claim | undefined): RunComparator =>
+  (run, without) => {
+    const { editAt } = run
+    const [harm, other] = [find(run), find(without)]
+    if (!harm || !other || !findMatchingClaim(harm, [other])) return undefined
+    const isOld = editAt > 0 && find(getObservableState(run.run, run.run.timeline.momentAt(editAt - 1))) !== undefined
+    return isOld ? undefined : { effect: 'nothing', now: [harm], without: [other] }
+  }
+
+const getHarmClaim = (side: ObservableState): Claim | undefined =>
+  [getImpactClaim(side), getWritesClaim('lost', side)].find(
+    (claim) => claim && (getClaimHarm(claim, side.run.plan) ?? 0) > 0,
+  )
+
+const getViolationClaim = (side: ObservableState): Claim | undefined =>
+  getViolatedInvariants(side)
+    .slice(0, 1)
+    .map((id) => getGuaranteeClaim(side, id))[0]
+
+const minorComparators = [
+  compareSuccessCounts,
+  compareResponses,
+  compareStoredData,
+  harmInBoth(getViolationClaim),
+  withTradeOffs(compareInvariants),
+  compareNodeLabels,
+  compareLatencies,
+]
+
+/** Returns the first difference between the runs, trying the comparators in order of importance to users. */
+function findDifference(run: ObservableState, without: ObservableState, edit: UserEdit): Finding | undefined {
+  const firstMatch = (...comparators: readonly RunComparator[]): Finding | undefined => {
+    for (const find of comparators) {
+      const finding = find(run, without)
+      if (finding) return finding
+    }
+    return undefined
+  }
+  const severe =
+    firstMatch(
+      withTradeOffs(compareImpact),
+      withTradeOffs(compareLostWrites),
+      compareConcurrentLeaders,
+      findNewViolation,
+    ) ?? findAddedRequestOutcome(run, without, edit)
+  if (severe) return severe
+  // If a dropped message had no other effect, report when the next one arrived.
+  const nextDelivery = findNextDeliveryClaim(run, edit)
+  if (nextDelivery && !firstMatch(compareLeaders, ...minorComparators, findLeaderlessInBoth))
+    return noEffect(nextDelivery)
+  return firstMatch(harmInBoth(getHarmClaim), compareLeaders, ...minorComparators, findLeaderlessInBoth)
+}
+
+const noEffect = (...now: readonly Claim[]): Finding => ({ effect: 'nothing', now, without: [] })
+
+/** Explains, as far as possible, why the edit made no difference to outcomes, leadership or responses. */
+function explainNoDifference(
+  run: ObservableState,
+  without: ObservableState,
+  { edit, anyNodeDiverged, otherNodesDiverged }: RunPair,
+): Finding {
+  const { at } = run.moment
+  const isUnchanged = !anyNodeDiverged(at) && serializeNodeStatuses(run.world) === serializeNodeStatuses(without.world)
+  const isUnnoticed = 'node' in edit.intervention && !otherNodesDiverged(at)
+  const isOver = at >= run.run.plan.endsAt
+  const guarantee = compareGuarantees(run, without)
+  if (guarantee) return guarantee
+  if (isUnnoticed && !isUnchanged && !isOver) return noEffect({ is: 'unnoticed' })
+  const copies = compareReplicaCounts(run, without)
+  if (copies) return copies
+  const because = isUnchanged ? findNoEffectReason(run, without, edit) : undefined
+  if (isUnchanged) return noEffect({ is: 'unchanged', ...(because && { because }) })
+  if (isUnnoticed) return noEffect({ is: 'unnoticed' })
+  return noEffect({ is: 'unharmed' })
+}
+
+/** Serializes the node ids and their status (up, down or paused), for comparison. */
+const serializeNodeStatuses = ({ nodes }: World): string =>
+  nodes
+    .map(({ state }) => `${state.id} ${state.up}`)
+    .toSorted()
+    .join()

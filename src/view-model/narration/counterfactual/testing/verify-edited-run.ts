@@ -1,0 +1,120 @@
+import { getUserEdits, getEditInterventions } from '../../../../core/engine/user-edits.ts'
+import type { Micros } from '../../../../core/engine/protocol.ts'
+import type { Intervention } from '../../../../core/engine/interventions.ts'
+import { describeIntervention } from '../../../scene/intervention-labels.ts'
+import { timeText } from '../../../scene/display-names.ts'
+import type { Run } from '../../../../runtime/run.ts'
+import { verdictsAt } from '../../../../runtime/verdicts.ts'
+import { findEditEffect } from '../find-difference.ts'
+import type { Claim, Finding } from '../claims.ts'
+import { describeFinding } from '../describe-finding.ts'
+import { getRunPairForEdit } from '../run-pair.ts'
+import { verifyFinding } from './verify-finding.ts'
+import type { EditedRun, AppliedEdit } from './edited-runs.ts'
+import { RunOracle } from './run-oracle.ts'
+import { verifyFindingText, TOO_LONG_MESSAGE } from './verify-wording.ts'
+
+/** The narration generated at one time, and the problems found in it. */
+export interface NarrationSample {
+  readonly at: Micros
+  readonly text: string
+  readonly problems: readonly string[]
+}
+
+const isEqual = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)
+
+/** Verifies the narration of each edit at each sample time against fresh replays of both runs. */
+export function verifyEditedRun({ run, edits, sampleTimes }: EditedRun): readonly NarrationSample[] {
+  const { plan } = run
+  const oracle = new RunOracle(plan.scenario, plan.protocol)
+  const otherOracles = new Map<AppliedEdit, RunOracle>()
+  return sampleTimes.flatMap((at): readonly NarrationSample[] =>
+    edits.flatMap((edit) => {
+      const { intervention, isRemoved } = edit
+      if (Math.round(intervention.atMs * 1000) > at) return []
+      const userEdit = getUserEdits(plan).find((candidate) =>
+        getEditInterventions(candidate).some((part) => isEqual(part, intervention)),
+      )
+      // Skip edits that were merged with another one, or undone or replaced by it.
+      if (!userEdit) return []
+      const script = [
+        ...plan.script.filter((entry) => entry !== intervention),
+        ...(isRemoved ? [intervention] : userEdit.replaced ? [userEdit.replaced] : []),
+      ].toSorted((a, b) => a.atMs - b.atMs)
+      const otherOracle = otherOracles.get(edit) ?? new RunOracle(plan.scenario, plan.protocol, script)
+      otherOracles.set(edit, otherOracle)
+      const finding = findEditEffect(getRunPairForEdit(run, userEdit), run.timeline.momentAt(at))
+      const sentences = describeFinding(finding, plan, at >= plan.endsAt)
+      // A finding must contain at least one claim.
+      if (finding.now.length === 0) return [{ at, text: '', problems: ['the finding has no claims'] }]
+      const wasSkipped = oracle.trace.some(
+        (event) =>
+          event.kind === 'script' && !event.applied && event.at <= at && plan.script[event.line] === intervention,
+      )
+      const isLast = edit === edits.findLast((other) => Math.round(other.intervention.atMs * 1000) <= at)
+      return [
+        {
+          at,
+          text: `${isLast ? '' : `of ${describeIntervention(intervention, plan)}: `}${[sentences.now, sentences.without].filter(Boolean).join(' ')}`,
+          problems: [
+            ...verifyFinding(finding, oracle, otherOracle, at, edit),
+            ...findVerdictMismatches(finding, run, script, at),
+            // Earlier edits are shown in a panel, where the length limit does not apply.
+            ...verifyFindingText(sentences, finding, plan).filter((error) => isLast || error !== TOO_LONG_MESSAGE),
+            ...(wasSkipped && finding.now[0]?.is !== 'unfit'
+              ? ['the edit did not apply, but the text does not say so']
+              : []),
+          ],
+        },
+      ]
+    }),
+  )
+}
+
+/** Claims that mean the edit had no effect. */
+const NO_EFFECT_CLAIMS: ReadonlySet<Claim['is']> = new Set([
+  'unfit',
+  'already',
+  'noClock',
+  'unchanged',
+  'unnoticed',
+  'unharmed',
+])
+
+type CheckResults = Map<string, boolean | null>
+
+/** Checks that guarantee claims match the checkers, and that no verdict differs if no effect is claimed. */
+function findVerdictMismatches(
+  { now, without }: Finding,
+  run: Run,
+  script: readonly Intervention[],
+  at: Micros,
+): readonly string[] {
+  const [results, otherResults] = [run, run.edit(script)].map((side) => {
+    side.timeline.advanceTo(at)
+    return new Map(verdictsAt(side, side.timeline.momentAt(at)).map(({ check, holds }) => [check, holds]))
+  }) as [CheckResults, CheckResults]
+  const findMismatches = (claims: readonly Claim[], checks: CheckResults) =>
+    claims.flatMap((claim) =>
+      claim.is === 'promise' && checks.get(claim.promise) !== claim.holds
+        ? [`the checker disagrees about ${claim.promise}`]
+        : [],
+    )
+  const differing = [...results].filter(([check, holds]) => (holds === false) !== (otherResults.get(check) === false))
+  return [
+    ...findMismatches(now, results),
+    ...findMismatches(without, otherResults),
+    ...(without.length === 0 && now.every(({ is }) => NO_EFFECT_CLAIMS.has(is))
+      ? differing.map(([check]) => `unreported verdict difference for ${check}`)
+      : []),
+  ]
+}
+
+/** Lists the edits of a run with their times, for failure messages. */
+export const describeAppliedEdits = ({ run: { plan }, edits }: EditedRun): string =>
+  edits
+    .map(({ intervention, isRemoved }) => {
+      const text = `${timeText(intervention.atMs * 1000, plan)} ${describeIntervention(intervention, plan)}`
+      return isRemoved ? `without: ${text}` : text
+    })
+    .join(' | ')

@@ -1,0 +1,219 @@
+import type { Micros, Value } from '../../../../core/engine/protocol.ts'
+import type { Claim, Finding } from '../claims.ts'
+import { isJsonEqual, findMatchingClaim } from '../comparators.ts'
+import {
+  verifyNextDeliveryClaim,
+  verifyAlreadyClaim,
+  verifyNoEffectReason,
+  findEditInScript,
+  getEditTime,
+  isRedundantEdit,
+  type ClaimContext,
+} from './verify-no-effect.ts'
+import { verifyWritesClaim } from './verify-writes.ts'
+import { verifyImpactClaim } from './verify-impact.ts'
+import type { AppliedEdit } from './edited-runs.ts'
+import type { OracleCall, RunOracle } from './run-oracle.ts'
+
+/** Checks a finding against the oracles of both runs. Returns a message for each false claim or omission. */
+export function verifyFinding(
+  { effect, now, without }: Finding,
+  actual: RunOracle,
+  counterfactual: RunOracle,
+  at: Micros,
+  edit: AppliedEdit,
+): readonly string[] {
+  const [context, other] = [
+    { run: actual, other: counterfactual, at, edit },
+    { run: counterfactual, other: actual, at, edit },
+  ]
+  const verifyAll = (claims: readonly Claim[], claimContext: ClaimContext) =>
+    claims.flatMap((claim) => {
+      const result = verifyClaim(claim, claimContext)
+      return result === true ? [] : [`${JSON.stringify(claim)}: ${JSON.stringify(result)}`]
+    })
+  const hasClaim = (...kinds: readonly Claim['is'][]) => now.some(({ is }) => kinds.includes(is))
+  // A claim attributed to the edit must be false without it. Guarantees and impact are not checked.
+  const misattributed = now.filter((claim) => {
+    const isUnattributed =
+      without.length === 0 || effect === 'nothing' || findMatchingClaim(claim, without) !== undefined
+    if (isUnattributed || ['stake', 'promise'].includes(claim.is)) return false
+    // "Only X leads" is a valid difference even if X leads in both runs.
+    return (claim.is !== 'leads' || !isSoleLeaderClaim(claim, without)) && verifyClaim(claim, other) === true
+  })
+  // A claim about both runs ("all the same") must have become true after the edit.
+  const wasTrueBefore = (claim: Claim) => verifyClaim(claim, { ...context, at: getEditTime(edit) - 1 }) === true
+  const stale = now.filter(
+    (claim) =>
+      effect === 'nothing' &&
+      (claim.is === 'writes' || (claim.is === 'stake' && !wasTrueBefore({ ...claim, count: 0 }))) &&
+      wasTrueBefore(claim),
+  )
+  const lost = actual.lostAt(at)
+  const isHidden = effect === 'rescue' && lost.length > 0 && !hasClaim('writes', 'takesOver')
+  const claimsNoEffect = hasClaim('unchanged', 'unharmed') || (hasClaim('unnoticed') && at >= actual.plan.endsAt)
+  const claimsNoOp = hasClaim('already', 'unfit')
+  return [
+    ...verifyAll(now, context),
+    ...verifyAll(without, other),
+    ...misattributed.map((claim) => `${JSON.stringify(claim)} is also true without the edit`),
+    ...stale.map((claim) => `${JSON.stringify(claim)} was already true before the edit`),
+    ...(isHidden ? [`it hides ${lost.length} lost writes`] : []),
+    ...(claimsNoEffect ? findCopyCountDifferences(actual, counterfactual, at).slice(0, 1) : []),
+    ...(effect === 'nothing' && !claimsNoOp && isRedundantEdit(actual, edit) ? ['the edit was redundant'] : []),
+  ]
+}
+
+const isSoleLeaderClaim = ({ who }: Extract<Claim, { is: 'leads' }>, others: readonly Claim[]): boolean =>
+  others.some((claim) => claim.is === 'leads' && claim.who.length > who.length)
+
+/** Returns a message for each write that has a different number of copies in the two runs. */
+const findCopyCountDifferences = (a: RunOracle, b: RunOracle, at: Micros): readonly string[] =>
+  [...a.writesAt(at)].flatMap(([op, status]) => {
+    const [count, otherCount] = [a, b].map((run) => run.holdersOf(op, at).length)
+    const isKept = status === 'kept' && b.writesAt(at).get(op) === 'kept'
+    return isKept && count !== otherCount ? [`${op} is on ${count} servers, not on ${otherCount}`] : []
+  })
+
+/** Returns a node's stored key-value pairs, without log indexes. */
+function getStoredValues(run: RunOracle, id: string, at: Micros): readonly (readonly [string, Value])[] {
+  const node = run.nodesAt(at).get(id)
+  const copies = node ? run.plan.protocol.replica(node) : []
+  return copies
+    .filter(({ state }) => state !== 'undone')
+    .map(({ key, value }) => [key.split('[')[0] ?? '', value] as const)
+}
+
+/** Returns the response to a call, including a late one. */
+const getOracleResponse = (run: RunOracle, { op, outcome, value, returnedAt }: OracleCall, at: Micros) => {
+  const late = run.lateResponseTo(op.id, at)
+  const response = late ? { outcome: late.outcome, value: late.value } : { outcome, value }
+  const { outcome: is } = response
+  const kind = is === 'unknown' ? 'none' : is === 'open' || is === 'ok' ? is : 'failed'
+  return { outcome: kind, ...(is === 'ok' && { value: response.value }), at: late?.at ?? returnedAt }
+}
+
+/** Returns `true` if the claim holds, otherwise the actual data for the failure message. */
+function verifyClaim(claim: Claim, context: ClaimContext): unknown {
+  const { run, other, at, edit } = context
+  const getResponse = (oracle: RunOracle, id: string) => {
+    const call = oracle.callsAt(at).find(({ op }) => op.id === id)
+    return call && getOracleResponse(oracle, call, at)
+  }
+  const [nodesInRun, nodesInOther] = [run.nodesAt(at), other.nodesAt(at)]
+  const affectedNodes = () =>
+    [...nodesInRun.keys()].filter(
+      (id) =>
+        run.serializeNodeEvents(id, getEditTime(edit), at) !== other.serializeNodeEvents(id, getEditTime(edit), at),
+    )
+  switch (claim.is) {
+    case 'stake':
+      return verifyImpactClaim(run, at, claim.count)
+    case 'writes':
+      return verifyWritesClaim(claim, run, at)
+    case 'promise':
+      // Only protocol invariants are verified here; other guarantees are compared with the checkers.
+      if (!run.isProtocolInvariant(claim.promise)) return true
+      if (claim.holds === null) return !run.isViolatedAt(claim.promise, at) || 'it is broken'
+      return run.isViolatedAt(claim.promise, at) !== claim.holds || 'the oracle disagrees'
+    case 'leads': {
+      const [from, to] = claim.during ?? []
+      if (from === undefined) return isJsonEqual(run.effectiveLeadersAt(at), claim.who) || run.effectiveLeadersAt(at)
+      const after = run.leaderChanges.find((change) => change.at > from && change.at <= at)?.at
+      const isWhole = claim.who.length < 2 || after === to
+      return (isJsonEqual(run.leadersAt(from), claim.who) && isWhole) || { led: run.leadersAt(from), after }
+    }
+    case 'rivals':
+      return claim.who.every((id) => run.hasRoleAt('candidate', id, at)) || 'they are not all candidates'
+    case 'takesOver': {
+      const first = run.leaderChanges.find(({ leaders }) => leaders.includes(claim.who))
+      const ledInOther = other.leaderChanges.some((change) => change.at <= at && change.leaders.includes(claim.who))
+      const isBeside = first !== undefined && first.leaders.length > 1 === claim.beside
+      return (isBeside && first.at <= at && !ledInOther) || { first, ledInOther }
+    }
+    case 'answer': {
+      const { at: _, ...response } = getResponse(run, claim.op.id) ?? {}
+      return isJsonEqual(response, claim.answer) || response
+    }
+    case 'answers': {
+      const [inRun, inOther] = [run, other].map((oracle) =>
+        oracle.callsAt(at).filter(({ client }) => client === (claim.client ?? client)),
+      )
+      const [count = 0, otherCount = 0] = [inRun, inOther].map(
+        (calls) => calls?.filter(({ outcome }) => outcome === 'ok').length,
+      )
+      const isLate = inRun?.some(({ op }) => run.lateResponseTo(op.id, at)?.outcome === 'ok')
+      const isTrue = count === claim.count && otherCount - count === claim.fewer && otherCount > count
+      return (isTrue && isLate === (claim.isLate === true)) || { count, otherCount, isLate }
+    }
+    case 'takes': {
+      const [inRun = 0, inOther = 0] = [run, other].map((oracle) => getResponse(oracle, claim.op.id)?.at)
+      return inRun - inOther === claim.laterBy || { inRun, inOther }
+    }
+    case 'holds': {
+      const values = getStoredValues(run, claim.node, at).flatMap(([key, value]) => (key === claim.key ? [value] : []))
+      return isJsonEqual(values, claim.values) || values
+    }
+    case 'has':
+      return getStoredValues(run, claim.node, at).length === claim.count || getStoredValues(run, claim.node, at).length
+    case 'shows': {
+      const node = nodesInRun.get(claim.node)
+      const label = node && run.plan.protocol.view(node).label
+      return (node?.up === 'up' && label === claim.label) || label
+    }
+    case 'copies': {
+      const on = claim.writes.map(({ op }) => run.holdersOf(op.id, at).toSorted())
+      return on.every((holders) => isJsonEqual(holders, claim.on.toSorted())) || on
+    }
+    case 'unfit': {
+      const done = run.trace.find(
+        (event) =>
+          event.kind === 'script' && event.at <= at && run.plan.script[event.line] === findEditInScript(run, edit),
+      )
+      if (claim.reason === undefined) return done === undefined || done
+      if (done?.kind === 'script') return (!done.applied && done.reason === claim.reason) || done
+      return at >= run.plan.endsAt || 'it may yet apply'
+    }
+    case 'already':
+      return verifyAlreadyClaim(context)
+    case 'heardAgain':
+      return verifyNextDeliveryClaim(claim, context)
+    case 'noClock': {
+      const seen = [run, other].map((oracle) => [
+        oracle.serversAt(at).map((node) => oracle.plan.protocol.replica(node)),
+        oracle.callsAt(at),
+      ])
+      return (edit.intervention.do === 'skew' && isJsonEqual(seen[0], seen[1])) || affectedNodes()
+    }
+    case 'unchanged': {
+      const ups = [nodesInRun, nodesInOther].map((nodes) =>
+        [...nodes.values()].map(({ id, up }) => `${id} ${up}`).toSorted(),
+      )
+      const isIdle = claim.because ? verifyNoEffectReason(claim.because, context) : true
+      return (
+        (affectedNodes().length === 0 && isJsonEqual(ups[0], ups[1]) && isIdle) || {
+          affectedNodes: affectedNodes(),
+          ups,
+        }
+      )
+    }
+    case 'unnoticed': {
+      const touched = new Set<unknown>(Object.values(edit.intervention).flat(2))
+      return affectedNodes().every((id) => touched.has(id)) || affectedNodes()
+    }
+    case 'unharmed': {
+      const different = run.callsAt(at).filter((call) => {
+        const [inRun, inOther] = [getOracleResponse(run, call, at).outcome, getResponse(other, call.op.id)?.outcome]
+        return inOther !== undefined && (inRun === 'ok') !== (inOther === 'ok')
+      })
+      const losses = [run, other].map((oracle) => oracle.lostAt(at).length)
+      // Ignore leadership differences that are only a small shift in time.
+      const hasSameLeaders = [-0.5, 0, 0.5].some((seconds) => {
+        const time = at + Math.round(seconds * 1000 * run.plan.pace)
+        return isJsonEqual(run.effectiveLeadersAt(time), other.effectiveLeadersAt(time))
+      })
+      const isEquivalent = losses[0] === losses[1] && (run.plan.protocol.leaderTitle === null || hasSameLeaders)
+      return (different.length === 0 && isEquivalent) || { different, losses, hasSameLeaders }
+    }
+  }
+}

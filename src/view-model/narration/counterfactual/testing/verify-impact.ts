@@ -1,0 +1,283 @@
+import type { Micros, NodeState, Value } from '../../../../core/engine/protocol.ts'
+import type { TraceEventOf } from '../../../../core/engine/trace.ts'
+import { Run } from '../../../../runtime/run.ts'
+import { metricAt } from '../../../../runtime/verdicts.ts'
+import type { RunOracle } from './run-oracle.ts'
+
+/** Computes a metric as an exact value or as bounds. Returns null if there is nothing to count yet. */
+type Counter = (run: RunOracle, at: Micros) => number | readonly [min: number, max: number] | null
+
+const contextOf = (node: NodeState): Record<string, never> => node.context as Record<string, never>
+
+const sumOf = (values: readonly unknown[]): number =>
+  values.reduce<number>((sum, value) => sum + (typeof value === 'number' ? value : 0), 0)
+
+interface WorkerContext {
+  readonly lease?: { readonly loans: readonly { readonly task: string; readonly term: number }[] } | null
+  readonly work: Readonly<Record<string, { readonly term: number }>>
+}
+
+interface Shard {
+  readonly rows: object
+  readonly outgoing: Readonly<Record<string, object>>
+}
+
+/** Returns a worker's leased tasks, those started under the current lease, and all it ever worked on. */
+function getWorkerTasks({ up, context }: NodeState) {
+  const { lease, work } = context as WorkerContext
+  const loans = up === 'up' ? (lease?.loans ?? []) : []
+  return {
+    leased: loans.map(({ task }) => task),
+    started: loans.flatMap(({ task, term }) => (work[task]?.term === term ? [task] : [])),
+    ever: Object.keys(work),
+  }
+}
+
+const countOutcome =
+  (outcome: string): Counter =>
+  (run, at) =>
+    run.callsAt(at).filter((call) => {
+      const { op = call.op.op } = run.plan.scenario.stakes ?? {}
+      return call.op.op === op && call.outcome === outcome
+    }).length
+
+/** Independent implementations of the impact metrics, based only on node labels, disks and responses. */
+const counters: Readonly<Record<string, Counter>> = {
+  unknown: countOutcome('unknown'),
+  failed: countOutcome('failed'),
+  ok: countOutcome('ok'),
+
+  longestWaitMs: (run, at) =>
+    Math.round(run.callsAt(at).reduce((max, call) => Math.max(max, (call.returnedAt ?? at) - call.calledAt), 0) / 1000),
+
+  /** Counts `empty` responses when they are sent, whether or not they have arrived. */
+  foundEmpty: (run, at) =>
+    run.trace.filter((event) => {
+      if (event.at > at || event.kind !== 'send' || event.message.type !== 'response') return false
+      const isToClient = run.plan.nodes.some(({ id, client }) => client && id === event.birth.to)
+      return isToClient && (event.message as unknown as { value?: Value }).value === 'empty'
+    }).length,
+
+  /** Errors in the last read: missing acknowledged writes, plus gaps and duplicates if unchecked. */
+  countedWrong: (run, at) => {
+    const acked: string[] = []
+    const ackedBefore = new Map<string, number>()
+    let isChecked = run.plan.config.rules['readers-check'] === true
+    let errors: number | undefined
+    for (const event of run.trace) {
+      if (event.at > at) break
+      const intervention = event.kind === 'script' && event.applied ? run.plan.script[event.line] : undefined
+      if (intervention?.do === 'set' && intervention.rule === 'readers-check') isChecked = intervention.on ?? true
+      if (event.kind === 'call') ackedBefore.set(event.op.id, acked.length)
+      if (event.kind !== 'return' || event.late || event.outcome !== 'ok') continue
+      const response = run.trace.findLast(
+        (other): other is TraceEventOf<'deliver'> =>
+          other.id < event.id && other.kind === 'deliver' && other.node === event.node,
+      )
+      const { file } = { ...response?.message } as { file?: readonly ({ readonly id: string } | null)[] }
+      if (file) {
+        const ids = new Set(file.flatMap((entry) => entry?.id ?? []))
+        const wrong = isChecked ? 0 : file.length - ids.size
+        const missed = acked.slice(0, ackedBefore.get(event.op)).filter((id) => !ids.has(id))
+        errors = wrong + missed.length
+      } else acked.push(event.op)
+    }
+    return errors ?? null
+  },
+
+  falseSuspicions: (run, at) =>
+    run.trace.filter(
+      (event) =>
+        event.at <= at &&
+        event.kind === 'note' &&
+        event.note.startsWith('dropped') &&
+        run.nodesAt(event.at).get(String(event.values['peer']))?.up !== 'down',
+    ).length,
+
+  /** Counts the times that a member newly lists a running node as dead. */
+  buriedAlive: (run, at) => {
+    const listed = new Map<string, readonly string[]>()
+    let count = 0
+    for (const { at: time, state } of run.states) {
+      if (time > at || state.role === 'client') continue
+      const row = run.plan.protocol.visuals?.(state).find((visual) => visual.is === 'place')
+      const dead = (row?.items ?? []).flatMap((item) => (item.state === 'out' ? [item.text] : []))
+      const before = listed.get(state.id) ?? []
+      count += dead.filter((id) => !before.includes(id) && run.nodesAt(time).get(id)?.up !== 'down').length
+      listed.set(state.id, dead)
+    }
+    return count
+  },
+
+  /** Counts the lieutenants whose label differs from the commander's. */
+  astray: (run, at) => {
+    const [commander, ...officers] = run.serversAt(at).map((node) => run.plan.protocol.view(node).label)
+    return officers.filter((label) => label !== commander).length
+  },
+
+  /** Counts responses from a snapshot that differ from the responder's current value. */
+  olderGivenBack: (run, at) =>
+    run.trace.filter((event) => {
+      if (event.at > at || event.kind !== 'send' || event.message.type !== 'response') return false
+      const { id, outcome, value } = event.message as unknown as {
+        id: string
+        outcome: string
+        value?: Value
+      }
+      const request = run.callsAt(event.at).find(({ op }) => op.id === id)?.op
+      if (request?.op !== 'recover' || outcome !== 'ok') return false
+      const responder = run.nodesAt(event.at).get(event.node)
+      const copies = responder ? run.plan.protocol.replica(responder) : []
+      const present = copies.findLast(({ key, state }) => state !== 'undone' && key.startsWith(`${request.key}[`))
+      return present?.value !== value
+    }).length,
+
+  /** Counts each payment's records on any server, beyond the first. */
+  paidTwice: (run, at) => {
+    const payments = new Map<string, Set<string>>()
+    for (const { at: time, state } of run.states) {
+      if (time > at || state.role === 'client') continue
+      for (const { op, key } of run.plan.protocol.replica(state)) {
+        if (op !== undefined) payments.set(op, (payments.get(op) ?? new Set()).add(`${state.id} ${key}`))
+      }
+    }
+    return sumOf([...payments.values()].map(({ size }) => size - 1))
+  },
+
+  idleHealthyDrones: (run, at) =>
+    run
+      .serversAt(at)
+      .filter((node) => node.up === 'up' && node.id !== run.plan.nodes[0]?.id)
+      .filter((node) => ['READY', 'IDLE'].includes(run.plan.protocol.view(node).label)).length,
+
+  servicesDown: (run, at) =>
+    sumOf(
+      run.serversAt(at).map((node) => {
+        const [up = 0, all = 0] = run.plan.protocol.view(node).label.split(' of ').map(Number.parseFloat)
+        return node.up === 'up' ? all - up : all
+      }),
+    ),
+
+  /** Returns bounds, because it is not always visible whether a worker has started its task. */
+  tasksUndone: (run, at) => {
+    const nodes = run.serversAt(at).map(getWorkerTasks)
+    // A crash erases a worker's record of its tasks, so look at all past states.
+    const seen = run.states.filter((record) => record.at <= at).flatMap(({ state }) => getWorkerTasks(state).ever)
+    const tasks = [...new Set(seen)]
+    const countMissing = (of: 'leased' | 'started') =>
+      tasks.filter((task) => !nodes.some((node) => node[of].includes(task))).length
+    return [countMissing('leased'), countMissing('started')]
+  },
+
+  /** Counts the keys that some server has stored, initially or now, and that no running server serves. */
+  keysOutOfReach: (run, at) => {
+    const disksAt = (time: Micros) =>
+      run.serversAt(time).map(({ up, context }) => ({ up, ...(context as { disk: Shard }).disk }))
+    const has = disksAt(at).flatMap(({ up, rows }) => (up === 'up' ? Object.keys(rows) : []))
+    const known = [...disksAt(0), ...disksAt(at)].flatMap(({ rows, outgoing }) =>
+      [rows, ...Object.values(outgoing)].flatMap((part) => Object.keys(part)),
+    )
+    return new Set(known).size - new Set(has).size
+  },
+
+  charges: (run, at) =>
+    sumOf(
+      run.serversAt(at).map((node) => run.plan.protocol.replica(node).filter(({ key }) => !key.startsWith('[')).length),
+    ),
+
+  chargesOfOne: (run, at) => {
+    const paid = run
+      .serversAt(at)
+      .flatMap((node) => run.plan.protocol.replica(node).filter(({ key }) => !key.startsWith('[')))
+    return Math.max(0, ...paid.map(({ op }) => paid.filter((copy) => copy.op === op).length))
+  },
+
+  crossUserViews: (run, at) => {
+    const calls = run.callsAt(at).filter(({ outcome }) => outcome === 'ok')
+    const rows = calls.filter(({ op }) => op.op === 'insert')
+    return calls.filter(({ client, op, value }) => {
+      if (op.op !== 'read') return false
+      const named = rows.filter((row) => row.op.key === op.key)
+      const own = named.filter((row) => row.client === client)
+      const isOwn = own.some((row) => row.op.value === value)
+      const all = run.callsAt(at).filter((row) => row.op.op === 'insert' && row.client !== client)
+      return own.length > 0 && !isOwn && all.some((row) => row.op.value === value && (row.op.key ?? op.key) === op.key)
+    }).length
+  },
+
+  /** Returns bounds, because the order of two writes is not always observable. */
+  staleReads: (run, at) => {
+    const calls = run.callsAt(at)
+    const semantics = (call: (typeof calls)[number]) => run.semanticsOf(call.op)
+    const reads = calls.filter((call) => semantics(call) === 'read' && call.outcome === 'ok')
+    const isBefore = (a: (typeof calls)[number], b: (typeof calls)[number]) =>
+      a.outcome === 'ok' && (a.returnedAt ?? Infinity) < b.calledAt
+    const written = ({ op }: (typeof calls)[number]): Value | undefined =>
+      semantics({ op } as (typeof calls)[number]) === 'cas' ? (op.value as readonly Value[])[1] : op.value
+    const stale = reads.map((read) => {
+      const writes = calls.filter((call) => call.op.key === read.op.key && call !== read && semantics(call) !== 'read')
+      const earlier = writes.filter((write) => isBefore(write, read))
+      const sources = writes.filter((write) => written(write) === read.value)
+      const isCertain =
+        earlier.some((write) => written(write) !== read.value) &&
+        sources.every((source) => earlier.some((write) => isBefore(source, write)))
+      const isPossible = earlier.some((write) => written(write) !== read.value || sources.length > 1)
+      return [isCertain, isPossible] as const
+    })
+    return [stale.filter(([certain]) => certain).length, stale.filter(([, possible]) => possible).length]
+  },
+
+  /** Counts the seats that were sold more than once, according to the responses. */
+  oversold: (run, at) => {
+    const sold = new Map<string, Set<string>>()
+    for (const event of run.trace) {
+      if (event.at > at) break
+      if (event.kind !== 'send' || event.message.type !== 'response') continue
+      const { id, outcome, value } = event.message as unknown as { id: string; outcome: string; value: Value }
+      const call = run.callsAt(at).find(({ op }) => op.id === id)
+      if (call?.op.op !== 'order' || outcome !== 'ok') continue
+      const seat = `${call.op.key} ${JSON.stringify(value)}`
+      sold.set(seat, (sold.get(seat) ?? new Set()).add(id))
+    }
+    return [...sold.values()].filter(({ size }) => size > 1).length
+  },
+
+  /** Ignores added servers when a total is expected, so that their balance cannot hide a loss. */
+  total: (run, at) =>
+    sumOf(
+      run.serversAt(at).map((node) => {
+        const isNew = !run.plan.nodes.some(({ id }) => id === node.id)
+        if (isNew && run.plan.scenario.stakes?.of !== undefined) return 0
+        const { balance, rows } = contextOf(node)['disk'] as unknown as { balance?: number; rows?: object }
+        return balance ?? sumOf(Object.values(rows ?? {}))
+      }),
+    ),
+}
+
+const replays = new WeakMap<RunOracle, Run>()
+
+/** Fallback for metrics with no independent counter: reads the protocol's own metric in a fresh run. */
+function readProtocolMetric(oracle: RunOracle, at: Micros, metric: string): number | null {
+  const { plan } = oracle
+  const run = replays.get(oracle) ?? Run.create(plan.scenario, plan.protocol)
+  replays.set(oracle, run)
+  run.timeline.advanceTo(at)
+  const value = metricAt(run, run.timeline.momentAt(at), metric)
+  return value === null ? null : Math.round(value)
+}
+
+function countAt(run: RunOracle, at: Micros, metric: string): ReturnType<Counter> {
+  const count = counters[metric]
+  return count ? count(run, at) : readProtocolMetric(run, at, metric)
+}
+
+/** Verifies the claimed value of the impact metric. Returns `true`, or the actual value or a message. */
+export function verifyImpactClaim(run: RunOracle, at: Micros, count: number): unknown {
+  const { stakes } = run.plan.scenario
+  if (!stakes) return 'the scenario has no impact metric'
+  const counted = countAt(run, at, stakes.measure)
+  if (counted === null) return 'there is nothing to count yet'
+  const toImpact = (value: number) => (stakes?.of === undefined ? value : Math.max(0, stakes.of - value))
+  if (typeof counted === 'number') return toImpact(counted) === count || toImpact(counted)
+  return (counted[0] <= count && count <= counted[1]) || counted
+}

@@ -1,0 +1,106 @@
+import { getEditInterventions } from '../../../../core/engine/user-edits.ts'
+import type { Micros } from '../../../../core/engine/protocol.ts'
+import type { Claim, NoEffectReason } from '../claims.ts'
+import { isJsonEqual } from '../comparators.ts'
+import type { AppliedEdit } from './edited-runs.ts'
+import type { RunOracle } from './run-oracle.ts'
+
+/** The context for verifying a claim: the run that it describes, the other run, the time and the edit. */
+export interface ClaimContext {
+  readonly run: RunOracle
+  readonly other: RunOracle
+  readonly at: Micros
+  readonly edit: AppliedEdit
+}
+
+export const getEditTime = ({ intervention }: AppliedEdit): Micros => Math.round(intervention.atMs * 1000)
+
+export const findEditInScript = (run: RunOracle, { intervention }: AppliedEdit) =>
+  run.plan.script.find((entry) => isJsonEqual(entry, intervention))
+
+/** Verifies an `already` claim: both runs have the same node events. Returns `true` or a message. */
+export function verifyAlreadyClaim({ run, other, edit }: ClaimContext): unknown {
+  const serializeEvents = (oracle: RunOracle) =>
+    oracle.plan.nodes.map(({ id }) => oracle.serializeNodeEvents(id, getEditTime(edit), oracle.plan.endsAt)).join('\n')
+  return serializeEvents(run) === serializeEvents(other) || 'the runs differ'
+}
+
+/** Whether an edit changes nothing: it heals a healthy network or sets a clock to its current offset. */
+export function isRedundantEdit(run: RunOracle, { intervention, isRemoved }: AppliedEdit): boolean {
+  if (isRemoved) return false
+  const { script, nodes } = run.plan
+  const before = script.slice(
+    0,
+    script.findLastIndex((entry) => isJsonEqual(entry, intervention)),
+  )
+  if (intervention.do === 'skew') {
+    const own = nodes.find(({ id }) => id === intervention.node)
+    const isDrifting = own?.driftPpm !== 0 || script.some((entry) => entry.do === 'drift')
+    const last = before.findLast((entry) => entry.do === 'skew' && entry.node === intervention.node)
+    const offset = last?.do === 'skew' ? Math.round(last.offsetMs * 1000) : own?.offset
+    return !isDrifting && offset === Math.round(intervention.offsetMs * 1000)
+  }
+  const linkFaults = ['cut', 'partition', 'slowLink', 'lossy', 'bandwidth']
+  return (
+    intervention.do === 'heal' && intervention.all !== true && !before.some((entry) => linkFaults.includes(entry.do))
+  )
+}
+
+/** Verifies the stated reason why an edit has had no effect. */
+export function verifyNoEffectReason(reason: NoEffectReason, { run, other, at, edit }: ClaimContext): boolean {
+  const since = getEditTime(edit)
+  const eventsSinceEdit = (oracle: RunOracle) => oracle.trace.filter((event) => event.at >= since && event.at <= at)
+  const hasNoEvent = (kind: string) =>
+    !eventsSinceEdit(run).some((event) => event.kind === kind && 'node' in event && event.node === reason.node)
+  switch (reason.is) {
+    case 'stillDown':
+      return run.nodesAt(at).get(reason.node)?.up === 'down'
+    case 'nothingToStore':
+      return hasNoEvent('persist')
+    case 'noTimer':
+      return hasNoEvent('timer')
+    case 'nothingToDo':
+      return run.serializeNodeEvents(reason.node, since, at) === ''
+    case 'notCrashed':
+      return hasNoEvent('start')
+    case 'quiet': {
+      const ends = getEditInterventions(edit).flatMap((intervention) =>
+        'from' in intervention ? [[intervention.from, intervention.to]] : [],
+      )
+      const between = (oracle: RunOracle, kind: string) =>
+        eventsSinceEdit(oracle).filter(
+          (event) =>
+            event.kind === kind &&
+            'birth' in event &&
+            ends.some((pair) => pair.includes(event.birth.to) && pair.includes(event.birth.from)),
+        )
+      return between(run, 'gone').length + between(other, 'deliver').length === 0
+    }
+  }
+}
+
+/** Verifies the delay from a dropped message to the next of its type. Returns `true` or the facts. */
+export function verifyNextDeliveryClaim(
+  { from, to, after }: Extract<Claim, { is: 'heardAgain' }>,
+  { run, other, at, edit }: ClaimContext,
+): unknown {
+  const dropped = run.trace.find(
+    (event) =>
+      event.kind === 'gone' &&
+      event.why === 'dropped' &&
+      event.at >= getEditTime(edit) &&
+      event.birth.from === from &&
+      event.birth.to === to,
+  )
+  if (dropped?.kind !== 'gone') return 'nothing was dropped'
+  const { type, sentAt } = dropped.birth
+  const due = other.trace.find((event) => event.kind === 'deliver' && isJsonEqual(event.birth, dropped.birth))?.at
+  const next = run.trace.find(
+    (event) =>
+      event.kind === 'deliver' &&
+      event.at <= at &&
+      event.birth.sentAt > sentAt &&
+      isJsonEqual([event.birth.from, event.birth.to, event.birth.type], [from, to, type]),
+  )
+  return (next !== undefined && (due === undefined || next.at - due === after)) || { due, next }
+}

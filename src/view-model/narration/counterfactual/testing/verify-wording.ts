@@ -1,0 +1,91 @@
+import type { Plan } from '../../../../core/engine/plan.ts'
+import { nameOf, timeText } from '../../../scene/display-names.ts'
+import { durationText } from '../../../scene/units.ts'
+import type { Claim, Finding } from '../claims.ts'
+import { spellCount } from '../phrases.ts'
+import type { FindingText } from '../describe-finding.ts'
+
+/** Detects a number at the start of a clause that disagrees with its verb, e.g. `two drones is`. */
+const hasAgreementError = (text: string): boolean =>
+  /(^|, (?:(?:and|but|so) )?)(?:one \S+ (?:are|have)|(?:two|three|four|five|six|seven|eight|nine|ten|\d\d+) \S+ (?:is|has))\b/i.test(
+    text,
+  )
+
+const getNodeNames = (plan: Plan): readonly string[] => [
+  ...plan.nodes.map(({ name }) => name),
+  ...plan.script.flatMap((intervention) => (intervention.do === 'add' ? nameOf(plan, intervention.node) : [])),
+]
+
+/** Returns the formatting and grammar errors in a generated sentence. */
+export function lintSentence(text: string, plan: Plan): readonly string[] {
+  const names = new Set(getNodeNames(plan))
+  const unknownNames = [...text.matchAll(/\b[SDW]\d+\b/g)].filter(
+    ([word]) => !names.has(word) && !text.includes(`“${word}`),
+  )
+  return [
+    ...(/\{(name|count|who|node|write|time|what|number|text)\}|undefined|NaN|Infinity|\[object|null\b/.test(text)
+      ? ['a placeholder']
+      : []),
+    ...(/ {2}|^\s|\s$|\s[.,]|\.\./.test(text) ? ['bad spacing or punctuation'] : []),
+    ...(/^[^\p{Ll}]/u.test(text) ? [] : ['no capital']),
+    ...(/[.?!]”?$/.test(text) ? [] : ['no full stop']),
+    ...(unknownNames.length > 0 ? [`unknown node name ${unknownNames.join(', ')}`] : []),
+    ...(/’s (the|a)\b/.test(text.replaceAll(/“[^”]*”/g, '')) ? ['two articles'] : []),
+    ...(hasAgreementError(text) ? ['number and verb disagree'] : []),
+  ]
+}
+
+const countWords = (text: string): number => (text.replaceAll(/ = /g, '=').match(/[^\s]+/g) ?? []).length
+
+export const TOO_LONG_MESSAGE = 'the sentence is too long'
+
+/** Returns the errors in a finding's text, including numbers or names that do not match its claims. */
+export function verifyFindingText({ now, without }: FindingText, finding: Finding, plan: Plan): readonly string[] {
+  const fullText = `${now} ${without ?? ''}`
+  const claims = [...finding.now, ...finding.without]
+  const numbers = claims.flatMap((claim) => getClaimNumbers(claim, plan))
+  // Remove names and request data first, because they may contain digits.
+  const bare = [...getNodeNames(plan), ...claims.flatMap(getQuotedData)]
+    .toSorted((a, b) => b.length - a.length)
+    .reduce((text, data) => (data === '' ? text : text.replaceAll(data, ' ')), fullText.replaceAll(/“[^”]*”/g, ' '))
+  const unexplained = (bare.match(/\d+(\.\d+)?/g) ?? []).filter(
+    (number) => !numbers.some((known) => known.includes(number)),
+  )
+  const unnamed = finding.now
+    .flatMap(getClaimNodes)
+    .filter((id) => !fullText.toLowerCase().includes(nameOf(plan, id).toLowerCase()))
+  // With several claims, one may have been dropped to fit the word limit.
+  const mayBeTruncated = finding.now.length > 1
+  return [
+    ...lintSentence(now, plan),
+    ...(countWords(now) > 16 || countWords(without ?? '') > 22 ? [TOO_LONG_MESSAGE] : []),
+    ...(without === undefined ? [] : lintSentence(without, plan)),
+    ...(unexplained.length > 0 ? [`${unexplained.join(', ')} is in no claim`] : []),
+    ...(unnamed.length > 0 && unnamed.length < 9 && !mayBeTruncated ? [`${unnamed.join(', ')} is not named`] : []),
+    ...(finding.without.length > 0 && without === undefined && !/ instead of | all the same/.test(now)
+      ? ['the other run is not described']
+      : []),
+  ]
+}
+
+function getClaimNumbers(claim: Claim, plan: Plan): readonly string[] {
+  const [from = 0, to = 0] = 'during' in claim ? (claim.during ?? []) : []
+  return [...Object.values(claim), to - from].flatMap((value: unknown) => {
+    if (typeof value !== 'number') return Array.isArray(value) ? [String(value.length)] : []
+    return [String(value), timeText(value, plan), durationText(value, plan.protocol), spellCount(value)]
+  })
+}
+
+/** Returns the tokens with digits in a claim's requests, responses and stored values. */
+function getQuotedData(claim: Claim): readonly string[] {
+  const { op, answer, key, value, values, label, writes, has } = claim as Readonly<Record<string, unknown>>
+  const data = JSON.stringify([op, answer, key, value, values, label, writes, has])
+  return data.match(/[^\s"[\]{},:]*\d[^\s"[\]{},:]*/g) ?? []
+}
+
+const getClaimNodes = (claim: Claim): readonly string[] => {
+  if ('node' in claim) return [claim.node]
+  if ('client' in claim) return [claim.client]
+  if (claim.is === 'writes' && claim.on) return claim.on
+  return 'who' in claim ? [claim.who].flat() : []
+}

@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest'
+import { createCheckerSet } from '../../core/checkers/checker-set.ts'
+import { createCheckerSuite } from '../../core/checkers/checker-suite.ts'
+import { protocol as primaryBackup } from '../../content/protocols/primary-backup/protocol.ts'
+import { protocol as raft } from '../../content/protocols/raft/protocol.ts'
+import { splitCamelCase } from './format-metrics.ts'
+import { metricNames } from './strings.ts'
+
+test('splitCamelCase turns field names into words', () => {
+  expect([splitCamelCase('commitIndex'), splitCamelCase('votedFor'), splitCamelCase('p99Ms')]).toEqual([
+    'commit index',
+    'voted for',
+    'p99 ms',
+  ])
+})
+
+test('every common metric has a display name', () => {
+  // Primary-backup also gets the row id metrics, because it assigns ids to inserted rows.
+  for (const protocol of [primaryBackup, raft]) {
+    const own = new Set(protocol.metrics.map(({ id }) => id))
+    const ids = createCheckerSet(createCheckerSuite(protocol)).metrics.map(({ id }) => id)
+    expect(ids.filter((id) => !own.has(id) && !Object.hasOwn(metricNames, id))).toEqual([])
+  }
+})

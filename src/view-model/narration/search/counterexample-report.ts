@@ -1,0 +1,195 @@
+import { countChanges } from '../../../core/checkers/learner-changes.ts'
+import { isJsonEqual } from '../../../core/engine/user-edits.ts'
+import { msToMicros, microsToMs, type Protocol } from '../../../core/engine/protocol.ts'
+import { createPlan, type Plan } from '../../../core/engine/plan.ts'
+import type { Scenario, Variant } from '../../../core/engine/scenario.ts'
+import { withSetting, type Setting } from '../../../core/engine/setting.ts'
+import { listOf, timeText } from '../../scene/display-names.ts'
+import { forPeople } from '../../scene/narrate.ts'
+import { describeIntervention, knobName, settingText } from '../../scene/intervention-labels.ts'
+import {
+  countFaultsAndCommands,
+  getSearchScenario,
+  REPRODUCTION_SEEDS,
+  type Counterexample,
+  type FaultSearchProgress,
+  type SearchRequest,
+} from '../../../runtime/fault-search/search.ts'
+import { getLosslessNetwork, hasRandomLoss } from '../../../runtime/fault-search/network-randomness.ts'
+import { isRecurringOp } from '../../../runtime/fault-search/shrink.ts'
+import { runToEnd } from '../../../runtime/verdicts.ts'
+import { translate } from '../../../lib/i18n.ts'
+import { pairKnobValues } from '../compare/setup-differences.ts'
+import { formatNumber } from '../format-metrics.ts'
+import { strings } from './strings.ts'
+import { type RunBudget } from '../../../core/engine/budget.ts'
+
+/** A readable description of a counterexample found by the fault search. */
+export interface CounterexampleReport {
+  readonly headline: string
+  readonly steps: readonly ReportStep[]
+  /** The checker's explanation of the violation. */
+  readonly why: string
+  /** Notes on the cause, the differences from the user's run, and how many other seeds reproduce it. */
+  readonly remarks: readonly string[]
+  /** A playable scenario that expects the violation. Its `fixed` variant reverts the setting under test. */
+  readonly scenario: Scenario
+}
+
+interface ReportStep {
+  readonly index: number
+  readonly time: string
+  readonly what: string
+}
+
+/** The scenario's pace is set so that the violation occurs within this time at 1× speed. */
+const MAX_PLAYBACK_SECONDS = 25
+
+export function buildCounterexampleReport(
+  found: Counterexample,
+  request: SearchRequest,
+  protocol: Protocol,
+  budget?: RunBudget,
+): CounterexampleReport {
+  const { check } = found
+  const { plan, verdicts } = runToEnd(found.scenario, protocol, found.scenario.seed, budget)
+  const { title = check, why = '', at = plan.endsAt } = verdicts.find((verdict) => verdict.check === check) ?? {}
+  const guarantee = translate(title)
+  const { underTest } = request
+  const pace = Math.ceil(microsToMs(at) / MAX_PLAYBACK_SECONDS)
+  return {
+    headline: getHeadline(plan.scenario, guarantee),
+    steps: getSteps(plan),
+    why: translate(forPeople(why, plan)),
+    remarks: [
+      ...describeCause(plan, request),
+      ...describeSetupDifferences(found, plan, createPlan(getSearchScenario(request, protocol), protocol)),
+      ...(hasRandomLoss(plan.scenario) ? [strings.randomLoss()] : []),
+      describeReproducibility(found),
+      strings.shortest(),
+    ],
+    scenario: {
+      ...plan.scenario,
+      id: 'found',
+      title: getTitle(protocol, underTest?.current),
+      chapter: strings.chapter(),
+      question: strings.question({ promise: guarantee }),
+      ...(pace > plan.pace && { pace }),
+      expect: [{ check, holds: false }],
+      ...(underTest && { variants: [buildFixVariant(plan, underTest.previous, check)] }),
+    },
+  }
+}
+
+/** Describes how many runs the search tried. It never claims that no counterexample exists. */
+export function describeSearchProgress(
+  { runs, stage, undecided }: Pick<FaultSearchProgress, 'runs'> & Partial<FaultSearchProgress>,
+  isOver: boolean,
+): string {
+  if (isOver && stage === 'shrinking') return strings.interrupted()
+  const tried = strings[isOver ? 'nothing' : 'nothingYet']({ count: runs, number: formatNumber(runs) })
+  return undecided && isOver
+    ? `${tried} ${strings.undecided({ title: translate(undecided.title), why: undecided.why })}`
+    : tried
+}
+
+function getHeadline(scenario: Scenario, guarantee: string): string {
+  const { faults } = countChanges(scenario, { ...scenario, script: [] })
+  if (faults > 0) return strings.breaks({ count: faults, promise: guarantee })
+  if (hasRandomLoss(scenario)) return strings.breaksOnItsNetwork({ promise: guarantee })
+  return strings[countFaultsAndCommands(scenario) > 0 ? 'breaksByOperator' : 'breaksByItself']({ promise: guarantee })
+}
+
+/** Returns all requests and interventions, sorted by time. */
+function getSteps(plan: Plan): readonly ReportStep[] {
+  const requests = plan.workload.map((spec) => {
+    const { atMs = 0 } = spec
+    const text = describeIntervention({ ...spec, atMs, do: 'op' }, plan)
+    return { atMs, what: isRecurringOp(spec) ? strings.recurring({ request: text }) : text }
+  })
+  return [
+    ...requests,
+    ...plan.script.map((intervention) => ({ atMs: intervention.atMs, what: describeIntervention(intervention, plan) })),
+  ]
+    .toSorted((a, b) => a.atMs - b.atMs)
+    .map(({ atMs, what }, index) => ({ index, time: timeText(msToMicros(atMs), plan), what }))
+}
+
+const getRuleTitle = ({ rules }: Protocol, id: string): string =>
+  translate(rules.find((rule) => rule.id === id)?.title ?? id)
+
+/** Returns a knob's display name and value, or `undefined` if the setting is a safety rule. */
+function describeKnobSetting({ knobs }: Protocol, { knob: name = '', value }: Setting) {
+  const knob = knobs[name]
+  return knob && { knob: knobName(knob), value: settingText(knob, value) }
+}
+
+function getTitle(protocol: Protocol, current: Setting | undefined): string {
+  if (!current) return strings.protocolBroken({ protocol: translate(protocol.title) })
+  const set = describeKnobSetting(protocol, current)
+  return set ? strings.withKnob(set) : strings.withoutRule({ rule: getRuleTitle(protocol, current.rule ?? '') })
+}
+
+function describeCause({ scenario, protocol }: Plan, { underTest }: SearchRequest): readonly string[] {
+  const off = (scenario.rulesOff ?? []).filter((id) => id !== underTest?.current.rule)
+  const rules = listOf(off.map((id) => `“${getRuleTitle(protocol, id)}”`))
+  const others = off.length > 0 ? [strings.alsoOff({ count: off.length, rules })] : []
+  if (underTest) {
+    const set = describeKnobSetting(protocol, underTest.previous)
+    return [set ? strings.holdsWithKnob(set) : strings.holdsWithRule(), ...others]
+  }
+  const togglesRules = scenario.script.some(
+    (intervention) => intervention.do === 'set' && intervention.rule !== undefined,
+  )
+  return off.length > 0 || togglesRules || protocol.rules.length === 0 ? others : [strings.allRulesOn()]
+}
+
+/** Describes how the counterexample's setup differs from the user's run. Empty if it does not. */
+function describeSetupDifferences({ origin }: Counterexample, plan: Plan, userPlan: Plan): readonly string[] {
+  const differs = (part: (side: Plan) => unknown) => !isJsonEqual(part(plan), part(userPlan))
+  const selectNodes =
+    (areClients: boolean) =>
+    ({ nodes }: Plan) =>
+      nodes.filter(({ client }) => client === areClients)
+  const countServers = (side: Plan) => selectNodes(false)(side).length
+  const differences = [
+    ...(userPlan.scenario.rulesOff ?? [])
+      .filter((id) => plan.config.rules[id])
+      .map((id) => strings.ruleIsOn({ rule: getRuleTitle(plan.protocol, id) })),
+    ...pairKnobValues(plan, userPlan).flatMap(({ label, a, b }) =>
+      a === b ? [] : [strings.knobIs({ what: label, value: a })],
+    ),
+    differs(countServers) && strings.servers({ count: countServers(plan) }),
+    !differs(countServers) && differs(selectNodes(false)) && strings.otherServers(),
+    differs(selectNodes(true)) && strings.otherClients(),
+    differs(({ scenario }) => getLosslessNetwork(scenario))
+      ? strings.otherNetwork()
+      : hasRandomLoss(userPlan.scenario) && !hasRandomLoss(plan.scenario) && strings.noRandomLoss(),
+  ].filter((text) => text !== false)
+  if (differences.length === 0) return []
+  const all = { differences: differences.join('; ') }
+  if (origin.is === 'library') return [strings.fromLibrary({ id: origin.id, ...all })]
+  return [strings[origin.is === 'own' ? 'fromOwn' : 'fromDrawn'](all)]
+}
+
+function describeReproducibility({ failingSeeds: count }: Counterexample): string {
+  if (count === 0) return strings.noSeed({ of: REPRODUCTION_SEEDS })
+  return count === REPRODUCTION_SEEDS
+    ? strings.everySeed({ of: count })
+    : strings.someSeeds({ count, of: REPRODUCTION_SEEDS })
+}
+
+function buildFixVariant({ scenario, protocol, budget }: Plan, before: Setting, check: string): Variant {
+  const fixed = withSetting(scenario, before)
+  const set = describeKnobSetting(protocol, before)
+  // With the rule on, the check may be vacuous, for example because no write is acknowledged.
+  const doesHold = runToEnd(fixed, protocol, fixed.seed, budget).verdicts.some(
+    (verdict) => verdict.check === check && verdict.holds === true,
+  )
+  return {
+    id: 'fixed',
+    title: set ? strings.knobReverted(set) : strings.ruleOn(),
+    patch: set ? { knobs: fixed.knobs } : { rulesOff: fixed.rulesOff ?? null },
+    expect: doesHold ? [{ check, holds: true }] : [],
+  }
+}

@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest'
+import type { Intervention } from '../../core/engine/interventions.ts'
+import { getUserEdits } from '../../core/engine/user-edits.ts'
+import { verdictsAt } from '../../runtime/verdicts.ts'
+import { describeInterventions } from '../scene/intervention-labels.ts'
+import { getCaption } from './caption.ts'
+import { describeUserEdit } from './counterfactual/describe-action.ts'
+import { getRunPairAt } from './counterfactual/run-pair.ts'
+import { momentAtMs, runLibraryScenario, runDefaultScenario } from './testing/sample-runs.ts'
+
+const crashes = (atMs: number, ...nodes: readonly string[]): Intervention[] =>
+  nodes.map((node) => ({ atMs, do: 'crash', node }))
+
+test('the verdict and the caption name all servers that crashed together', async () => {
+  const run = await runLibraryScenario('A8')
+  const verdict = verdictsAt(run, momentAtMs(run, 6000)).find(({ check }) => check === 'acked-writes-survive')
+  expect(verdict?.why).toMatch(/its last live copies went when n2, n3 and n4 crashed at 2005 ms\.$/)
+  const edited = run.edit([...run.plan.script, ...crashes(50, 'n8', 'n9')])
+  edited.timeline.advanceTo(edited.plan.endsAt)
+  expect(getCaption(edited, momentAtMs(edited, 50)).text).toMatch(/^S8 and S9 crash at the same time/)
+})
+
+test('treats simultaneous crashes as one edit and omits them all in the counterfactual', async () => {
+  const authored = await runLibraryScenario('A8')
+  const run = authored.edit(crashes(2005, 'n5', 'n6', 'n7'))
+  expect(getUserEdits(run.plan).map((edit) => describeUserEdit(edit, run.plan))).toEqual([
+    'Taken back: Crash S2, S3 and S4.',
+    'You killed S5, S6 and S7.',
+  ])
+  expect(getRunPairAt(run, run.plan.endsAt)?.without.plan.script).toEqual([])
+})
+
+test('summarizes simultaneous link cuts with a count', () => {
+  const cuts = ['n2', 'n3'].map((to) => ({ atMs: 500, do: 'cut', from: 'n1', to }) as const)
+  const run = runDefaultScenario(cuts)
+  expect(describeInterventions(cuts, run.plan)).toMatch(/ and 1 more at the same time$/)
+  expect(getCaption(run, momentAtMs(run, 500)).text).toMatch(/One more change of this kind happens at the same time\.$/)
+})

@@ -1,0 +1,23 @@
+import { createPlan } from '../../../core/engine/plan.ts'
+import type { Protocol } from '../../../core/engine/protocol.ts'
+import { translate } from '../../../lib/i18n.ts'
+import { groupBy } from '../../../lib/lists.ts'
+import type { GradedRun } from '../../../runtime/challenge-grading/grade.ts'
+import { forPeople } from '../../scene/narrate.ts'
+import { strings } from './strings.ts'
+
+/** Explains the undecided checks of the first undecided run, one paragraph per reason. Empty if there is none. */
+export function describeUndecided(trials: readonly (GradedRun | undefined)[], protocol: Protocol): readonly string[] {
+  const index = trials.findIndex((trial) => trial?.holds === null)
+  const trial = trials[index]
+  if (!trial) return []
+  const plan = createPlan(trial.scenario, protocol)
+  const undecided = trial.verdicts.filter(({ holds }) => holds === null)
+  return [...groupBy(undecided, ({ why }) => why)].map(([why, verdicts]) =>
+    strings.undecided({
+      run: index + 1,
+      titles: verdicts.map(({ title }) => `“${translate(title)}”`).join(', '),
+      why: translate(forPeople(why, plan)),
+    }),
+  )
+}

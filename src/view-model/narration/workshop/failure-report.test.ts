@@ -1,0 +1,66 @@
+import { expect, test } from 'vitest'
+import { toProgramFields } from '../../../core/engine/user-program.ts'
+import { challenges } from '../../../content/challenges/registry.ts'
+import type { Challenge, TestCaseId } from '../../../content/challenges/challenge.ts'
+import { loadProtocolFor } from '../../../content/protocol-registry.ts'
+import { runTestCases } from '../../../runtime/challenge-grading/grade.ts'
+import { translate } from '../../../lib/i18n.ts'
+import { buildFailureReport, buildMinimalFailureReport } from './failure-report.ts'
+
+const getChallenge = (id: string) => challenges.find((challenge) => challenge.id === id) as Challenge
+
+async function getFailureSteps(id: string, text: string, testCase: TestCaseId): Promise<readonly string[]> {
+  const [challenge, protocol] = [getChallenge(id), await loadProtocolFor(toProgramFields(text))]
+  const failure = buildMinimalFailureReport(
+    challenge,
+    protocol,
+    runTestCases(challenge, protocol, 2, [testCase, challenge.finalCase]),
+  )
+  expect(failure).toBeDefined()
+  return failure?.steps.map(({ what }) => translate(what)) ?? []
+}
+
+const getReorderings = (steps: readonly string[]) => steps.filter((what) => what.includes('out of order'))
+
+/** A counter program that broadcasts each add once, plus `hello` messages whose order is harmless. */
+const counter = (readResult: string) => `disk = { of: {} }
+  serve('add', (request) => {
+    disk.of[me] = (disk.of[me] ?? 0) + request.value
+    send(peers, 'count', { count: disk.of[me] })
+    reply(request)
+  })
+  on('count', ({ count }, from) => { disk.of[from] = count })
+  every('talk', 100, () => me === 'n2' && [1, 2, 3, 4].forEach(() => send(peers, 'hello')))
+  on('hello', () => {})
+  serve('read', (request) => reply(request, ${readResult}))`
+
+test('reports the reordered message that caused the failure, but not harmless ones', async () => {
+  const steps = await getFailureSteps(
+    'visitors',
+    counter('Object.values(disk.of).reduce((a, b) => a + b, 0)'),
+    'oldNews',
+  )
+  expect(getReorderings(steps)).toEqual(['S2 gets S3’s “count” out of order'])
+})
+
+test('reports no reordering if the failure occurs in any message order', async () => {
+  expect(getReorderings(await getFailureSteps('visitors', counter('0'), 'oldNews'))).toEqual([])
+})
+
+test('reports no reordering if FIFO delivery would only delay the failure', async () => {
+  const protocol = await loadProtocolFor(toProgramFields(counter('0')))
+  const graded = runTestCases(getChallenge('visitors'), protocol, 2, ['oldNews'])
+  const later = () => graded.violation && { ...graded.violation, at: Infinity }
+  expect(buildFailureReport(protocol, graded, later)?.steps.map(({ kind }) => kind)).not.toContain('overtaken')
+})
+
+test('describes an empty response as OK for a write and as "nothing" for a read', async () => {
+  const text = `serve('write', (request) => reply(request, undefined)); serve('read', (request) => reply(request))`
+  const steps = (await getFailureSteps('notebook', text, 'busy')).join('\n')
+  expect(steps).toMatch(/ = \d+\n\w+ hears OK\n.*read.*\n\w+ is told nothing/)
+})
+
+test('describes an empty response to an echo as "nothing"', async () => {
+  const steps = await getFailureSteps('echo', `serve('echo', (request) => reply(request, undefined))`, 'busy')
+  expect(steps).toContainEqual(expect.stringMatching(/^\w+ is told nothing$/))
+})

@@ -1,0 +1,177 @@
+import { quoteValue } from '../../../core/checkers/response-checkers.ts'
+import { startsFault } from '../../../core/checkers/learner-changes.ts'
+import type { Verdict } from '../../../core/checkers/verdict.ts'
+import { msToMicros, type Micros, type Protocol } from '../../../core/engine/protocol.ts'
+import { ignoreScenarioError } from '../../../core/engine/errors.ts'
+import { NO_ERRORS_INVARIANT_ID } from '../../../core/engine/user-program.ts'
+import { getRoleChanges } from '../../../core/engine/role-history.ts'
+import type { Scenario } from '../../../core/engine/scenario.ts'
+import type { OperationRecord } from '../../../core/engine/world.ts'
+import type { Plan } from '../../../core/engine/plan.ts'
+import type { Challenge } from '../../../content/challenges/challenge.ts'
+import { nameOf, timeText } from '../../scene/display-names.ts'
+import { forPeople } from '../../scene/narrate.ts'
+import { describeIntervention } from '../../scene/intervention-labels.ts'
+import { requestText } from '../../scene/requests.ts'
+import { simulateToTime } from '../../../runtime/player/session.ts'
+import { Run } from '../../../runtime/run.ts'
+import { hasRandomLoss } from '../../../runtime/fault-search/network-randomness.ts'
+import { gradeScenario, type GradedRun } from '../../../runtime/challenge-grading/grade.ts'
+import { shrinkFailure } from '../../../runtime/challenge-grading/shrink.ts'
+import { translate } from '../../../lib/i18n.ts'
+import { findCausalReorderings, type RerunWithNetwork } from './reordered-messages.ts'
+import { strings } from './strings.ts'
+
+/** A readable report of how a student's program failed. */
+export interface FailureReport {
+  /** One-sentence summary, e.g. `Your program lost Ben’s write of 4.` */
+  readonly headline: string
+  /** Number of faults and requests in the counterexample, as text. Empty if the program ran no steps. */
+  readonly size: string
+  /** The checker's explanation of the violation. */
+  readonly why: string
+  /** The events that lead to the violation, sorted by time. */
+  readonly steps: readonly FailureStep[]
+  /** The scenario that reproduces the failure. */
+  readonly scenario: Scenario
+}
+
+export interface FailureStep {
+  /** Simulated time of the step. */
+  readonly at: Micros
+  readonly time: string
+  readonly what: string
+  /** The step's type. `request` includes responses, and `broken` is the violation itself. */
+  readonly kind: 'request' | 'fault' | 'mending' | 'leader' | 'overtaken' | 'broken'
+}
+type UntimedStep = Omit<FailureStep, 'time'>
+
+/** Shrinks a failing run and reports it; `undefined` if the run passed. Can take several seconds. */
+export function buildMinimalFailureReport(
+  challenge: Challenge,
+  protocol: Protocol,
+  graded: GradedRun,
+): FailureReport | undefined {
+  const minimal = shrinkFailure(challenge, protocol, graded)
+  const { scenario } = minimal
+  const rerun: RerunWithNetwork = (overrides) => {
+    const other = { ...scenario, network: { ...scenario.network, ...overrides } }
+    // If the rerun cannot finish, treat it as having the same violation.
+    return (ignoreScenarioError(() => gradeScenario(challenge, protocol, other)) ?? minimal).violation
+  }
+  return buildFailureReport(protocol, minimal, rerun)
+}
+
+/** Reports a failing run without shrinking it. With `rerun`, also reports reordered messages. */
+export function buildFailureReport(
+  protocol: Protocol,
+  { violation, scenario, steps: stepCount }: GradedRun,
+  rerun?: RerunWithNetwork,
+): FailureReport | undefined {
+  if (!violation) return undefined
+  const { plan, timeline } = Run.create(scenario, protocol)
+  const end = simulateToTime(timeline, plan.endsAt)
+  const { operations } = timeline.worldAt(end)
+  const why = translate(forPeople(violation.why, plan))
+  const leaders = getRoleChanges(timeline, end)
+    .filter(({ kind, up }) => kind === 'leader' && up === 'up')
+    .filter(({ node, epoch }, i, all) => all.findIndex((role) => role.node === node && role.epoch === epoch) === i)
+    .map(({ at, node, epoch }): UntimedStep => {
+      const server = nameOf(plan, node)
+      return {
+        at,
+        kind: 'leader',
+        what: epoch === undefined ? strings.leads({ server }) : strings.leadsTerm({ server, term: epoch }),
+      }
+    })
+  const reordered = (rerun ? findCausalReorderings(violation, timeline, rerun) : []).map(
+    ({ at, birth: { from, to, type } }): UntimedStep => {
+      const what = strings.reordered({ server: nameOf(plan, to), sender: nameOf(plan, from), type })
+      return { at, kind: 'overtaken', what }
+    },
+  )
+  const steps: readonly UntimedStep[] = [
+    ...getScriptSteps(plan),
+    ...operations.flatMap((record) => getRequestSteps(record, plan)),
+    ...leaders,
+    ...reordered,
+    { at: violation.at ?? plan.endsAt, kind: 'broken', what: why },
+  ]
+  return {
+    headline: getHeadline(violation, operations, plan),
+    size: stepCount === 0 ? '' : describeSize(scenario, operations.length),
+    why,
+    steps: steps.toSorted((a, b) => a.at - b.at).map((step) => ({ ...step, time: timeText(step.at, plan, 1000) })),
+    scenario,
+  }
+}
+
+const getScriptSteps = (plan: Plan): readonly UntimedStep[] =>
+  plan.script
+    .filter((intervention) => intervention.do !== 'op')
+    .map((intervention) => ({
+      at: msToMicros(intervention.atMs),
+      what: describeIntervention(intervention, plan),
+      kind: startsFault(intervention) || intervention.do === 'remove' ? 'fault' : 'mending',
+    }))
+
+function getRequestSteps(
+  { op, client: id, calledAt, returnedAt, outcome, value }: OperationRecord,
+  plan: Plan,
+): readonly UntimedStep[] {
+  const client = nameOf(plan, id)
+  const { to = '', ...request } = op
+  const requestText = strings.request({ client, server: nameOf(plan, to), request: requestText(request, plan) })
+  const isRead =
+    op.op === 'read' || plan.protocol.operations.some((spec) => spec.op === op.op && spec.changes === false)
+  const hasValue = isRead || (value !== undefined && value !== null)
+  const ok = hasValue ? strings.response({ client, value: quoteValue(value) }) : strings.acknowledged({ client })
+  const end = outcome === 'ok' ? ok : strings[outcome === 'failed' ? 'refused' : 'givesUp']({ client })
+  return [
+    { at: calledAt, what: requestText, kind: 'request' },
+    ...(returnedAt === undefined ? [] : [{ at: returnedAt, what: end, kind: 'request' } as const]),
+  ]
+}
+
+function describeSize(scenario: Scenario, requests: number): string {
+  const count = scenario.script.filter(
+    (intervention) => startsFault(intervention) || intervention.do === 'remove',
+  ).length
+  const faults = count === 0 ? strings.noFault() : strings.faults({ count })
+  return strings.size({
+    faults: hasRandomLoss(scenario) ? strings.withRandomLoss({ faults }) : faults,
+    requests: requests === 0 ? strings.noRequest() : strings.requests({ count: requests }),
+  })
+}
+
+function getHeadline({ check, title, evidence }: Verdict, operations: readonly OperationRecord[], plan: Plan): string {
+  const [first, second] = (evidence.operations ?? []).map((id) => operations.find(({ op }) => op.id === id))
+  const params = {
+    client: nameOf(plan, first?.client ?? ''),
+    op: first?.op.op ?? '',
+    value: quoteValue(first?.op.value),
+  }
+  const headlines: Readonly<Record<string, (values: typeof params) => string>> = {
+    [NO_ERRORS_INVARIANT_ID]: strings.programError,
+    'serves-requests': strings.missingHandler,
+    'answers-say-what-was-asked': strings.wrongEcho,
+    'answers-differ': strings.duplicateId,
+    'all-know-in-the-end': () =>
+      second
+        ? strings.broadcastMissed({ ...params, value: quoteValue(second.op.value) })
+        : strings.broadcastInvented(params),
+    'counts-add-up': strings.miscounted,
+    'acked-writes-survive': strings.lost,
+    'seen-writes-survive': strings.lostSeen,
+    'no-duplicate-effects': strings.duplicateEffect,
+    linearizable: strings.notLinearizable,
+    'one-leader-per-term': strings.twoLeaders,
+    'nobody-leads-alone': strings.selfElected,
+    'somebody-leads': strings.leaderless,
+    'sure-entries-agree': strings.conflictingCommits,
+    'copies-catch-up': strings.logsDiverge,
+    'falls-silent': strings.notQuiescent,
+    'enough-answered': strings.unanswered,
+  }
+  return headlines[check]?.(params) ?? strings.broken({ promise: translate(title) })
+}

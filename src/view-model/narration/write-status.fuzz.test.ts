@@ -1,0 +1,110 @@
+import { expect, test } from 'vitest'
+import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
+import { getUserEditsUpTo } from '../../core/engine/user-edits.ts'
+import type { Moment } from '../../core/engine/timeline.ts'
+import { loadProtocol } from '../../content/protocol-registry.ts'
+import { calledOf, timeText } from '../scene/display-names.ts'
+import { quoted } from '../scene/requests.ts'
+import type { Run } from '../../runtime/run.ts'
+import { getCaption } from './caption.ts'
+import { findEditEffect } from './counterfactual/find-difference.ts'
+import { spellCount, describeClientWrite } from './counterfactual/phrases.ts'
+import { describeFinding } from './counterfactual/describe-finding.ts'
+import { applyRandomEdits, getScenarioCases, pickScenarioCase } from './counterfactual/testing/edited-runs.ts'
+import { describeAppliedEdits } from './counterfactual/testing/verify-edited-run.ts'
+import { getRunPairForEdit } from './counterfactual/run-pair.ts'
+import { summarizeOutcomes } from './compare/outcomes.ts'
+import { writeStatusLabels } from '../../lib/write-status.ts'
+import { getOperationRows } from './operation-rows.ts'
+
+const scenarios = await Promise.all(scenarioIds.map(loadScenario))
+
+/** Set `SEEDS` and `FIRST_SEED` in the environment to run more or different seeds. */
+const SEEDS = Number(process.env['SEEDS'] ?? 20)
+const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 1)
+
+const STATUS = `(?<fate>${Object.values(writeStatusLabels).join('|')})`
+/** Matches a counted status, e.g. `ten acknowledged writes are lost` or `none of Ana’s writes is lost`. */
+const COUNTED_WRITES = new RegExp(
+  `(?<number>\\w+) (?:acknowledged writes?|of (?<who>[^,.]+?)’s writes|writes that) (?:is|are) ${STATUS}`,
+  'gi',
+)
+/** Matches one write's status, e.g. `Ana’s x = 2 is lost` or `Ana was told OK for x = 2. It is lost`. */
+const SINGLE_WRITE = new RegExp(
+  `(?<who>[^,.:]+?)(?:’s| was told OK for) (?<what>[^,:]+?)(?: is|\\. It is) ${STATUS}`,
+  'gi',
+)
+
+/** Returns the places where a text disagrees with the operation table about a write's status or a count. */
+function findMismatches(text: string, run: Run, moment: Moment): readonly string[] {
+  const { plan, timeline } = run
+  const { operations } = timeline.worldAt(moment)
+  const rows = getOperationRows(run, moment).flatMap(({ op: id, outcomeText }) => {
+    const record = operations.find(({ op }) => op.id === id)
+    if (!record) return []
+    const who = calledOf(plan, record.client)
+    return [{ who, names: [describeClientWrite(record, plan), `${who}’s ${quoted(record.op, plan)}`], outcomeText }]
+  })
+  const rowsWithStatus = (status: string, who?: string) =>
+    rows.filter(
+      (row) =>
+        (who === undefined || who.toLowerCase().endsWith(row.who.toLowerCase())) &&
+        (status === writeStatusLabels.kept ? row.outcomeText === 'OK' : row.outcomeText.endsWith(status)),
+    )
+  const counted = [...text.matchAll(COUNTED_WRITES)].flatMap(({ 0: phrase, groups = {} }) => {
+    const { number = '', who, fate = '' } = groups
+    const { length } = rowsWithStatus(fate, who)
+    const isCorrect = /^no(ne)?$/i.test(number) ? length === 0 : number.toLowerCase() === spellCount(length)
+    return isCorrect ? [] : [`“${phrase}”: the list has ${length}`]
+  })
+  const named = [...text.matchAll(SINGLE_WRITE)].flatMap(({ 0: phrase, groups = {} }) => {
+    const { who = '', what = '', fate = '' } = groups
+    // Phrases such as `of Ana’s writes` were already checked as counts.
+    if (/writes( that)?$/.test(what)) return []
+    const own = rowsWithStatus(fate, who).filter(({ names }) => names.some((name) => name.endsWith(`’s ${what}`)))
+    return own.length > 0 ? [] : [`“${phrase}”: the list says otherwise`]
+  })
+  return [...counted, ...named]
+}
+
+test(
+  `all narration agrees on write statuses and counts (${SEEDS} seeds from ${FIRST_SEED})`,
+  { timeout: 120_000 + 3000 * SEEDS },
+  async () => {
+    // Scenarios without an impact metric are about acknowledged writes.
+    const writeScenarios = scenarios.filter(({ stakes }) => stakes === undefined)
+    const cases = await Promise.all(
+      writeScenarios.map(async (scenario) => getScenarioCases(scenario, await loadProtocol(scenario.protocol))),
+    )
+    const failures: string[] = []
+    for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS && failures.length < 20; seed++) {
+      const edited = applyRandomEdits(pickScenarioCase(cases, seed), seed)
+      const { run, sampleTimes } = edited
+      for (const at of sampleTimes) {
+        const edit = getUserEditsUpTo(run.plan, at).at(-1)
+        if (!edit) continue
+        const pair = getRunPairForEdit(run, edit)
+        const moment = run.timeline.momentAt(at)
+        const { now, without = '' } = describeFinding(findEditEffect(pair, moment), run.plan, at >= run.plan.endsAt)
+        const otherMoment = pair.without.timeline.momentAt(at)
+        const [summary, other] = summarizeOutcomes({ run, moment }, { run: pair.without, moment: otherMoment }) ?? []
+        const check = (source: string, text = '', checkedRun = run, when = moment) =>
+          findMismatches(text, checkedRun, when).map((problem) => `${source} ${problem}`)
+        const problems = [
+          ...check('caption', getCaption(run, moment).text),
+          ...check('change', now),
+          ...check('change', without, pair.without, otherMoment),
+          ...check('compare', summary?.text),
+          ...check('compare', other?.text, pair.without, otherMoment),
+        ]
+        if (problems.length > 0)
+          failures.push(
+            `Seed ${seed}, ${run.plan.scenario.id}: ${describeAppliedEdits(edited)}
+  at ${timeText(at, run.plan)}, ${problems.join('\n       ')}
+  see it on the page: ${edited.linkTo(at)}`,
+          )
+      }
+    }
+    expect(failures.join('\n\n')).toBe('')
+  },
+)
